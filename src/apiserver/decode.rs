@@ -13,6 +13,7 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use podlab_model::decode::DecodeError;
+use podlab_model::quantity::QuantityError;
 use podlab_model::{Kind, Object, Quantity, omit_empty};
 
 use super::request::{Body, FieldValidation, Options, Request};
@@ -32,7 +33,9 @@ const QUANTITY_MAPS: [&str; 8] = [
 /// Fields that are quantity maps only in a LimitRange.
 const LIMIT_RANGE_MAPS: [&str; 5] =
     ["min", "max", "default", "defaultRequest", "maxLimitRequestRatio"];
-const QUANTITY_FIELDS: [&str; 2] = ["sizeLimit", "divisor"];
+/// Single quantities, as parent and field. The field's name alone could be a key of a user's map.
+const QUANTITY_FIELDS: [(&str, &str); 2] =
+    [("emptyDir", "sizeLimit"), ("resourceFieldRef", "divisor")];
 const INVALID_QUANTITY: &str =
     "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 
@@ -69,14 +72,17 @@ pub(super) fn manifest(
     {
         return Err(kind_mismatch(kind, given));
     }
+
     canonicalize_quantities(kind, &mut value)
-        .map_err(|()| cannot_be_handled(kind, INVALID_QUANTITY))?;
+        .map_err(|_| cannot_be_handled(kind, INVALID_QUANTITY))?;
     omit_empty::strip(kind, &mut value);
+
     let mut unknown = Vec::new();
     let object = Object::from_value(kind, value, &mut unknown)
         .map_err(|error| cannot_be_handled(kind, &super::go_json::unmarshal_error(kind, &error)))?;
     unknown.sort();
     unknown.dedup();
+
     let errors = strict_errors(&unknown, options);
     match options.field_validation {
         FieldValidation::Strict if !errors.is_empty() => {
@@ -88,6 +94,7 @@ pub(super) fn manifest(
         FieldValidation::Warn => warnings.extend(errors.into_iter().map(Arc::from)),
         _ => {}
     }
+
     Ok(object)
 }
 
@@ -97,16 +104,20 @@ pub(super) fn strict_errors(unknown: &[String], options: &Options) -> Vec<String
     for (position, path) in options.field_order.iter().enumerate() {
         positions.entry(path).or_default().push(position);
     }
+
     let error = |what: &str, path: &str, occurrence: usize| {
         (
             positions.get(path).and_then(|all| all.get(occurrence)).copied(),
             format!("{what} field \"{path}\""),
         )
     };
+
+    // Errors are listed in the order of the document; a duplicate counts where it is repeated.
     let mut errors: Vec<_> =
         options.duplicate_fields.iter().map(|path| error("duplicate", path, 1)).collect();
     errors.extend(unknown.iter().map(|path| error("unknown", path, 0)));
     errors.sort_by_key(|(position, _)| *position);
+
     let yaml_errors = match (&options.yaml_errors[..], options.field_validation) {
         (all @ [_, ..], FieldValidation::Strict) => {
             vec![format!("yaml: unmarshal errors:\n  {}", all.join("\n  "))]
@@ -119,7 +130,7 @@ pub(super) fn strict_errors(unknown: &[String], options: &Options) -> Vec<String
 /// Decodes the result of a patch; also returns the paths of unknown fields.
 pub(super) fn patched(kind: Kind, mut value: Value) -> Result<(Object, Vec<String>), DecodeError> {
     canonicalize_quantities(kind, &mut value)
-        .map_err(|()| DecodeError { path: String::new(), message: INVALID_QUANTITY.into() })?;
+        .map_err(|_| DecodeError { path: String::new(), message: INVALID_QUANTITY.into() })?;
     omit_empty::strip(kind, &mut value);
     let mut unknown = Vec::new();
     let object = Object::from_value(kind, value, &mut unknown)?;
@@ -138,7 +149,8 @@ fn cannot_be_handled(kind: Kind, reason: &str) -> Box<Status> {
 
 fn kind_mismatch(kind: Kind, given: &str) -> Box<Status> {
     let message = format!(
-        "{given} in version \"{}\" cannot be handled as a {}: no kind \"{given}\" is registered for this resource",
+        "{given} in version \"{}\" cannot be handled as a {}: no kind \"{given}\" is registered \
+         for this resource",
         kind.info().version,
         kind.name()
     );
@@ -147,44 +159,43 @@ fn kind_mismatch(kind: Kind, given: &str) -> Box<Status> {
 
 /// Rewrites every quantity, including JSON numbers, in canonical form, as decoding a
 /// `resource.Quantity` does.
-fn canonicalize_quantities(kind: Kind, value: &mut Value) -> Result<(), ()> {
+fn canonicalize_quantities(kind: Kind, value: &mut Value) -> Result<(), QuantityError> {
     // Users choose the field names of custom kinds, and the `allocatable` of a CSINode holds a
     // plain integer.
     if matches!(kind, Kind::Custom(_) | Kind::CustomResourceDefinition | Kind::CSINode) {
         return Ok(());
     }
-    match value {
-        Value::Object(fields) => {
-            for (name, field) in fields.iter_mut() {
-                match field {
-                    Value::Object(map)
-                        if QUANTITY_MAPS.contains(&name.as_str())
-                            || kind == Kind::LimitRange
-                                && LIMIT_RANGE_MAPS.contains(&name.as_str()) =>
-                    {
-                        map.values_mut()
-                            .try_for_each(|value| canonicalize_quantity(kind, value))?;
-                    }
-                    Value::String(_) | Value::Number(_)
-                        if QUANTITY_FIELDS.contains(&name.as_str()) =>
-                    {
-                        canonicalize_quantity(kind, field)?
-                    }
-                    // Free-form user data holds no quantities.
-                    _ if matches!(name.as_str(), "annotations" | "labels" | "data") => {}
-                    _ => canonicalize_quantities(kind, field)?,
-                }
-            }
-            Ok(())
-        }
-        Value::Array(items) => {
-            items.iter_mut().try_for_each(|item| canonicalize_quantities(kind, item))
-        }
-        _ => Ok(()),
-    }
+    canonicalize_below(kind, "", value)
 }
 
-fn canonicalize_quantity(kind: Kind, value: &mut Value) -> Result<(), ()> {
+/// `parent` is the name of the field that holds `value`; empty for an element of a list.
+fn canonicalize_below(kind: Kind, parent: &str, value: &mut Value) -> Result<(), QuantityError> {
+    let is_quantity_map = QUANTITY_MAPS.contains(&parent)
+        || (kind == Kind::LimitRange && LIMIT_RANGE_MAPS.contains(&parent));
+
+    match value {
+        // Free-form user data holds no quantities.
+        _ if matches!(parent, "annotations" | "labels" | "data") => {}
+        Value::Object(fields) => {
+            for (name, field) in fields {
+                if is_quantity_map || QUANTITY_FIELDS.contains(&(parent, name)) {
+                    canonicalize_quantity(kind, field)?;
+                } else {
+                    canonicalize_below(kind, name, field)?;
+                }
+            }
+        }
+        Value::Array(items) => {
+            for item in items {
+                canonicalize_below(kind, "", item)?;
+            }
+        }
+        _ => {}
+    }
+    Ok(())
+}
+
+fn canonicalize_quantity(kind: Kind, value: &mut Value) -> Result<(), QuantityError> {
     let text = match value {
         Value::String(text) => text.clone(),
         Value::Number(number) => number.to_string(),
@@ -192,6 +203,6 @@ fn canonicalize_quantity(kind: Kind, value: &mut Value) -> Result<(), ()> {
         // A nested structure is not a quantity, but may contain some.
         other => return canonicalize_quantities(kind, other),
     };
-    *value = Value::String(Quantity::canonical(&text).map_err(|_| ())?);
+    *value = Value::String(Quantity::canonical(&text)?);
     Ok(())
 }

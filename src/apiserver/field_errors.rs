@@ -5,9 +5,9 @@ use std::fmt::Display;
 
 use serde_json::Value;
 
-use podlab_model::Kind;
+use podlab_model::{Kind, names};
 
-use super::status::{Details, FieldCause, Reason, Status};
+use super::status::{Details, FieldCause, Reason, Status, aggregate, group_kind};
 
 /// The validation errors of one object, in the order found.
 #[derive(Clone, Debug, Default)]
@@ -96,10 +96,9 @@ impl Errors {
     }
 
     pub(super) fn append(&mut self, other: Self) {
-        other
-            .causes
-            .into_iter()
-            .for_each(|cause| self.add(&cause.reason, cause.field, cause.message));
+        for cause in other.causes {
+            self.add(&cause.reason, cause.field, cause.message);
+        }
     }
 
     /// One `Invalid value` for each of `messages`.
@@ -134,6 +133,29 @@ impl Errors {
         let message =
             format!("Unsupported value: {value}: supported values: {}", quoted.join(", "));
         self.add("FieldValueNotSupported", field, message);
+    }
+
+    /// Requires a value that is set to be one of `allowed`.
+    pub(super) fn one_of(&mut self, field: impl Display, value: Option<&str>, allowed: &[&str]) {
+        if let Some(value) = value
+            && !allowed.contains(&value)
+        {
+            self.unsupported(field, value, allowed);
+        }
+    }
+
+    /// Requires a number that is set to be zero or more.
+    pub(super) fn non_negative(&mut self, field: impl Display, number: Option<impl Into<i64>>) {
+        if let Some(number) = number.map(Into::into).filter(|number| *number < 0) {
+            self.invalid(field, number, "must be greater than or equal to 0");
+        }
+    }
+
+    /// Requires a port between 1 and 65535.
+    pub(super) fn port_number(&mut self, field: impl Display, port: i32) {
+        for message in names::port_number(port.into()) {
+            self.invalid(&field, port, message);
+        }
     }
 
     /// `spec.containers[1].name: Duplicate value: "app"`.
@@ -184,13 +206,12 @@ impl Errors {
     /// 422: `Pod "web" is invalid: …`.
     #[must_use]
     pub(super) fn into_status(self, kind: Kind, name: &str) -> Status {
-        let info = kind.info();
-        let group_kind = if info.group.is_empty() {
-            info.name.to_owned()
-        } else {
-            format!("{}.{}", info.name, info.group)
-        };
-        self.into_invalid(&group_kind, name)
+        self.into_invalid(&group_kind(kind), name)
+    }
+
+    /// Fails like `into_invalid` if there are errors, for a request body without a name.
+    pub(super) fn into_result(self, group_kind: &str) -> Result<(), Box<Status>> {
+        if self.is_empty() { Ok(()) } else { Err(Box::new(self.into_invalid(group_kind, ""))) }
     }
 
     /// 422 for something other than an object, such as a patch.
@@ -198,27 +219,17 @@ impl Errors {
     pub(super) fn into_invalid(self, group_kind: &str, name: &str) -> Status {
         let texts: Vec<_> =
             self.causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
-        let summary = match &texts[..] {
-            [only] => only.clone(),
-            _ => format!("[{}]", texts.join(", ")),
-        };
-        let mut status = Status::new(
-            422,
-            Reason::Invalid,
-            format!("{group_kind} \"{name}\" is invalid: {summary}"),
-        );
+        let message = format!("{group_kind} \"{name}\" is invalid: {}", aggregate(&texts));
+
         let (kind, group) = group_kind.split_once('.').unwrap_or((group_kind, ""));
-        let name = name.to_owned();
-        let group = group.to_owned();
-        let kind = kind.to_owned();
-        status.details = Some(Box::new(Details {
-            name,
-            group,
-            kind,
+        let details = Details {
+            name: name.to_owned(),
+            group: group.to_owned(),
+            kind: kind.to_owned(),
             causes: self.causes,
             ..Details::default()
-        }));
-        status
+        };
+        Status { details: Some(Box::new(details)), ..Status::new(422, Reason::Invalid, message) }
     }
 }
 

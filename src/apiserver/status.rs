@@ -148,6 +148,26 @@ impl Status {
         Self::new(404, Reason::NotFound, message).with_details(kind, name)
     }
 
+    /// 404 for a path that the server does not serve.
+    pub(crate) fn no_route() -> Self {
+        Self::new(404, Reason::NotFound, "the server could not find the requested resource")
+    }
+
+    /// 405.
+    pub(crate) fn method_not_allowed() -> Self {
+        let message = "the server does not allow this method on the requested resource";
+        Self::new(405, Reason::MethodNotAllowed, message)
+    }
+
+    /// 429 that tells the client to try again in a second.
+    pub(crate) fn retry_soon(message: &str) -> Self {
+        let details = Details { retry_after_seconds: Some(1), ..Details::default() };
+        Self {
+            details: Some(Box::new(details)),
+            ..Self::new(429, Reason::TooManyRequests, message)
+        }
+    }
+
     /// 409: `pods "web" already exists`.
     #[must_use]
     pub fn already_exists(kind: Kind, name: &str) -> Self {
@@ -168,7 +188,8 @@ impl Status {
     /// 409 after a stale resourceVersion.
     #[must_use]
     pub fn modified(key: &ObjectKey) -> Self {
-        let detail = "the object has been modified; please apply your changes to the latest version and try again";
+        let detail = "the object has been modified; please apply your changes to the latest \
+            version and try again";
         Self::conflict(key.kind, &key.name, detail)
     }
 
@@ -194,6 +215,7 @@ impl Status {
             (_, "") => format!("{resource}{dot}{group} is forbidden: {detail}"),
             _ => format!("{resource}{dot}{group} \"{name}\" is forbidden: {detail}"),
         };
+
         let name = name.to_owned();
         let group = group.to_owned();
         let kind = resource.to_owned();
@@ -239,6 +261,7 @@ impl Status {
         if !self.message.is_empty() {
             value["message"] = json!(self.message);
         }
+
         // A successful deletion has no code. Source: `registry/generic/registry/store.go`,
         // `finalizeDelete`.
         if self.code != 200 {
@@ -247,6 +270,7 @@ impl Status {
         if !self.reason.as_str().is_empty() {
             value["reason"] = json!(self.reason.as_str());
         }
+
         if let Some(details) = &self.details {
             if let Some(token) = &details.continue_token {
                 value["metadata"] = json!({"continue": token});
@@ -260,7 +284,26 @@ impl Status {
                 value["details"] = details.to_value();
             }
         }
+
         value
+    }
+}
+
+/// Several messages as one. Source: `apimachinery/pkg/util/errors`, `Aggregate`.
+pub(crate) fn aggregate(messages: &[String]) -> String {
+    match messages {
+        [only] => only.clone(),
+        several => format!("[{}]", several.join(", ")),
+    }
+}
+
+/// `Deployment.apps`; for the core group, the kind alone.
+pub(crate) fn group_kind(kind: Kind) -> String {
+    let info = kind.info();
+    if info.group.is_empty() {
+        info.name.to_owned()
+    } else {
+        format!("{}.{}", info.name, info.group)
     }
 }
 
@@ -276,6 +319,7 @@ impl Details {
         for (field, text) in texts.into_iter().filter(|(_, text)| !text.is_empty()) {
             value[field] = json!(text);
         }
+
         if !self.causes.is_empty() {
             let cause = |one: &FieldCause| json!({"reason": one.reason, "message": one.message, "field": one.field});
             value["causes"] = self.causes.iter().map(cause).collect();

@@ -1,14 +1,15 @@
 //! Validation of the options of a write request, from the URL or from the body of a deletion.
 //!
 //! Source:
-//! `apimachinery/pkg/apis/meta/v1/validation/validation.go`, `Validate{Create,Update,Patch,Delete}Options`.
+//! `apimachinery/pkg/apis/meta/v1/validation/validation.go`,
+//! `Validate{Create,Update,Patch,Delete}Options`.
 
 use super::field_errors::Errors;
 use super::request::Verb;
 use super::status::Status;
 
 /// The longest name of a field manager. Source: `FieldManagerMaxLength`.
-const MANAGER_LENGTH_MAX: usize = 128;
+pub(crate) const MANAGER_LENGTH_MAX: usize = 128;
 /// In the order in which upstream lists them.
 const VALIDATIONS: [&str; 4] = ["", "Ignore", "Strict", "Warn"];
 const POLICIES: [&str; 4] = ["Foreground", "Background", "Orphan", "nil"];
@@ -39,6 +40,7 @@ impl WriteOptions<'_> {
             Verb::Delete | Verb::DeleteCollection => "DeleteOptions",
             Verb::Get | Verb::List | Verb::Watch => return Ok(()),
         };
+
         if name == "DeleteOptions" {
             self.check_propagation(&mut errors);
             self.check_dry_run(&mut errors);
@@ -49,10 +51,8 @@ impl WriteOptions<'_> {
                 errors.unsupported("fieldValidation", self.field_validation, &VALIDATIONS);
             }
         }
-        if errors.is_empty() {
-            return Ok(());
-        }
-        Err(Box::new(errors.into_invalid(&format!("{name}.meta.k8s.io"), "")))
+
+        errors.into_result(&format!("{name}.meta.k8s.io"))
     }
 
     fn check_propagation(&self, errors: &mut Errors) {

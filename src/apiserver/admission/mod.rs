@@ -36,6 +36,7 @@ use podlab_model::node::NodeExt;
 use podlab_model::{Kind, Meta, Object, Resource};
 
 use super::authorization::Authorizer;
+use super::registry::display_name;
 use super::request::{Request, Subresource, Verb};
 use super::status::Status;
 use super::storage_key;
@@ -77,6 +78,7 @@ pub(super) fn mutate(
     if !ctx.has_dynamic_admission() {
         return Ok(());
     }
+
     mutate_by_policies(object, old, ctx, built_in)?;
     webhook::mutate(object, old, ctx, built_in)
 }
@@ -105,6 +107,7 @@ fn mutate_built_in(
     if ctx.request.subresource != Subresource::None {
         return Ok(());
     }
+
     match (object, old) {
         (Object::Pod(pod), None) => {
             let pod = Arc::make_mut(pod);
@@ -137,6 +140,7 @@ fn mutate_built_in(
         (Object::PriorityClass(class), _) => priority::validate_class(class, ctx)?,
         _ => {}
     }
+
     Ok(())
 }
 
@@ -146,6 +150,7 @@ pub(super) fn validate(
     old: Option<&Object>,
     ctx: &mut AdmissionCtx<'_>,
 ) -> Result<(), Box<Status>> {
+    // The resources of an existing Pod change only by a resize.
     let limit_ranges_apply = match (object, old) {
         (Object::Pod(_), old) => old.is_none() || ctx.request.subresource == Subresource::Resize,
         (Object::PersistentVolumeClaim(_), old) => !old.is_some_and(|old| old.is_terminating()),
@@ -154,12 +159,14 @@ pub(super) fn validate(
     if limit_ranges_apply {
         limit_ranger::validate(object, ctx)?;
     }
+
     pod_security::validate(object, old, ctx)?;
     if let (Object::PersistentVolumeClaim(claim), Some(Object::PersistentVolumeClaim(old))) =
         (object, old)
     {
         persistent_volume_claim_resize::validate(claim, old, ctx)?;
     }
+
     if !ctx.has_dynamic_admission() {
         return Ok(());
     }
@@ -212,8 +219,10 @@ pub(super) fn validate_subresource(
     if !ctx.has_dynamic_admission() {
         return Ok(());
     }
+
     let (new, before) = new_and_old();
     let attrs = Attributes::for_subresource(ctx.request, new, before);
+    // Mutating webhooks see a connection too, but can only deny it.
     if ctx.request.subresource.is_upgraded() {
         webhook::consult_mutating(&attrs, old, ctx)?;
     }
@@ -273,16 +282,6 @@ pub(super) fn lookup<R: Resource>(
 pub(super) fn lookup_all<R: Resource>(store: &Store<Stored>, namespace: &str) -> Vec<Arc<R>> {
     let range = storage_key::range(R::KIND, namespace);
     store.iter(&range).filter_map(|entry| Stored::read_as::<R>(entry)).collect()
-}
-
-/// The name for error messages: the `generateName` prefix if the name has not been generated yet.
-fn display_name(meta: &podlab_model::metav1::ObjectMeta) -> &str {
-    use podlab_model::Meta;
-    if meta.name().is_empty() {
-        meta.generate_name.as_deref().unwrap_or_default()
-    } else {
-        meta.name()
-    }
 }
 
 fn is_create(request: &Request) -> bool {

@@ -2,6 +2,7 @@
 //!
 //! Source: `plugin/pkg/admission/priority/admission.go`.
 
+use crate::registry::SYSTEM_CLASSES;
 use crate::request::{Request, Verb};
 use crate::status::Status;
 use podlab_model::scheduling::PriorityClass;
@@ -10,45 +11,44 @@ use podlab_model::{Kind, Meta, Pod};
 use super::{AdmissionCtx, display_name, lookup, lookup_all};
 
 const DEFAULT_PREEMPTION_POLICY: &str = "PreemptLowerPriority";
-/// The classes that every cluster has. Source: `pkg/apis/scheduling/v1/helpers.go`.
-const SYSTEM_CLASSES: [&str; 2] = ["system-node-critical", "system-cluster-critical"];
 
 pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
-    let class_name = pod.spec.priority_class_name.clone().filter(|name| !name.is_empty());
-    let (value, policy, class) = match class_name {
-        Some(name) => match lookup::<PriorityClass>(ctx.store, "", &name) {
-            Some(class) => (class.value.unwrap_or(0), class.preemption_policy.clone(), None),
-            None => {
-                let reason = format!("no PriorityClass with name {name} was found");
-                return Err(Box::new(Status::forbidden(
-                    Kind::Pod,
-                    display_name(&pod.metadata),
-                    &reason,
-                )));
-            }
-        },
-        None => match default_class(ctx) {
-            Some(class) => (
-                class.value.unwrap_or(0),
-                class.preemption_policy.clone(),
-                Some(class.metadata.name().to_owned()),
-            ),
-            None => (0, None, None),
+    let forbidden = |reason: String| {
+        Box::new(Status::forbidden(Kind::Pod, display_name(&pod.metadata), &reason))
+    };
+
+    let class = match pod.spec.priority_class_name.as_deref().unwrap_or_default() {
+        "" => default_class(ctx),
+        name => match lookup::<PriorityClass>(ctx.store, "", name) {
+            None => return Err(forbidden(format!("no PriorityClass with name {name} was found"))),
+            found => found,
         },
     };
+    let class = class.as_deref();
+    let value = class.and_then(|class| class.value).unwrap_or(0);
+    let policy = class
+        .and_then(|class| class.preemption_policy.as_deref())
+        .unwrap_or(DEFAULT_PREEMPTION_POLICY);
+
+    // A Pod may repeat what its class says, but not contradict it.
     if let Some(given) = pod.spec.priority.filter(|given| *given != value) {
-        let reason = format!(
-            "the integer value of priority ({given}) must not be provided in pod spec; priority admission controller \
-             computed {value} from the given PriorityClass name"
-        );
-        return Err(Box::new(Status::forbidden(Kind::Pod, display_name(&pod.metadata), &reason)));
+        return Err(forbidden(format!(
+            "the integer value of priority ({given}) must not be provided in pod spec; priority \
+             admission controller computed {value} from the given PriorityClass name"
+        )));
     }
+    if let Some(given) = pod.spec.preemption_policy.as_deref().filter(|given| *given != policy) {
+        return Err(forbidden(format!(
+            "the string value of PreemptionPolicy ({given}) must not be provided in pod spec; \
+             priority admission controller computed {policy} from the given PriorityClass name"
+        )));
+    }
+
     let spec = pod.spec_mut();
     spec.priority = Some(value);
-    spec.preemption_policy
-        .get_or_insert_with(|| policy.unwrap_or_else(|| DEFAULT_PREEMPTION_POLICY.into()));
-    if class.is_some() {
-        spec.priority_class_name = class;
+    spec.preemption_policy = Some(policy.into());
+    if let Some(class) = class {
+        spec.priority_class_name = Some(class.metadata.name().to_owned());
     }
     Ok(())
 }
@@ -62,6 +62,7 @@ pub(super) fn validate_class(
     {
         return Ok(());
     }
+
     match default_class(ctx).filter(|default| default.metadata.name() != class.metadata.name()) {
         None => Ok(()),
         Some(default) => {
@@ -76,7 +77,9 @@ pub(super) fn validate_class(
 
 /// Source: `pkg/registry/scheduling/priorityclass/storage/storage.go`, `Delete`.
 pub(super) fn admit_delete(request: &Request) -> Result<(), Box<Status>> {
-    if request.kind == Kind::PriorityClass && SYSTEM_CLASSES.contains(&&*request.name) {
+    if request.kind == Kind::PriorityClass
+        && SYSTEM_CLASSES.iter().any(|(name, ..)| **name == *request.name)
+    {
         let reason = "this is a system priority class and cannot be deleted";
         return Err(Box::new(Status::forbidden(Kind::PriorityClass, &request.name, reason)));
     }

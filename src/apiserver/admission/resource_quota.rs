@@ -7,13 +7,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_model::core::{Container, ResourceQuota};
+use podlab_model::core::{Container, PodSpec, ResourceQuota};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::{Kind, Meta, Object, Quantity};
 
 pub use super::quota_scopes::applies;
 pub use super::quota_usage::{Usage, usage_of};
 use super::{AdmissionCtx, lookup_all};
+use crate::pod_totals;
 
 /// The usage that a write adds to one quota.
 #[derive(Clone, Debug)]
@@ -36,19 +37,22 @@ pub(crate) fn charges(
     {
         return Ok(Vec::new());
     }
+
     let quotas = lookup_all::<ResourceQuota>(ctx.store, &ctx.request.namespace);
     if quotas.is_empty() {
         return Ok(Vec::new());
     }
+
     let usage = usage_of(object);
     let before = old.map(usage_of).unwrap_or_default();
     let mut charges = Vec::new();
     for quota in quotas.iter().filter(|quota| applies(quota, object)) {
+        // The status counts, not the spec: until the controller has filled it in, usage is unknown.
         let hard = quota.status.as_ref().and_then(|status| status.hard.as_ref());
         let Some(hard) = hard.filter(|hard| !hard.is_empty()) else {
-            if limits_any(quota, &usage) {
-                let resources =
-                    limited_usage(quota.spec.as_ref().and_then(|spec| spec.hard.as_ref()), &usage);
+            let resources =
+                limited_usage(quota.spec.as_ref().and_then(|spec| spec.hard.as_ref()), &usage);
+            if !resources.is_empty() {
                 let names: Vec<_> = resources.keys().map(String::as_str).collect();
                 return Err(format!(
                     "status unknown for quota: {}, resources: {}",
@@ -58,7 +62,10 @@ pub(crate) fn charges(
             }
             continue;
         };
+
         check_required(quota, hard, object)?;
+
+        // An update is charged only for what it adds. The controller gives back what it frees.
         let mut delta = limited_usage(Some(hard), &usage);
         for (resource, amount) in &mut delta {
             if let Some(before) = before.get(resource) {
@@ -72,6 +79,7 @@ pub(crate) fn charges(
             charges.push(charge);
         }
     }
+
     Ok(charges)
 }
 
@@ -87,29 +95,34 @@ pub(crate) fn apply_charge(
     let status = charged.status.get_or_insert_default();
     let hard = status.hard.clone().unwrap_or_default();
     let used = status.used.get_or_insert_default();
-    let mut exceeded = Vec::new();
+
+    // One `resource=amount` in each list for every resource that is over its limit.
+    let mut requested = Vec::new();
+    let mut in_use = Vec::new();
+    let mut limited = Vec::new();
     for (resource, delta) in &charge.delta {
         let current = amount(used, resource).unwrap_or(Quantity::ZERO);
         let total = current + *delta;
         if let Some(limit) = amount(&hard, resource)
             && total > limit
         {
-            exceeded.push((resource, *delta, current, limit));
+            requested.push(format!("{resource}={delta}"));
+            in_use.push(format!("{resource}={current}"));
+            limited.push(format!("{resource}={limit}"));
         }
         used.insert(resource.clone(), WireQuantity(total.to_string()));
     }
-    if exceeded.is_empty() {
+
+    if requested.is_empty() {
         return Ok(charged);
     }
-    let list = |pick: fn(&(&String, Quantity, Quantity, Quantity)) -> Quantity| {
-        exceeded.iter().map(|one| format!("{}={}", one.0, pick(one))).collect::<Vec<_>>().join(",")
-    };
+
     Err(format!(
         "exceeded quota: {}, requested: {}, used: {}, limited: {}",
         quota.metadata.name(),
-        list(|one| one.1),
-        list(|one| one.2),
-        list(|one| one.3)
+        requested.join(","),
+        in_use.join(","),
+        limited.join(",")
     ))
 }
 
@@ -126,18 +139,18 @@ fn limited_usage(hard: Option<&BTreeMap<String, WireQuantity>>, usage: &Usage) -
         .collect()
 }
 
-fn limits_any(quota: &ResourceQuota, usage: &Usage) -> bool {
-    !limited_usage(quota.spec.as_ref().and_then(|spec| spec.hard.as_ref()), usage).is_empty()
-}
-
-/// A quota on requests or limits requires every container to specify them. Source:
-/// `podEvaluator.Constraints`.
+/// A quota on requests or limits requires every container to specify them, unless the Pod has
+/// resources of its own. Source: `podEvaluator.Constraints`.
 fn check_required(
     quota: &ResourceQuota,
     hard: &BTreeMap<String, WireQuantity>,
     object: &Object,
 ) -> Result<(), String> {
     let Object::Pod(pod) = object else { return Ok(()) };
+    if has_pod_level_resources(&pod.spec) {
+        return Ok(());
+    }
+
     let mut missing: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for container in pod.spec.containers.iter().chain(pod.spec.init_containers.iter().flatten()) {
         for resource in hard
@@ -150,12 +163,19 @@ fn check_required(
     if missing.is_empty() {
         return Ok(());
     }
+
     let details = missing.iter_mut().map(|(resource, containers)| {
         containers.sort_unstable();
         format!("{resource} for: {}", containers.join(","))
     });
     let details: Vec<_> = details.collect();
     Err(format!("failed quota: {}: must specify {}", quota.metadata.name(), details.join("; ")))
+}
+
+/// Source: `IsPodLevelResourcesSet`.
+fn has_pod_level_resources(spec: &PodSpec) -> bool {
+    let lists = spec.resources.iter().flat_map(|all| all.requests.iter().chain(&all.limits));
+    lists.flat_map(BTreeMap::keys).any(|name| pod_totals::is_pod_level(name))
 }
 
 fn must_be_specified(resource: &str) -> bool {

@@ -19,10 +19,12 @@ impl TokenFile {
             let columns = columns(line);
             let [token, name, uid, rest @ ..] = columns.as_slice() else {
                 return Err(format!(
-                    "token file '{path}' must have at least 3 columns (token, user name, user uid), found {}",
+                    "token file '{path}' must have at least 3 columns (token, user name, user \
+                     uid), found {}",
                     columns.len()
                 ));
             };
+
             let listed = rest.iter().take(1).flat_map(|groups| groups.split(','));
             let groups: Vec<&str> = listed.chain([User::AUTHENTICATED]).collect();
             if !token.is_empty() {

@@ -175,24 +175,28 @@ impl Authorizer {
         if self.allowed.get(&address).is_some_and(|(_, allowed)| allowed.contains(&action)) {
             return Ok(());
         }
+
         let attributes = Attributes::from_request(request, user);
+        // Kubelets are mostly allowed by the Node mode, so they do not cause the index to be built.
         if self.index.is_none()
             && self.options.modes.contains(&Mode::Rbac)
             && node::node_identity(user).is_none()
         {
             self.index = Some(self.index(store));
         }
+
         self.authorize(&attributes, store)?;
+
+        // A webhook's answers expire, so nothing is cached while there is one.
         if self.options.webhook.is_none() && self.is_unconditional(&attributes) {
             if self.allowed.len() >= CACHED_USERS_MAX {
                 self.allowed.clear();
             }
-            self.allowed
-                .entry(address)
-                .or_insert_with(|| (Arc::clone(user), Vec::new()))
-                .1
-                .push(action);
+            let (_, actions) =
+                self.allowed.entry(address).or_insert_with(|| (Arc::clone(user), Vec::new()));
+            actions.push(action);
         }
+
         Ok(())
     }
 
@@ -229,6 +233,7 @@ impl Authorizer {
         if attributes.user.is_in(User::MASTERS) {
             return (Decision::Allow, String::new());
         }
+
         let mut reasons = Vec::new();
         for mode in &self.options.modes {
             let Opinion { decision, reason, .. } = self.opinion(*mode, attributes, store);
@@ -237,6 +242,7 @@ impl Authorizer {
             }
             reasons.extend(Some(reason).filter(|reason| !reason.is_empty()));
         }
+
         (Decision::NoOpinion, reasons.join("\n"))
     }
 
@@ -261,13 +267,20 @@ impl Authorizer {
         attributes: &Attributes<'_>,
         store: &Store<Stored>,
     ) -> Vec<Opinion> {
-        let mut is_decided = attributes.user.is_in(User::MASTERS);
-        let asked = self.options.modes.iter().map_while(|mode| {
-            let opinion = (!is_decided).then(|| self.opinion(*mode, attributes, store))?;
-            is_decided = matches!(opinion.decision, Some(Decision::Allow | Decision::Deny));
-            Some(opinion)
-        });
-        asked.collect()
+        if attributes.user.is_in(User::MASTERS) {
+            return Vec::new();
+        }
+
+        let mut opinions = Vec::new();
+        for mode in &self.options.modes {
+            let opinion = self.opinion(*mode, attributes, store);
+            let is_decided = matches!(opinion.decision, Some(Decision::Allow | Decision::Deny));
+            opinions.push(opinion);
+            if is_decided {
+                break;
+            }
+        }
+        opinions
     }
 
     /// The `spec` of the review to send, if the chain reaches the webhook and has no valid answer
@@ -315,6 +328,7 @@ impl Authorizer {
         {
             return Ok(());
         }
+
         rbac::escalation::check(object, old, request, self, store)
     }
 }

@@ -2,7 +2,8 @@
 //! with its endpoints, roles and bindings. The cluster creates them through the ordinary pipeline.
 //!
 //! Source:
-//! `pkg/controlplane/controller/{systemnamespaces,kubernetesservice}`, `pkg/registry/scheduling/rest/storage_scheduling.go`.
+//! `pkg/controlplane/controller/{systemnamespaces,kubernetesservice}`,
+//! `pkg/registry/scheduling/rest/storage_scheduling.go`.
 
 mod policy;
 
@@ -42,11 +43,13 @@ pub fn bootstrap_objects(servers: &[IpAddr]) -> Vec<Object> {
             ..PriorityClass::default()
         })
     }));
+
     objects.push(api_service().into());
     if !servers.is_empty() {
         objects.push(api_endpoints(servers).into());
         objects.push(api_slice(servers).into());
     }
+
     objects.extend(policy::objects().iter().cloned());
     objects
 }
@@ -79,6 +82,7 @@ fn api_endpoints(servers: &[IpAddr]) -> Endpoints {
         ports: Some(vec![port]),
         ..EndpointSubset::default()
     };
+
     let metadata = api_meta(&[("endpointslice.kubernetes.io/skip-mirror", "true")]);
     Endpoints { metadata, subsets: Some(vec![subset]) }
 }
@@ -95,6 +99,7 @@ fn api_slice(servers: &[IpAddr]) -> EndpointSlice {
         protocol: Some("TCP".into()),
         ..discovery::EndpointPort::default()
     };
+
     EndpointSlice {
         metadata: api_meta(&[("kubernetes.io/service-name", API_SERVICE_NAME)]),
         address_type: "IPv4".into(),
@@ -119,5 +124,6 @@ fn api_service() -> Service {
         ports: Some(vec![port]),
         ..ServiceSpec::default()
     };
+
     Service { metadata: api_meta(&labels), spec: Some(spec), status: None }
 }

@@ -1,7 +1,8 @@
 //! The RBAC bootstrap policy: the default roles and bindings.
 //!
 //! Source:
-//! `plugin/pkg/auth/authorizer/rbac/bootstrappolicy`; the data is in `assets/kubernetes/bootstrap-policy.yaml`.
+//! `plugin/pkg/auth/authorizer/rbac/bootstrappolicy`; the data is in
+//! `assets/kubernetes/bootstrap-policy.yaml`.
 
 use std::sync::OnceLock;
 
@@ -64,13 +65,13 @@ struct BindingEntry {
 /// Each role precedes its bindings.
 pub(super) fn objects() -> &'static [Object] {
     static OBJECTS: OnceLock<Vec<Object>> = OnceLock::new();
-    OBJECTS.get_or_init(|| parse_policy().map(|policy| policy.objects()).unwrap_or_default())
+    OBJECTS.get_or_init(|| parse_policy().objects())
 }
 
-/// A test ensures that this succeeds.
-fn parse_policy() -> Option<Policy> {
-    let documents = yaml::read("bootstrap-policy.yaml", POLICY_YAML).ok()?;
-    podlab_model::from_value(documents.into_iter().next()?.value).ok()
+fn parse_policy() -> Policy {
+    let mut documents =
+        yaml::read("bootstrap-policy.yaml", POLICY_YAML).expect("the asset is YAML");
+    podlab_model::from_value(documents.remove(0).value).expect("the asset holds a policy")
 }
 
 impl Policy {
@@ -80,6 +81,8 @@ impl Policy {
         for role in self.cluster_roles {
             objects.push(role.cluster_role().into());
         }
+
+        // Each controller has a ServiceAccount of its name, bound to its role.
         for mut role in self.controllers {
             let account = std::mem::take(&mut role.name);
             role.name = format!("{CONTROLLER_ROLE_PREFIX}{account}");
@@ -94,11 +97,13 @@ impl Policy {
             bindings.push(BindingEntry { name, namespace: None, role: None, subjects });
             objects.push(role.cluster_role().into());
         }
+
         objects.extend(self.roles.into_iter().map(|role| Object::from(role.role())));
         let bindings = self.cluster_role_bindings.into_iter().chain(bindings);
         objects.extend(bindings.map(|binding| Object::from(binding.cluster_binding())));
         objects
             .extend(self.role_bindings.into_iter().map(|binding| Object::from(binding.binding())));
+
         let driver_roles: Vec<Object> =
             self.driver.into_iter().map(|role| role.cluster_role().into()).collect();
         let driver_bindings =
@@ -106,6 +111,7 @@ impl Policy {
         objects.extend(
             driver_roles.into_iter().chain(driver_bindings).map(without_bootstrap_metadata),
         );
+
         objects
     }
 }
@@ -119,6 +125,7 @@ impl RoleEntry {
                 .get_or_insert_default()
                 .insert(format!("{AGGREGATE_LABEL_PREFIX}{target}"), "true".into());
         }
+
         let aggregation_rule = self.aggregates.map(|target| {
             let labels = [(format!("{AGGREGATE_LABEL_PREFIX}{target}"), "true".to_owned())].into();
             let selector = LabelSelector { match_labels: Some(labels), ..LabelSelector::default() };
@@ -157,7 +164,8 @@ impl BindingEntry {
 /// The driver's objects are not part of upstream's policy, so they lack its label and annotation.
 fn without_bootstrap_metadata(mut object: Object) -> Object {
     let metadata = object.meta_mut();
-    (metadata.labels, metadata.annotations) = (None, None);
+    metadata.labels = None;
+    metadata.annotations = None;
     object
 }
 
@@ -179,7 +187,6 @@ mod tests {
 
     #[test]
     fn the_policy_can_be_read_and_holds_what_every_cluster_has() {
-        assert!(parse_policy().is_some());
         let named = |kind: Kind, name: &str| {
             objects().iter().any(|object| object.kind() == kind && object.name() == name)
         };

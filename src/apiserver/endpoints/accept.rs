@@ -69,8 +69,8 @@ impl Accept {
         let others: Vec<&str> =
             header.split(',').filter(|range| !range.contains("as=Table")).collect();
         if others.is_empty() {
-            let message = "only the following media types are accepted: application/json, application/yaml, \
-                           application/vnd.kubernetes.protobuf";
+            let message = "only the following media types are accepted: application/json, \
+                application/yaml, application/vnd.kubernetes.protobuf";
             return Err(Box::new(Status::new(406, Reason::NotAcceptable, message)));
         }
         Ok(Self::parse(&others.join(",")))
@@ -83,11 +83,13 @@ impl Accept {
             "application/yaml" => Encoding::Yaml,
             _ => return None,
         };
+
         let parameters: Vec<&str> = parts.collect();
         let value = |name: &str| {
             parameters.iter().find_map(|one| one.strip_prefix(name)?.strip_prefix('='))
         };
         let is_meta = value("g") == Some("meta.k8s.io") && value("v") == Some("v1");
+
         let representation = match value("as") {
             None => Representation::Object,
             Some("Table") if is_meta => Representation::Table,

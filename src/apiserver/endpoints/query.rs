@@ -5,10 +5,11 @@
 
 use std::sync::Arc;
 
+use crate::field_errors::Errors;
 use crate::request::VersionMatch;
 use crate::{
-    DeleteOptions, Details, ExecOptions, FieldCause, FieldValidation, LogOptions, Options,
-    Propagation, Reason, Status, Verb, WriteOptions,
+    DeleteOptions, ExecOptions, FieldValidation, LogOptions, Options, Propagation, Status, Verb,
+    WriteOptions,
 };
 
 use super::path::percent_decode;
@@ -69,6 +70,7 @@ impl Query {
         if !matches!(verb, Verb::Delete | Verb::DeleteCollection) {
             self.validate_write_options(verb)?;
         }
+
         let field_validation = match self.get("fieldValidation").unwrap_or_default() {
             "Ignore" => FieldValidation::Ignore,
             "Strict" => FieldValidation::Strict,
@@ -80,11 +82,13 @@ impl Query {
                 // Only lists prefix the message; watches report just the field error.
                 let what = if verb == Verb::List { "invalid resource version: " } else { "" };
                 let why = format!(
-                    "{what}resourceVersion: Invalid value: \"{text}\": strconv.ParseUint: parsing \"{text}\": invalid syntax"
+                    "{what}resourceVersion: Invalid value: \"{text}\": strconv.ParseUint: parsing \
+                     \"{text}\": invalid syntax"
                 );
                 Box::new(Status::bad_request(why))
             })?),
         };
+
         Ok(Options {
             label_selector: self.text("labelSelector"),
             field_selector: self.text("fieldSelector"),
@@ -128,16 +132,9 @@ impl Query {
             "Exact" => Ok(Some(VersionMatch::Exact)),
             "NotOlderThan" => Ok(Some(VersionMatch::NotOlderThan)),
             other => {
-                let supported = "supported values: \"Exact\", \"NotOlderThan\", \"\"";
-                let message = format!("Unsupported value: \"{other}\": {supported}");
-                let field = "resourceVersionMatch".to_owned();
-                let why = format!("ListOptions.meta.k8s.io \"\" is invalid: {field}: {message}");
-                let cause = FieldCause { reason: "FieldValueNotSupported".into(), message, field };
-                let group = "meta.k8s.io".into();
-                let kind = "ListOptions".into();
-                let details = Details { group, kind, causes: vec![cause], ..Details::default() };
-                let status = Status::new(422, Reason::Invalid, why);
-                Err(Box::new(Status { details: Some(Box::new(details)), ..status }))
+                let mut errors = Errors::default();
+                errors.unsupported("resourceVersionMatch", other, &["Exact", "NotOlderThan", ""]);
+                Err(Box::new(errors.into_invalid("ListOptions.meta.k8s.io", "")))
             }
         }
     }

@@ -64,29 +64,28 @@ pub(super) struct Flow {
 }
 
 impl Configuration {
+    /// `None` while flow control is off.
     pub(super) fn load(store: &Store<Stored>, limits: Limits) -> Option<Self> {
         if !limits.has_fairness {
-            let limited = [(READ_ONLY, limits.read_only), (MUTATING, limits.mutating)]
-                .into_iter()
-                .filter(|(_, seats)| *seats > 0);
-            let levels = limited.map(|(name, seats)| {
-                (name.into(), Capacity { seats: seats.into(), ..Capacity::default() })
-            });
-            return Some(Self { schemas: None, levels: levels.collect() });
+            return Some(Self::without_fairness(limits));
         }
         if limits == Limits::default()
-            && store.iter(&storage_key::range(Kind::FlowSchema, "")).next().is_none()
+            && store.count(&storage_key::range(Kind::FlowSchema, "")) == 0
         {
             return None;
         }
+
+        // A schema whose level does not exist matches nothing.
         let levels = in_force::<PriorityLevelConfiguration>(store);
-        let specs = in_force::<FlowSchema>(store)
+        let mut schemas: Vec<_> = in_force::<FlowSchema>(store)
             .into_iter()
-            .filter_map(|(name, schema)| Some((name, schema.spec.clone()?)));
-        let mut schemas: Vec<_> = specs
+            .filter_map(|(name, schema)| Some((name, schema.spec.clone()?)))
             .filter(|(_, spec)| levels.contains_key(&*spec.priority_level_configuration.name))
             .collect();
+        // The sort is stable, so schemas of equal precedence stay in order of their names.
         schemas.sort_by_key(|(_, spec)| spec.matching_precedence);
+
+        // The seats are divided among the limited levels by their shares.
         let limited = levels
             .iter()
             .filter_map(|(name, level)| Some((name, level.spec.as_ref()?.limited.as_ref()?)));
@@ -95,7 +94,19 @@ impl Configuration {
         let levels = limited
             .map(|(name, level)| (Arc::clone(name), capacity(level, limits.total(), shares)))
             .collect();
+
         Some(Self { schemas: Some(schemas), levels })
+    }
+
+    /// Two levels without queues. A limit of zero means no limit.
+    fn without_fairness(limits: Limits) -> Self {
+        let mut levels = BTreeMap::new();
+        for (name, seats) in [(READ_ONLY, limits.read_only), (MUTATING, limits.mutating)] {
+            if seats > 0 {
+                levels.insert(name.into(), Capacity { seats: seats.into(), ..Capacity::default() });
+            }
+        }
+        Self { schemas: None, levels }
     }
 
     /// `None` if the request is exempt.
@@ -103,9 +114,12 @@ impl Configuration {
         let level = |name: &str| self.levels.get_key_value(name).map(|(name, _)| Arc::clone(name));
         let Some(schemas) = &self.schemas else {
             let level = level(if request.is_read_only() { READ_ONLY } else { MUTATING })?;
+            // The plain limits spare watches, and administrators, who must be able to end an
+            // overload.
             let is_limited = request.verb != "watch" && !request.user.is_in(User::MASTERS);
             return is_limited.then(|| Flow { schema: Arc::default(), level, id: String::new() });
         };
+
         let (name, spec) = schemas
             .iter()
             .find(|(_, spec)| spec.rules.iter().flatten().any(|rule| matches(rule, request)))?;
@@ -115,6 +129,7 @@ impl Configuration {
                 Some("ByNamespace") => request.namespace,
                 _ => "",
             };
+
         Some(Flow {
             level: level(&spec.priority_level_configuration.name)?,
             schema: Arc::clone(name),
@@ -183,6 +198,7 @@ fn covers(rule: &ResourcePolicyRule, request: &Attributes<'_>) -> bool {
         "" => rule.cluster_scope == Some(true),
         namespace => has(rule.namespaces.as_deref().unwrap_or_default(), namespace),
     };
+
     is_in_scope
         && has(&rule.verbs, request.verb)
         && has(&rule.api_groups, request.group)

@@ -22,7 +22,7 @@ use podlab_etcd::Store;
 
 use crate::authorization::Attributes;
 use crate::effect::Inbound;
-use crate::status::{Details, Reason, Status};
+use crate::status::Status;
 use crate::stored::Stored;
 use configuration::Configuration;
 use work::Work;
@@ -119,6 +119,7 @@ impl FlowControl {
         if !self.is_current {
             self.reload(store, now);
         }
+
         let request = &inbound.request;
         // Long-running requests such as exec are not limited.
         let configuration =
@@ -128,11 +129,13 @@ impl FlowControl {
         else {
             return Ok(Some(inbound));
         };
+
         let level = self.levels.get_mut(&flow.level).expect("every limited level has been loaded");
         let work = Work::estimate(request, store, self.limits, level.seats());
         let usage = self.usage.entry(Arc::clone(&request.user.name)).or_default();
         usage.schema = flow.schema;
         usage.last_list = work.objects.unwrap_or(usage.last_list);
+
         if level.offer(inbound, work, &flow.id, now) {
             return Ok(None);
         }
@@ -177,7 +180,5 @@ impl FlowControl {
 /// As client-go words the server's plain-text response.
 fn too_many_requests() -> Box<Status> {
     let message = "the server has received too many requests and has asked us to try again later";
-    let mut status = Status::new(429, Reason::TooManyRequests, message);
-    status.details = Some(Box::new(Details { retry_after_seconds: Some(1), ..Details::default() }));
-    Box::new(status)
+    Box::new(Status::retry_soon(message))
 }

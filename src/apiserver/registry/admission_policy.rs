@@ -4,14 +4,13 @@
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::admissionregistration::{
-    MatchResources, MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding,
+    MatchResources, MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding, Mutation,
     ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding,
 };
 use podlab_model::cel;
 use podlab_model::cel::type_check::{self, Declarations};
 
 use super::Strategy;
-use super::pod_spec::validate_one_of;
 
 fn default_match(resources: &mut MatchResources) {
     resources.match_policy.get_or_insert_with(|| "Equivalent".into());
@@ -83,12 +82,7 @@ impl Strategy for ValidatingAdmissionPolicy {
 
     fn validate(&self, errors: &mut Errors) {
         let spec = self.spec.clone().unwrap_or_default();
-        validate_one_of(
-            spec.failure_policy.as_deref(),
-            &["Fail", "Ignore"],
-            "spec.failurePolicy",
-            errors,
-        );
+        errors.one_of("spec.failurePolicy", spec.failure_policy.as_deref(), &["Fail", "Ignore"]);
         match &spec.match_constraints {
             None => errors.required("spec.matchConstraints", ""),
             Some(_) if !has_rules(spec.match_constraints.as_ref()) => {
@@ -96,6 +90,7 @@ impl Strategy for ValidatingAdmissionPolicy {
             }
             Some(_) => {}
         }
+
         let mut declared =
             Declarations { has_params: spec.param_kind.is_some(), ..Declarations::default() };
         for (index, one) in spec.match_conditions.iter().flatten().enumerate() {
@@ -111,18 +106,21 @@ impl Strategy for ValidatingAdmissionPolicy {
                 errors.required(format_args!("{field}.name"), "");
             }
         }
+
         // A variable may refer to earlier ones.
         for (index, one) in spec.variables.iter().flatten().enumerate() {
             let field = format_args!("spec.variables[{index}].expression");
             let actual = validate_expression_type(&one.expression, None, &declared, field, errors);
             declared.variables.insert(one.name.as_str(), actual.unwrap_or_else(|| "dyn".into()));
         }
+
         let validations = spec.validations.as_deref().unwrap_or_default();
         if validations.is_empty() && spec.audit_annotations.as_ref().is_none_or(Vec::is_empty) {
             let detail = "validations or auditAnnotations must contain at least one item";
             errors.required("spec.validations", detail);
             errors.required("spec.auditAnnotations", detail);
         }
+
         for (index, one) in validations.iter().enumerate() {
             let field = format!("spec.validations[{index}]");
             if one.expression.trim().is_empty() {
@@ -146,6 +144,7 @@ impl Strategy for ValidatingAdmissionPolicy {
                 );
             }
         }
+
         for (index, one) in spec.audit_annotations.iter().flatten().enumerate() {
             let field = format_args!("spec.auditAnnotations[{index}].valueExpression");
             validate_expression_type(&one.value_expression, None, &declared, field, errors);
@@ -167,58 +166,21 @@ impl Strategy for MutatingAdmissionPolicy {
 
     fn validate(&self, errors: &mut Errors) {
         let spec = self.spec.clone().unwrap_or_default();
-        validate_one_of(
-            spec.failure_policy.as_deref(),
-            &["Fail", "Ignore"],
-            "spec.failurePolicy",
-            errors,
-        );
+        errors.one_of("spec.failurePolicy", spec.failure_policy.as_deref(), &["Fail", "Ignore"]);
         if spec.match_constraints.is_none() {
             errors.required("spec.matchConstraints", "");
         }
         if spec.mutations.as_ref().is_none_or(Vec::is_empty) {
             errors.required("spec.mutations", "mutations must contain at least one item");
         }
+
         let policies = &["Never", "IfNeeded"];
-        validate_one_of(
-            spec.reinvocation_policy.as_deref(),
-            policies,
-            "spec.reinvocationPolicy",
-            errors,
-        );
+        errors.one_of("spec.reinvocationPolicy", spec.reinvocation_policy.as_deref(), policies);
+
         for (index, one) in spec.mutations.iter().flatten().enumerate() {
-            let types = &["ApplyConfiguration", "JSONPatch"];
-            validate_one_of(
-                Some(&one.patch_type),
-                types,
-                format_args!("spec.mutations[{index}].patchType"),
-                errors,
-            );
-            let (field, source) = match one.patch_type.as_str() {
-                "ApplyConfiguration" => (
-                    "applyConfiguration",
-                    one.apply_configuration.as_ref().map(|it| &it.expression),
-                ),
-                "JSONPatch" => ("jsonPatch", one.json_patch.as_ref().map(|it| &it.expression)),
-                _ => continue,
-            };
-            let path = format!("spec.mutations[{index}].{field}");
-            match source {
-                None => errors.required(
-                    &path,
-                    &format!("must be specified when patchType is {}", one.patch_type),
-                ),
-                Some(source) => {
-                    match source.as_deref().map(str::trim).filter(|source| !source.is_empty()) {
-                        None => errors
-                            .required(format!("{path}.expression"), "expression is not specified"),
-                        Some(source) => {
-                            validate_expression(source, format_args!("{path}.expression"), errors)
-                        }
-                    }
-                }
-            }
+            validate_mutation(one, &format!("spec.mutations[{index}]"), errors);
         }
+
         for (index, one) in spec.variables.iter().flatten().enumerate() {
             validate_expression(
                 &one.expression,
@@ -236,6 +198,32 @@ impl Strategy for MutatingAdmissionPolicy {
     }
 }
 
+fn validate_mutation(mutation: &Mutation, field: &str, errors: &mut Errors) {
+    // The patch type says which of the two fields must hold the expression.
+    let patch_type = mutation.patch_type.as_str();
+    let (name, patch) = match patch_type {
+        "ApplyConfiguration" => {
+            ("applyConfiguration", mutation.apply_configuration.as_ref().map(|it| &it.expression))
+        }
+        "JSONPatch" => ("jsonPatch", mutation.json_patch.as_ref().map(|it| &it.expression)),
+        other => {
+            let types = ["ApplyConfiguration", "JSONPatch"];
+            return errors.unsupported(format_args!("{field}.patchType"), other, &types);
+        }
+    };
+
+    let field = format!("{field}.{name}");
+    let Some(expression) = patch else {
+        return errors
+            .required(field, &format!("must be specified when patchType is {patch_type}"));
+    };
+
+    match expression.as_deref().unwrap_or_default().trim() {
+        "" => errors.required(format_args!("{field}.expression"), "expression is not specified"),
+        source => validate_expression(source, format_args!("{field}.expression"), errors),
+    }
+}
+
 impl Strategy for ValidatingAdmissionPolicyBinding {
     has_generation!();
 
@@ -250,21 +238,22 @@ impl Strategy for ValidatingAdmissionPolicyBinding {
         if spec.policy_name.is_empty() {
             errors.required("spec.policyName", "");
         }
+
         let actions = &spec.validation_actions;
         if actions.is_empty() {
             errors.required("spec.validationActions", "at least one validation action is required");
         }
         for (index, action) in actions.iter().enumerate() {
-            validate_one_of(
+            errors.one_of(
+                format_args!("spec.validationActions[{index}]"),
                 Some(action),
                 &["Audit", "Deny", "Warn"],
-                format_args!("spec.validationActions[{index}]"),
-                errors,
             );
         }
+
         if ["Deny", "Warn"].iter().all(|action| actions.iter().any(|one| one == action)) {
-            let detail = "must not contain both Deny and Warn (repeating the same validation failure information in the API \
-                          response and headers serves no purpose)";
+            let detail = "must not contain both Deny and Warn (repeating the same validation \
+                failure information in the API response and headers serves no purpose)";
             errors.invalid("spec.validationActions", serde_json::json!(actions), detail);
         }
     }

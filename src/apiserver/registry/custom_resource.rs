@@ -14,8 +14,8 @@ use podlab_model::{CustomObject, Resource};
 use super::{Strategy, custom_rules, schema_validation};
 
 /// Reported when schema errors prevent the evaluation of CEL rules.
-const NOT_CHECKED: &str = "some validation rules were not checked because the object was invalid; correct the existing errors \
-                           to complete validation";
+const NOT_CHECKED: &str = "some validation rules were not checked because the object was invalid; \
+    correct the existing errors to complete validation";
 
 impl Strategy for CustomObject {
     const HAS_GENERATION: bool = true;
@@ -55,7 +55,7 @@ impl Strategy for CustomObject {
         let root = Value::Object(self.fields.clone());
         schema_validation::check(&root, schema, errors);
         if can_evaluate_rules(schema, errors) {
-            custom_rules::check(&self.to_value(), None, schema, errors);
+            custom_rules::check(&self.to_value(), schema, errors);
         }
     }
 
@@ -74,6 +74,7 @@ impl Strategy for CustomObject {
             }
             fields
         };
+
         compared_fields(self) != compared_fields(old)
     }
 }
@@ -83,12 +84,14 @@ pub(super) fn validate_status(object: &CustomObject, old: &CustomObject, errors:
     let (Some(status), Some(inner)) = (object.fields.get("status"), field(schema, "status")) else {
         return;
     };
+
     // The status is validated on its own, so paths inside the messages are relative to it.
     let mut found = Errors::default();
     schema_validation::check(status, inner, &mut found);
     errors.append_under("status", found);
+
     if can_evaluate_rules(schema, errors) {
-        custom_rules::check(&object.to_value(), None, schema, errors);
+        custom_rules::check(&object.to_value(), schema, errors);
         custom_rules::check_transition(&object.to_value(), &old.to_value(), schema, errors);
     }
 }

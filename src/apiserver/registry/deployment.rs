@@ -6,8 +6,10 @@ use podlab_model::apps::{
     Deployment, DeploymentStatus, DeploymentStrategy, RollingUpdateDeployment,
 };
 use podlab_model::metav1::IntOrString;
-use podlab_model::names;
 
+use super::int_or_percent::{
+    int_or_percent_value, validate_at_most_100_percent, validate_int_or_percent,
+};
 use super::{Strategy, pod_template};
 
 impl Strategy for Deployment {
@@ -18,12 +20,14 @@ impl Strategy for Deployment {
         spec.replicas.get_or_insert(1);
         spec.revision_history_limit.get_or_insert(10);
         spec.progress_deadline_seconds.get_or_insert(600);
+
         let strategy = spec.strategy.get_or_insert_default();
         if strategy.type_.get_or_insert_with(|| "RollingUpdate".into()) == "RollingUpdate" {
             let rolling = strategy.rolling_update.get_or_insert_default();
             rolling.max_unavailable.get_or_insert_with(|| IntOrString::String("25%".into()));
             rolling.max_surge.get_or_insert_with(|| IntOrString::String("25%".into()));
         }
+
         pod_template::set_defaults(&mut spec.template);
     }
 
@@ -41,18 +45,16 @@ impl Strategy for Deployment {
 
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
-        validate_non_negative(spec.replicas, "spec.replicas", errors);
+        errors.non_negative("spec.replicas", spec.replicas);
         pod_template::validate("deployment", &spec.selector, Some(&spec.template), errors);
         if let Some(strategy) = &spec.strategy {
             validate_strategy(strategy, errors);
         }
-        validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
-        validate_non_negative(spec.revision_history_limit, "spec.revisionHistoryLimit", errors);
-        validate_non_negative(
-            spec.progress_deadline_seconds,
-            "spec.progressDeadlineSeconds",
-            errors,
-        );
+
+        errors.non_negative("spec.minReadySeconds", spec.min_ready_seconds);
+        errors.non_negative("spec.revisionHistoryLimit", spec.revision_history_limit);
+        errors.non_negative("spec.progressDeadlineSeconds", spec.progress_deadline_seconds);
+
         if let Some(deadline) = spec.progress_deadline_seconds
             && deadline <= spec.min_ready_seconds.unwrap_or(0)
         {
@@ -71,13 +73,8 @@ impl Strategy for Deployment {
     }
 
     fn spec_differs(&self, old: &Self) -> bool {
+        // Annotations count too, because the controller copies them to the ReplicaSet.
         self.spec != old.spec || self.metadata.annotations != old.metadata.annotations
-    }
-}
-
-pub(super) fn validate_non_negative(number: Option<i32>, field: &str, errors: &mut Errors) {
-    if let Some(number) = number.filter(|number| *number < 0) {
-        errors.invalid(field, number, "must be greater than or equal to 0");
     }
 }
 
@@ -105,44 +102,13 @@ fn validate_rolling(rolling: &RollingUpdateDeployment, errors: &mut Errors) {
     let unavailable = rolling.max_unavailable.as_ref().unwrap_or(&zero);
     let surge = rolling.max_surge.as_ref().unwrap_or(&zero);
     let field = "spec.strategy.rollingUpdate.maxUnavailable";
+
     validate_int_or_percent(unavailable, field, errors);
     validate_int_or_percent(surge, "spec.strategy.rollingUpdate.maxSurge", errors);
+    // With both at zero, a rollout could never take a step.
     if int_or_percent_value(unavailable) == Some(0) && int_or_percent_value(surge) == Some(0) {
-        errors.invalid(field, to_json(unavailable), "may not be 0 when `maxSurge` is 0");
+        errors.invalid(field, serde_json::json!(unavailable), "may not be 0 when `maxSurge` is 0");
     }
+
     validate_at_most_100_percent(unavailable, field, errors);
-}
-
-pub(super) fn validate_at_most_100_percent(value: &IntOrString, field: &str, errors: &mut Errors) {
-    if matches!(value, IntOrString::String(_))
-        && int_or_percent_value(value).is_some_and(|percent| percent > 100)
-    {
-        errors.invalid(field, to_json(value), "must not be greater than 100%");
-    }
-}
-
-/// Rejects a negative number or a malformed percentage.
-pub(super) fn validate_int_or_percent(value: &IntOrString, field: &str, errors: &mut Errors) {
-    match value {
-        IntOrString::String(text) if !names::percent(text).is_empty() => {
-            for message in names::percent(text) {
-                errors.invalid(field, text.as_str(), message);
-            }
-        }
-        IntOrString::Int(number) if *number < 0 => {
-            errors.invalid(field, *number, "must be greater than or equal to 0");
-        }
-        _ => {}
-    }
-}
-
-pub(super) fn int_or_percent_value(value: &IntOrString) -> Option<i32> {
-    match value {
-        IntOrString::Int(number) => Some(*number),
-        IntOrString::String(text) => text.strip_suffix('%')?.parse().ok(),
-    }
-}
-
-fn to_json(value: &IntOrString) -> serde_json::Value {
-    serde_json::to_value(value).unwrap_or_default()
 }

@@ -7,7 +7,6 @@ use podlab_model::core::{EndpointAddress, Endpoints};
 use podlab_model::names;
 
 use super::Strategy;
-use super::pod_spec::{validate_one_of, validate_port_number};
 
 impl Strategy for Endpoints {
     fn set_defaults(&mut self) {
@@ -27,6 +26,7 @@ impl Strategy for Endpoints {
             }
             validate_addresses(ready, &format!("{field}.addresses"), errors);
             validate_addresses(unready, &format!("{field}.notReadyAddresses"), errors);
+
             let ports = subset.ports.as_deref().unwrap_or_default();
             for (index, port) in ports.iter().enumerate() {
                 let field = format!("{field}.ports[{index}]");
@@ -39,13 +39,13 @@ impl Strategy for Endpoints {
                         names::dns1123_label(name),
                     ),
                 }
-                validate_port_number(port.port, format_args!("{field}.port"), errors);
+
+                errors.port_number(format_args!("{field}.port"), port.port);
                 let protocols = ["SCTP", "TCP", "UDP"];
-                validate_one_of(
+                errors.one_of(
+                    format_args!("{field}.protocol"),
                     port.protocol.as_deref(),
                     &protocols,
-                    format_args!("{field}.protocol"),
-                    errors,
                 );
             }
         }

@@ -5,7 +5,6 @@ use podlab_engine::SimTime;
 use podlab_model::flowcontrol::{FlowSchema, PriorityLevelConfiguration};
 
 use super::Strategy;
-use super::pod_spec::validate_one_of;
 
 /// Source: `FlowSchemaDefaultMatchingPrecedence`, and `FlowSchemaMaxMatchingPrecedence`.
 const DEFAULT_PRECEDENCE: i32 = 1000;
@@ -35,6 +34,7 @@ impl Strategy for FlowSchema {
             let detail = format!("must not be greater than {PRECEDENCE_MAX}");
             errors.invalid("spec.matchingPrecedence", precedence, detail);
         }
+
         if spec.priority_level_configuration.name.is_empty() {
             errors.required(
                 "spec.priorityLevelConfiguration.name",
@@ -54,6 +54,7 @@ impl Strategy for PriorityLevelConfiguration {
             exempt.nominal_concurrency_shares.get_or_insert(0);
             exempt.lendable_percent.get_or_insert(0);
         }
+
         let Some(limited) = &mut spec.limited else { return };
         limited.nominal_concurrency_shares.get_or_insert(DEFAULT_SHARES);
         limited.lendable_percent.get_or_insert(0);
@@ -75,7 +76,7 @@ impl Strategy for PriorityLevelConfiguration {
             "Exempt" if spec.limited.is_some() => {
                 errors.forbidden("spec.limited", "must be nil if the type is not Limited");
             }
-            kind => validate_one_of(Some(kind), &["Exempt", "Limited"], "spec.type", errors),
+            kind => errors.one_of("spec.type", Some(kind), &["Exempt", "Limited"]),
         }
     }
 }

@@ -14,7 +14,6 @@ use podlab_model::networking::{
 };
 
 use super::Strategy;
-use super::pod_spec::{validate_one_of, validate_port_number};
 
 const PATH_TYPES: [&str; 3] = ["Exact", "ImplementationSpecific", "Prefix"];
 /// Source: `invalidPathSequences`, `invalidPathSuffixes`.
@@ -46,12 +45,14 @@ impl Strategy for Ingress {
                 "either `defaultBackend` or `rules` must be specified",
             );
         }
+
         if let Some(default) = &spec.default_backend {
             validate_backend(default, "spec.defaultBackend", errors);
         }
         for (index, rule) in rules.iter().enumerate() {
             validate_rule(rule, &format!("spec.rules[{index}]"), errors);
         }
+
         for (index, tls) in spec.tls.iter().flatten().enumerate() {
             for (at, host) in tls.hosts.iter().flatten().enumerate() {
                 errors.all_invalid(
@@ -65,6 +66,7 @@ impl Strategy for Ingress {
                 errors.all_invalid(field, secret, names::dns1123_subdomain(secret));
             }
         }
+
         if let Some(class) = &spec.ingress_class_name {
             errors.all_invalid("spec.ingressClassName", class, names::dns1123_subdomain(class));
         }
@@ -90,6 +92,7 @@ fn validate_rule(rule: &IngressRule, field: &str, errors: &mut Errors) {
         }
         errors.all_invalid(format_args!("{field}.host"), host, host_errors(host));
     }
+
     let Some(http) = &rule.http else { return };
     if http.paths.is_empty() {
         errors.required(format_args!("{field}.http.paths"), "");
@@ -124,6 +127,7 @@ fn validate_path(path: &HTTPIngressPath, field: &str, errors: &mut Errors) {
         }
         other => errors.unsupported(format_args!("{field}.pathType"), other, &PATH_TYPES),
     }
+
     validate_backend(&path.backend, &format!("{field}.backend"), errors);
 }
 
@@ -156,7 +160,7 @@ fn validate_port(port: Option<&ServiceBackendPort>, field: &str, errors: &mut Er
         (Some(_), Some(_)) => errors.invalid(field, "", "cannot set both port name & port number"),
         (None, None) => errors.required(field, "port name or number is required"),
         (Some(number), None) => {
-            validate_port_number(number, format_args!("{field}.service.port.number"), errors)
+            errors.port_number(format_args!("{field}.service.port.number"), number)
         }
         (None, Some(name)) => {
             errors.all_invalid(
@@ -186,6 +190,7 @@ impl Strategy for IngressClass {
             let detail = "must be a domain-prefixed path (such as \"acme.io/foo\")";
             errors.invalid("spec.controller", controller.as_str(), detail);
         }
+
         let Some(parameters) = spec.parameters else { return };
         for (name, _) in [("kind", &parameters.kind), ("name", &parameters.name)]
             .into_iter()
@@ -193,11 +198,11 @@ impl Strategy for IngressClass {
         {
             errors.required(format_args!("spec.parameters.{name}"), "");
         }
-        validate_one_of(
+
+        errors.one_of(
+            "spec.parameters.scope",
             parameters.scope.as_deref(),
             &["Cluster", "Namespace"],
-            "spec.parameters.scope",
-            errors,
         );
         if parameters.scope.as_deref() == Some("Namespace") && parameters.namespace.is_none() {
             errors

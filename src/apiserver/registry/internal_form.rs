@@ -16,20 +16,23 @@ use podlab_model::{json_text, unified_diff};
 const STRUCTS: &[(&str, &str)] = &[
     (
         "PodSpec",
-        "Volumes:[]Volume InitContainers:[]Container Containers:[]Container EphemeralContainers:[]EphemeralContainer \
-         RestartPolicy:s \
-         TerminationGracePeriodSeconds:* ActiveDeadlineSeconds:* DNSPolicy:s NodeSelector:* ServiceAccountName:s \
-         AutomountServiceAccountToken:* NodeName:s SecurityContext:*PodSecurityContext ImagePullSecrets:[]Reference Hostname:s \
-         Subdomain:s SetHostnameAsFQDN:* Affinity:*Affinity SchedulerName:s Tolerations:[]Toleration HostAliases:[]HostAlias \
-         PriorityClassName:s Priority:* PreemptionPolicy:* DNSConfig:*PodDNSConfig ReadinessGates:* RuntimeClassName:* Overhead:* \
-         EnableServiceLinks:* TopologySpreadConstraints:[]TopologySpreadConstraint OS:* SchedulingGates:[]Reference \
+        "Volumes:[]Volume InitContainers:[]Container Containers:[]Container \
+         EphemeralContainers:[]EphemeralContainer RestartPolicy:s TerminationGracePeriodSeconds:* \
+         ActiveDeadlineSeconds:* DNSPolicy:s NodeSelector:* ServiceAccountName:s \
+         AutomountServiceAccountToken:* NodeName:s SecurityContext:*PodSecurityContext \
+         ImagePullSecrets:[]Reference Hostname:s Subdomain:s SetHostnameAsFQDN:* \
+         Affinity:*Affinity SchedulerName:s Tolerations:[]Toleration HostAliases:[]HostAlias \
+         PriorityClassName:s Priority:* PreemptionPolicy:* DNSConfig:*PodDNSConfig \
+         ReadinessGates:* RuntimeClassName:* Overhead:* EnableServiceLinks:* \
+         TopologySpreadConstraints:[]TopologySpreadConstraint OS:* SchedulingGates:[]Reference \
          ResourceClaims:* Resources:*ResourceRequirements HostnameOverride:*",
     ),
     (
         "Volume",
-        "Name:s HostPath:*HostPath EmptyDir:*EmptyDir GCEPersistentDisk:* AWSElasticBlockStore:* GitRepo:* Secret:*Secret NFS:*NFS \
-         ISCSI:* Glusterfs:* PersistentVolumeClaim:*Claim RBD:* Quobyte:* FlexVolume:* Cinder:* CephFS:* Flocker:* \
-         DownwardAPI:*DownwardAPI FC:* AzureFile:* ConfigMap:*ConfigMap VsphereVolume:* AzureDisk:* PhotonPersistentDisk:* \
+        "Name:s HostPath:*HostPath EmptyDir:*EmptyDir GCEPersistentDisk:* AWSElasticBlockStore:* \
+         GitRepo:* Secret:*Secret NFS:*NFS ISCSI:* Glusterfs:* PersistentVolumeClaim:*Claim RBD:* \
+         Quobyte:* FlexVolume:* Cinder:* CephFS:* Flocker:* DownwardAPI:*DownwardAPI FC:* \
+         AzureFile:* ConfigMap:*ConfigMap VsphereVolume:* AzureDisk:* PhotonPersistentDisk:* \
          Projected:*Projected PortworxVolume:* ScaleIO:* StorageOS:* CSI:* Ephemeral:* Image:*",
     ),
     ("HostPath", "Path:s Type:*"),
@@ -42,8 +45,8 @@ const STRUCTS: &[(&str, &str)] = &[
     ("Projected", "Sources:[]Projection DefaultMode:*"),
     (
         "Projection",
-        "Secret:*SecretProjection DownwardAPI:*DownwardProjection ConfigMap:*SecretProjection ServiceAccountToken:*TokenProjection \
-         ClusterTrustBundle:* PodCertificate:*",
+        "Secret:*SecretProjection DownwardAPI:*DownwardProjection ConfigMap:*SecretProjection \
+         ServiceAccountToken:*TokenProjection ClusterTrustBundle:* PodCertificate:*",
     ),
     ("SecretProjection", "Name:s Items:[]KeyToPath Optional:*"),
     ("DownwardProjection", "Items:[]DownwardFile"),
@@ -54,19 +57,21 @@ const STRUCTS: &[(&str, &str)] = &[
     ("ResourceFieldRef", "ContainerName:s Resource:s Divisor:s"),
     (
         "Container",
-        "Name:s Image:s Command:* Args:* WorkingDir:s Ports:[]ContainerPort EnvFrom:[]EnvFrom Env:[]EnvVar \
-         Resources:ResourceRequirements ResizePolicy:* RestartPolicy:* RestartPolicyRules:* VolumeMounts:[]VolumeMount \
-         VolumeDevices:* LivenessProbe:*Probe ReadinessProbe:*Probe StartupProbe:*Probe Lifecycle:*Lifecycle \
-         TerminationMessagePath:s TerminationMessagePolicy:s ImagePullPolicy:s SecurityContext:*SecurityContext Stdin:b StdinOnce:b \
-         TTY:b",
+        "Name:s Image:s Command:* Args:* WorkingDir:s Ports:[]ContainerPort EnvFrom:[]EnvFrom \
+         Env:[]EnvVar Resources:ResourceRequirements ResizePolicy:* RestartPolicy:* \
+         RestartPolicyRules:* VolumeMounts:[]VolumeMount VolumeDevices:* LivenessProbe:*Probe \
+         ReadinessProbe:*Probe StartupProbe:*Probe Lifecycle:*Lifecycle TerminationMessagePath:s \
+         TerminationMessagePolicy:s ImagePullPolicy:s SecurityContext:*SecurityContext Stdin:b \
+         StdinOnce:b TTY:b",
     ),
     (
         "EphemeralContainer",
-        "Name:s Image:s Command:* Args:* WorkingDir:s Ports:[]ContainerPort EnvFrom:[]EnvFrom Env:[]EnvVar \
-         Resources:ResourceRequirements ResizePolicy:* RestartPolicy:* RestartPolicyRules:* VolumeMounts:[]VolumeMount \
-         VolumeDevices:* LivenessProbe:*Probe ReadinessProbe:*Probe StartupProbe:*Probe Lifecycle:*Lifecycle \
-         TerminationMessagePath:s TerminationMessagePolicy:s ImagePullPolicy:s SecurityContext:*SecurityContext Stdin:b StdinOnce:b \
-         TTY:b TargetContainerName:s",
+        "Name:s Image:s Command:* Args:* WorkingDir:s Ports:[]ContainerPort EnvFrom:[]EnvFrom \
+         Env:[]EnvVar Resources:ResourceRequirements ResizePolicy:* RestartPolicy:* \
+         RestartPolicyRules:* VolumeMounts:[]VolumeMount VolumeDevices:* LivenessProbe:*Probe \
+         ReadinessProbe:*Probe StartupProbe:*Probe Lifecycle:*Lifecycle TerminationMessagePath:s \
+         TerminationMessagePolicy:s ImagePullPolicy:s SecurityContext:*SecurityContext Stdin:b \
+         StdinOnce:b TTY:b TargetContainerName:s",
     ),
     ("ContainerPort", "Name:s HostPort:i ContainerPort:i Protocol:s HostIP:s"),
     ("EnvFrom", "Prefix:s ConfigMapRef:*OptionalRef SecretRef:*OptionalRef"),
@@ -74,18 +79,21 @@ const STRUCTS: &[(&str, &str)] = &[
     ("EnvVar", "Name:s Value:s ValueFrom:*EnvVarSource"),
     (
         "EnvVarSource",
-        "FieldRef:*FieldRef ResourceFieldRef:*ResourceFieldRef ConfigMapKeyRef:*KeySelector SecretKeyRef:*KeySelector FileKeyRef:*",
+        "FieldRef:*FieldRef ResourceFieldRef:*ResourceFieldRef ConfigMapKeyRef:*KeySelector \
+         SecretKeyRef:*KeySelector FileKeyRef:*",
     ),
     ("KeySelector", "Name:s Key:s Optional:*"),
     ("ResourceRequirements", "Limits:* Requests:* Claims:*"),
     (
         "VolumeMount",
-        "Name:s ReadOnly:b RecursiveReadOnly:* MountPath:s SubPath:s MountPropagation:* SubPathExpr:s",
+        "Name:s ReadOnly:b RecursiveReadOnly:* MountPath:s SubPath:s MountPropagation:* \
+         SubPathExpr:s",
     ),
     (
         "Probe",
-        "Exec:*Exec HTTPGet:*HTTPGet TCPSocket:*TCPSocket GRPC:*GRPC InitialDelaySeconds:i TimeoutSeconds:i PeriodSeconds:i \
-         SuccessThreshold:i FailureThreshold:i TerminationGracePeriodSeconds:*",
+        "Exec:*Exec HTTPGet:*HTTPGet TCPSocket:*TCPSocket GRPC:*GRPC InitialDelaySeconds:i \
+         TimeoutSeconds:i PeriodSeconds:i SuccessThreshold:i FailureThreshold:i \
+         TerminationGracePeriodSeconds:*",
     ),
     ("Lifecycle", "PostStart:*Hook PreStop:*Hook StopSignal:*"),
     ("Hook", "Exec:*Exec HTTPGet:*HTTPGet TCPSocket:*TCPSocket Sleep:*Sleep"),
@@ -97,34 +105,38 @@ const STRUCTS: &[(&str, &str)] = &[
     ("Sleep", "Seconds:i"),
     (
         "SecurityContext",
-        "Capabilities:*Capabilities Privileged:* SELinuxOptions:* WindowsOptions:* RunAsUser:* RunAsGroup:* RunAsNonRoot:* \
-         ReadOnlyRootFilesystem:* AllowPrivilegeEscalation:* ProcMount:* SeccompProfile:* AppArmorProfile:*",
+        "Capabilities:*Capabilities Privileged:* SELinuxOptions:* WindowsOptions:* RunAsUser:* \
+         RunAsGroup:* RunAsNonRoot:* ReadOnlyRootFilesystem:* AllowPrivilegeEscalation:* \
+         ProcMount:* SeccompProfile:* AppArmorProfile:*",
     ),
     ("Capabilities", "Add:* Drop:*"),
     (
         "PodSecurityContext",
-        "HostNetwork:b HostPID:b HostIPC:b ShareProcessNamespace:* HostUsers:* SELinuxOptions:* WindowsOptions:* RunAsUser:* \
-         RunAsGroup:* RunAsNonRoot:* SupplementalGroups:* SupplementalGroupsPolicy:* FSGroup:* FSGroupChangePolicy:* Sysctls:* \
-         SeccompProfile:* AppArmorProfile:* SELinuxChangePolicy:*",
+        "HostNetwork:b HostPID:b HostIPC:b ShareProcessNamespace:* HostUsers:* SELinuxOptions:* \
+         WindowsOptions:* RunAsUser:* RunAsGroup:* RunAsNonRoot:* SupplementalGroups:* \
+         SupplementalGroupsPolicy:* FSGroup:* FSGroupChangePolicy:* Sysctls:* SeccompProfile:* \
+         AppArmorProfile:* SELinuxChangePolicy:*",
     ),
     ("Reference", "Name:s"),
     (
         "PersistentVolumeClaimSpec",
-        "AccessModes:* Selector:* Resources:VolumeResourceRequirements VolumeName:s StorageClassName:* VolumeMode:* DataSource:* \
-         DataSourceRef:* VolumeAttributesClassName:*",
+        "AccessModes:* Selector:* Resources:VolumeResourceRequirements VolumeName:s \
+         StorageClassName:* VolumeMode:* DataSource:* DataSourceRef:* VolumeAttributesClassName:*",
     ),
     ("VolumeResourceRequirements", "Limits:* Requests:*"),
     (
         "PersistentVolumeSource",
-        "GCEPersistentDisk:* AWSElasticBlockStore:* HostPath:*HostPath Glusterfs:* NFS:*NFS RBD:* Quobyte:* ISCSI:* FlexVolume:* \
-         Cinder:* CephFS:* FC:* Flocker:* AzureFile:* VsphereVolume:* AzureDisk:* PhotonPersistentDisk:* PortworxVolume:* ScaleIO:* \
+        "GCEPersistentDisk:* AWSElasticBlockStore:* HostPath:*HostPath Glusterfs:* NFS:*NFS RBD:* \
+         Quobyte:* ISCSI:* FlexVolume:* Cinder:* CephFS:* FC:* Flocker:* AzureFile:* \
+         VsphereVolume:* AzureDisk:* PhotonPersistentDisk:* PortworxVolume:* ScaleIO:* \
          Local:*LocalVolume StorageOS:* CSI:*CSIVolume",
     ),
     ("LocalVolume", "Path:s FSType:*"),
     (
         "CSIVolume",
-        "Driver:s VolumeHandle:s ReadOnly:b FSType:s VolumeAttributes:* ControllerPublishSecretRef:* NodeStageSecretRef:* \
-         NodePublishSecretRef:* ControllerExpandSecretRef:* NodeExpandSecretRef:*",
+        "Driver:s VolumeHandle:s ReadOnly:b FSType:s VolumeAttributes:* \
+         ControllerPublishSecretRef:* NodeStageSecretRef:* NodePublishSecretRef:* \
+         ControllerExpandSecretRef:* NodeExpandSecretRef:*",
     ),
     ("VolumeNodeAffinity", "Required:*NodeSelector"),
     ("NodeSelector", "NodeSelectorTerms:[]NodeSelectorTerm"),
@@ -147,7 +159,8 @@ const STRUCTS: &[(&str, &str)] = &[
     ("PodFailurePolicy", "Rules:[]PodFailurePolicyRule"),
     (
         "PodFailurePolicyRule",
-        "Action:s OnExitCodes:*PodFailurePolicyOnExitCodes OnPodConditions:[]PodFailurePolicyOnPodCondition",
+        "Action:s OnExitCodes:*PodFailurePolicyOnExitCodes \
+         OnPodConditions:[]PodFailurePolicyOnPodCondition",
     ),
     ("PodFailurePolicyOnExitCodes", "ContainerName:* Operator:s Values:*"),
     ("PodFailurePolicyOnPodCondition", "Type:s Status:s"),
@@ -156,8 +169,8 @@ const STRUCTS: &[(&str, &str)] = &[
     ("Taint", "Key:s Value:s Effect:s TimeAdded:*"),
     (
         "CustomResourceDefinitionVersion",
-        "Name:s Served:b Storage:b Deprecated:b DeprecationWarning:* Schema:* Subresources:* AdditionalPrinterColumns:* \
-         SelectableFields:*",
+        "Name:s Served:b Storage:b Deprecated:b DeprecationWarning:* Schema:* Subresources:* \
+         AdditionalPrinterColumns:* SelectableFields:*",
     ),
     (
         "Affinity",
@@ -176,7 +189,8 @@ const STRUCTS: &[(&str, &str)] = &[
     ),
     (
         "PodAffinityTerm",
-        "LabelSelector:* Namespaces:* TopologyKey:s NamespaceSelector:* MatchLabelKeys:* MismatchLabelKeys:*",
+        "LabelSelector:* Namespaces:* TopologyKey:s NamespaceSelector:* MatchLabelKeys:* \
+         MismatchLabelKeys:*",
     ),
     ("WeightedPodAffinityTerm", "Weight:i PodAffinityTerm:PodAffinityTerm"),
     ("Toleration", "Key:s Operator:s Value:s Effect:s TolerationSeconds:*"),
@@ -184,8 +198,8 @@ const STRUCTS: &[(&str, &str)] = &[
     ("PodDNSConfig", "Nameservers:* Searches:* Options:*"),
     (
         "TopologySpreadConstraint",
-        "MaxSkew:i TopologyKey:s WhenUnsatisfiable:s LabelSelector:* MinDomains:* NodeAffinityPolicy:* NodeTaintsPolicy:* \
-         MatchLabelKeys:*",
+        "MaxSkew:i TopologyKey:s WhenUnsatisfiable:s LabelSelector:* MinDomains:* \
+         NodeAffinityPolicy:* NodeTaintsPolicy:* MatchLabelKeys:*",
     ),
 ];
 
@@ -201,22 +215,20 @@ pub(super) fn diff(name: &str, old: &impl Serialize, new: &impl Serialize) -> St
 /// The lines of a struct, indented by one space per level.
 fn to_lines(name: &str, value: &impl Serialize) -> Vec<String> {
     let value = serde_json::to_value(value).unwrap_or_default();
-    let mut lines =
-        JsonWriter { lines: Vec::new(), current_line: String::new(), depth: 0, is_compact: false };
-    lines.write_struct(
+    let mut writer = JsonWriter { is_compact: false, ..JsonWriter::default() };
+    writer.write_struct(
         name,
         &if name == "PodSpec" { move_to_security_context(value) } else { value },
     );
-    lines.finish_line();
-    lines.lines
+    writer.finish_line();
+    writer.lines
 }
 
 /// Compact JSON of a value of the Go struct `name`.
 pub(super) fn to_json(name: &str, value: &impl Serialize) -> String {
-    let mut lines =
-        JsonWriter { lines: Vec::new(), current_line: String::new(), depth: 0, is_compact: true };
-    lines.write_struct(name, &serde_json::to_value(value).unwrap_or_default());
-    lines.current_line
+    let mut writer = JsonWriter { is_compact: true, ..JsonWriter::default() };
+    writer.write_struct(name, &serde_json::to_value(value).unwrap_or_default());
+    writer.current_line
 }
 
 /// Go inlines the metadata fields of a Pod template.
@@ -251,6 +263,7 @@ fn move_to_security_context(mut spec: Value) -> Value {
     spec
 }
 
+#[derive(Default)]
 struct JsonWriter {
     lines: Vec<String>,
     current_line: String,
@@ -287,6 +300,7 @@ impl JsonWriter {
         self.current_line.push(open);
         self.depth += 1;
         let mut is_empty = true;
+
         for one in items {
             if !is_empty {
                 self.current_line.push(',');
@@ -295,6 +309,7 @@ impl JsonWriter {
             self.start_line();
             item(self, one);
         }
+
         self.depth -= 1;
         if !is_empty {
             self.start_line();
@@ -306,13 +321,14 @@ impl JsonWriter {
         let Some((_, fields)) = STRUCTS.iter().find(|(known, _)| *known == name) else {
             return self.write_value(value);
         };
+
         self.write_delimited(
             '{',
             '}',
             fields.split_whitespace().filter_map(|field| field.split_once(':')),
-            |lines, (go_name, shape)| {
-                lines.write_key(&format!("\"{go_name}\""));
-                lines.write_field(
+            |writer, (go_name, shape)| {
+                writer.write_key(&format!("\"{go_name}\""));
+                writer.write_field(
                     shape,
                     value.get(json_name(go_name)).filter(|value| !value.is_null()),
                 );
@@ -327,8 +343,8 @@ impl JsonWriter {
             ("b", None) => self.current_line.push_str("false"),
             ("s" | "i" | "b" | "*", Some(value)) => self.write_value(value),
             (_, Some(Value::Array(items))) if shape.starts_with("[]") => {
-                self.write_delimited('[', ']', items.iter(), |lines, item| {
-                    lines.write_struct(&shape[2..], item)
+                self.write_delimited('[', ']', items.iter(), |writer, item| {
+                    writer.write_struct(&shape[2..], item)
                 });
             }
             (_, Some(value)) => self.write_struct(shape.trim_start_matches('*'), value),
@@ -341,14 +357,13 @@ impl JsonWriter {
     fn write_value(&mut self, value: &Value) {
         match value {
             Value::Object(fields) => {
-                self.write_delimited('{', '}', fields.iter(), |lines, (name, value)| {
-                    lines.write_key(&Value::from(name.as_str()).to_string());
-                    lines.write_value(value);
+                self.write_delimited('{', '}', fields.iter(), |writer, (name, value)| {
+                    writer.write_key(&Value::from(name.as_str()).to_string());
+                    writer.write_value(value);
                 })
             }
-            Value::Array(items) => {
-                self.write_delimited('[', ']', items.iter(), |lines, item| lines.write_value(item))
-            }
+            Value::Array(items) => self
+                .write_delimited('[', ']', items.iter(), |writer, item| writer.write_value(item)),
             other => {
                 // Go's JSON encoder escapes HTML characters.
                 let text = other
@@ -369,7 +384,9 @@ fn json_name(go_name: &str) -> String {
         "StorageOS" => return "storageos".into(),
         _ => {}
     }
+
     let capitals = go_name.bytes().take_while(u8::is_ascii_uppercase).count();
+    // Of several capitals, the last one begins the next word.
     let lowered =
         if capitals == go_name.len() { capitals } else { capitals.saturating_sub(1).max(1) };
     go_name[..lowered].to_ascii_lowercase() + &go_name[lowered..]

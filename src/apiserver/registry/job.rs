@@ -12,8 +12,6 @@ use podlab_model::core::{Affinity, Container, PodTemplateSpec};
 use podlab_model::metav1::LabelSelector;
 use podlab_model::selector::Selector;
 
-use super::deployment::validate_non_negative;
-use super::pod_spec::validate_one_of;
 use super::{Strategy, internal_form, pod_failure_policy, pod_template};
 
 /// The labels that join Pods to their Job. Source: `batch.ControllerUidLabel` and its legacy form.
@@ -29,37 +27,44 @@ impl Strategy for Job {
 
     fn set_defaults(&mut self) {
         let spec = self.spec.get_or_insert_default();
+        // With only `parallelism` set, `completions` stays unset: the Job is a work queue.
         if spec.completions.is_none() && spec.parallelism.is_none() {
             spec.completions = Some(1);
         }
         spec.parallelism.get_or_insert(1);
+
         spec.backoff_limit.get_or_insert(if spec.backoff_limit_per_index.is_some() {
             i32::MAX
         } else {
             6
         });
+
         spec.completion_mode.get_or_insert_with(|| "NonIndexed".into());
         spec.suspend.get_or_insert(false);
         spec.manual_selector.get_or_insert(false);
         let replacement =
             if spec.pod_failure_policy.is_some() { "Failed" } else { "TerminatingOrFailed" };
         spec.pod_replacement_policy.get_or_insert_with(|| replacement.into());
+
         let rules = spec.pod_failure_policy.iter_mut().flat_map(|policy| &mut policy.rules);
         for condition in rules.flat_map(|rule| rule.on_pod_conditions.iter_mut().flatten()) {
             condition.status.get_or_insert_with(|| "True".into());
         }
+
         pod_template::set_defaults(&mut spec.template);
         default_labels(self);
     }
 
     fn prepare_for_create(&mut self, _now: SimTime) {
         self.status = Some(JobStatus::default());
+
         let uid = self.metadata.uid().to_owned();
         let name = self.metadata.name().to_owned();
         let spec = self.spec.get_or_insert_default();
         if spec.manual_selector != Some(true) {
             generate_selector(spec, &uid, &name);
         }
+
         default_labels(self);
     }
 
@@ -77,6 +82,7 @@ impl Strategy for Job {
         if spec.selector.is_none() {
             errors.required("spec.selector", "");
         }
+
         let none = Default::default();
         let labels =
             spec.template.metadata.as_ref().and_then(|meta| meta.labels.as_ref()).unwrap_or(&none);
@@ -93,6 +99,8 @@ impl Strategy for Job {
         const IMMUTABLE: &str = "field is immutable";
         let allows_template_update = allows_template_update(old);
         let (Some(new), Some(old)) = (&self.spec, &old.spec) else { return };
+
+        // An Indexed Job can be resized, if `completions` and `parallelism` change together.
         let is_elastic =
             new.completion_mode.as_deref() == Some("Indexed") && new.completions == new.parallelism;
         if new.completions != old.completions && !is_elastic {
@@ -104,9 +112,11 @@ impl Strategy for Job {
             };
             errors.invalid("spec.completions", json!(new.completions), detail);
         }
+
         if new.selector != old.selector {
             errors.invalid("spec.selector", json!(new.selector), IMMUTABLE);
         }
+
         if allows_template_update {
             if with_mutable_fields(&old.template, &new.template).spec != new.template.spec {
                 let rendered = internal_form::template_spec_json(&new.template);
@@ -119,6 +129,7 @@ impl Strategy for Job {
                 IMMUTABLE,
             );
         }
+
         if new.completion_mode != old.completion_mode {
             errors.invalid("spec.completionMode", json!(new.completion_mode), IMMUTABLE);
         }
@@ -157,6 +168,7 @@ fn allows_template_update(job: &Job) -> bool {
             .flatten()
             .any(|one| one.type_ == "Suspended" && one.status == "True")
     };
+
     is_suspended
         && status.active.unwrap_or(0) == 0
         && (status.start_time.is_none() || has_suspended_condition())
@@ -176,9 +188,11 @@ fn with_mutable_fields(old: &PodTemplateSpec, new: &PodTemplateSpec) -> PodTempl
         }
         spec.affinity
             .take_if(|affinity| new.affinity.is_none() && *affinity == Affinity::default());
+
         spec.node_selector.clone_from(&new.node_selector);
         spec.tolerations.clone_from(&new.tolerations);
         spec.scheduling_gates.clone_from(&new.scheduling_gates);
+
         copy_resources(&mut spec.containers, &new.containers);
         copy_resources(
             spec.init_containers.as_deref_mut().unwrap_or_default(),
@@ -215,6 +229,7 @@ fn generate_selector(spec: &mut JobSpec, uid: &str, name: &str) {
     ] {
         labels.insert(key.to_owned(), value.to_owned());
     }
+
     let selector = spec.selector.get_or_insert_with(LabelSelector::default);
     selector.match_labels.get_or_insert_default().insert(CONTROLLER_UID.into(), uid.to_owned());
 }
@@ -222,15 +237,14 @@ fn generate_selector(spec: &mut JobSpec, uid: &str, name: &str) {
 /// Also used for the `jobTemplate` of CronJobs.
 pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
     let at = |name: &str| format!("{field}.{name}");
-    validate_non_negative(spec.parallelism, &at("parallelism"), errors);
-    validate_non_negative(spec.completions, &at("completions"), errors);
-    if let Some(seconds) = spec.active_deadline_seconds.filter(|seconds| *seconds < 0) {
-        errors.invalid(at("activeDeadlineSeconds"), seconds, "must be greater than or equal to 0");
-    }
-    validate_non_negative(spec.backoff_limit, &at("backoffLimit"), errors);
-    validate_non_negative(spec.ttl_seconds_after_finished, &at("ttlSecondsAfterFinished"), errors);
-    validate_non_negative(spec.backoff_limit_per_index, &at("backoffLimitPerIndex"), errors);
-    validate_non_negative(spec.max_failed_indexes, &at("maxFailedIndexes"), errors);
+    errors.non_negative(at("parallelism"), spec.parallelism);
+    errors.non_negative(at("completions"), spec.completions);
+    errors.non_negative(at("activeDeadlineSeconds"), spec.active_deadline_seconds);
+    errors.non_negative(at("backoffLimit"), spec.backoff_limit);
+    errors.non_negative(at("ttlSecondsAfterFinished"), spec.ttl_seconds_after_finished);
+    errors.non_negative(at("backoffLimitPerIndex"), spec.backoff_limit_per_index);
+    errors.non_negative(at("maxFailedIndexes"), spec.max_failed_indexes);
+
     if spec.max_failed_indexes.is_some() && spec.backoff_limit_per_index.is_none() {
         errors.required(at("backoffLimitPerIndex"), "when maxFailedIndexes is specified");
     }
@@ -241,11 +255,11 @@ pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
             "must be a domain-prefixed path (such as \"acme.io/foo\")",
         );
     }
-    validate_one_of(
+
+    errors.one_of(
+        at("completionMode"),
         spec.completion_mode.as_deref(),
         &["Indexed", "NonIndexed"],
-        at("completionMode"),
-        errors,
     );
     if spec.completion_mode.as_deref() == Some("Indexed") {
         validate_indexed(spec, &at, errors);
@@ -260,6 +274,7 @@ pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
             }
         }
     }
+
     pod_failure_policy::validate(spec, Path::new(field).child("podFailurePolicy"), errors);
     if let Some(policy) =
         spec.success_policy.as_ref().filter(|_| spec.completion_mode.as_deref() != Some("Indexed"))
@@ -270,17 +285,15 @@ pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
             "requires indexed completion mode",
         );
     }
+
+    // A failure policy needs the final state of a Pod, so it is not replaced earlier.
     let policies: &[&str] = if spec.pod_failure_policy.is_some() {
         &["Failed"]
     } else {
         &["Failed", "TerminatingOrFailed"]
     };
-    validate_one_of(
-        spec.pod_replacement_policy.as_deref(),
-        policies,
-        at("podReplacementPolicy"),
-        errors,
-    );
+    errors.one_of(at("podReplacementPolicy"), spec.pod_replacement_policy.as_deref(), policies);
+
     pod_template::validate_template(&spec.template, &at("template"), errors);
     validate_restart_policy(
         &spec.template,
@@ -294,11 +307,13 @@ fn validate_indexed(spec: &JobSpec, at: &impl Fn(&str) -> String, errors: &mut E
     if spec.completions.is_none() {
         errors.required(at("completions"), "when completion mode is Indexed");
     }
+
     if let Some(parallelism) =
         spec.parallelism.filter(|parallelism| *parallelism > INDEXED_PARALLELISM_MAX)
     {
         let detail = format!(
-            "must be less than or equal to {INDEXED_PARALLELISM_MAX} when completion mode is Indexed"
+            "must be less than or equal to {INDEXED_PARALLELISM_MAX} when completion mode is \
+             Indexed"
         );
         errors.invalid(at("parallelism"), parallelism, detail);
     }
@@ -328,11 +343,10 @@ fn validate_restart_policy(
             errors.invalid(format_args!("{field}.spec.restartPolicy"), policy, detail);
         }
         policy => {
-            validate_one_of(
+            errors.one_of(
+                format_args!("{field}.spec.restartPolicy"),
                 Some(policy),
                 &["OnFailure", "Never"],
-                format_args!("{field}.spec.restartPolicy"),
-                errors,
             );
         }
     }

@@ -16,11 +16,14 @@ impl Strategy for LimitRange {
     fn set_defaults(&mut self) {
         let Some(spec) = &mut self.spec else { return };
         for item in spec.limits.iter_mut().filter(|item| item.type_ == "Container") {
+            // The default limit falls back to `max`, and the default request to the limit, then
+            // `min`.
             let default = item.default.get_or_insert_default();
             fill_missing(default, item.max.as_ref());
             let request = item.default_request.get_or_insert_default();
             fill_missing(request, Some(default));
             fill_missing(request, item.min.as_ref());
+
             for empty in [&mut item.default, &mut item.default_request] {
                 empty.take_if(|amounts| amounts.is_empty());
             }
@@ -42,6 +45,7 @@ impl Strategy for LimitRange {
                     errors.invalid(format_args!("{field}.type"), item.type_.as_str(), detail);
                 }
             }
+
             if !seen.insert(&item.type_) {
                 errors.duplicate(format_args!("{field}.type"), item.type_.as_str());
             }
@@ -67,6 +71,7 @@ fn validate_item(item: &LimitRangeItem, field: &str, errors: &mut Errors) {
             }
         }
     }
+
     if item.type_ == "PersistentVolumeClaim" {
         let has = |amounts: &Option<ResourceList>| {
             amounts.as_ref().is_some_and(|amounts| amounts.contains_key("storage"))
@@ -77,12 +82,20 @@ fn validate_item(item: &LimitRangeItem, field: &str, errors: &mut Errors) {
             errors.required(format_args!("{field}.limits"), detail);
         }
     }
+
     let all =
         [&item.max, &item.min, &item.default, &item.default_request, &item.max_limit_request_ratio];
     let resources: BTreeSet<&String> = all.into_iter().flatten().flat_map(BTreeMap::keys).collect();
     for resource in resources {
         validate_resource(item, resource, field, errors);
     }
+}
+
+/// One amount of a limit, under the name that error messages give it.
+#[derive(Clone, Copy)]
+struct Bound<'a> {
+    name: &'static str,
+    amount: Option<&'a WireQuantity>,
 }
 
 fn validate_resource(item: &LimitRangeItem, resource: &str, field: &str, errors: &mut Errors) {
@@ -94,28 +107,33 @@ fn validate_resource(item: &LimitRangeItem, resource: &str, field: &str, errors:
     let max = amount(&item.max);
     let default = amount(&item.default).filter(|_| !is_pod);
     let request = amount(&item.default_request).filter(|_| !is_pod);
-    // Lower bound, upper bound, and the field and value that the error reports.
-    let ordered = [
-        (("min value", &min), ("max value", &max), "min", &min),
-        (("min value", &min), ("default request value", &request), "defaultRequest", &request),
-        (("default request value", &request), ("max value", &max), "defaultRequest", &request),
-        (
-            ("default request value", &request),
-            ("default limit value", &default),
-            "defaultRequest",
-            &request,
-        ),
-        (("min value", &min), ("default value", &default), "default", &min),
-        (("default value", &default), ("max value", &max), "default", &max),
+
+    let min_value = Bound { name: "min value", amount: min.as_ref() };
+    let max_value = Bound { name: "max value", amount: max.as_ref() };
+    let default_value = Bound { name: "default value", amount: default.as_ref() };
+    let default_limit = Bound { name: "default limit value", ..default_value };
+    let default_request = Bound { name: "default request value", amount: request.as_ref() };
+
+    // Each pair must be in ascending order. The field and the value that the error names are
+    // upstream's choice, and do not always belong together.
+    let pairs = [
+        (min_value, max_value, "min", &min),
+        (min_value, default_request, "defaultRequest", &request),
+        (default_request, max_value, "defaultRequest", &request),
+        (default_request, default_limit, "defaultRequest", &request),
+        (min_value, default_value, "default", &min),
+        (default_value, max_value, "default", &max),
     ];
-    for (low, high, at, reported) in ordered {
-        if let ((one, Some(least)), (other, Some(most)), Some(reported)) = (low, high, reported)
+    for (low, high, at, reported) in pairs {
+        if let (Some(least), Some(most), Some(reported)) = (low.amount, high.amount, reported)
             && parse_quantity(least) > parse_quantity(most)
         {
-            let detail = format!("{one} {} is greater than {other} {}", least.0, most.0);
+            let detail =
+                format!("{} {} is greater than {} {}", low.name, least.0, high.name, most.0);
             errors.invalid(format_args!("{field}.{at}[{resource}]"), reported.0.as_str(), detail);
         }
     }
+
     if let Some(ratio) = amount(&item.max_limit_request_ratio) {
         validate_ratio(
             &ratio,
@@ -139,6 +157,7 @@ fn validate_ratio(
     if number < Quantity::from_value(1) {
         errors.invalid(field, ratio.0.as_str(), format!("ratio {} is less than 1", ratio.0));
     }
+
     let (Some(min), Some(max)) = (min.and_then(parse_quantity), max.and_then(parse_quantity))
     else {
         return;

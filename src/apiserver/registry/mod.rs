@@ -65,6 +65,7 @@ pub(crate) mod event;
 mod flow_control;
 mod horizontal_pod_autoscaler;
 mod ingress;
+mod int_or_percent;
 mod internal_form;
 mod job;
 mod label_selector;
@@ -84,7 +85,6 @@ pub(super) mod pod_subresources;
 mod pod_template;
 mod priority_class;
 mod probe;
-mod qos;
 mod rbac;
 mod replica_set;
 mod replication_controller;
@@ -107,12 +107,13 @@ use std::sync::Arc;
 use podlab_engine::SimTime;
 use podlab_model::apps::StatefulSet;
 use podlab_model::feature_gates::FeatureGates;
-use podlab_model::{Meta, Object, Resource, names, with_kinds};
+use podlab_model::{Object, Resource, names, with_kinds};
 
 use super::field_errors::Errors;
 use super::status::Status;
 
-pub(super) use metadata::{fill_for_create, generate_name};
+pub(super) use metadata::{display_name, fill_for_create, generate_name};
+pub(super) use pod_template::Template;
 pub(super) use priority_class::SYSTEM_CLASSES;
 pub(super) use service::ServiceSpecExt;
 
@@ -163,6 +164,7 @@ pub(super) fn apply_defaults(object: &mut Object) {
             Arc::make_mut(typed).set_defaults();
         }
     }
+
     metadata::drop_empty(object);
     each!(object, typed => apply(typed));
 }
@@ -203,6 +205,7 @@ pub(super) fn prepare_for_create(object: &mut Object, now: SimTime) {
         typed.prepare_for_create(now);
         typed.meta_mut().generation = S::HAS_GENERATION.then_some(1);
     }
+
     each!(object, typed => prepare(typed, now));
 }
 
@@ -210,17 +213,21 @@ pub(super) fn prepare_for_create(object: &mut Object, now: SimTime) {
 pub(super) fn prepare_for_update(object: &mut Object, old: &Object) {
     fn prepare<S: Strategy>(typed: &mut Arc<S>, old: &Object) {
         let Some(old) = S::of(old) else { return };
+        // `make_mut` would copy the object for nothing.
         if S::IS_STORED_AS_SENT && typed.meta().generation == old.meta().generation {
             return;
         }
+
         let typed = Arc::make_mut(typed);
         typed.prepare_for_update(old);
+
         let generation = old.meta().generation;
         typed.meta_mut().generation = generation;
         if S::HAS_GENERATION && typed.spec_differs(old) {
             typed.meta_mut().generation = Some(generation.unwrap_or(0) + 1);
         }
     }
+
     each!(object, typed => prepare(typed, old));
 }
 
@@ -230,6 +237,7 @@ pub(super) fn keep_only_status(object: &mut Object, old: &Object) {
         let Some(old) = S::of(old) else { return };
         let mut result = S::clone(old);
         result.take_status(sent);
+
         let result_kind = result.kind();
         let from = sent.meta();
         let to = result.meta_mut();
@@ -239,8 +247,10 @@ pub(super) fn keep_only_status(object: &mut Object, old: &Object) {
         }
         to.annotations.clone_from(&from.annotations);
         to.finalizers.clone_from(&from.finalizers);
+
         *sent = Arc::new(result);
     }
+
     if !shares_spec(object, old) || object.meta() != old.meta() {
         each!(object, typed => keep(typed, old));
     }
@@ -263,17 +273,20 @@ pub(super) fn validate(object: &Object) -> Result<(), Box<Status>> {
 
 /// Validates an update; fails with 422.
 pub(super) fn validate_update(object: &Object, old: &Object) -> Result<(), Box<Status>> {
-    let mut errors = Errors::default();
     fn check<S: Strategy>(typed: &Arc<S>, old: &Object, errors: &mut Errors) {
         let old = S::of(old);
         if !S::VALIDATES_UPDATE_FIRST {
             typed.validate(errors);
         }
-        old.into_iter().for_each(|old| typed.validate_update(old, errors));
+        if let Some(old) = old {
+            typed.validate_update(old, errors);
+        }
         if S::VALIDATES_UPDATE_FIRST {
             typed.validate(errors);
         }
     }
+
+    let mut errors = Errors::default();
     metadata::validate_update(object.meta(), old.meta(), &mut errors);
     each!(object, typed => check(typed, old, &mut errors));
     into_result(errors, object)
@@ -291,13 +304,8 @@ fn into_result(errors: Errors, object: &Object) -> Result<(), Box<Status>> {
     if errors.is_empty() {
         return Ok(());
     }
-    let meta = object.meta();
-    let name = if meta.name().is_empty() {
-        meta.generate_name.as_deref().unwrap_or_default()
-    } else {
-        meta.name()
-    };
-    Err(Box::new(errors.into_status(object.kind(), name)))
+
+    Err(Box::new(errors.into_status(object.kind(), display_name(object.meta()))))
 }
 
 /// Whether an update of this kind must specify a resourceVersion.
@@ -315,7 +323,7 @@ pub(super) fn same_content(one: &Object, other: &Object) -> bool {
     }
     match (one, other) {
         (Object::Pod(one), Object::Pod(other)) => pod::same_content(one, other),
-        // These mostly differ in their last field.
+        // These usually differ in their last field, which `==` would reach last.
         (Object::Deployment(one), Object::Deployment(other)) if one.status != other.status => false,
         (Object::ReplicaSet(one), Object::ReplicaSet(other)) if one.status != other.status => false,
         (Object::Lease(one), Object::Lease(other)) if one.spec != other.spec => false,

@@ -10,8 +10,6 @@ use crate::field_path::Path;
 use podlab_model::batch::{JobSpec, PodFailurePolicyOnExitCodesRequirement, PodFailurePolicyRule};
 use podlab_model::names;
 
-use super::pod_spec::validate_one_of;
-
 const ACTIONS: [&str; 4] = ["Count", "FailIndex", "FailJob", "Ignore"];
 /// Source: `maxPodFailurePolicyRules`, `maxPodFailurePolicyOnExitCodesValues`,
 /// `maxPodFailurePolicyOnPodConditionsPatterns`.
@@ -40,11 +38,13 @@ fn validate_rule(
         "FailIndex" if spec.backoff_limit_per_index.is_none() => {
             errors.invalid(action, "FailIndex", "requires the backoffLimitPerIndex to be set");
         }
-        other => validate_one_of(Some(other), &ACTIONS, action, errors),
+        other => errors.one_of(action, Some(other), &ACTIONS),
     }
+
     if let Some(codes) = &rule.on_exit_codes {
         validate_exit_codes(codes, spec, field.child("onExitCodes"), errors);
     }
+
     let conditions = rule.on_pod_conditions.as_deref().unwrap_or_default();
     let list = field.child("onPodConditions");
     for (index, condition) in conditions.iter().enumerate() {
@@ -54,13 +54,13 @@ fn validate_rule(
             &condition.type_,
             names::label_key(&condition.type_),
         );
-        validate_one_of(
+        errors.one_of(
+            field.child("status"),
             condition.status.as_deref(),
             &["False", "True", "Unknown"],
-            field.child("status"),
-            errors,
         );
     }
+
     match (&rule.on_exit_codes, conditions.is_empty()) {
         (Some(_), false) => {
             errors.invalid_without_value(
@@ -82,7 +82,8 @@ fn validate_exit_codes(
     field: Path<'_>,
     errors: &mut Errors,
 ) {
-    validate_one_of(Some(&codes.operator), &["In", "NotIn"], field.child("operator"), errors);
+    errors.one_of(field.child("operator"), Some(&codes.operator), &["In", "NotIn"]);
+
     let pod = spec.template.spec.as_ref();
     let mut containers = pod
         .into_iter()
@@ -93,11 +94,13 @@ fn validate_exit_codes(
         let detail = "must be one of the container or initContainer names in the pod template";
         errors.invalid(field.child("containerName"), name.as_str(), detail);
     }
+
     let list = field.child("values");
     if codes.values.is_empty() {
         errors.invalid(list, json!(codes.values), "at least one value is required");
     }
     validate_max_items(codes.values.len(), VALUES_MAX, list, errors);
+
     let mut seen = BTreeSet::new();
     for (index, value) in codes.values.iter().enumerate() {
         if codes.operator == "In" && *value == 0 {

@@ -3,21 +3,16 @@
 //! Source: `pkg/registry/core/pod/strategy.go` (`podEphemeralContainersStrategy`,
 //! `podResizeStrategy`), `ValidatePodEphemeralContainersUpdate`, `ValidatePodResize`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::status::Status;
-use podlab_model::core::{Container, EphemeralContainer, ResourceRequirements};
-use podlab_model::metav1::WireQuantity;
+use podlab_model::core::{Container, EphemeralContainer};
+use podlab_model::resources::{is_sidecar, qos_class};
 use podlab_model::{Meta, Object, Pod};
 
-use super::{internal_form, pod_spec, qos, resources};
-
-type ResourceList = BTreeMap<String, WireQuantity>;
-/// Marks the mirror Pod of a static Pod.
-const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
+use super::{internal_form, pod_spec, resources};
 
 /// The stored Pod with the ephemeral containers that were sent.
 ///
@@ -30,6 +25,7 @@ pub(crate) fn with_ephemeral_containers(
     let (Object::Pod(sent), Object::Pod(old)) = (sent, old) else { return Ok(old.clone()) };
     let mut pod = Pod::clone(old);
     pod.spec_mut().ephemeral_containers.clone_from(&sent.spec.ephemeral_containers);
+
     let mut errors = Errors::default();
     let present = pod.spec.ephemeral_containers.as_deref().unwrap_or_default();
     for before in old.spec.ephemeral_containers.iter().flatten() {
@@ -46,6 +42,7 @@ pub(crate) fn with_ephemeral_containers(
         );
         errors.forbidden("spec.ephemeralContainers", &detail);
     }
+
     validate_ephemeral_containers(&pod, &mut errors);
     finish(pod, old, errors)
 }
@@ -61,6 +58,7 @@ pub(crate) fn resized(sent: &Object, old: &Object) -> Result<Object, Box<Status>
     copy_resources(&mut spec.containers, &sent.spec.containers);
     let inits = sent.spec.init_containers.as_deref().unwrap_or_default();
     copy_resources(spec.init_containers.as_deref_mut().unwrap_or_default(), inits);
+
     let mut errors = Errors::default();
     validate_resize(&pod, old, &mut errors);
     finish(pod, old, errors)
@@ -78,75 +76,94 @@ fn copy_resources(into: &mut [Container], sent: &[Container]) {
 
 /// Source: `ValidatePodResize`.
 fn validate_resize(pod: &Pod, old: &Pod, errors: &mut Errors) {
-    if old.metadata.annotation(MIRROR_ANNOTATION).is_some() {
-        errors.forbidden("", "static pods cannot be resized");
-        return;
+    if super::pod::is_mirror(old) {
+        return errors.forbidden("", "static pods cannot be resized");
     }
-    let lists = |pod: &Pod| {
-        [pod.spec.init_containers.clone().unwrap_or_default(), pod.spec.containers.clone()]
-    };
-    let pairs =
-        || ["initContainers", "containers"].into_iter().zip(lists(pod).into_iter().zip(lists(old)));
-    for (list, (new_containers, _)) in pairs() {
-        for (index, new) in new_containers.iter().enumerate() {
-            let field = Path::new("spec");
-            let field = field.child(list);
-            resources::validate(
-                new.resources.as_ref(),
-                field.index(index).child("resources"),
-                errors,
-            );
-        }
+
+    // Each rule is checked for all containers before the next, which is upstream's order of errors.
+    let resizes = Resize::all(pod, old);
+    for resize in &resizes {
+        let field = Path::new(&resize.field);
+        resources::validate(resize.new.resources.as_ref(), field.child("resources"), errors);
     }
-    let before = old.status.qos_class.as_deref().unwrap_or_else(|| qos::class_of(&old.spec));
-    if before != qos::class_of(&pod.spec) {
+
+    // The QoS class is fixed when the Pod is created.
+    let before = old.status.qos_class.as_deref().unwrap_or_else(|| qos_class(&old.spec).as_str());
+    if before != qos_class(&pod.spec).as_str() {
         errors.invalid("spec", before, "Pod QOS Class may not change as a result of resizing");
     }
-    for (list, (new_containers, old_containers)) in pairs() {
-        for (index, (new, old)) in new_containers.iter().zip(&old_containers).enumerate() {
-            let field = format!("spec.{list}[{index}].resources");
-            let any_removed = |pick: fn(&ResourceRequirements) -> Option<&ResourceList>| {
-                let list_of = |one: &Container| {
-                    one.resources.as_ref().and_then(pick).cloned().unwrap_or_default()
-                };
-                let left = list_of(new);
-                list_of(old).keys().any(|name| !left.contains_key(name))
-            };
-            if any_removed(|all| all.requests.as_ref()) {
-                errors.forbidden(
-                    format_args!("{field}.requests"),
-                    "resource requests cannot be removed",
-                );
-            }
-            if any_removed(|all| all.limits.as_ref()) {
-                errors
-                    .forbidden(format_args!("{field}.limits"), "resource limits cannot be removed");
+
+    for resize in &resizes {
+        resize.forbid_removals(errors);
+    }
+    for resize in &resizes {
+        resize.forbid_other_changes(errors);
+    }
+}
+
+/// One container before and after a resize.
+struct Resize<'a> {
+    field: String,
+    is_init: bool,
+    new: &'a Container,
+    old: &'a Container,
+}
+
+impl<'a> Resize<'a> {
+    /// Init containers first. A resize adds and removes none, so they pair up by position.
+    fn all(pod: &'a Pod, old: &'a Pod) -> Vec<Self> {
+        let inits = pod.spec.init_containers.iter().flatten();
+        let inits = inits.zip(old.spec.init_containers.iter().flatten());
+        let regular = pod.spec.containers.iter().zip(&old.spec.containers);
+
+        let mut all = Vec::new();
+        for (index, (new, old)) in inits.enumerate() {
+            all.push(Self {
+                field: format!("spec.initContainers[{index}]"),
+                is_init: true,
+                new,
+                old,
+            });
+        }
+        for (index, (new, old)) in regular.enumerate() {
+            all.push(Self { field: format!("spec.containers[{index}]"), is_init: false, new, old });
+        }
+        all
+    }
+
+    fn forbid_removals(&self, errors: &mut Errors) {
+        let Some(old) = &self.old.resources else { return };
+        let new = self.new.resources.clone().unwrap_or_default();
+
+        let lists =
+            [("requests", &old.requests, new.requests), ("limits", &old.limits, new.limits)];
+        for (name, before, after) in lists {
+            let after = after.unwrap_or_default();
+            if before.iter().flatten().any(|(resource, _)| !after.contains_key(resource)) {
+                let detail = format!("resource {name} cannot be removed");
+                errors.forbidden(format_args!("{}.resources.{name}", self.field), &detail);
             }
         }
     }
-    for (list, (new_containers, old_containers)) in pairs() {
-        for (index, (new, old)) in new_containers.iter().zip(&old_containers).enumerate() {
-            let is_init = list == "initContainers";
-            let restarts = || {
-                new.resize_policy
-                    .iter()
-                    .flatten()
-                    .any(|one| one.restart_policy == "RestartContainer")
-            };
-            if !is_init && without_cpu_and_memory(new) != without_cpu_and_memory(old) {
+
+    fn forbid_other_changes(&self, errors: &mut Errors) {
+        let changes_more = without_cpu_and_memory(self.new) != without_cpu_and_memory(self.old);
+        if !self.is_init {
+            if changes_more {
                 errors.forbidden("spec", "only cpu and memory resources are mutable");
-            } else if is_init && without_cpu_and_memory(new) != without_cpu_and_memory(old) {
-                let detail =
-                    "only cpu and memory resources for init or sidecar containers are mutable";
-                errors.forbidden(format_args!("spec.{list}[{index}]"), detail);
-            } else if is_init
-                && new != old
-                && new.restart_policy.as_deref() != Some("Always")
-                && restarts()
-            {
-                let detail = "non-sidecar init containers with a resize policy of RestartContainer cannot be resized";
-                errors.forbidden(format_args!("spec.{list}[{index}]"), detail);
             }
+            return;
+        }
+
+        let mut policies = self.new.resize_policy.iter().flatten();
+        let restarts = policies.any(|policy| policy.restart_policy == "RestartContainer");
+        if changes_more {
+            let detail = "only cpu and memory resources for init or sidecar containers are mutable";
+            errors.forbidden(&self.field, detail);
+        } else if self.new != self.old && restarts && !is_sidecar(self.new) {
+            let detail = "non-sidecar init containers with a resize policy of RestartContainer \
+                cannot be resized";
+            errors.forbidden(&self.field, detail);
         }
     }
 }
@@ -166,9 +183,12 @@ fn finish(mut pod: Pod, old: &Arc<Pod>, errors: Errors) -> Result<Object, Box<St
     if !errors.is_empty() {
         return Err(Box::new(errors.into_status(podlab_model::Kind::Pod, old.metadata.name())));
     }
+
+    // A request that changes nothing does not raise the generation.
     if pod.spec == old.spec {
         return Ok(Object::Pod(Arc::clone(old)));
     }
+
     pod.metadata.generation = Some(old.metadata.generation.unwrap_or(0) + 1);
     Ok(pod.into())
 }
@@ -176,15 +196,14 @@ fn finish(mut pod: Pod, old: &Arc<Pod>, errors: Errors) -> Result<Object, Box<St
 pub(super) fn default_ephemeral_container(container: &mut EphemeralContainer) {
     container.termination_message_path.get_or_insert_with(|| "/dev/termination-log".into());
     container.termination_message_policy.get_or_insert_with(|| "File".into());
-    let is_latest = pod_spec::is_latest(container.image.as_deref().unwrap_or_default());
-    container
-        .image_pull_policy
-        .get_or_insert_with(|| if is_latest { "Always" } else { "IfNotPresent" }.into());
+    let image = container.image.as_deref();
+    container.image_pull_policy.get_or_insert_with(|| pod_spec::default_pull_policy(image));
 }
 
 fn validate_ephemeral_containers(pod: &Pod, errors: &mut Errors) {
     let mut names: Vec<&str> = pod.spec.containers.iter().map(|one| one.name.as_str()).collect();
     names.extend(pod.spec.init_containers.iter().flatten().map(|one| one.name.as_str()));
+
     for (index, container) in pod.spec.ephemeral_containers.iter().flatten().enumerate() {
         let field = |name: &str| format!("spec.ephemeralContainers[{index}].{name}");
         if container.name.is_empty() {
@@ -206,6 +225,7 @@ fn validate_ephemeral_containers(pod: &Pod, errors: &mut Errors) {
         {
             errors.not_found(field("targetContainerName"), target);
         }
+
         names.push(&container.name);
     }
 }

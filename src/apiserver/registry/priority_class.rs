@@ -1,12 +1,12 @@
 //! PriorityClasses. Source:
-//! `pkg/registry/scheduling/priorityclass/strategy.go`, `pkg/apis/scheduling/{helpers.go,validation}`.
+//! `pkg/registry/scheduling/priorityclass/strategy.go`,
+//! `pkg/apis/scheduling/{helpers.go,validation}`.
 
 use crate::field_errors::Errors;
 use podlab_model::Meta;
 use podlab_model::scheduling::PriorityClass;
 
 use super::Strategy;
-use super::pod_spec::validate_one_of;
 
 /// Higher values are reserved for system classes. Source: `HighestUserDefinablePriority`.
 const USER_PRIORITY_MAX: i32 = 1_000_000_000;
@@ -20,7 +20,8 @@ pub(crate) const SYSTEM_CLASSES: [(&str, i32, &str); 2] = [
     (
         "system-cluster-critical",
         2_000_000_000,
-        "Used for system critical pods that must run in the cluster, but can be moved to another node if necessary.",
+        "Used for system critical pods that must run in the cluster, but can be moved to another \
+         node if necessary.",
     ),
 ];
 
@@ -35,7 +36,8 @@ impl Strategy for PriorityClass {
         let name = self.metadata.name();
         let value = self.value.unwrap_or(0);
         if name.starts_with("system-") {
-            let reserved = "priority class names with 'system-' prefix are reserved for system use only. error";
+            let reserved = "priority class names with 'system-' prefix are reserved for system use \
+                only. error";
             match SYSTEM_CLASSES.iter().find(|(system, ..)| *system == name) {
                 Some((_, number, _)) if *number == value => {}
                 Some((_, number, _)) => {
@@ -53,8 +55,9 @@ impl Strategy for PriorityClass {
                 format!("maximum allowed value of a user defined priority is {USER_PRIORITY_MAX}");
             errors.forbidden("value", &detail);
         }
+
         let policies = ["PreemptLowerPriority", "Never"];
-        validate_one_of(self.preemption_policy.as_deref(), &policies, "preemptionPolicy", errors);
+        errors.one_of("preemptionPolicy", self.preemption_policy.as_deref(), &policies);
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {

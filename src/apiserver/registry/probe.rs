@@ -20,6 +20,7 @@ pub(super) fn set_defaults(container: &mut Container) {
                 *value = Some(default);
             }
         };
+
         number(&mut probe.timeout_seconds, 1);
         number(&mut probe.period_seconds, 10);
         number(&mut probe.success_threshold, 1);
@@ -31,6 +32,7 @@ pub(super) fn set_defaults(container: &mut Container) {
             grpc.service.get_or_insert_default();
         }
     }
+
     if let Some(lifecycle) = &mut container.lifecycle {
         for hook in [&mut lifecycle.pre_stop, &mut lifecycle.post_start].into_iter().flatten() {
             if let Some(get) = &mut hook.http_get {
@@ -57,16 +59,16 @@ pub(super) fn validate_all(
         for (name, hook) in [("postStart", &lifecycle.post_start), ("preStop", &lifecycle.pre_stop)]
         {
             let Some(hook) = hook else { continue };
-            let handler = Handler {
-                exec: hook.exec.as_ref(),
-                http_get: hook.http_get.as_ref(),
-                tcp_socket: hook.tcp_socket.as_ref(),
-                grpc: None,
-                sleep: hook.sleep.as_ref(),
-            };
-            validate_handler(&handler, grace, field.child(name), errors);
+            let actions = [
+                hook.exec.as_ref().map(Action::Exec),
+                hook.http_get.as_ref().map(Action::HttpGet),
+                hook.tcp_socket.as_ref().map(Action::TcpSocket),
+                hook.sleep.as_ref().map(Action::Sleep),
+            ];
+            validate_handler(&actions, grace, field.child(name), errors);
         }
     }
+
     let probes = [
         ("livenessProbe", &container.liveness_probe),
         ("readinessProbe", &container.readiness_probe),
@@ -79,14 +81,14 @@ pub(super) fn validate_all(
 }
 
 fn validate(probe: &Probe, field: Path<'_>, is_readiness: bool, errors: &mut Errors) {
-    let handler = Handler {
-        exec: probe.exec.as_ref(),
-        http_get: probe.http_get.as_ref(),
-        tcp_socket: probe.tcp_socket.as_ref(),
-        grpc: probe.grpc.as_ref(),
-        sleep: None,
-    };
-    validate_handler(&handler, None, field, errors);
+    let actions = [
+        probe.exec.as_ref().map(Action::Exec),
+        probe.http_get.as_ref().map(Action::HttpGet),
+        probe.tcp_socket.as_ref().map(Action::TcpSocket),
+        probe.grpc.as_ref().map(Action::Grpc),
+    ];
+    validate_handler(&actions, None, field, errors);
+
     let numbers = [
         ("initialDelaySeconds", probe.initial_delay_seconds),
         ("timeoutSeconds", probe.timeout_seconds),
@@ -95,10 +97,9 @@ fn validate(probe: &Probe, field: Path<'_>, is_readiness: bool, errors: &mut Err
         ("failureThreshold", probe.failure_threshold),
     ];
     for (name, number) in numbers {
-        if let Some(number) = number.filter(|number| *number < 0) {
-            errors.invalid(field.child(name), number, "must be greater than or equal to 0");
-        }
+        errors.non_negative(field.child(name), number);
     }
+
     let grace = field.child("terminationGracePeriodSeconds");
     if let Some(seconds) = probe.termination_grace_period_seconds {
         if seconds <= 0 {
@@ -108,6 +109,7 @@ fn validate(probe: &Probe, field: Path<'_>, is_readiness: bool, errors: &mut Err
             errors.invalid(grace, seconds, "must not be set for readinessProbes");
         }
     }
+
     if !is_readiness && probe.success_threshold.is_some_and(|threshold| threshold != 1) {
         errors.invalid(
             field.child("successThreshold"),
@@ -117,65 +119,62 @@ fn validate(probe: &Probe, field: Path<'_>, is_readiness: bool, errors: &mut Err
     }
 }
 
-/// The action of a probe or hook. Exactly one field must be set.
-struct Handler<'a> {
-    exec: Option<&'a ExecAction>,
-    http_get: Option<&'a HTTPGetAction>,
-    tcp_socket: Option<&'a TCPSocketAction>,
-    grpc: Option<&'a GRPCAction>,
-    sleep: Option<&'a SleepAction>,
+/// What a probe or hook does.
+enum Action<'a> {
+    Exec(&'a ExecAction),
+    HttpGet(&'a HTTPGetAction),
+    TcpSocket(&'a TCPSocketAction),
+    Grpc(&'a GRPCAction),
+    Sleep(&'a SleepAction),
 }
 
-/// Validates the first action and forbids any other. Source: `validateHandler`.
+impl Action<'_> {
+    fn field_name(&self) -> &'static str {
+        match self {
+            Self::Exec(_) => "exec",
+            Self::HttpGet(_) => "httpGet",
+            Self::TcpSocket(_) => "tcpSocket",
+            Self::Grpc(_) => "grpc",
+            Self::Sleep(_) => "sleep",
+        }
+    }
+}
+
+/// Validates the first action that is set and forbids any other. Source: `validateHandler`.
 fn validate_handler(
-    handler: &Handler<'_>,
+    actions: &[Option<Action<'_>>],
     grace: Option<i64>,
     field: Path<'_>,
     errors: &mut Errors,
 ) {
-    let given = [
-        ("exec", handler.exec.is_some()),
-        ("httpGet", handler.http_get.is_some()),
-        ("tcpSocket", handler.tcp_socket.is_some()),
-        ("grpc", handler.grpc.is_some()),
-        ("sleep", handler.sleep.is_some()),
-    ];
-    let mut given = given.into_iter().filter_map(|(name, is_given)| is_given.then_some(name));
+    let mut given = actions.iter().flatten();
     let Some(first) = given.next() else {
         return errors.required(field, "must specify a handler type");
     };
-    let path = field.child(first);
+
+    let path = field.child(first.field_name());
     match first {
-        "exec"
-            if handler.exec.is_some_and(|exec| exec.command.as_ref().is_none_or(Vec::is_empty)) =>
-        {
-            errors.required(path.child("command"), "");
+        Action::Exec(exec) => {
+            if exec.command.as_ref().is_none_or(Vec::is_empty) {
+                errors.required(path.child("command"), "");
+            }
         }
-        "httpGet" => handler.http_get.into_iter().for_each(|get| validate_http(get, path, errors)),
-        "tcpSocket" => {
-            handler
-                .tcp_socket
-                .into_iter()
-                .for_each(|socket| validate_port(&socket.port, path.child("port"), errors));
-        }
-        "grpc" => {
-            handler.grpc.into_iter().for_each(|grpc| {
-                super::pod_spec::validate_port_number(grpc.port, path.child("port"), errors)
-            });
-        }
-        "sleep" => {
-            let seconds = handler.sleep.map_or(0, |sleep| sleep.seconds);
-            if let Some(grace) = grace.filter(|grace| !(0..=*grace).contains(&seconds)) {
+        Action::HttpGet(get) => validate_http(get, path, errors),
+        Action::TcpSocket(socket) => validate_port(&socket.port, path.child("port"), errors),
+        Action::Grpc(grpc) => errors.port_number(path.child("port"), grpc.port),
+        Action::Sleep(sleep) => {
+            if let Some(grace) = grace.filter(|grace| !(0..=*grace).contains(&sleep.seconds)) {
                 let detail = format!(
                     "must be non-negative and less than terminationGracePeriodSeconds ({grace})"
                 );
-                errors.invalid(path, seconds, detail);
+                errors.invalid(path, sleep.seconds, detail);
             }
         }
-        _ => {}
     }
+
     for other in given {
-        errors.forbidden(field.child(other), "may not specify more than 1 handler type");
+        errors
+            .forbidden(field.child(other.field_name()), "may not specify more than 1 handler type");
     }
 }
 
@@ -184,12 +183,7 @@ fn validate_http(get: &HTTPGetAction, field: Path<'_>, errors: &mut Errors) {
         errors.required(field.child("path"), "");
     }
     validate_port(&get.port, field.child("port"), errors);
-    super::pod_spec::validate_one_of(
-        get.scheme.as_deref(),
-        &["HTTP", "HTTPS"],
-        field.child("scheme"),
-        errors,
-    );
+    errors.one_of(field.child("scheme"), get.scheme.as_deref(), &["HTTP", "HTTPS"]);
     for header in get.http_headers.iter().flatten() {
         errors.all_invalid(
             field.child("httpHeaders"),
@@ -201,7 +195,7 @@ fn validate_http(get: &HTTPGetAction, field: Path<'_>, errors: &mut Errors) {
 
 fn validate_port(port: &IntOrString, field: Path<'_>, errors: &mut Errors) {
     match port {
-        IntOrString::Int(number) => super::pod_spec::validate_port_number(*number, field, errors),
+        IntOrString::Int(number) => errors.port_number(field, *number),
         IntOrString::String(name) => errors.all_invalid(field, name, names::port_name(name)),
     }
 }

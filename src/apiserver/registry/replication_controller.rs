@@ -8,7 +8,6 @@ use podlab_engine::SimTime;
 use podlab_model::core::{ReplicationController, ReplicationControllerStatus};
 use podlab_model::selector::Labels;
 
-use super::deployment::validate_non_negative;
 use super::{Strategy, pod_template};
 
 impl Strategy for ReplicationController {
@@ -19,6 +18,7 @@ impl Strategy for ReplicationController {
         spec.replicas.get_or_insert(1);
         let Some(template) = &mut spec.template else { return };
         pod_template::set_defaults(template);
+
         // The selector and the labels default to the template's labels.
         let Some(labels) = template.metadata.as_ref().and_then(|meta| meta.labels.clone()) else {
             return;
@@ -45,12 +45,13 @@ impl Strategy for ReplicationController {
 
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
-        validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
+        errors.non_negative("spec.minReadySeconds", spec.min_ready_seconds);
         let selector = spec.selector.clone().unwrap_or_default();
         if selector.is_empty() {
             errors.required("spec.selector", "");
         }
-        validate_non_negative(spec.replicas, "spec.replicas", errors);
+        errors.non_negative("spec.replicas", spec.replicas);
+
         let Some(template) = &spec.template else { return errors.required("spec.template", "") };
         let labels =
             template.metadata.as_ref().and_then(|meta| meta.labels.clone()).unwrap_or_default();
@@ -58,6 +59,7 @@ impl Strategy for ReplicationController {
             let detail = "`selector` does not match template `labels`";
             errors.invalid("spec.template.metadata.labels", json!(labels), detail);
         }
+
         pod_template::validate_template(template, "spec.template", errors);
         pod_template::validate_long_running(
             template,

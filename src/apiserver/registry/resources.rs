@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
+use crate::pod_totals;
 use podlab_model::Quantity;
-use podlab_model::core::{Container, ResourceRequirements};
+use podlab_model::core::{Container, PodSpec, ResourceRequirements};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::names;
 
@@ -36,6 +37,24 @@ pub(super) fn default_requests(container: &mut Container) {
     }
 }
 
+/// In a Pod with limits of its own, a missing request is that of its containers together, or else
+/// the limit. The containers must have their defaults already. Source: `defaultPodRequests`.
+pub(super) fn default_pod_requests(spec: &mut PodSpec) {
+    let limits = spec.resources.as_ref().and_then(|resources| resources.limits.clone());
+    let Some(limits) = limits.filter(|limits| !limits.is_empty()) else { return };
+
+    // Huge pages cannot be overcommitted, so their request always comes from the limit.
+    let containers = PodSpec { resources: None, overhead: None, ..spec.clone() };
+    let sums = pod_totals::requests(&containers).into_iter();
+    let sums = sums.filter(|(resource, _)| !resource.starts_with(HUGE_PAGES));
+
+    let defaults = sums.map(|(resource, sum)| (resource, sum.into())).chain(limits);
+    let resources = spec.resources.get_or_insert_default();
+    for (resource, amount) in defaults.filter(|(resource, _)| pod_totals::is_pod_level(resource)) {
+        resources.requests.get_or_insert_default().entry(resource).or_insert(amount);
+    }
+}
+
 /// Source: `validateResourceRequirements`.
 pub(super) fn validate(
     resources: Option<&ResourceRequirements>,
@@ -47,11 +66,15 @@ pub(super) fn validate(
     let requests = resources.requests.as_ref();
     let limits_field = field.child("limits");
     let requests_field = field.child("requests");
+
     for (resource, amount) in limits.into_iter().flatten() {
         validate_amount(resource, amount, limits_field.key(resource), errors);
     }
+
     for (resource, amount) in requests.into_iter().flatten() {
         validate_amount(resource, amount, requests_field.key(resource), errors);
+
+        // Huge pages and extended resources cannot be overcommitted: request must equal limit.
         let may_overcommit = is_native(resource) && !resource.starts_with(HUGE_PAGES);
         let Some(limit) = limits.and_then(|limits| limits.get(resource)) else {
             if !may_overcommit {
@@ -59,6 +82,7 @@ pub(super) fn validate(
             }
             continue;
         };
+
         let (Ok(requested), Ok(maximum)) = (Quantity::parse(&amount.0), Quantity::parse(&limit.0))
         else {
             continue;
@@ -71,6 +95,7 @@ pub(super) fn validate(
             errors.invalid(requests_field, amount.0.as_str(), detail);
         }
     }
+
     let has_resource = |predicate: fn(&str) -> bool| {
         let mut all = limits.into_iter().chain(requests).flat_map(BTreeMap::keys);
         all.any(|name| predicate(name))
@@ -106,10 +131,12 @@ fn validate_amount(resource: &str, amount: &WireQuantity, field: Path<'_>, error
             errors.invalid(field, resource, "must be a standard resource for containers");
         }
     }
+
     let Ok(quantity) = Quantity::parse(&amount.0) else { return };
     if quantity.sign() < 0 {
         errors.invalid(field, amount.0.as_str(), "must be greater than or equal to 0");
     }
+    // An extended resource counts whole devices.
     if !is_native(resource) && quantity.milli_value() % 1000 != 0 {
         errors.invalid(field, amount.0.as_str(), "must be an integer");
     }

@@ -14,15 +14,14 @@ use podlab_model::core::{
 use podlab_model::metav1::IntOrString;
 use podlab_model::{Meta, names};
 
-use super::deployment::{
+use super::int_or_percent::{
     int_or_percent_value, validate_at_most_100_percent, validate_int_or_percent,
-    validate_non_negative,
 };
-use super::pod_spec::validate_one_of;
 use super::{Strategy, internal_form, persistent_volume_claim, pod_template};
 
-const UPDATE_FORBIDDEN: &str = "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', \
-    'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden";
+const UPDATE_FORBIDDEN: &str = "updates to statefulset spec for fields other than 'replicas', \
+    'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', \
+    'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden";
 
 impl Strategy for StatefulSet {
     has_generation!();
@@ -35,13 +34,16 @@ impl Strategy for StatefulSet {
     fn set_defaults(&mut self) {
         let spec = self.spec.get_or_insert_default();
         spec.pod_management_policy.get_or_insert_with(|| "OrderedReady".into());
+
         let strategy = spec.update_strategy.get_or_insert_default();
         if strategy.type_.get_or_insert_with(|| "RollingUpdate".into()) == "RollingUpdate" {
             strategy.rolling_update.get_or_insert_default().partition.get_or_insert(0);
         }
+
         let retention = spec.persistent_volume_claim_retention_policy.get_or_insert_default();
         retention.when_deleted.get_or_insert_with(|| "Retain".into());
         retention.when_scaled.get_or_insert_with(|| "Retain".into());
+
         spec.replicas.get_or_insert(1);
         spec.revision_history_limit.get_or_insert(10);
         pod_template::set_defaults(&mut spec.template);
@@ -74,50 +76,24 @@ impl Strategy for StatefulSet {
                 "must be 'OrderedReady' or 'Parallel'",
             );
         }
-        if let Some(strategy) = &spec.update_strategy {
-            let kind = strategy.type_.as_deref().unwrap_or_default();
-            if !["RollingUpdate", "OnDelete"].contains(&kind) {
-                let detail = "must be 'RollingUpdate' or 'OnDelete'";
-                errors.invalid_preformatted(
-                    "spec.updateStrategy",
-                    &internal_form::to_json("StatefulSetUpdateStrategy", strategy),
-                    detail,
-                );
-            } else if kind == "OnDelete" && strategy.rolling_update.is_some() {
-                let detail = "only allowed for updateStrategy 'RollingUpdate'";
-                let rendered = internal_form::to_json(
-                    "RollingUpdateStatefulSetStrategy",
-                    &strategy.rolling_update,
-                );
-                errors.invalid_preformatted("spec.updateStrategy.rollingUpdate", &rendered, detail);
-            }
-            let partition = strategy.rolling_update.as_ref().and_then(|rolling| rolling.partition);
-            validate_non_negative(partition, "spec.updateStrategy.rollingUpdate.partition", errors);
-            if let Some(unavailable) = max_unavailable(self) {
-                let field = "spec.updateStrategy.rollingUpdate.maxUnavailable";
-                validate_int_or_percent(unavailable, field, errors);
-                if int_or_percent_value(unavailable) == Some(0) {
-                    errors.invalid(field, serde_json::json!(unavailable), "cannot be 0");
-                }
-                validate_at_most_100_percent(unavailable, field, errors);
-            }
-        }
+
+        validate_update_strategy(spec, errors);
+
         if let Some(retention) = &spec.persistent_volume_claim_retention_policy {
             let field = "spec.persistentVolumeClaimRetentionPolicy";
             let policies = ["Retain", "Delete"];
-            validate_one_of(
+            errors.one_of(
+                format_args!("{field}.whenDeleted"),
                 retention.when_deleted.as_deref(),
                 &policies,
-                format_args!("{field}.whenDeleted"),
-                errors,
             );
-            validate_one_of(
+            errors.one_of(
+                format_args!("{field}.whenScaled"),
                 retention.when_scaled.as_deref(),
                 &policies,
-                format_args!("{field}.whenScaled"),
-                errors,
             );
         }
+
         for (index, claim) in spec.volume_claim_templates.iter().flatten().enumerate() {
             let field = format!("spec.volumeClaimTemplates[{index}].spec");
             persistent_volume_claim::validate_spec(
@@ -126,17 +102,18 @@ impl Strategy for StatefulSet {
                 errors,
             );
         }
-        validate_non_negative(spec.replicas, "spec.replicas", errors);
-        validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
-        validate_non_negative(spec.revision_history_limit, "spec.revisionHistoryLimit", errors);
-        validate_non_negative(
-            spec.ordinals.as_ref().and_then(|ordinals| ordinals.start),
+
+        errors.non_negative("spec.replicas", spec.replicas);
+        errors.non_negative("spec.minReadySeconds", spec.min_ready_seconds);
+        errors.non_negative("spec.revisionHistoryLimit", spec.revision_history_limit);
+        errors.non_negative(
             "spec.ordinals.start",
-            errors,
+            spec.ordinals.as_ref().and_then(|ordinals| ordinals.start),
         );
         if let Some(name) = spec.service_name.as_deref().filter(|name| !name.is_empty()) {
             errors.all_invalid("spec.serviceName", name, names::dns1123_label(name));
         }
+
         pod_template::validate(
             "statefulset",
             &spec.selector,
@@ -153,6 +130,38 @@ impl Strategy for StatefulSet {
     }
 }
 
+fn validate_update_strategy(spec: &StatefulSetSpec, errors: &mut Errors) {
+    let Some(strategy) = &spec.update_strategy else { return };
+
+    let kind = strategy.type_.as_deref().unwrap_or_default();
+    if !["RollingUpdate", "OnDelete"].contains(&kind) {
+        let detail = "must be 'RollingUpdate' or 'OnDelete'";
+        errors.invalid_preformatted(
+            "spec.updateStrategy",
+            &internal_form::to_json("StatefulSetUpdateStrategy", strategy),
+            detail,
+        );
+    } else if kind == "OnDelete" && strategy.rolling_update.is_some() {
+        let detail = "only allowed for updateStrategy 'RollingUpdate'";
+        let rendered =
+            internal_form::to_json("RollingUpdateStatefulSetStrategy", &strategy.rolling_update);
+        errors.invalid_preformatted("spec.updateStrategy.rollingUpdate", &rendered, detail);
+    }
+
+    let partition = strategy.rolling_update.as_ref().and_then(|rolling| rolling.partition);
+    errors.non_negative("spec.updateStrategy.rollingUpdate.partition", partition);
+    if let Some(unavailable) =
+        strategy.rolling_update.as_ref().and_then(|rolling| rolling.max_unavailable.as_ref())
+    {
+        let field = "spec.updateStrategy.rollingUpdate.maxUnavailable";
+        validate_int_or_percent(unavailable, field, errors);
+        if int_or_percent_value(unavailable) == Some(0) {
+            errors.invalid(field, serde_json::json!(unavailable), "cannot be 0");
+        }
+        validate_at_most_100_percent(unavailable, field, errors);
+    }
+}
+
 pub(super) fn max_unavailable(set: &StatefulSet) -> Option<&IntOrString> {
     set.spec.as_ref()?.update_strategy.as_ref()?.rolling_update.as_ref()?.max_unavailable.as_ref()
 }
@@ -163,6 +172,7 @@ pub(super) fn gate_max_unavailable(set: &mut Arc<StatefulSet>, is_on: bool, is_u
     if max_unavailable(set).is_some() == is_on || is_used {
         return;
     }
+
     let strategy = Arc::make_mut(set).spec.as_mut().and_then(|spec| spec.update_strategy.as_mut());
     if let Some(rolling) = strategy.and_then(|strategy| strategy.rolling_update.as_mut()) {
         rolling.max_unavailable = is_on.then_some(IntOrString::Int(1));
@@ -178,6 +188,8 @@ fn effective_template(spec: &StatefulSetSpec) -> Cow<'_, PodTemplateSpec> {
     if claims.is_empty() && pod.subdomain.is_none() && pod.hostname.is_none() {
         return template;
     }
+
+    // A claim template hides a volume of the same name.
     let mut volumes: Vec<Volume> = claims.iter().map(volume_of).collect();
     let own = pod
         .volumes

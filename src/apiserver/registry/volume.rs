@@ -7,7 +7,7 @@ use crate::field_path::Path;
 use podlab_model::core::{Container, DownwardAPIVolumeFile, KeyToPath, Volume};
 use podlab_model::names;
 
-use super::pod_spec::{environment, validate_one_of};
+use super::pod_spec::{default_pull_policy, environment};
 
 /// Source: `SecretVolumeSourceDefaultMode` and its equivalents for other sources.
 const DEFAULT_MODE: i32 = 0o644;
@@ -39,6 +39,7 @@ pub(super) fn set_defaults(volume: &mut Volume) {
     if !has_source(volume) {
         volume.empty_dir = Some(podlab_model::core::EmptyDirVolumeSource::default());
     }
+
     if let Some(secret) = &mut volume.secret {
         secret.default_mode.get_or_insert(DEFAULT_MODE);
     }
@@ -46,18 +47,17 @@ pub(super) fn set_defaults(volume: &mut Volume) {
         config_map.default_mode.get_or_insert(DEFAULT_MODE);
     }
     if let Some(image) = &mut volume.image {
-        let is_latest = super::pod_spec::is_latest(image.reference.as_deref().unwrap_or_default());
-        image
-            .pull_policy
-            .get_or_insert_with(|| if is_latest { "Always" } else { "IfNotPresent" }.into());
+        image.pull_policy.get_or_insert_with(|| default_pull_policy(image.reference.as_deref()));
     }
     if let Some(host_path) = &mut volume.host_path {
         host_path.type_.get_or_insert_default();
     }
+
     if let Some(downward) = &mut volume.downward_api {
         downward.default_mode.get_or_insert(DEFAULT_MODE);
-        downward.items.iter_mut().flatten().for_each(default_downward);
+        default_downward(&mut downward.items);
     }
+
     if let Some(projected) = &mut volume.projected {
         projected.default_mode.get_or_insert(DEFAULT_MODE);
         for source in projected.sources.iter_mut().flatten() {
@@ -65,14 +65,14 @@ pub(super) fn set_defaults(volume: &mut Volume) {
                 token.expiration_seconds.get_or_insert(DEFAULT_TOKEN_EXPIRATION);
             }
             if let Some(downward) = &mut source.downward_api {
-                downward.items.iter_mut().flatten().for_each(default_downward);
+                default_downward(&mut downward.items);
             }
         }
     }
 }
 
-fn default_downward(file: &mut DownwardAPIVolumeFile) {
-    if let Some(field) = &mut file.field_ref {
+fn default_downward(files: &mut Option<Vec<DownwardAPIVolumeFile>>) {
+    for field in files.iter_mut().flatten().filter_map(|file| file.field_ref.as_mut()) {
         field.api_version.get_or_insert_with(|| "v1".into());
     }
 }
@@ -93,6 +93,7 @@ pub(super) fn validate_all<'a>(
         let field = field.index(index);
         let before = errors.count();
         validate_source(volume, field, errors);
+
         if volume.name.is_empty() {
             errors.required(field.child("name"), "");
         } else {
@@ -105,6 +106,8 @@ pub(super) fn validate_all<'a>(
         if seen.contains(volume.name.as_str()) {
             errors.duplicate(field.child("name"), volume.name.as_str());
         }
+
+        // An invalid volume is left out, so its mounts are reported as not found too.
         if errors.count() == before {
             seen.insert(volume.name.as_str());
         }
@@ -127,6 +130,8 @@ fn validate_source(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
         ("ephemeral", volume.ephemeral.is_some()),
         ("image", volume.image.is_some()),
     ];
+
+    // Only the first source is validated; any other is an error in itself.
     let mut given = given.into_iter().filter_map(|(name, is_given)| is_given.then_some(name));
     if let Some(first) = given.next() {
         validate_source_fields(volume, first, field.child(first), errors);
@@ -142,12 +147,13 @@ fn validate_source_fields(volume: &Volume, name: &str, field: Path<'_>, errors: 
             errors.required(field.child(name), "");
         }
     };
+
     match name {
         "hostPath" => {
             let Some(source) = &volume.host_path else { return };
             require(Some(&source.path), "path", errors);
             validate_no_backsteps(&source.path, field.child("path"), errors);
-            validate_one_of(source.type_.as_deref(), &HOST_PATH_TYPES, field.child("type"), errors);
+            errors.one_of(field.child("type"), source.type_.as_deref(), &HOST_PATH_TYPES);
         }
         "secret" => {
             let Some(source) = &volume.secret else { return };
@@ -170,12 +176,7 @@ fn validate_source_fields(volume: &Volume, name: &str, field: Path<'_>, errors: 
         }
         "image" => {
             let policy = volume.image.as_ref().and_then(|image| image.pull_policy.as_deref());
-            validate_one_of(
-                policy,
-                &["Always", "IfNotPresent", "Never"],
-                field.child("pullPolicy"),
-                errors,
-            );
+            errors.one_of(field.child("pullPolicy"), policy, &["Always", "IfNotPresent", "Never"]);
         }
         "nfs" => {
             let Some(source) = &volume.nfs else { return };
@@ -192,7 +193,9 @@ fn validate_source_fields(volume: &Volume, name: &str, field: Path<'_>, errors: 
         "downwardAPI" => {
             let Some(source) = &volume.downward_api else { return };
             validate_mode(source.default_mode, field.child("defaultMode"), errors);
-            source.items.iter().flatten().for_each(|file| validate_downward(file, field, errors));
+            for file in source.items.iter().flatten() {
+                validate_downward(file, field, errors);
+            }
         }
         "projected" => validate_projected(volume, field, errors),
         _ => {}
@@ -203,6 +206,7 @@ fn validate_source_fields(volume: &Volume, name: &str, field: Path<'_>, errors: 
 fn validate_projected(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
     let Some(source) = &volume.projected else { return };
     validate_mode(source.default_mode, field.child("defaultMode"), errors);
+
     let list = field.child("sources");
     for (index, source) in source.sources.iter().flatten().enumerate() {
         let item_field = list.index(index);
@@ -217,14 +221,14 @@ fn validate_projected(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
             }
             validate_items(items, item_field.child("items"), errors);
         }
+
         if let Some(downward) = &source.downward_api {
             let item_field = item_field.child("downwardAPI");
-            downward
-                .items
-                .iter()
-                .flatten()
-                .for_each(|file| validate_downward(file, item_field, errors));
+            for file in downward.items.iter().flatten() {
+                validate_downward(file, item_field, errors);
+            }
         }
+
         if let Some(token) = &source.service_account_token {
             let seconds = token.expiration_seconds.unwrap_or(DEFAULT_TOKEN_EXPIRATION);
             if seconds < TOKEN_EXPIRATION_MIN {
@@ -243,6 +247,7 @@ fn validate_projected(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
                     detail,
                 );
             }
+
             match token.path.as_str() {
                 "" => errors.required(field.child("path"), ""),
                 path => validate_non_reserved_path(path, field.child("path"), errors),
@@ -257,6 +262,7 @@ fn validate_downward(file: &DownwardAPIVolumeFile, field: Path<'_>, errors: &mut
         errors.required(field.child("path"), "");
     }
     validate_non_reserved_path(&file.path, field.child("path"), errors);
+
     match (&file.field_ref, &file.resource_field_ref) {
         (Some(selector), other) => {
             environment::validate_field_ref(
@@ -280,6 +286,7 @@ fn validate_downward(file: &DownwardAPIVolumeFile, field: Path<'_>, errors: &mut
         }
         (None, None) => errors.required(field, "one of fieldRef and resourceFieldRef is required"),
     }
+
     validate_mode(file.mode, field.child("mode"), errors);
 }
 
@@ -343,6 +350,7 @@ pub(super) fn validate_mounts(
         if !volumes.contains(mount.name.as_str()) {
             errors.not_found(item_field.child("name"), &mount.name);
         }
+
         if mount.mount_path.is_empty() {
             errors.required(item_field.child("mountPath"), "");
         }
@@ -353,6 +361,7 @@ pub(super) fn validate_mounts(
                 "must be unique",
             );
         }
+
         let text = |value: &Option<String>| value.clone().unwrap_or_default();
         let path = text(&mount.sub_path);
         let expression = text(&mount.sub_path_expr);
@@ -363,12 +372,12 @@ pub(super) fn validate_mounts(
             errors.invalid(item_field.child("subPathExpr"), expression.as_str(), detail);
         }
         validate_descending_path(&expression, field.child("subPathExpr"), errors);
+
         let propagation = ["Bidirectional", "HostToContainer", "None"];
-        validate_one_of(
+        errors.one_of(
+            field.child("mountPropagation"),
             mount.mount_propagation.as_deref(),
             &propagation,
-            field.child("mountPropagation"),
-            errors,
         );
     }
 }

@@ -38,7 +38,7 @@ use super::options::ServerOptions;
 use super::pack_queue::PackQueue;
 use super::pod_interner::PodInterner;
 use super::request::{CallId, Caller, Payload, Subresource, Verb};
-use super::status::{Details, Reason, Status};
+use super::status::{Reason, Status};
 use super::stored::Stored;
 use super::verbs;
 use super::verbs::review::ReviewCtx;
@@ -287,8 +287,11 @@ impl ApiServer {
         if !self.running || revision <= self.applied {
             return;
         }
+
         self.applied = revision;
         self.authorizer.on_applied(events);
+
+        // Nearly all writes are of kinds that neither admission nor flow control reads.
         for event in events.iter().filter(|event| !cache::is_frequent_key(&event.key)) {
             self.admission_cache = AdmissionCache::default();
             if flow_control::is_configuration_key(&event.key) {
@@ -298,6 +301,7 @@ impl ApiServer {
                 self.dynamic_admission_cache = None;
             }
         }
+
         self.watches.fan_out(events, ctx.effects);
         self.pack_queue.on_applied(events, ctx.store, ctx.now);
         self.convert_watch_events(ctx);
@@ -345,6 +349,7 @@ impl ApiServer {
         if !self.running {
             return Err(Box::new(Status::no_connection("connection refused")));
         }
+
         self.authenticate_and_impersonate(&mut inbound.request, &|_| (), ctx)?;
         custom_resources::resolve_kind(&mut inbound.request, ctx.store)?;
         self.authorizer.authorize_request(&inbound.request, ctx.store)?;
@@ -359,11 +364,15 @@ impl ApiServer {
             Self::respond(Pending::new(inbound, ctx.now), Ok(backend), ctx);
             return Ok(());
         }
+
         check_served(&inbound)?;
+
+        // The namespace of a request for a cluster-scoped kind is ignored.
         let request = &mut inbound.request;
         if !request.kind.is_namespaced() && !request.namespace.is_empty() {
             request.namespace = Arc::default();
         }
+
         let verb = request.verb;
         let subresource = request.subresource;
         match (verb, subresource) {
@@ -382,6 +391,8 @@ impl ApiServer {
             }
             (Verb::Watch, _) => self.watch(inbound, ctx),
 
+            // A connection stores nothing, but webhooks may deny it, and only the write path can
+            // wait for them.
             (_, part) if part.is_upgraded() && self.has_dynamic_admission(ctx) => {
                 self.start_write(Pending::new(inbound, ctx.now), ctx);
                 Ok(())
@@ -405,21 +416,15 @@ fn check_served(inbound: &Inbound) -> Result<(), Box<Status>> {
     let subresource = authorization::subresource_name(request.subresource);
     let info = request.kind.info();
     if !subresource.is_empty() && !info.subresources.contains(&subresource) {
-        return Err(Box::new(Status::new(
-            404,
-            Reason::NotFound,
-            "the server could not find the requested resource",
-        )));
+        return Err(Box::new(Status::no_route()));
     }
+
     let lacks_namespace =
         request.kind.is_namespaced() && request.namespace.is_empty() && !request.name.is_empty();
     if lacks_namespace && request.verb != Verb::Create {
-        return Err(Box::new(Status::new(
-            404,
-            Reason::NotFound,
-            "the server could not find the requested resource",
-        )));
+        return Err(Box::new(Status::no_route()));
     }
+
     let needs_name =
         !matches!(request.verb, Verb::Create | Verb::List | Verb::Watch | Verb::DeleteCollection)
             || (request.verb == Verb::Create && request.subresource != Subresource::None);
@@ -427,8 +432,7 @@ fn check_served(inbound: &Inbound) -> Result<(), Box<Status>> {
         request.kind.is_namespaced() && (needs_name || request.verb == Verb::Create);
     if (needs_name && request.name.is_empty()) || (needs_namespace && request.namespace.is_empty())
     {
-        let message = "the server does not allow this method on the requested resource";
-        return Err(Box::new(Status::new(405, Reason::MethodNotAllowed, message)));
+        return Err(Box::new(Status::method_not_allowed()));
     }
     Ok(())
 }
@@ -440,9 +444,7 @@ fn etcd_status(error: EtcdError) -> Box<Status> {
 
 /// 429 while the cache is not filled yet.
 fn initializing() -> Box<Status> {
-    let mut status = Status::new(429, Reason::TooManyRequests, "storage is (re)initializing");
-    status.details = Some(Box::new(Details { retry_after_seconds: Some(1), ..Details::default() }));
-    Box::new(status)
+    Box::new(Status::retry_soon("storage is (re)initializing"))
 }
 
 #[cfg(test)]

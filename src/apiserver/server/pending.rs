@@ -111,7 +111,8 @@ impl Pending {
             request,
         };
         let mut pending = Self::new(Box::new(inbound), SimTime::ZERO);
-        (pending.stage, pending.deadline) = (stage, SimTime::MAX);
+        pending.stage = stage;
+        pending.deadline = SimTime::MAX;
         pending
     }
 }
@@ -121,12 +122,15 @@ impl ApiServer {
     pub(super) fn suspend(&mut self, pending: Box<Pending>) -> RequestId {
         self.next_request += 1;
         let id = RequestId(self.next_request);
+
+        // A later deadline gets its timer at a tick, if the request is still waiting then.
         if pending.deadline < self.next_tick {
             self.timers.insert((pending.deadline, Timer::RequestTimeout(id)));
         }
         if matches!(pending.stage, Stage::AwaitRevision(_)) {
             self.awaiting_revision.insert(id);
         }
+
         self.pending.push(id.0, pending);
         id
     }
@@ -144,6 +148,7 @@ impl ApiServer {
         if matches!(pending.stage, Stage::AwaitRevision(_)) {
             self.awaiting_revision.remove(&id);
         }
+
         Some(pending)
     }
 
@@ -218,10 +223,10 @@ impl ApiServer {
             let kind = request.kind;
             let may_create = matches!(request.verb, Verb::Update | Verb::Patch);
             let outcome = payload.map(|mut payload| {
-                payload
-                    .objects_mut()
-                    .iter_mut()
-                    .for_each(|object| conversion::relabel(object, kind));
+                for object in payload.objects_mut() {
+                    conversion::relabel(object, kind);
+                }
+
                 let is_new = pending.is_new && may_create && matches!(payload, Payload::Object(_));
                 let deprecated = deprecation::warning(kind).map(Arc::from);
                 let mut warnings = std::mem::take(&mut pending.warnings);
@@ -236,6 +241,7 @@ impl ApiServer {
         if let Some(collection) = pending.collection {
             return self.fail_collection_deletion(collection, status);
         }
+
         let deprecated = deprecation::warning(pending.inbound.request.kind).map(Arc::from);
         status.warnings = deprecated.into_iter().chain(pending.warnings.iter().cloned()).collect();
         let Inbound { caller, ticket: call_id, .. } = *pending.inbound;

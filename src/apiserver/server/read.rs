@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::deprecation;
 use crate::effect::{Ctx, Effect, Inbound};
-use crate::request::{List, Payload, Request, Response, Verb};
+use crate::request::{CallId, Caller, List, Payload, Request, Response, Verb};
 use crate::selection::Selection;
 use crate::status::{Reason, Status};
 use crate::stored::Stored;
@@ -42,6 +42,8 @@ impl ApiServer {
         if request.verb == Verb::List {
             list::check_options(request.verb, &request.options)?;
         }
+
+        // A continue token carries its own revision.
         let is_continuation = request.options.continue_token.is_some();
         match request.options.resource_version.filter(|_| !is_continuation) {
             None => self.wait_for_read(pending, Stage::Read, ctx),
@@ -69,12 +71,14 @@ impl ApiServer {
         if !list::is_whole_and_latest(&request.options) {
             return list::read(request, store);
         }
+
         let selection = Selection::from_request(request)?;
         let range = selection.key_range();
         let indexed = selection.required_node().and_then(|node| self.pods_on(node, store));
         let mut entries = indexed.unwrap_or_else(|| store.iter(&range).collect());
         self.evaluated_objects += entries.len() as u64;
         entries.retain(|entry| selection.matches_entry(entry));
+
         let items = entries
             .iter()
             .filter_map(|entry| Stored::read_for_response(entry, request.options.managed_fields));
@@ -121,6 +125,7 @@ impl ApiServer {
         }
         let options = &inbound.request.options;
         list::check_options(Verb::Watch, options)?;
+
         let current = ctx.store.revision();
         let wanted = Revision(options.resource_version.unwrap_or(0));
         let start = match options.send_initial_events {
@@ -133,38 +138,29 @@ impl ApiServer {
             None if wanted == Revision::NONE => WatchStart::InitialEvents,
             _ => WatchStart::After(wanted),
         };
+
         let caller = inbound.caller;
         let call_id = inbound.ticket;
         let managed_fields = options.managed_fields;
         let selection = Selection::from_request(&inbound.request)?;
+
         let changes = match start {
             WatchStart::InitialEvents => watch::initial_changes(ctx.store, &selection),
             WatchStart::Now => Vec::new(),
             WatchStart::After(wanted) => {
                 let Some(missed) = watch::changes_since(ctx.store, &selection, wanted) else {
-                    let message =
-                        format!("too old resource version: {wanted} ({})", ctx.store.compacted());
-                    let expired = Box::new(Status::new(410, Reason::Expired, message));
-                    // Once a watch is accepted, errors are delivered as watch events. Source:
-                    // `Cacher.Watch`, `newErrWatcher`.
-                    ctx.effects.push(Effect::Respond {
-                        caller,
-                        call_id,
-                        outcome: Ok(Payload::Watching.into()),
-                    });
-                    ctx.effects.push(Effect::WatchClosed {
-                        caller,
-                        call_id,
-                        status: Some(expired),
-                    });
+                    close_as_expired(caller, call_id, wanted, ctx);
                     return Ok(());
                 };
                 missed
             }
         };
         self.evaluated_objects += changes.len() as u64;
+
         let bookmark = (start == WatchStart::InitialEvents && options.bookmarks)
             .then(|| watch::initial_events_end(selection.kind(), current));
+
+        // The timeout is random, so that clients do not all reconnect at once.
         let default_timeout = self.random.between(WATCH_TIMEOUT, WATCH_TIMEOUT * 2);
         let timeout = options
             .timeout_seconds
@@ -173,8 +169,10 @@ impl ApiServer {
         if options.timeout_seconds.is_some() {
             self.timers.insert((ctx.now + timeout, Timer::WatchTimeout));
         }
+
         let until = ctx.now + timeout;
         let bookmarks = options.bookmarks;
+        // A watch may start from a revision that this server has not reached yet.
         let seen = wanted.max(current);
         let id = self.watches.open(NewWatch {
             caller,
@@ -185,6 +183,7 @@ impl ApiServer {
             until,
             managed_fields,
         });
+
         let warnings =
             deprecation::warning(inbound.request.kind).map(Arc::from).into_iter().collect();
         let outcome = Ok(Response { payload: Payload::Watching, warnings, is_new: false });
@@ -193,4 +192,13 @@ impl ApiServer {
         self.convert_watch_events(ctx);
         Ok(())
     }
+}
+
+/// Once a watch is accepted, errors are delivered as watch events. Source: `Cacher.Watch`,
+/// `newErrWatcher`.
+fn close_as_expired(caller: Caller, call_id: CallId, wanted: Revision, ctx: &mut Ctx<'_>) {
+    let message = format!("too old resource version: {wanted} ({})", ctx.store.compacted());
+    let status = Some(Box::new(Status::new(410, Reason::Expired, message)));
+    ctx.effects.push(Effect::Respond { caller, call_id, outcome: Ok(Payload::Watching.into()) });
+    ctx.effects.push(Effect::WatchClosed { caller, call_id, status });
 }

@@ -2,10 +2,12 @@
 
 mod changes;
 mod custom_resources;
+mod defaults;
 mod lifecycle;
 mod listing;
 mod managed_fields;
 mod pod_events;
+mod pod_resources;
 mod refusals;
 mod statuses;
 mod watching;

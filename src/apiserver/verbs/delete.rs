@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use crate::allocation::AllocationChanges;
 use crate::request::{Body, DeleteOptions, Payload, Propagation, Subresource};
-use crate::status::{Details, Reason, Status};
+use crate::status::{Details, Reason, Status, group_kind};
 use crate::stored::{Record, Stored};
 use crate::{admission, storage_key};
 use podlab_engine::SimDuration;
@@ -31,42 +31,45 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         Body::Delete(options) => options,
         _ => &defaults,
     };
+
     admission::admit_delete(&mut ctx.admission_ctx())?;
     let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else {
         return Err(ctx.not_found());
     };
     check_preconditions(&old, options)?;
     admission::validate_delete(&old, &mut ctx.admission_ctx())?;
+
     let is_eviction = ctx.inbound.request.subresource == Subresource::Eviction;
     let verb = if is_eviction { "evict" } else { "delete" };
+
     let mut object = old.clone();
     if let Object::CustomResourceDefinition(definition) = &mut object {
         add_cleanup_finalizer(Arc::make_mut(definition), ctx);
     }
     let propagation = options.propagation.or_else(|| default_propagation(&old, ctx));
     set_propagation(object.meta_mut(), propagation);
-    if let (true, Object::Pod(pod)) = (is_eviction, &mut object) {
+    if is_eviction && let Object::Pod(pod) = &mut object {
         set_disruption_condition(Arc::make_mut(pod), ctx);
     }
+
     let grace = grace_period_seconds(&object, options);
-    let must_wait = grace > 0
-        || object.meta().finalizers.as_ref().is_some_and(|finalizers| !finalizers.is_empty());
-    let has_namespace_finalizers = matches!(&object, Object::Namespace(namespace)
-        if namespace.spec.as_ref().and_then(|spec| spec.finalizers.as_ref()).is_some_and(|all| !all.is_empty()));
-    if !must_wait && !has_namespace_finalizers {
+    if grace <= 0 && !has_finalizers(&object) {
+        // The response shows the Pod with its `deletionTimestamp`.
         if matches!(object, Object::Pod(_)) {
             mark_terminating(&mut object, 0, ctx);
         }
         return Ok(remove(ctx, entry, object, verb));
     }
+
     mark_terminating(&mut object, grace, ctx);
     if old.is_terminating() && object == old {
         // The object is already terminating and nothing changed: return it without a write.
         let waiting = Payload::Object(ctx.for_response(old.clone(), entry.value.ownership()));
         return Ok(if is_eviction { super::binding::created_status() } else { waiting }.into());
     }
+
     let ownership = ctx.ownership_after_untracked_update(entry, &old, &object);
-    let step = update::store(ctx, entry, &old, object, Change { ownership, ..Change::new(verb) })?;
+    let step = update::store(ctx, entry, &old, object, Change::new(verb, ownership))?;
     Ok(if is_eviction {
         step.with_reply(Reply::Fixed(Box::new(super::binding::created_status())))
     } else {
@@ -84,6 +87,7 @@ fn add_cleanup_finalizer(definition: &mut CustomResourceDefinition, ctx: &WriteC
     if !meta.has_finalizer(CRD_CLEANUP_FINALIZER) {
         meta.finalizers.get_or_insert_default().push(CRD_CLEANUP_FINALIZER.to_owned());
     }
+
     let conditions = definition.status.get_or_insert_default().conditions.get_or_insert_default();
     conditions.push(CustomResourceDefinitionCondition {
         type_: "Terminating".into(),
@@ -101,21 +105,23 @@ fn add_cleanup_finalizer(definition: &mut CustomResourceDefinition, ctx: &WriteC
 /// Whether an object that is being deleted has nothing left to wait for.
 pub(super) fn is_removable(object: &Object) -> bool {
     let meta = object.common();
-    if !meta.is_terminating()
-        || meta.finalizers.as_ref().is_some_and(|finalizers| !finalizers.is_empty())
-    {
+    if !meta.is_terminating() || has_finalizers(object) {
         return false;
     }
-    match object {
-        // The kubelet completes a Pod's deletion by deleting it again with a grace period of 0.
-        Object::Pod(_) => meta.deletion_grace_period_seconds == Some(0),
-        Object::Namespace(namespace) => namespace
-            .spec
-            .as_ref()
-            .and_then(|spec| spec.finalizers.as_ref())
-            .is_none_or(Vec::is_empty),
-        _ => true,
-    }
+
+    // The kubelet completes a Pod's deletion by deleting it again with a grace period of 0.
+    !matches!(object, Object::Pod(_)) || meta.deletion_grace_period_seconds == Some(0)
+}
+
+/// A Namespace has a second list of finalizers, in its spec.
+fn has_finalizers(object: &Object) -> bool {
+    let in_spec = match object {
+        Object::Namespace(namespace) => {
+            namespace.spec.as_ref().and_then(|spec| spec.finalizers.as_ref())
+        }
+        _ => None,
+    };
+    object.common().finalizers.iter().chain(in_spec).any(|finalizers| !finalizers.is_empty())
 }
 
 /// Builds the transaction that removes an object from etcd.
@@ -129,6 +135,7 @@ pub(super) fn remove(
     if ctx.is_dry_run() {
         return payload.into();
     }
+
     let key = object.key();
     let cause = ctx.record_cause(verb, &object, Some(entry), String::new);
     let etcd_key = storage_key::for_object(key.kind, &key.namespace, &key.name);
@@ -136,6 +143,7 @@ pub(super) fn remove(
         Object::Service(service) => AllocationChanges::released_by(service),
         _ => AllocationChanges::default(),
     };
+
     let deletion_record = Stored::new(Record::Deletion(key.clone()), cause);
     let put_record =
         Op::Put { key: storage_key::LAST_DELETION.into(), value: deletion_record, lease: None };
@@ -148,6 +156,7 @@ pub(super) fn remove(
         success: [removed, put_record].into_iter().chain(allocations.ops(&key, cause)).collect(),
         failure: vec![Op::Range { range: KeyRange::Key(etcd_key.clone()), limit: None }],
     };
+
     let reply = Reply::Fixed(Box::new(payload));
     Write { txn, key: etcd_key, has_generated_name: false, body: None, reply, charges: Vec::new() }
         .into()
@@ -165,6 +174,7 @@ fn deletion_response(ctx: &WriteCtx<'_>, entry: &KeyValue<Stored>, object: &Obje
             | Object::ResourceQuota(_)
             | Object::ServiceAccount(_)
     );
+
     let is_delete = matches!(ctx.inbound.request.body, Body::Delete(_) | Body::None);
     if ctx.inbound.request.subresource == Subresource::Eviction {
         super::binding::created_status()
@@ -191,33 +201,30 @@ fn check_preconditions(old: &Object, options: &DeleteOptions) -> Result<(), Box<
     let key = old.key();
     if let Some(uid) = options.uid.as_deref().filter(|uid| *uid != old.uid()) {
         let reason = format!(
-            "the UID in the precondition ({uid}) does not match the UID in record ({}). The object might have been \
-             deleted and then recreated",
+            "the UID in the precondition ({uid}) does not match the UID in record ({}). The object \
+             might have been deleted and then recreated",
             old.uid()
         );
         return Err(precondition_failed(&key, &reason));
     }
+
     if let Some(revision) = options.resource_version.filter(|revision| *revision != old.revision())
     {
         let reason = format!(
-            "the ResourceVersion in the precondition ({revision}) does not match the ResourceVersion in record ({}). \
-             The object might have been modified",
+            "the ResourceVersion in the precondition ({revision}) does not match the \
+             ResourceVersion in record ({}). The object might have been modified",
             old.revision()
         );
         return Err(precondition_failed(&key, &reason));
     }
+
     Ok(())
 }
 
 /// Unlike other conflicts, the message names the kind rather than the resource. Source:
 /// `rest.BeforeDelete`.
 fn precondition_failed(key: &ObjectKey, reason: &str) -> Box<Status> {
-    let info = key.kind.info();
-    let kind = if info.group.is_empty() {
-        info.name.to_owned()
-    } else {
-        format!("{}.{}", info.name, info.group)
-    };
+    let kind = group_kind(key.kind);
     let message = format!("Operation cannot be fulfilled on {kind} \"{}\": {reason}", key.name);
     Box::new(Status { message, ..Status::conflict(key.kind, &key.name, reason) })
 }
@@ -230,8 +237,9 @@ fn default_propagation(old: &Object, ctx: &mut WriteCtx<'_>) -> Option<Propagati
         return None;
     }
     if matches!(old, Object::Job(_)) {
-        let warning = "child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them \
-                       or set propagationPolicy=Orphan to suppress this warning";
+        let warning = "child pods are preserved by default when jobs are deleted; set \
+            propagationPolicy=Background to remove them or set propagationPolicy=Orphan to \
+            suppress this warning";
         ctx.warnings.push(warning.into());
     }
     let has_policy = old.has_finalizer(ORPHAN_FINALIZER) || old.has_finalizer(FOREGROUND_FINALIZER);
@@ -246,6 +254,7 @@ fn set_propagation(meta: &mut ObjectMeta, propagation: Option<Propagation>) {
         Propagation::Foreground => Some(FOREGROUND_FINALIZER),
         Propagation::Orphan => Some(ORPHAN_FINALIZER),
     };
+
     if let Some(finalizers) = &mut meta.finalizers {
         finalizers.retain(|one| one != ORPHAN_FINALIZER && one != FOREGROUND_FINALIZER);
     }
@@ -264,6 +273,7 @@ fn grace_period_seconds(object: &Object, options: &DeleteOptions) -> i64 {
         options.grace_period_seconds.or(pod.spec.termination_grace_period_seconds).unwrap_or(30);
     // A negative period becomes 1 s, so that the deletion still goes through the kubelet.
     let requested = if requested < 0 { 1 } else { requested };
+
     match (pod.metadata.common().deletion_grace_period_seconds, options.grace_period_seconds) {
         // A later deletion changes the grace period only by asking for a shorter one.
         (Some(before), None) => before,
@@ -282,16 +292,20 @@ fn mark_terminating(object: &mut Object, grace: i64, ctx: &WriteCtx<'_>) {
     {
         Arc::make_mut(namespace).status.get_or_insert_default().phase = Some("Terminating".into());
     }
+
     let meta = object.meta_mut();
     let shortens = meta.deletion_grace_period_seconds.is_some_and(|before| grace < before);
     if meta.deletion_timestamp.is_some() && !shortens {
         return;
     }
+
+    // The new generation tells controllers to look at the object again.
     if meta.deletion_timestamp.is_none()
         && let Some(generation) = meta.generation.filter(|generation| *generation > 0)
     {
         meta.generation = Some(generation + 1);
     }
+
     let mut ends_at = ctx.now + duration(grace);
     let mut grace = grace;
     if let (Some(before), Some(seconds)) =
@@ -306,6 +320,7 @@ fn mark_terminating(object: &mut Object, grace: i64, ctx: &WriteCtx<'_>) {
             grace = 1;
         }
     }
+
     meta.deletion_timestamp = Some(time::time(ends_at));
     meta.deletion_grace_period_seconds = Some(grace);
     if let Object::Namespace(namespace) = object {

@@ -10,6 +10,7 @@ use crate::field_errors::Errors;
 use crate::request::{Body, FieldValidation, Options, PatchType, Subresource};
 use crate::status::{Details, Reason, Status};
 use crate::stored::Stored;
+use crate::write_options::MANAGER_LENGTH_MAX;
 use crate::{decode, go_json, registry};
 use podlab_etcd::KeyValue;
 use podlab_model::core::Node;
@@ -20,8 +21,6 @@ use podlab_printers::manifest;
 
 use super::{CurrentEntry, Step, WriteCtx, apply, object_of, update};
 
-/// The longest name of a field manager. Source: `FieldManagerMaxLength`.
-const MANAGER_LENGTH_MAX: usize = 128;
 /// Source: `maxJSONPatchOperations`.
 const OPERATIONS_MAX: usize = 10_000;
 
@@ -30,12 +29,14 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     let request = &ctx.inbound.request;
     let Body::Patch(type_, patch) = &request.body else { return update::attempt(ctx, current) };
     check_options(*type_, &request.options)?;
+
     if *type_ == PatchType::Apply {
         return apply::attempt(ctx, current, patch);
     }
     if let (PatchType::Strategic, Kind::Custom(_)) = (*type_, request.kind) {
         return Err(strategic_merge_unsupported());
     }
+
     let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else {
         return Err(ctx.not_found());
     };
@@ -44,10 +45,12 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     } else {
         old.clone()
     };
+
     let reduced = reduced_node(&base, patch).filter(|_| request.subresource == Subresource::None);
     let value = apply_patch(*type_, reduced.as_ref().unwrap_or(&base), patch)?;
     let (mut object, unknown) = decode::patched(request.kind, value)
         .map_err(|error| decode_error(*type_, patch, &error, entry, &old))?;
+    // Put back what the reduced Node left out.
     if let (Some(_), Object::Node(new), Object::Node(old)) = (&reduced, &mut object, &old) {
         let new = Arc::make_mut(new);
         new.status.clone_from(&old.status);
@@ -55,6 +58,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
             new.metadata.labels.clone_from(&old.metadata.labels);
         }
     }
+
     let errors = decode::strict_errors(&unknown, &request.options);
     match request.options.field_validation {
         FieldValidation::Strict if !errors.is_empty() => {
@@ -67,6 +71,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         FieldValidation::Warn => ctx.warnings.extend(errors.into_iter().map(Arc::from)),
         _ => {}
     }
+
     update::check_names(&mut object, ctx)?;
     registry::apply_defaults(&mut object);
     update::replace(ctx, entry, &old, object)
@@ -108,6 +113,7 @@ fn apply_patch(type_: PatchType, old: &Object, patch: &Value) -> Result<Value, B
     if type_ == PatchType::Json {
         check_operations(patch)?;
     }
+
     match type_ {
         PatchType::Json => patch::apply_json(&before, patch).map_err(|_| unprocessable()),
         PatchType::Merge | PatchType::Apply => Ok(patch::apply_merge(&before, patch)),
@@ -123,13 +129,16 @@ fn check_operations(patch: &Value) -> Result<(), Box<Status>> {
     let Value::Array(operations) = patch else {
         let found = if patch.is_object() { "object" } else { "string" };
         let message = format!(
-            "error decoding patch: json: cannot unmarshal {found} into Go value of type []handlers.jsonPatchOp"
+            "error decoding patch: json: cannot unmarshal {found} into Go value of type \
+             []handlers.jsonPatchOp"
         );
         return Err(Box::new(Status::bad_request(message)));
     };
+
     if operations.len() > OPERATIONS_MAX {
         let message = format!(
-            "Request entity too large: The allowed maximum operations in a JSON patch is {OPERATIONS_MAX}, got {}",
+            "Request entity too large: The allowed maximum operations in a JSON patch is \
+             {OPERATIONS_MAX}, got {}",
             operations.len()
         );
         return Err(Box::new(Status::new(413, Reason::RequestEntityTooLarge, message)));
@@ -180,6 +189,7 @@ fn patched_json(type_: PatchType, patch: &Value, entry: &KeyValue<Stored>, old: 
     if type_ != PatchType::Json {
         return ordered_json::encode_patched(&patch::apply_merge(&before, patch), patch);
     }
+
     let after = patch::apply_json(&before, patch).unwrap_or(before);
     let mut touched = Value::Object(Map::new());
     for path in
@@ -191,6 +201,7 @@ fn patched_json(type_: PatchType, patch: &Value, entry: &KeyValue<Stored>, old: 
             *place = Value::Object(Map::new());
         }
     }
+
     ordered_json::encode_patched(&after, &touched)
 }
 
@@ -231,16 +242,14 @@ pub(super) fn check_options(type_: PatchType, options: &Options) -> Result<(), B
     if manager.len() > MANAGER_LENGTH_MAX {
         errors.too_long("fieldManager", MANAGER_LENGTH_MAX);
     }
-    if errors.is_empty() {
-        Ok(())
-    } else {
-        Err(Box::new(errors.into_invalid("PatchOptions.meta.k8s.io", "")))
-    }
+
+    errors.into_result("PatchOptions.meta.k8s.io")
 }
 
 /// Custom objects have no merge keys. Source: `negotiation.NewUnsupportedMediaTypeError`.
 fn strategic_merge_unsupported() -> Box<Status> {
-    let message = "the body of the request was in an unknown format - accepted media types include: \
-                   application/json-patch+json, application/merge-patch+json, application/apply-patch+yaml";
+    let message = "the body of the request was in an unknown format - accepted media types \
+        include: application/json-patch+json, application/merge-patch+json, \
+        application/apply-patch+yaml";
     Box::new(Status::new(415, Reason::UnsupportedMediaType, message))
 }

@@ -27,6 +27,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     if let Body::Patch(type_, _) = &ctx.inbound.request.body {
         super::patch::check_options(*type_, &ctx.inbound.request.options)?;
     }
+
     let mut applied = None;
     let desired = match &ctx.inbound.request.body {
         Body::Scale(replicas) => *replicas,
@@ -47,13 +48,50 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         }
         _ => return Err(Box::new(Status::bad_request("the request has no scale in its body"))),
     };
+
     if desired < 0 {
         let mut errors = crate::field_errors::Errors::default();
         errors.invalid("spec.replicas", desired, "must be greater than or equal to 0");
         return Err(Box::new(errors.into_invalid("Scale.autoscaling", old.name())));
     }
+
     let mut object = old.clone();
-    match &mut object {
+    set_replicas(&mut object, desired).ok_or_else(|| ctx.not_found())?;
+
+    let scale_json =
+        |object: &Object| from_object(object).map_or(Value::Null, |scale| scale.to_value());
+    admission::validate_subresource(
+        || (scale_json(&object), scale_json(&old)),
+        Some(&old),
+        &mut ctx.admission_ctx(),
+    )?;
+
+    // This path skips the strategy, which would otherwise raise the generation.
+    if object != old
+        && let Some(generation) = object.meta().generation
+    {
+        object.meta_mut().generation = Some(generation + 1);
+    }
+
+    let ownership = match applied {
+        Some(ownership) => ownership,
+        None => ctx.ownership_after_update(entry, &old, Submitted::Subresource, &object),
+    };
+    let step = update::store(ctx, entry, &old, object, Change::new("scale", ownership))?;
+
+    // The client gets a Scale back, whether or not anything is written.
+    match step {
+        Step::Respond(Payload::Object(object)) => {
+            let scale = from_object(&object).ok_or_else(|| ctx.not_found())?;
+            Ok(Payload::Scale(scale).into())
+        }
+        step => Ok(step.with_reply(Reply::Scale)),
+    }
+}
+
+/// `None` for kinds that cannot be scaled.
+fn set_replicas(object: &mut Object, desired: i32) -> Option<()> {
+    match object {
         Object::Deployment(deployment) => {
             Arc::make_mut(deployment).spec_mut().replicas = Some(desired);
         }
@@ -64,37 +102,10 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         Object::ReplicationController(controller) => {
             Arc::make_mut(controller).spec.get_or_insert_default().replicas = Some(desired);
         }
-        Object::Custom(custom) => {
-            set_custom_replicas(Arc::make_mut(custom), desired).ok_or_else(|| ctx.not_found())?
-        }
-        _ => return Err(ctx.not_found()),
+        Object::Custom(custom) => set_custom_replicas(Arc::make_mut(custom), desired)?,
+        _ => return None,
     }
-    let scale_json =
-        |object: &Object| from_object(object).map_or(Value::Null, |scale| scale.to_value());
-    admission::validate_subresource(
-        || (scale_json(&object), scale_json(&old)),
-        Some(&old),
-        &mut ctx.admission_ctx(),
-    )?;
-    if object != old
-        && let Some(generation) = object.meta().generation
-    {
-        object.meta_mut().generation = Some(generation + 1);
-    }
-    let ownership = match applied {
-        Some(ownership) => ownership,
-        None => ctx.ownership_after_update(entry, &old, Submitted::Subresource, &object),
-    };
-    Ok(
-        match update::store(ctx, entry, &old, object, Change { ownership, ..Change::new("scale") })?
-        {
-            step @ Step::Write(_) => step.with_reply(Reply::Scale),
-            Step::Respond(Payload::Object(object)) => {
-                Payload::Scale(from_object(&object).ok_or_else(|| ctx.not_found())?).into()
-            }
-            other => other,
-        },
-    )
+    Some(())
 }
 
 /// A Scale has no lists, so a strategic merge patch equals a merge patch.
@@ -134,6 +145,7 @@ fn apply(
         let message = format!("invalid object type: {}, Kind={}", text("apiVersion"), text("kind"));
         return Err(Box::new(Status::bad_request(message)));
     }
+
     let request = &ctx.inbound.request;
     let kind = old.kind();
     let path = match old {
@@ -143,6 +155,7 @@ fn apply(
         _ => Some(".spec.replicas".to_owned()),
     };
     let path = path.ok_or_else(|| ctx.not_found())?;
+
     let requested = &configuration["spec"]["replicas"];
     let mut parent = json!({"apiVersion": kind.api_version(), "kind": kind.name(), "metadata": {"name": old.name()}});
     if !requested.is_null() {
@@ -150,6 +163,7 @@ fn apply(
         *steps.fold(&mut parent, |place, step| &mut place[step]) =
             replicas_in(configuration)?.into();
     }
+
     let apply_request = ApplyRequest {
         configuration: &parent,
         manager: request.options.field_manager.as_deref().unwrap_or_default(),
@@ -174,6 +188,7 @@ fn apply(
             }
             status
         })?;
+
     let replicas =
         path.split('.').filter(|step| !step.is_empty()).fold(&value, |place, step| &place[step]);
     let replicas = replicas.as_i64().and_then(|number| i32::try_from(number).ok()).unwrap_or(1);
@@ -226,6 +241,7 @@ pub(crate) fn from_object(object: &Object) -> Option<Scale> {
         }
         _ => return None,
     };
+
     let meta = object.meta();
     Some(Scale {
         key: object.key(),

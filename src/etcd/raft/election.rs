@@ -1,6 +1,6 @@
 //! Leader election with PreVote, and role transitions.
 
-use super::entry::{Index, Payload, Term};
+use super::entry::{EntryId, Payload, Term};
 use super::leadership::LeaderState;
 use super::message::{Body, CampaignReason, VoteKind};
 use super::node::{MessageOf, Raft, Role};
@@ -18,9 +18,11 @@ impl<M: StateMachine> Raft<M> {
     ) -> bool {
         if message.term > self.term {
             match &message.body {
+                // A member that was cut off must not unseat a leader that still works.
                 Body::Vote { reason: CampaignReason::Timeout, .. } if self.has_live_leader(now) => {
                     return false;
                 }
+                // These carry a term that nobody has entered yet.
                 Body::Vote { vote_kind: VoteKind::PreVote, .. }
                 | Body::VoteReply { vote_kind: VoteKind::PreVote, granted: true } => {}
                 Body::Append { .. } | Body::Heartbeat { .. } | Body::Snapshot(_) => {
@@ -43,6 +45,7 @@ impl<M: StateMachine> Raft<M> {
             }
             return false;
         }
+
         true
     }
 
@@ -57,8 +60,9 @@ impl<M: StateMachine> Raft<M> {
         &mut self,
         now: SimTime,
         from: MemberId,
-        (term, vote_kind): (Term, VoteKind),
-        (last_term, last_index): (Term, Index),
+        term: Term,
+        vote_kind: VoteKind,
+        last: EntryId,
     ) {
         let can_vote = match vote_kind {
             VoteKind::PreVote => term > self.term,
@@ -66,11 +70,14 @@ impl<M: StateMachine> Raft<M> {
                 self.vote == Some(from) || (self.vote.is_none() && self.leader.is_none())
             }
         };
-        let granted = can_vote && self.log.is_no_newer_than(last_term, last_index);
+        let granted = can_vote && self.log.is_no_newer_than(last);
+
         if granted && vote_kind == VoteKind::Vote {
             self.vote = Some(from);
             self.reset_election_timer(now);
         }
+
+        // A granted pre-vote repeats the proposed term; with ours, the candidate would ignore it.
         let term = if granted { term } else { self.term };
         self.outbox
             .push((from, MessageOf::<M> { term, body: Body::VoteReply { vote_kind, granted } }));
@@ -80,7 +87,8 @@ impl<M: StateMachine> Raft<M> {
         &mut self,
         now: SimTime,
         from: MemberId,
-        (term, vote_kind): (Term, VoteKind),
+        term: Term,
+        vote_kind: VoteKind,
         granted: bool,
     ) {
         let is_expected = match self.role {
@@ -90,6 +98,7 @@ impl<M: StateMachine> Raft<M> {
             Role::Candidate => vote_kind == VoteKind::Vote,
             _ => false,
         };
+
         if is_expected {
             self.votes.insert(from, granted);
             self.count_votes(now);
@@ -110,23 +119,24 @@ impl<M: StateMachine> Raft<M> {
     /// Whether this member may campaign: it is a voter and has applied every committed membership
     /// change.
     pub(super) fn is_promotable(&self) -> bool {
-        let unapplied =
+        let mut unapplied =
             self.log.iter_from(self.applied + 1).take_while(|entry| entry.index <= self.commit);
         self.configuration.is_voter(self.id)
-            && !unapplied
-                .into_iter()
-                .any(|entry| matches!(entry.payload, Payload::Configuration { .. }))
+            && !unapplied.any(|entry| matches!(entry.payload, Payload::Configuration { .. }))
     }
 
     /// Starts the PreVote phase.
     pub(super) fn campaign(&mut self, now: SimTime) {
-        (self.role, self.leader) = (Role::PreCandidate, None);
+        self.role = Role::PreCandidate;
+        self.leader = None;
         self.reset_election_timer(now);
         self.request_votes(now, VoteKind::PreVote, CampaignReason::Timeout);
     }
 
     fn become_candidate(&mut self, now: SimTime, reason: CampaignReason) {
-        (self.role, self.leader, self.vote) = (Role::Candidate, None, Some(self.id));
+        self.role = Role::Candidate;
+        self.leader = None;
+        self.vote = Some(self.id);
         self.term = self.term.next();
         self.reset_election_timer(now);
         self.request_votes(now, VoteKind::Vote, reason);
@@ -135,28 +145,38 @@ impl<M: StateMachine> Raft<M> {
     fn request_votes(&mut self, now: SimTime, vote_kind: VoteKind, reason: CampaignReason) {
         self.votes = [(self.id, true)].into();
         let term = if vote_kind == VoteKind::PreVote { self.term.next() } else { self.term };
+
         let last_index = self.log.last_index();
         let last_term = self.log.last_term();
         for to in self.configuration.voters.iter().copied().filter(|id| *id != self.id) {
             let body = Body::Vote { vote_kind, last_index, last_term, reason };
             self.outbox.push((to, MessageOf::<M> { term, body }));
         }
+
         self.count_votes(now);
     }
 
     fn become_leader(&mut self, now: SimTime) {
-        (self.role, self.leader) = (Role::Leader, Some(self.id));
+        self.role = Role::Leader;
+        self.leader = Some(self.id);
         let others = self.configuration.members().filter(|id| *id != self.id);
-        let due = (now + self.settings.heartbeat, now + self.settings.election_timeout);
-        self.leadership = Some(LeaderState::new(others, self.log.last_index(), due));
+        let heartbeat_due = now + self.settings.heartbeat;
+        let quorum_check_due = now + self.settings.election_timeout;
+        self.leadership =
+            Some(LeaderState::new(others, self.log.last_index(), heartbeat_due, quorum_check_due));
+
+        // Entries of earlier terms can be committed only behind one of this term.
         self.log.append(self.term, Payload::Empty);
     }
 
     pub(super) fn become_follower(&mut self, now: SimTime, term: Term, leader: Option<MemberId>) {
         if term > self.term {
-            (self.term, self.vote) = (term, None);
+            self.term = term;
+            self.vote = None;
         }
-        (self.role, self.leader, self.leadership) = (Role::Follower, leader, None);
+        self.role = Role::Follower;
+        self.leader = leader;
+        self.leadership = None;
         self.votes.clear();
         self.reads.lose_leadership();
         self.reset_election_timer(now);

@@ -1,7 +1,7 @@
 //! The Ready loop: step messages, persist, send, and apply committed entries. Models the loop
 //! around `Ready` of `server/etcdserver/raft.go`.
 
-use super::entry::Payload;
+use super::entry::{EntryId, Payload};
 use super::message::Body;
 use super::node::{MessageOf, Output, Raft};
 use super::state_machine::StateMachine;
@@ -18,20 +18,24 @@ impl<M: StateMachine> Raft<M> {
     ) {
         let term = message.term;
         self.mark_active(from);
+
         match message.body {
-            Body::Vote { vote_kind: poll, last_index, last_term, .. } => {
-                self.on_vote(now, from, (term, poll), (last_term, last_index));
+            Body::Vote { vote_kind, last_index, last_term, .. } => {
+                let last = EntryId { term: last_term, index: last_index };
+                self.on_vote(now, from, term, vote_kind, last);
             }
-            Body::VoteReply { vote_kind: poll, granted } => {
-                self.on_vote_reply(now, from, (term, poll), granted)
+            Body::VoteReply { vote_kind, granted } => {
+                self.on_vote_reply(now, from, term, vote_kind, granted)
             }
             Body::Append { previous_index, previous_term, entries, commit } => {
                 self.follow(now, from);
-                self.on_append(from, (previous_index, previous_term), entries, commit);
+                let previous = EntryId { term: previous_term, index: previous_index };
+                self.on_append(from, previous, entries, commit);
             }
             Body::Appended(index) => self.on_appended(from, index),
             Body::Rejected { previous_index, hint_index, hint_term } => {
-                self.on_rejected(from, previous_index, (hint_index, hint_term));
+                let hint = EntryId { term: hint_term, index: hint_index };
+                self.on_rejected(from, previous_index, hint);
             }
             Body::Heartbeat { commit, round } => {
                 self.follow(now, from);
@@ -57,13 +61,16 @@ impl<M: StateMachine> Raft<M> {
             self.process_queued_proposals();
             self.process_queued_reads();
             self.advance_commit();
+
             if self.leadership.is_some() {
                 self.queue_appends(now);
                 self.flush(out);
             }
+
             let applied = self.apply(now, out);
             if self.disk.needs_write(self.log.last_index(), self.hard_state()) {
                 self.disk.start_write(now, self.log.last_index(), self.hard_state());
+                // A vote or an acknowledgement must not leave before what it promises is on disk.
                 self.awaiting_fsync.append(&mut self.outbox);
                 if let Some(elapsed) = self.disk.finish_write(now) {
                     self.after_write(elapsed, out);
@@ -75,6 +82,7 @@ impl<M: StateMachine> Raft<M> {
                 }
             }
         }
+
         self.report_role_change(out);
     }
 
@@ -116,13 +124,14 @@ impl<M: StateMachine> Raft<M> {
                 }
             }
         }
-        if self.applied + 1
-            >= self.log.first_index()
-                + self.settings.snapshot_count
-                + self.settings.catch_up_entries
-        {
+
+        // Some applied entries stay, so that a slow follower does not need a snapshot.
+        let compact_at =
+            self.log.first_index() + self.settings.snapshot_count + self.settings.catch_up_entries;
+        if self.applied + 1 >= compact_at {
             self.log.compact(self.applied - self.settings.catch_up_entries);
         }
+
         let readable = self.reads.take_ready(self.applied);
         if !readable.is_empty() {
             out.push(Output::Readable(readable));

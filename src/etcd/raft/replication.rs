@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::entry::{Entry, Index, Payload, Proposal, Term};
+use super::entry::{Entry, EntryId, Index, Payload, Proposal};
 use super::message::{Body, Snapshot};
 use super::node::{BodyOf, Output, Raft};
 use super::progress::{Progress, ProgressState};
@@ -16,6 +16,7 @@ impl<M: StateMachine> Raft<M> {
         if self.proposals.is_empty() {
             return;
         }
+
         match (&self.leadership, self.leader) {
             (Some(leadership), _) if leadership.transferee.is_none() => {
                 let mut proposals = std::mem::take(&mut self.proposals);
@@ -65,10 +66,13 @@ impl<M: StateMachine> Raft<M> {
             if !progress.should_send(last_index, self.commit) {
                 continue;
             }
+
             if let Some(body) = self.append_for(progress) {
                 progress.on_sent(last_index, self.commit);
                 self.send(*to, body);
             } else if progress.active {
+                // The entries are compacted. A snapshot is large, so only a member that answers
+                // gets one.
                 progress.state = ProgressState::Snapshot { index: self.applied, since: now };
                 self.send(*to, Body::Snapshot(Arc::new(self.snapshot())));
             }
@@ -96,24 +100,32 @@ impl<M: StateMachine> Raft<M> {
     pub(super) fn on_append(
         &mut self,
         leader: MemberId,
-        (previous_index, previous_term): (Index, Term),
+        previous: EntryId,
         entries: Vec<Arc<Entry<M::Command>>>,
         commit: Index,
     ) {
-        if previous_index < self.commit {
+        if previous.index < self.commit {
             // A stale append: entries up to the commit index never change.
             return self.send(leader, Body::Appended(self.commit));
         }
-        if self.log.term_at(previous_index) != Some(previous_term) {
-            let (hint_index, hint_term) =
-                self.log.find_conflict_by_term(previous_index, previous_term);
-            return self.send(leader, Body::Rejected { previous_index, hint_index, hint_term });
+
+        if self.log.term_at(previous.index) != Some(previous.term) {
+            // The hint lets the leader skip whole terms instead of going back entry by entry.
+            let hint = self.log.find_conflict_by_term(previous);
+            let rejection = Body::Rejected {
+                previous_index: previous.index,
+                hint_index: hint.index,
+                hint_term: hint.term,
+            };
+            return self.send(leader, rejection);
         }
-        let last_new = previous_index + entries.len() as Index;
+
+        let last_new = previous.index + entries.len() as Index;
         for entry in entries {
             match self.log.term_at(entry.index) {
                 Some(term) if term == entry.term => continue,
                 Some(_) => {
+                    // An earlier leader wrote this entry and never committed it.
                     assert!(entry.index > self.commit, "a committed entry would be overwritten");
                     self.log.truncate(entry.index);
                     self.disk.truncate(entry.index);
@@ -122,6 +134,8 @@ impl<M: StateMachine> Raft<M> {
             }
             self.log.push(entry);
         }
+
+        // Entries beyond those just sent may still differ from the leader's.
         self.commit = self.commit.max(commit.min(last_new));
         self.send(leader, Body::Appended(last_new));
     }
@@ -133,15 +147,10 @@ impl<M: StateMachine> Raft<M> {
         }
     }
 
-    pub(super) fn on_rejected(
-        &mut self,
-        from: MemberId,
-        previous: Index,
-        (hint, term): (Index, Term),
-    ) {
-        let (agreed, _) = self.log.find_conflict_by_term(hint, term);
+    pub(super) fn on_rejected(&mut self, from: MemberId, previous: Index, hint: EntryId) {
+        let agreed = self.log.find_conflict_by_term(hint);
         if let Some(progress) = self.progress_mut(from) {
-            progress.on_rejected(previous, agreed);
+            progress.on_rejected(previous, agreed.index);
         }
     }
 
@@ -149,12 +158,16 @@ impl<M: StateMachine> Raft<M> {
         let last_index = self.log.last_index();
         let snapshot_timeout = self.settings.election_timeout;
         let Some(progress) = self.progress_mut(from) else { return };
+
         progress.on_heartbeat_reply(last_index);
         progress.read_round = progress.read_round.max(round);
-        if matches!(progress.state, ProgressState::Snapshot { since, .. } if now.since(since) > snapshot_timeout)
+        // The member answers, but has not taken the snapshot: assume that it was lost.
+        if let ProgressState::Snapshot { since, .. } = progress.state
+            && now.since(since) > snapshot_timeout
         {
             progress.become_probe();
         }
+
         self.confirm_reads();
     }
 
@@ -167,6 +180,7 @@ impl<M: StateMachine> Raft<M> {
             |id| leadership.progress.get(&id).map_or(0, |progress: &Progress| progress.matched);
         let agreed =
             self.configuration.quorum_index(|id| if id == self.id { stable } else { matched(id) });
+
         if agreed > self.commit && self.log.term_at(agreed) == Some(self.term) {
             self.commit = agreed;
             self.start_postponed_reads();
@@ -182,14 +196,17 @@ impl<M: StateMachine> Raft<M> {
         if snapshot.index <= self.commit {
             return self.send(leader, Body::Appended(self.commit));
         }
+
         if self.log.term_at(snapshot.index) == Some(snapshot.term) {
             // The log already covers the snapshot, and later entries may have been acknowledged:
             // only advance the commit index.
             self.commit = snapshot.index;
             return self.send(leader, Body::Appended(snapshot.index));
         }
+
         self.log = super::log::Log::starting_after(snapshot.index, snapshot.term);
-        (self.commit, self.applied) = (snapshot.index, snapshot.index);
+        self.commit = snapshot.index;
+        self.applied = snapshot.index;
         self.machine = snapshot.state.clone();
         self.configuration = snapshot.configuration.clone();
         self.disk.reset_to(snapshot.index, self.hard_state());

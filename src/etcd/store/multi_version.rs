@@ -4,6 +4,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use podlab_engine::fnv;
+
 use super::alarm::{Alarm, AlarmKind};
 use super::backend::Backend;
 use super::history::{Event, History};
@@ -42,7 +44,7 @@ impl<V: Value> Store<V> {
     }
 
     /// The store that `etcdutl snapshot restore` makes of a snapshot. `bump` is
-    /// `--bump-revision --mark-compacted`: the revision jumps ahead by so much and everything
+    /// `--bump-revision --mark-compacted`: the revision jumps ahead by that much and everything
     /// before is compacted, so that every watcher has to start again.
     #[must_use]
     pub fn restored(snapshot: &Self, bump: Option<u64>) -> Self {
@@ -119,8 +121,14 @@ impl<V: Value> Store<V> {
         if from < self.compacted {
             return Err(EtcdError::Compacted);
         }
-        let is_unchanged = matches!(range, KeyRange::Key(key) if self.get(key).is_some_and(|entry| entry.mod_revision < from));
-        Ok(self.history.range_since(range, if is_unchanged { self.revision.next() } else { from }))
+
+        // A key that was last written before `from` has no events, so the search is skipped.
+        let is_unchanged = match range {
+            KeyRange::Key(key) => self.get(key).is_some_and(|entry| entry.mod_revision < from),
+            KeyRange::Prefix { .. } => false,
+        };
+        let from = if is_unchanged { self.revision.next() } else { from };
+        Ok(self.history.range_since(range, from))
     }
 
     /// The size of the database.
@@ -164,17 +172,13 @@ impl<V: Value> Store<V> {
     /// A digest of keys and revisions, by which two snapshots can be told apart.
     #[must_use]
     pub fn digest(&self) -> u32 {
-        let fold = |hash: u64, word: u64| (hash ^ word).wrapping_mul(0x0100_0000_01b3);
-        let all = KeyRange::prefix("");
-        let hash = self.keys.range(&all).fold(
-            fold(0xcbf2_9ce4_8422_2325, self.revision.0),
-            |hash, entry| {
-                let hash = entry.key.bytes().fold(hash, |hash, byte| fold(hash, u64::from(byte)));
-                [entry.create_revision.0, entry.mod_revision.0, entry.version]
-                    .into_iter()
-                    .fold(hash, fold)
-            },
-        );
+        let mut hash = fnv::mix_64a(fnv::BASIS_64, self.revision.0);
+        for entry in self.keys.range(&KeyRange::prefix("")) {
+            hash = fnv::extend_64a(hash, entry.key.as_bytes());
+            for number in [entry.create_revision.0, entry.mod_revision.0, entry.version] {
+                hash = fnv::mix_64a(hash, number);
+            }
+        }
         (hash ^ (hash >> 32)) as u32
     }
 
@@ -194,6 +198,7 @@ impl<V: Value> Store<V> {
         let past_values = self.history.values_at(range, at);
         let existed = past_values.values().flatten().count();
         let exist = past_values.keys().filter(|key| self.keys.get(key).is_some()).count();
+
         let mut current =
             self.keys.range(range).filter(|entry| !past_values.contains_key(&entry.key)).peekable();
         let mut past = past_values.values().flatten().peekable();

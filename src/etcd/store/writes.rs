@@ -29,17 +29,19 @@ impl<V: Value> Store<V> {
         if txn.has_duplicate_key() {
             return Err(EtcdError::DuplicateKey);
         }
+
         // Most transactions put the key that they compare, which is then searched once.
         let mut compared = None;
         let succeeded = txn.compare.iter().all(|compare| {
             let (_, position) = compared.insert((&compare.key, self.keys.locate(&compare.key)));
             holds(compare, self.keys.at(*position).map(Arc::as_ref))
         });
+
         let ops = if succeeded { &txn.success } else { &txn.failure };
-        let unknown = |op: &Op<V>| matches!(op, Op::Put { lease: Some(id), .. } if self.leases.get(*id).is_none());
-        if ops.iter().any(unknown) {
+        if ops.iter().any(|op| self.has_unknown_lease(op)) {
             return Err(EtcdError::LeaseNotFound);
         }
+
         let first = events.len();
         let responses = ops.iter().map(|op| self.execute(op, compared.take(), events)).collect();
         self.commit_revision(&events[first..]);
@@ -57,6 +59,7 @@ impl<V: Value> Store<V> {
         if revision > self.revision {
             return Err(EtcdError::FutureRevision);
         }
+
         self.free_superseded(revision);
         Ok(())
     }
@@ -78,6 +81,7 @@ impl<V: Value> Store<V> {
     /// [`EtcdError::LeaseNotFound`].
     pub fn revoke(&mut self, id: LeaseId, events: &mut Vec<Event<V>>) -> Result<(), EtcdError> {
         let lease = self.leases.revoke(id).ok_or(EtcdError::LeaseNotFound)?;
+
         let first = events.len();
         let mut keys: Vec<_> = lease.keys.iter().collect();
         keys.sort_unstable();
@@ -97,6 +101,11 @@ impl<V: Value> Store<V> {
         self.alarms.clear();
     }
 
+    fn has_unknown_lease(&self, op: &Op<V>) -> bool {
+        matches!(op, Op::Put { lease: Some(id), .. } if self.leases.get(*id).is_none())
+    }
+
+    /// `known` is a key whose position has been looked up since the last change.
     fn execute(
         &mut self,
         op: &Op<V>,
@@ -108,7 +117,7 @@ impl<V: Value> Store<V> {
                 let known = known.filter(|(known, _)| Arc::ptr_eq(known, key));
                 let position =
                     known.map_or_else(|| self.keys.locate(key), |(_, position)| position);
-                self.put((key, position), value.clone(), *lease, events)
+                self.put(key, position, value.clone(), *lease, events)
             }
             Op::Delete(range) => {
                 let keys: Vec<Key> =
@@ -121,7 +130,8 @@ impl<V: Value> Store<V> {
 
     fn put(
         &mut self,
-        (key, position): (&Key, Position),
+        key: &Key,
+        position: Position,
         value: V,
         lease: Option<LeaseId>,
         events: &mut Vec<Event<V>>,
@@ -129,17 +139,19 @@ impl<V: Value> Store<V> {
         let revision = self.revision.next();
         self.backend.write(key.len() as u64 + value.size());
         self.backend.held_bytes += value.held_bytes();
+
         let mut written = None;
         let previous = self.keys.insert_with(position, |previous| {
             // One copy of the key serves every version of it.
             let key = previous.map_or(key, |previous| &previous.key).clone();
-            let (create_revision, version) =
-                previous.map_or((revision, 1), |p| (p.create_revision, p.version + 1));
+            let create_revision = previous.map_or(revision, |previous| previous.create_revision);
+            let version = previous.map_or(1, |previous| previous.version + 1);
             let entry =
                 KeyValue { key, create_revision, mod_revision: revision, version, lease, value };
             Arc::clone(written.insert(Arc::new(entry)))
         });
         let written = written.expect("the entry has been made");
+
         let key = written.key.clone();
         self.leases.move_key(&key, previous.as_ref().and_then(|previous| previous.lease), lease);
         events.push(Event {
@@ -153,8 +165,10 @@ impl<V: Value> Store<V> {
 
     fn delete(&mut self, key: &Key, events: &mut Vec<Event<V>>) -> Option<Arc<KeyValue<V>>> {
         let previous = self.keys.remove(key)?;
+        // A deletion takes space too, for its tombstone.
         self.backend.write(key.len() as u64);
         self.leases.move_key(key, previous.lease, None);
+
         let revision = self.revision.next();
         events.push(Event {
             revision,
@@ -169,7 +183,9 @@ impl<V: Value> Store<V> {
     fn commit_revision(&mut self, changes: &[Event<V>]) {
         if !changes.is_empty() {
             self.revision = self.revision.next();
-            changes.iter().for_each(|event| self.history.push(event.clone()));
+            for event in changes {
+                self.history.push(event.clone());
+            }
         }
     }
 
@@ -190,6 +206,7 @@ impl<V: Value> Store<V> {
                 self.backend.free(event.key.len() as u64);
             }
         }
+
         self.compacted = revision;
         self.history.drop_before(revision);
     }

@@ -90,6 +90,7 @@ fn app_armor(
         spec.security_context.as_ref().and_then(|context| context.app_armor_profile.as_ref());
     let pod_level = pod_level.map(|profile| profile.type_.as_str()).filter(is_bad);
     values.extend(pod_level);
+
     let mut bad = Vec::new();
     for one in containers {
         let profile = one.context.and_then(|context| context.app_armor_profile.as_ref());
@@ -98,31 +99,39 @@ fn app_armor(
             bad.push(one.name);
         }
     }
-    let is_allowed = |value: &str| {
-        value.is_empty() || value == "runtime/default" || value.starts_with("localhost/")
-    };
-    let annotations =
-        meta.annotations.iter().flatten().filter(|(key, value)| {
-            key.starts_with(APPARMOR_ANNOTATION_PREFIX) && !is_allowed(value)
-        });
-    let annotations: Vec<String> =
-        annotations.map(|(key, value)| format!("{key}=\"{value}\"")).collect();
+
+    let annotations = forbidden_app_armor_annotations(meta);
     let mut offenders: Vec<String> =
         format_offenders(pod_level.is_some(), &bad).into_iter().collect();
     if !annotations.is_empty() {
         offenders.push(plural("annotation", "annotations", annotations.len()).to_owned());
     }
+    if offenders.is_empty() {
+        return None;
+    }
+
     let values: Vec<&str> =
         values.into_iter().chain(annotations.iter().map(String::as_str)).collect();
     let reason = plural("forbidden AppArmor profile", "forbidden AppArmor profiles", values.len());
-    let detail = || {
-        format!(
-            "{} must not set AppArmor profile type to {}",
-            offenders.join(" and "),
-            quoted(&values)
-        )
-    };
-    (!offenders.is_empty()).then(|| Violation::new(reason, detail()))
+    let detail = format!(
+        "{} must not set AppArmor profile type to {}",
+        offenders.join(" and "),
+        quoted(&values)
+    );
+    Some(Violation::new(reason, detail))
+}
+
+/// Each as `key="value"`.
+fn forbidden_app_armor_annotations(meta: &ObjectMeta) -> Vec<String> {
+    let mut forbidden = Vec::new();
+    for (key, value) in meta.annotations.iter().flatten() {
+        let is_allowed =
+            matches!(value.as_str(), "" | "runtime/default") || value.starts_with("localhost/");
+        if key.starts_with(APPARMOR_ANNOTATION_PREFIX) && !is_allowed {
+            forbidden.push(format!("{key}=\"{value}\""));
+        }
+    }
+    forbidden
 }
 
 fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
@@ -133,21 +142,27 @@ fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
             .context
             .and_then(|context| context.capabilities.as_ref()?.add.as_deref())
             .unwrap_or_default();
-        let before = bad.len();
-        for capability in added.iter().filter(|one| !ALLOWED_CAPABILITIES.contains(&one.as_str())) {
-            values.insert(capability.as_str());
-            bad.truncate(before);
+        let forbidden: Vec<&str> = added
+            .iter()
+            .map(String::as_str)
+            .filter(|name| !ALLOWED_CAPABILITIES.contains(name))
+            .collect();
+        if !forbidden.is_empty() {
             bad.push(one.name);
         }
+        values.extend(forbidden);
     }
-    let detail = || {
-        format!(
-            "{} must not include {} in securityContext.capabilities.add",
-            format_containers(&bad),
-            quoted_set(&values)
-        )
-    };
-    (!bad.is_empty()).then(|| Violation::new("non-default capabilities", detail()))
+
+    if bad.is_empty() {
+        return None;
+    }
+
+    let detail = format!(
+        "{} must not include {} in securityContext.capabilities.add",
+        format_containers(&bad),
+        quoted_set(&values)
+    );
+    Some(Violation::new("non-default capabilities", detail))
 }
 
 fn host_namespaces(spec: &PodSpec) -> Option<Violation> {
@@ -167,8 +182,12 @@ fn host_namespaces(spec: &PodSpec) -> Option<Violation> {
 fn host_path_volumes(spec: &PodSpec) -> Option<Violation> {
     let volumes = spec.volumes.iter().flatten().filter(|volume| volume.host_path.is_some());
     let names: Vec<_> = volumes.map(|volume| volume.name.as_str()).collect();
-    let detail = || format!("{} {}", plural("volume", "volumes", names.len()), quoted(&names));
-    (!names.is_empty()).then(|| Violation::new("hostPath volumes", detail()))
+    if names.is_empty() {
+        return None;
+    }
+
+    let detail = format!("{} {}", plural("volume", "volumes", names.len()), quoted(&names));
+    Some(Violation::new("hostPath volumes", detail))
 }
 
 fn host_ports(containers: &[ContainerView<'_>]) -> Option<Violation> {
@@ -182,13 +201,16 @@ fn host_ports(containers: &[ContainerView<'_>]) -> Option<Violation> {
         }
         ports.extend(taken.iter().map(ToString::to_string));
     }
-    let detail = || {
-        let list = ports.iter().cloned().collect::<Vec<_>>().join(", ");
-        let uses = plural("uses", "use", bad.len());
-        let noun = plural("hostPort", "hostPorts", ports.len());
-        format!("{} {uses} {noun} {list}", format_containers(&bad))
-    };
-    (!bad.is_empty()).then(|| Violation::new("hostPort", detail()))
+
+    if bad.is_empty() {
+        return None;
+    }
+
+    let list = ports.iter().cloned().collect::<Vec<_>>().join(", ");
+    let uses = plural("uses", "use", bad.len());
+    let noun = plural("hostPort", "hostPorts", ports.len());
+    let detail = format!("{} {uses} {noun} {list}", format_containers(&bad));
+    Some(Violation::new("hostPort", detail))
 }
 
 fn probe_and_lifecycle_hosts(containers: &[ContainerView<'_>]) -> Option<Violation> {
@@ -201,6 +223,7 @@ fn probe_and_lifecycle_hosts(containers: &[ContainerView<'_>]) -> Option<Violati
             .chain(tcp.and_then(|one| one.host.as_deref()))
             .filter(|host| !host.is_empty())
     }
+
     let mut bad = BTreeSet::new();
     let mut values = BTreeSet::new();
     for one in containers {
@@ -219,13 +242,16 @@ fn probe_and_lifecycle_hosts(containers: &[ContainerView<'_>]) -> Option<Violati
             values.insert(host);
         }
     }
-    let detail = || {
-        let names: Vec<_> = bad.iter().copied().collect();
-        let uses = plural("uses", "use", bad.len());
-        let noun = plural("probe or lifecycle host", "probe or lifecycle hosts", values.len());
-        format!("{} {uses} {noun} {}", format_containers(&names), quoted_set(&values))
-    };
-    (!bad.is_empty()).then(|| Violation::new("probe or lifecycle host", detail()))
+
+    if bad.is_empty() {
+        return None;
+    }
+
+    let names: Vec<_> = bad.iter().copied().collect();
+    let uses = plural("uses", "use", bad.len());
+    let noun = plural("probe or lifecycle host", "probe or lifecycle hosts", values.len());
+    let detail = format!("{} {uses} {noun} {}", format_containers(&names), quoted_set(&values));
+    Some(Violation::new("probe or lifecycle host", detail))
 }
 
 fn privileged(containers: &[ContainerView<'_>]) -> Option<Violation> {
@@ -233,9 +259,13 @@ fn privileged(containers: &[ContainerView<'_>]) -> Option<Violation> {
         one.context.is_some_and(|context| context.privileged == Some(true))
     };
     let bad: Vec<_> = containers.iter().filter(is_bad).map(|one| one.name).collect();
+    if bad.is_empty() {
+        return None;
+    }
+
     let detail =
-        || format!("{} must not set securityContext.privileged=true", format_containers(&bad));
-    (!bad.is_empty()).then(|| Violation::new("privileged", detail()))
+        format!("{} must not set securityContext.privileged=true", format_containers(&bad));
+    Some(Violation::new("privileged", detail))
 }
 
 /// `relaxed` exempts Pods in a user namespace.
@@ -247,6 +277,7 @@ pub(super) fn proc_mount(
     if relaxed && spec.host_users == Some(false) {
         return None;
     }
+
     let mut bad = Vec::new();
     let mut values = BTreeSet::new();
     for one in containers {
@@ -256,14 +287,17 @@ pub(super) fn proc_mount(
             values.insert(mount);
         }
     }
-    let detail = || {
-        format!(
-            "{} must not set securityContext.procMount to {}",
-            format_containers(&bad),
-            quoted_set(&values)
-        )
-    };
-    (!bad.is_empty()).then(|| Violation::new("procMount", detail()))
+
+    if bad.is_empty() {
+        return None;
+    }
+
+    let detail = format!(
+        "{} must not set securityContext.procMount to {}",
+        format_containers(&bad),
+        quoted_set(&values)
+    );
+    Some(Violation::new("procMount", detail))
 }
 
 fn se_linux(
@@ -271,40 +305,65 @@ fn se_linux(
     containers: &[ContainerView<'_>],
     version: Version,
 ) -> Option<Violation> {
-    let mut types = BTreeSet::new();
-    let mut user = false;
-    let mut role = false;
-    let mut is_bad = |options: &SELinuxOptions| {
-        let kind = options.type_.clone().unwrap_or_default();
-        let is_known =
-            matches!(kind.as_str(), "" | "container_t" | "container_init_t" | "container_kvm_t")
-                || (version.is_at_least(31) && kind == "container_engine_t");
-        let sets = |value: &Option<String>| value.as_ref().is_some_and(|value| !value.is_empty());
-        if !is_known {
-            types.insert(kind);
-        }
-        user |= sets(&options.user);
-        role |= sets(&options.role);
-        !is_known || sets(&options.user) || sets(&options.role)
-    };
+    let mut found = ForbiddenSeLinux::default();
     let pod_level =
         spec.security_context.as_ref().and_then(|context| context.se_linux_options.as_ref());
-    let pod_is_bad = pod_level.is_some_and(&mut is_bad);
-    let options = |one: &&ContainerView<'_>| {
-        one.context.and_then(|context| context.se_linux_options.as_ref()).is_some_and(&mut is_bad)
-    };
-    let bad: Vec<_> = containers.iter().filter(options).map(|one| one.name).collect();
-    let offenders = format_offenders(pod_is_bad, &bad)?;
-    let mut details = Vec::new();
-    if !types.is_empty() {
-        let types: BTreeSet<&str> = types.iter().map(String::as_str).collect();
-        details.push(format!("{} {}", plural("type", "types", types.len()), quoted_set(&types)));
+    let pod_is_bad = pod_level.is_some_and(|options| found.add(options, version));
+
+    let mut bad = Vec::new();
+    for one in containers {
+        let options = one.context.and_then(|context| context.se_linux_options.as_ref());
+        if options.is_some_and(|options| found.add(options, version)) {
+            bad.push(one.name);
+        }
     }
-    details.extend(user.then(|| "user may not be set".to_owned()));
-    details.extend(role.then(|| "role may not be set".to_owned()));
+
+    let offenders = format_offenders(pod_is_bad, &bad)?;
     let detail =
-        format!("{offenders} set forbidden securityContext.seLinuxOptions: {}", details.join("; "));
+        format!("{offenders} set forbidden securityContext.seLinuxOptions: {}", found.describe());
     Some(Violation::new("seLinuxOptions", detail))
+}
+
+/// The forbidden SELinux options of a Pod and its containers together.
+#[derive(Default)]
+struct ForbiddenSeLinux<'a> {
+    types: BTreeSet<&'a str>,
+    has_user: bool,
+    has_role: bool,
+}
+
+impl<'a> ForbiddenSeLinux<'a> {
+    /// Returns whether any of these options is forbidden.
+    fn add(&mut self, options: &'a SELinuxOptions, version: Version) -> bool {
+        let type_ = options.type_.as_deref().unwrap_or_default();
+        let is_allowed_type =
+            matches!(type_, "" | "container_t" | "container_init_t" | "container_kvm_t")
+                || (version.is_at_least(31) && type_ == "container_engine_t");
+        let has_user = options.user.as_ref().is_some_and(|user| !user.is_empty());
+        let has_role = options.role.as_ref().is_some_and(|role| !role.is_empty());
+
+        if !is_allowed_type {
+            self.types.insert(type_);
+        }
+        self.has_user |= has_user;
+        self.has_role |= has_role;
+        !is_allowed_type || has_user || has_role
+    }
+
+    fn describe(&self) -> String {
+        let mut details = Vec::new();
+        if !self.types.is_empty() {
+            let noun = plural("type", "types", self.types.len());
+            details.push(format!("{noun} {}", quoted_set(&self.types)));
+        }
+        if self.has_user {
+            details.push("user may not be set".to_owned());
+        }
+        if self.has_role {
+            details.push("role may not be set".to_owned());
+        }
+        details.join("; ")
+    }
 }
 
 /// Before v1.19 profiles were annotations, which no API server takes any more.
@@ -316,10 +375,12 @@ fn seccomp(
     if !version.is_at_least(19) {
         return None;
     }
+
     let is_bad = |kind: &&str| !matches!(*kind, "Localhost" | "RuntimeDefault");
     let pod_level =
         spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
     let pod_level = pod_level.map(|profile| profile.type_.as_str()).filter(is_bad);
+
     let mut bad = Vec::new();
     let mut values = BTreeSet::new();
     values.extend(pod_level);
@@ -330,6 +391,7 @@ fn seccomp(
             values.insert(kind);
         }
     }
+
     let offenders = format_offenders(pod_level.is_some(), &bad)?;
     let detail = format!(
         "{offenders} must not set securityContext.seccompProfile.type to {}",
@@ -357,6 +419,7 @@ fn host_process(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Viol
         let options = one.context.and_then(|context| context.windows_options.as_ref());
         options.is_some_and(|options| options.host_process == Some(true))
     };
+
     let bad: Vec<_> = containers.iter().filter(is_bad).map(|one| one.name).collect();
     let offenders = format_offenders(pod_is_bad, &bad)?;
     Some(Violation::new(

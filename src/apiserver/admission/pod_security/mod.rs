@@ -13,8 +13,10 @@ mod policy;
 mod restricted;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
 
 use crate::field_errors::Errors;
+use crate::registry::Template;
 use crate::status::Status;
 use podlab_model::core::{Container, Namespace, PodSpec};
 use podlab_model::metav1::ObjectMeta;
@@ -52,8 +54,11 @@ pub(super) fn validate(
         let old = old.and_then(|old| old.get::<Namespace>());
         return validate_namespace(namespace, old.map(|old| &**old), ctx);
     }
+
     let Some((meta, spec)) = extract_pod_spec(object) else { return Ok(()) };
     let Some(policy) = namespace_policy(ctx) else { return Ok(()) };
+
+    // Only Pods are rejected. A workload gets a warning, and its controller fails later.
     match (object, old) {
         (Object::Pod(pod), Some(Object::Pod(old))) if !is_significant_update(pod, old) => {
             return Ok(());
@@ -75,6 +80,7 @@ pub(super) fn validate(
         }
         _ => {}
     }
+
     let violations = evaluate(policy.warn, meta, spec);
     if !violations.is_empty() {
         let text = format!(
@@ -97,27 +103,10 @@ fn namespace_policy(ctx: &AdmissionCtx<'_>) -> Option<Policy> {
 
 /// The metadata and spec of a Pod, or of a workload's Pod template.
 fn extract_pod_spec(object: &Object) -> Option<(&ObjectMeta, &PodSpec)> {
-    let template = match object {
-        Object::Pod(pod) => return Some((&pod.metadata, &pod.spec)),
-        Object::PodTemplate(workload) => workload.template.as_ref(),
-        Object::ReplicationController(workload) => {
-            workload.spec.as_ref().and_then(|spec| spec.template.as_ref())
-        }
-        Object::ReplicaSet(workload) => {
-            workload.spec.as_ref().and_then(|spec| spec.template.as_ref())
-        }
-        Object::Deployment(workload) => workload.spec.as_ref().map(|spec| &spec.template),
-        Object::DaemonSet(workload) => workload.spec.as_ref().map(|spec| &spec.template),
-        Object::StatefulSet(workload) => workload.spec.as_ref().map(|spec| &spec.template),
-        Object::Job(workload) => workload.spec.as_ref().map(|spec| &spec.template),
-        Object::CronJob(workload) => {
-            workload.spec.job_template.spec.as_ref().map(|spec| &spec.template)
-        }
-        _ => None,
-    }?;
-    static NO_METADATA: std::sync::LazyLock<ObjectMeta> =
-        std::sync::LazyLock::new(ObjectMeta::default);
-    Some((template.metadata.as_ref().unwrap_or(&NO_METADATA), template.spec.as_ref()?))
+    match object {
+        Object::Pod(pod) => Some((&pod.metadata, &pod.spec)),
+        _ => Template::of(object).map(|template| (template.meta, template.spec)),
+    }
 }
 
 /// Whether a Pod update needs to be evaluated. Source: `isSignificantPodUpdate`.
@@ -128,6 +117,7 @@ fn is_significant_update(pod: &Pod, old: &Pod) -> bool {
     let init = |pod: &Pod| pod.spec.init_containers.clone().unwrap_or_default();
     let old_ephemeral =
         |name: &str| old.spec.ephemeral_containers.iter().flatten().find(|one| one.name == name);
+
     differ(&pod.spec.containers, &old.spec.containers)
         || differ(&init(pod), &init(old))
         || pod
@@ -166,6 +156,7 @@ fn validate_namespace(
 ) -> Result<(), Box<Status>> {
     let (policy, label_errors) = Policy::from_labels(namespace.metadata.label_map());
     let before = old.map(|old| Policy::from_labels(old.metadata.label_map()));
+    // Labels that were invalid before do not block an unrelated update.
     if !label_errors.is_empty() && before.as_ref().is_none_or(|(_, before)| *before != label_errors)
     {
         let mut errors = Errors::default();
@@ -178,6 +169,8 @@ fn validate_namespace(
         }
         return Err(Box::new(errors.into_status(Kind::Namespace, namespace.metadata.name())));
     }
+
+    // Existing Pods are checked only if the change can make the level stricter.
     let Some((before, _)) = before else { return Ok(()) };
     let new = policy.enforce;
     let old = before.enforce;
@@ -185,6 +178,7 @@ fn validate_namespace(
     if new == old || new.level == Level::Privileged || is_relaxed {
         return Ok(());
     }
+
     warn_about_existing_pods(namespace.metadata.name(), new, ctx);
     Ok(())
 }
@@ -192,14 +186,16 @@ fn validate_namespace(
 /// Source: `EvaluatePodsInNamespace`.
 fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut AdmissionCtx<'_>) {
     let pods = lookup_all::<Pod>(ctx.store, namespace);
+
     // One Pod of each controller first, then the others.
     let mut controllers = BTreeSet::new();
     let is_first = |pod: &&std::sync::Arc<Pod>| {
         pod.metadata.controller().is_none_or(|one| controllers.insert(one.uid.clone()))
     };
     let (first, others): (Vec<_>, Vec<_>) = pods.iter().partition(is_first);
+
     let total = pods.len();
-    let mut by_reasons: BTreeMap<String, (String, usize)> = BTreeMap::new();
+    let mut by_reasons: BTreeMap<String, Offenders<'_>> = BTreeMap::new();
     for pod in first.into_iter().chain(others).take(MAX_PODS) {
         let violations = evaluate(level, &pod.metadata, &pod.spec);
         if violations.is_empty() {
@@ -208,32 +204,47 @@ fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut Admi
         let reasons =
             violations.iter().map(|violation| violation.reason).collect::<Vec<_>>().join(", ");
         let name = pod.metadata.name();
-        let entry = by_reasons.entry(reasons).or_insert_with(|| (name.to_owned(), 0));
-        entry.1 += 1;
-        if name < entry.0.as_str() {
-            entry.0 = name.to_owned();
-        }
+        let offenders = by_reasons.entry(reasons).or_insert(Offenders { first: name, count: 0 });
+        offenders.first = offenders.first.min(name);
+        offenders.count += 1;
     }
+
     if total > MAX_PODS {
         let text = format!(
-            "new PodSecurity enforce level only checked against the first {MAX_PODS} of {total} existing pods"
+            "new PodSecurity enforce level only checked against the first {MAX_PODS} of {total} \
+             existing pods"
         );
         ctx.warnings.push(text.into());
     }
     if !by_reasons.is_empty() {
         let text = format!(
-            "existing pods in namespace \"{namespace}\" violate the new PodSecurity enforce level \"{level}\""
+            "existing pods in namespace \"{namespace}\" violate the new PodSecurity enforce level \
+             \"{level}\""
         );
         ctx.warnings.push(text.into());
     }
-    let line = |(reasons, (name, count)): (String, (String, usize))| match count {
-        1 => format!("{name}: {reasons}"),
-        2 => format!("{name} (and 1 other pod): {reasons}"),
-        _ => format!("{name} (and {} other pods): {reasons}", count - 1),
-    };
-    let mut lines: Vec<String> = by_reasons.into_iter().map(line).collect();
+
+    let mut lines: Vec<String> =
+        by_reasons.iter().map(|(reasons, pods)| format!("{pods}: {reasons}")).collect();
     lines.sort();
     ctx.warnings.extend(lines.into_iter().map(Into::into));
+}
+
+/// The Pods that fail the same checks.
+struct Offenders<'a> {
+    /// The name that sorts first.
+    first: &'a str,
+    count: usize,
+}
+
+impl fmt::Display for Offenders<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.count - 1 {
+            0 => f.write_str(self.first),
+            1 => write!(f, "{} (and 1 other pod)", self.first),
+            others => write!(f, "{} (and {others} other pods)", self.first),
+        }
+    }
 }
 
 #[cfg(test)]

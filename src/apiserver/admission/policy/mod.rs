@@ -8,8 +8,8 @@ mod params;
 
 use serde_json::{Value, json};
 
+use crate::authentication::service_account;
 use crate::authorization::{self, Decision};
-use crate::request::User;
 use crate::status::{FieldCause, Reason, Status};
 use podlab_model::Meta;
 use podlab_model::admissionregistration::{
@@ -41,10 +41,13 @@ pub(super) fn validate(
     if attrs.is_exempt() {
         return Ok(());
     }
+
     let policies = lookup_all::<ValidatingAdmissionPolicy>(ctx.store, "");
     if policies.is_empty() {
         return Ok(());
     }
+
+    // A denial does not end the loop, because later bindings may still add warnings.
     let bindings = lookup_all::<ValidatingAdmissionPolicyBinding>(ctx.store, "");
     let mut first_rejection = None;
     for policy in &policies {
@@ -56,20 +59,23 @@ pub(super) fn validate(
         {
             continue;
         }
+
         let name = policy.metadata.name();
         for binding in bindings.iter().filter(|binding| binding.spec.policy_name == name) {
             let wanted = binding.spec.match_resources.as_ref();
             if !wanted.is_none_or(|wanted| matching::matches_resources(wanted, attrs, ctx.store)) {
                 continue;
             }
-            for denial in with_authorization(ctx, |rights| {
-                evaluate_policy(&spec, binding, attrs, ctx, rights)
-            }) {
+            let denials = with_authorization(ctx, |authorizer| {
+                evaluate_policy(&spec, binding, attrs, ctx, authorizer)
+            });
+            for denial in denials {
                 let rejection = apply_validation_actions(name, binding, denial, attrs, ctx);
                 first_rejection = first_rejection.or(rejection);
             }
         }
     }
+
     first_rejection.map_or(Ok(()), Err)
 }
 
@@ -88,13 +94,15 @@ fn apply_validation_actions(
         match action.as_str() {
             "Deny" => {
                 let error = format!(
-                    "ValidatingAdmissionPolicy '{policy}' with binding '{binding_name}' denied request: {message}"
+                    "ValidatingAdmissionPolicy '{policy}' with binding '{binding_name}' denied \
+                     request: {message}"
                 );
                 rejection = Some(denial_status(attrs, error, denial.reason.as_deref()));
             }
             "Warn" => {
                 let text = format!(
-                    "Validation failed for ValidatingAdmissionPolicy '{policy}' with binding '{binding_name}': {message}"
+                    "Validation failed for ValidatingAdmissionPolicy '{policy}' with binding \
+                     '{binding_name}': {message}"
                 );
                 ctx.warnings.push(text.into());
             }
@@ -115,6 +123,7 @@ fn denial_status(attrs: &Attributes<'_>, error: String, reason: Option<&str>) ->
         Reason::RequestEntityTooLarge => 413,
         _ => 422,
     };
+
     if let Some(details) = &mut status.details {
         details.causes.push(FieldCause {
             reason: String::new(),
@@ -131,12 +140,13 @@ fn evaluate_policy(
     binding: &ValidatingAdmissionPolicyBinding,
     attrs: &Attributes<'_>,
     ctx: &AdmissionCtx<'_>,
-    rights: &CelAuthorizer,
+    authorizer: &CelAuthorizer,
 ) -> Vec<Denial> {
     let fails_closed = spec.failure_policy.as_deref() != Some("Ignore");
     let failed = |message: String| {
         if fails_closed { vec![Denial { message, reason: None }] } else { Vec::new() }
     };
+
     let params = match params::collect(
         spec.param_kind.as_ref(),
         binding.spec.param_ref.as_ref(),
@@ -146,9 +156,10 @@ fn evaluate_policy(
         Ok(params) => params,
         Err(error) => return failed(format!("failed to configure binding: {error}")),
     };
+
     let mut denials = Vec::new();
     for param in params {
-        let scope = policy_scope(attrs, &param, ctx, rights);
+        let scope = policy_scope(attrs, &param, ctx, authorizer);
         match matching::matches_conditions(
             spec.match_conditions.as_deref().unwrap_or_default(),
             &scope,
@@ -160,6 +171,7 @@ fn evaluate_policy(
                 continue;
             }
         }
+
         let (scope, variable_errors) =
             with_variables(spec.variables.as_deref().unwrap_or_default(), scope);
         for validation in spec.validations.iter().flatten() {
@@ -174,7 +186,7 @@ fn policy_scope(
     attrs: &Attributes<'_>,
     param: &Value,
     ctx: &AdmissionCtx<'_>,
-    rights: &CelAuthorizer,
+    authorizer: &CelAuthorizer,
 ) -> Scope {
     let namespace = match attrs.request.kind {
         Kind::Namespace => None,
@@ -182,27 +194,31 @@ fn policy_scope(
     };
     let namespace =
         namespace.map_or(Value::Null, |namespace| Object::Namespace(namespace).to_value());
+
     let authz = authorization::Attributes::from_request(attrs.request, &attrs.request.user);
     let resource = json!({
         "group": authz.group, "resource": authz.resource, "subresource": authz.subresource,
         "namespace": authz.namespace, "name": attrs.name(),
     });
+
     let scope =
         matching::cel_scope(attrs).with("params", param).with("namespaceObject", &namespace);
-    scope.with_authorizer(rights, resource)
+    scope.with_authorizer(authorizer, resource)
 }
 
 /// Reruns `compute` until every `authorizer` check that its expressions make has been resolved.
 fn with_authorization<T>(ctx: &AdmissionCtx<'_>, compute: impl Fn(&CelAuthorizer) -> T) -> T {
-    let rights = CelAuthorizer::default();
+    let authorizer = CelAuthorizer::default();
     loop {
-        let computed = compute(&rights);
-        let Some(check) = rights.take_pending() else { return computed };
-        let account = check.account.split_once(':').map(|(namespace, name)| {
-            let namespace_group = format!("system:serviceaccounts:{namespace}");
-            let groups = ["system:serviceaccounts", namespace_group.as_str(), User::AUTHENTICATED];
-            User::new(&format!("system:serviceaccount:{namespace}:{name}"), &groups)
-        });
+        let computed = compute(&authorizer);
+        let Some(check) = authorizer.take_pending() else { return computed };
+
+        // The check is for the requester, unless the expression names a ServiceAccount.
+        let account = check
+            .account
+            .split_once(':')
+            .map(|(namespace, name)| service_account::user(namespace, name));
+
         let attributes = authorization::Attributes {
             user: account.as_ref().unwrap_or(&ctx.request.user),
             verb: &check.verb,
@@ -214,8 +230,9 @@ fn with_authorization<T>(ctx: &AdmissionCtx<'_>, compute: impl Fn(&CelAuthorizer
             fields: "",
             path: &check.path,
         };
+
         let (decision, reason) = ctx.authorizer.decide(&attributes, ctx.store);
-        rights.record_decision(&check, decision == Decision::Allow, &reason);
+        authorizer.record_decision(&check, decision == Decision::Allow, &reason);
     }
 }
 
@@ -224,6 +241,7 @@ fn with_variables(variables: &[Variable], scope: Scope) -> (Scope, Vec<(String, 
     let mut values = serde_json::Map::new();
     let mut variable_errors = Vec::new();
     for variable in variables {
+        // A variable can use those that are declared before it.
         let partial_scope = scope.clone().with("variables", &Value::Object(values.clone()));
         match cel::evaluate(&variable.expression, &partial_scope) {
             Ok(value) => {
@@ -245,6 +263,7 @@ fn evaluate_validation(
     match cel::evaluate_condition(&validation.expression, scope) {
         Ok(true) => None,
         Ok(false) => {
+            // The message is the first usable one of `messageExpression`, `message` and a default.
             let computed = validation
                 .message_expression
                 .as_deref()
@@ -269,7 +288,8 @@ fn evaluate_validation(
                 .find(|(name, _)| expression.contains(&format!("variables.{name}")));
             let message = match failed_variable {
                 Some((name, cause)) => format!(
-                    "expression '{expression}' resulted in error: composited variable \"{name}\" fails to evaluate: {cause}"
+                    "expression '{expression}' resulted in error: composited variable \"{name}\" \
+                     fails to evaluate: {cause}"
                 ),
                 None => error,
             };

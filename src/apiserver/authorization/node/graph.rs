@@ -36,12 +36,14 @@ impl Graph {
         if before == after {
             return;
         }
+
         if let Some(pods) = self.pods.get_mut(&before) {
             Arc::make_mut(pods).retain(|key| *key != event.key);
             if pods.is_empty() {
                 self.pods.swap_remove(&before);
             }
         }
+
         self.add(&after, &event.key);
     }
 
@@ -51,7 +53,9 @@ impl Graph {
         }
         match self.pods.get_mut(node) {
             Some(pods) => Arc::make_mut(pods).push(Arc::clone(key)),
-            None => drop(self.pods.insert(node.into(), Arc::new(vec![Arc::clone(key)]))),
+            None => {
+                self.pods.insert(node.into(), Arc::new(vec![Arc::clone(key)]));
+            }
         }
     }
 
@@ -77,25 +81,16 @@ impl Graph {
         name: &str,
         store: &Store<Stored>,
     ) -> bool {
-        let claim;
-        let (kind, namespace, name) = match kind {
-            Kind::PersistentVolume => {
-                let Some((claim_namespace, bound)) = bound_claim(name, store) else { return false };
-                claim = (claim_namespace, bound);
-                (Kind::PersistentVolumeClaim, claim.0.as_str(), claim.1.as_str())
-            }
-            _ => (kind, namespace, name),
-        };
-        let keys = self.pod_keys(node);
-        let mut pods =
-            keys.filter_map(|key| store.get(key)).filter_map(|entry| Stored::read_as::<Pod>(entry));
-        pods.any(|pod| {
-            pod.metadata.namespace() == namespace
-                && if kind == Kind::Pod {
-                    pod.metadata.name() == name
-                } else {
-                    references::refers_to(&pod, kind, name)
-                }
+        // A volume is reached through its claim.
+        if kind == Kind::PersistentVolume {
+            let Some((namespace, claim)) = bound_claim(name, store) else { return false };
+            return self.has_path(node, Kind::PersistentVolumeClaim, &namespace, &claim, store);
+        }
+
+        let pods = self.pod_keys(node).filter_map(|key| Stored::read_as::<Pod>(store.get(key)?));
+        pods.filter(|pod| pod.metadata.namespace() == namespace).any(|pod| match kind {
+            Kind::Pod => pod.metadata.name() == name,
+            _ => references::refers_to(&pod, kind, name),
         })
     }
 }

@@ -1,7 +1,8 @@
 //! Validation of CustomResourceDefinitions, in upstream's order.
 //!
 //! Source:
-//! `apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go`, `pkg/apiserver/schema/validation.go`.
+//! `apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go`,
+//! `pkg/apiserver/schema/validation.go`.
 //! The internal type moves fields that all versions share to the top level, so their errors have
 //! paths such as `spec.validation.openAPIV3Schema`.
 
@@ -9,7 +10,6 @@ use std::collections::BTreeSet;
 
 use crate::field_errors::Errors;
 use crate::registry::internal_form;
-use crate::registry::pod_spec::validate_one_of;
 use podlab_model::apiextensions::{
     CustomResourceColumnDefinition, CustomResourceConversion, CustomResourceDefinition,
     CustomResourceDefinitionSpec, CustomResourceDefinitionVersion, CustomResourceValidation,
@@ -33,22 +33,29 @@ pub(super) fn validate(definition: &CustomResourceDefinition, errors: &mut Error
         let detail = "must be spec.names.plural+\".\"+spec.group";
         errors.invalid("metadata.name", definition.metadata.name(), detail);
     }
+
     validate_group(&spec.group, errors);
     if spec.scope.is_empty() {
         errors.required("spec.scope", "");
     } else {
-        validate_one_of(Some(&spec.scope), &["Cluster", "Namespaced"], "spec.scope", errors);
+        errors.one_of("spec.scope", Some(&spec.scope), &["Cluster", "Namespaced"]);
     }
     validate_versions(spec, errors);
     validate_names(definition, errors);
+
+    // What all versions share is checked once, under its top-level path.
     if let Some(first) = spec.versions.first() {
         if all_versions_share(spec, |version| &version.schema) && first.schema.is_some() {
             validate_schema(first.schema.as_ref(), "spec.validation.openAPIV3Schema", errors);
+        }
+        if all_versions_share(spec, |version| &version.subresources) {
+            validate_scale(first, "spec", errors);
         }
         if all_versions_share(spec, |version| &version.additional_printer_columns) {
             validate_columns(first.additional_printer_columns.as_deref(), "spec", errors);
         }
     }
+
     if let Some(conversion) = &spec.conversion {
         validate_conversion(conversion, errors);
     }
@@ -58,12 +65,8 @@ pub(super) fn validate(definition: &CustomResourceDefinition, errors: &mut Error
 fn validate_conversion(conversion: &CustomResourceConversion, errors: &mut Errors) {
     const CLIENT: &str = "spec.conversion.webhookClientConfig";
     const VERSIONS: &str = "spec.conversion.conversionReviewVersions";
-    validate_one_of(
-        Some(&conversion.strategy),
-        &["None", "Webhook"],
-        "spec.conversion.strategy",
-        errors,
-    );
+    errors.one_of("spec.conversion.strategy", Some(&conversion.strategy), &["None", "Webhook"]);
+
     let webhook = conversion.webhook.clone().unwrap_or_default();
     let versions = webhook.conversion_review_versions;
     if conversion.strategy != "Webhook" {
@@ -73,6 +76,7 @@ fn validate_conversion(conversion: &CustomResourceConversion, errors: &mut Error
         }
         return;
     }
+
     match webhook.client_config {
         None => errors.required(CLIENT, "required when strategy is set to Webhook"),
         Some(client) if client.url.is_some() == client.service.is_some() => {
@@ -80,6 +84,7 @@ fn validate_conversion(conversion: &CustomResourceConversion, errors: &mut Error
         }
         Some(_) => {}
     }
+
     if versions.is_empty() {
         errors.required(VERSIONS, "");
     } else if !versions.iter().any(|version| matches!(version.as_str(), "v1" | "v1beta1")) {
@@ -102,6 +107,7 @@ fn validate_stored_versions(definition: &CustomResourceDefinition, errors: &mut 
             "must have at least one stored version",
         );
     }
+
     let mut left: Vec<(usize, &String)> = stored.iter().enumerate().collect();
     for version in &definition.spec.versions {
         match left.iter().position(|(_, name)| **name == version.name) {
@@ -115,10 +121,13 @@ fn validate_stored_versions(definition: &CustomResourceDefinition, errors: &mut 
             None => {}
         }
     }
+
+    // What is left was stored once, but is no longer among the versions.
     for (index, name) in left {
         let detail = format!(
-            "missing from spec.versions; {name} was previously a storage version, and must remain in spec.versions until a \
-             storage migration ensures no data remains persisted in {name} and removes {name} from status.storedVersions"
+            "missing from spec.versions; {name} was previously a storage version, and must remain \
+             in spec.versions until a storage migration ensures no data remains persisted in \
+             {name} and removes {name} from status.storedVersions"
         );
         errors.invalid(format_args!("{FIELD}[{index}]"), name.as_str(), detail);
     }
@@ -160,12 +169,18 @@ fn validate_versions(spec: &CustomResourceDefinitionSpec, errors: &mut Errors) {
                 errors,
             );
         }
+
+        if !all_versions_share(spec, |version| &version.subresources) {
+            validate_scale(version, &field, errors);
+        }
+
         let is_shared = all_versions_share(spec, |version| &version.selectable_fields);
         validate_selectable_fields(version, if is_shared { "spec" } else { &field }, errors);
         if has_columns {
             validate_columns(version.additional_printer_columns.as_deref(), &field, errors);
         }
     }
+
     let is_repeated = |version: &CustomResourceDefinitionVersion| {
         spec.versions.iter().filter(|other| other.name == version.name).count() > 1
     };
@@ -194,6 +209,7 @@ fn versions_json(spec: &CustomResourceDefinitionSpec) -> String {
         version.subresources.take_if(|_| is_shared[1]);
         version.additional_printer_columns.take_if(|_| is_shared[2]);
     }
+
     let all: Vec<_> = versions
         .iter()
         .map(|version| internal_form::to_json("CustomResourceDefinitionVersion", version))
@@ -208,15 +224,18 @@ fn validate_names(definition: &CustomResourceDefinition, errors: &mut Errors) {
     } else {
         errors.all_invalid("spec.names.plural", &names.plural, names::dns1035_label(&names.plural));
     }
+
     if let Some(singular) = names.singular.as_deref().filter(|singular| !singular.is_empty()) {
         errors.all_invalid("spec.names.singular", singular, names::dns1035_label(singular));
     }
+
     if names.kind.is_empty() {
         errors.required("spec.names.kind", "");
     } else {
         let messages = names::dns1035_label(&names.kind.to_lowercase());
         errors.all_invalid("spec.names.kind", &names.kind, messages);
     }
+
     for (index, short) in names.short_names.iter().flatten().enumerate() {
         errors.all_invalid(
             format_args!("spec.names.shortNames[{index}]"),
@@ -224,9 +243,38 @@ fn validate_names(definition: &CustomResourceDefinition, errors: &mut Errors) {
             names::dns1035_label(short),
         );
     }
+
     if names.list_kind.as_deref() == Some(names.kind.as_str()) {
         let detail = "kind and listKind may not be the same";
         errors.invalid("spec.names.listKind", names.kind.as_str(), detail);
+    }
+}
+
+/// Source: `ValidateCustomResourceDefinitionSubresources`.
+fn validate_scale(version: &CustomResourceDefinitionVersion, field: &str, errors: &mut Errors) {
+    let Some(scale) = version.subresources.as_ref().and_then(|all| all.scale.as_ref()) else {
+        return;
+    };
+
+    let mut paths: Vec<(&str, &str, &[&str])> = vec![
+        ("specReplicasPath", &scale.spec_replicas_path, &["spec"]),
+        ("statusReplicasPath", &scale.status_replicas_path, &["status"]),
+    ];
+    if let Some(path) = scale.label_selector_path.as_deref().filter(|path| !path.is_empty()) {
+        paths.push(("labelSelectorPath", path, &["spec", "status"]));
+    }
+
+    for (name, path, roots) in paths {
+        let field = format!("{field}.subresources.scale.{name}");
+        if path.is_empty() {
+            errors.required(field, "");
+        } else if !path.starts_with('.') {
+            errors.invalid(field, path, "must be a simple json path starting with .");
+        } else if !roots.iter().any(|root| path.starts_with(&format!(".{root}."))) {
+            let either = if roots.len() > 1 { "either " } else { "" };
+            let detail = format!("should be a json path under {either}.{}", roots.join(" or ."));
+            errors.invalid(field, path, detail);
+        }
     }
 }
 
@@ -240,12 +288,14 @@ fn validate_columns(
         if column.name.is_empty() {
             errors.required(format_args!("{field}.name"), "");
         }
+
         let detail = format!("must be one of {}", COLUMN_TYPES.join(","));
         match column.type_.as_str() {
             "" => errors.required(format_args!("{field}.type"), &detail),
             known if COLUMN_TYPES.contains(&known) => {}
             other => errors.invalid(format_args!("{field}.type"), other, detail),
         }
+
         match column.json_path.as_str() {
             "" => errors.required(format_args!("{field}.JSONPath"), ""),
             path if path.starts_with('.') => {}
@@ -263,12 +313,13 @@ fn validate_selectable_fields(
     field: &str,
     errors: &mut Errors,
 ) {
-    const NOT_SCALAR: &str = "must point to a field of type string, boolean or integer. Enum string fields and strings \
-                              with formats are allowed.";
+    const NOT_SCALAR: &str = "must point to a field of type string, boolean or integer. Enum \
+        string fields and strings with formats are allowed.";
     let Some(root) = version.schema.as_ref().and_then(|schema| schema.open_api_v3_schema.as_ref())
     else {
         return;
     };
+
     let mut seen = BTreeSet::new();
     for (index, one) in version.selectable_fields.iter().flatten().enumerate() {
         let at = format!("{field}.selectableFields[{index}].jsonPath");
@@ -287,6 +338,7 @@ fn validate_selectable_fields(
             Some(_) => errors.invalid(at, path, NOT_SCALAR),
         }
     }
+
     if seen.len() as i64 > SELECTABLE_FIELDS_MAX {
         errors.too_many(
             format_args!("{field}.selectableFields"),
@@ -301,6 +353,7 @@ fn validate_schema(schema: Option<&CustomResourceValidation>, field: &str, error
         return;
     };
     validate_patterns(schema, field, errors);
+
     if schema.type_.as_deref() != Some("object") {
         let detail = "must be object at the root";
         errors.invalid(
@@ -309,6 +362,7 @@ fn validate_schema(schema: Option<&CustomResourceValidation>, field: &str, error
             detail,
         );
     }
+
     validate_structure(schema, field, errors);
 }
 
@@ -323,6 +377,7 @@ fn validate_patterns(schema: &JSONSchemaProps, field: &str, errors: &mut Errors)
         );
         errors.invalid(format_args!("{field}.pattern"), pattern.as_str(), detail);
     }
+
     for_each_subschema(schema, field, &mut |inner, field| validate_patterns(inner, field, errors));
 }
 
@@ -339,6 +394,7 @@ fn validate_structure(schema: &JSONSchemaProps, field: &str, errors: &mut Errors
     if schema.type_.as_deref() == Some("array") && schema.items.is_none() {
         errors.required(format_args!("{field}.items"), "must be specified");
     }
+
     for_each_subschema(schema, field, &mut |inner, field| validate_structure(inner, field, errors));
 }
 

@@ -9,17 +9,20 @@ pub(in crate::registry) fn set_defaults(spec: &mut PodSpec) {
             *value = Some(default.into());
         }
     };
+
     set_if_empty(&mut spec.restart_policy, "Always");
     set_if_empty(&mut spec.dns_policy, "ClusterFirst");
     set_if_empty(&mut spec.scheduler_name, "default-scheduler");
     spec.termination_grace_period_seconds.get_or_insert(30);
     spec.security_context.get_or_insert_default();
+
     // `serviceAccount` is an alias of `serviceAccountName` (`conversion.go`,
     // `Convert_core_PodSpec_To_v1_PodSpec`).
     if spec.service_account_name.as_ref().is_none_or(String::is_empty) {
         spec.service_account_name.clone_from(&spec.service_account);
     }
     spec.service_account.clone_from(&spec.service_account_name);
+
     let host_network = spec.host_network == Some(true);
     for container in spec.containers.iter_mut().chain(spec.init_containers.iter_mut().flatten()) {
         default_container(container, host_network);
@@ -31,16 +34,13 @@ pub(in crate::registry) fn set_defaults(spec: &mut PodSpec) {
 
 fn default_container(container: &mut Container, host_network: bool) {
     if container.image_pull_policy.as_ref().is_none_or(String::is_empty) {
-        let policy = if is_latest(container.image.as_deref().unwrap_or_default()) {
-            "Always"
-        } else {
-            "IfNotPresent"
-        };
-        container.image_pull_policy = Some(policy.into());
+        container.image_pull_policy = Some(default_pull_policy(container.image.as_deref()));
     }
+
     container.termination_message_path.get_or_insert_with(|| "/dev/termination-log".into());
     container.termination_message_policy.get_or_insert_with(|| "File".into());
     container.resources.get_or_insert_default();
+
     for port in container.ports.iter_mut().flatten() {
         port.protocol.get_or_insert_with(|| "TCP".into());
         if host_network {
@@ -52,15 +52,21 @@ fn default_container(container: &mut Container, host_network: bool) {
             field.api_version.get_or_insert_with(|| "v1".into());
         }
     }
+
     probe::set_defaults(container);
 }
 
+/// What `latest` names can change at any time, so such an image is pulled for every start.
+pub(in crate::registry) fn default_pull_policy(image: Option<&str>) -> String {
+    if is_latest(image.unwrap_or_default()) { "Always" } else { "IfNotPresent" }.into()
+}
+
 /// Whether an image is named without a tag or digest, or with the tag `latest`.
-pub(in crate::registry) fn is_latest(image: &str) -> bool {
+fn is_latest(image: &str) -> bool {
     let name = image.rsplit('/').next().unwrap_or_default();
-    match (name.split_once('@'), name.split_once(':')) {
-        (Some(_), _) => false,
-        (None, Some((_, tag))) => tag == "latest",
-        (None, None) => true,
+    let (name, digest) = name.split_once('@').unwrap_or((name, ""));
+    match name.split_once(':') {
+        Some((_, tag)) => tag == "latest",
+        None => digest.is_empty(),
     }
 }

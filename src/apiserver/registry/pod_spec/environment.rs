@@ -5,8 +5,6 @@ use crate::field_path::Path;
 use podlab_model::core::{Container, EnvVarSource, ObjectFieldSelector, ResourceFieldSelector};
 use podlab_model::names;
 
-use super::validate_one_of;
-
 /// Allowed in `fieldRef`. Source: `validEnvDownwardAPIFieldPathExpressions`.
 const FIELDS: [&str; 9] = [
     "metadata.name",
@@ -48,12 +46,14 @@ pub(super) fn validate(container: &Container, field: Path<'_>, errors: &mut Erro
             validate_source(source, has_value, field.child("valueFrom"), errors);
         }
     }
+
     let list = field.child("envFrom");
     for (index, source) in container.env_from.iter().flatten().enumerate() {
         let field = list.index(index);
         if let Some(prefix) = source.prefix.as_deref().filter(|prefix| !prefix.is_empty()) {
             errors.all_invalid(field.child("prefix"), prefix, names::env_var_name(prefix));
         }
+
         let given = [
             ("configMapRef", source.config_map_ref.as_ref().map(|one| &one.name)),
             ("secretRef", source.secret_ref.as_ref().map(|one| &one.name)),
@@ -68,6 +68,7 @@ pub(super) fn validate(container: &Container, field: Path<'_>, errors: &mut Erro
                 ),
             }
         }
+
         match given.iter().filter(|(_, name)| name.is_some()).count() {
             0 => errors.invalid(list, "", "must specify one of: `configMapRef` or `secretRef`"),
             1 => {}
@@ -83,6 +84,7 @@ fn validate_source(source: &EnvVarSource, has_value: bool, field: Path<'_>, erro
     if let Some(selector) = &source.resource_field_ref {
         validate_resource_field_ref(selector, false, field.child("resourceFieldRef"), errors);
     }
+
     let keys = [
         ("configMapKeyRef", source.config_map_key_ref.as_ref().map(|one| (&one.name, &one.key))),
         ("secretKeyRef", source.secret_key_ref.as_ref().map(|one| (&one.name, &one.key))),
@@ -95,6 +97,7 @@ fn validate_source(source: &EnvVarSource, has_value: bool, field: Path<'_>, erro
             key => errors.all_invalid(field.child("key"), key, names::config_map_key(key)),
         }
     }
+
     let others = [
         source.field_ref.is_some(),
         source.resource_field_ref.is_some(),
@@ -103,7 +106,8 @@ fn validate_source(source: &EnvVarSource, has_value: bool, field: Path<'_>, erro
     let count = others.iter().filter(|given| **given).count()
         + keys.iter().filter(|(_, pair)| pair.is_some()).count();
     if count == 0 {
-        let detail = "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`";
+        let detail = "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, \
+            `secretKeyRef` or `fileKeyRef`";
         errors.invalid(field, "", detail);
     } else if has_value {
         errors.invalid(field, "", "may not be specified when `value` is not empty");
@@ -123,6 +127,7 @@ pub(in crate::registry) fn validate_field_ref(
     if path.is_empty() {
         return errors.required(field.child("fieldPath"), "");
     }
+
     let subscript = path.strip_suffix("']").and_then(|path| path.split_once("['"));
     match subscript {
         Some(("metadata.annotations", key)) => {
@@ -131,7 +136,7 @@ pub(in crate::registry) fn validate_field_ref(
         Some(("metadata.labels", key)) => errors.all_invalid(field, key, names::label_key(key)),
         Some((path, _)) => errors.invalid(field, path, "does not support subscript"),
         None if is_downward_api_field(path) => {
-            validate_one_of(Some(path), allowed, field.child("fieldPath"), errors)
+            errors.one_of(field.child("fieldPath"), Some(path), allowed)
         }
         None => {
             let detail = format!("error converting fieldPath: field label not supported: {path}");
@@ -164,6 +169,6 @@ pub(in crate::registry) fn validate_resource_field_ref(
     } else if resource.is_empty() {
         errors.required(field.child("resource"), "");
     } else if !is_huge {
-        validate_one_of(Some(resource), &RESOURCES, field.child("resource"), errors);
+        errors.one_of(field.child("resource"), Some(resource), &RESOURCES);
     }
 }

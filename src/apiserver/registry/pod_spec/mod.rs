@@ -2,7 +2,7 @@
 //! upstream's order.
 //!
 //! Source: `pkg/apis/core/validation/validation.go`, `ValidatePodSpec`. Not modelled: Windows,
-//! AppArmor and resources of the whole Pod.
+//! AppArmor and the validation of the resources of the whole Pod.
 
 mod affinity;
 mod container;
@@ -23,7 +23,7 @@ use super::volume;
 
 pub(super) use affinity::validate_node_selector;
 pub(super) use container::validate_pod_only;
-pub(super) use defaults::{is_latest, set_defaults};
+pub(super) use defaults::{default_pull_policy, set_defaults};
 pub(super) use label_keys::fill_in as fill_in_label_keys;
 
 const RESTART_POLICIES: [&str; 3] = ["Always", "OnFailure", "Never"];
@@ -37,16 +37,13 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &m
     );
     container::validate_all(spec, field, &volumes, errors);
     container::validate_host_ports(spec, field, is_pod, errors);
-    validate_one_of(
-        spec.restart_policy.as_deref(),
-        &RESTART_POLICIES,
-        field.child("restartPolicy"),
-        errors,
-    );
-    validate_one_of(spec.dns_policy.as_deref(), &DNS_POLICIES, field.child("dnsPolicy"), errors);
+
+    errors.one_of(field.child("restartPolicy"), spec.restart_policy.as_deref(), &RESTART_POLICIES);
+    errors.one_of(field.child("dnsPolicy"), spec.dns_policy.as_deref(), &DNS_POLICIES);
     if let Some(selector) = &spec.node_selector {
         super::metadata::validate_labels(field.child("nodeSelector"), selector, errors);
     }
+
     security_context::validate(spec, field.child("securityContext"), errors);
     if let Some(affinity) = &spec.affinity {
         affinity::validate(affinity, field.child("affinity"), errors);
@@ -54,6 +51,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &m
     dns::validate_config(spec, field.child("dnsConfig"), errors);
     validate_gates(spec, field, errors);
     topology_spread::validate(spec, field.child("topologySpreadConstraints"), errors);
+
     validate_names(spec, field, errors);
     toleration::validate(
         spec.tolerations.as_deref().unwrap_or_default(),
@@ -61,6 +59,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &m
         errors,
     );
     dns::validate_host_aliases(spec, field.child("hostAliases"), errors);
+
     for (name, value) in [
         ("priorityClassName", &spec.priority_class_name),
         ("runtimeClassName", &spec.runtime_class_name),
@@ -69,13 +68,9 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &m
             errors.all_invalid(field.child(name), value, names::dns1123_subdomain(value));
         }
     }
+
     let policies = ["PreemptLowerPriority", "Never"];
-    validate_one_of(
-        spec.preemption_policy.as_deref(),
-        &policies,
-        field.child("preemptionPolicy"),
-        errors,
-    );
+    errors.one_of(field.child("preemptionPolicy"), spec.preemption_policy.as_deref(), &policies);
 }
 
 fn validate_gates(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
@@ -89,6 +84,7 @@ fn validate_gates(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
             names::label_key(type_),
         );
     }
+
     let gates = spec.scheduling_gates.as_deref().unwrap_or_default();
     for (index, gate) in gates.iter().enumerate() {
         errors.all_invalid(scheduling.index(index), &gate.name, names::label_key(&gate.name));
@@ -116,24 +112,5 @@ fn validate_names(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
         if let Some(value) = value.as_deref().filter(|value| !value.is_empty()) {
             errors.all_invalid(field.child(name), value, names::dns1123_label(value));
         }
-    }
-}
-
-pub(super) fn validate_one_of(
-    value: Option<&str>,
-    allowed: &[&str],
-    field: impl std::fmt::Display,
-    errors: &mut Errors,
-) {
-    if let Some(value) = value
-        && !allowed.contains(&value)
-    {
-        errors.unsupported(field, value, allowed);
-    }
-}
-
-pub(super) fn validate_port_number(port: i32, field: impl std::fmt::Display, errors: &mut Errors) {
-    for message in names::port_number(port.into()) {
-        errors.invalid(&field, port, message);
     }
 }

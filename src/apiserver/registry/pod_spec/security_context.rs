@@ -8,8 +8,6 @@ use crate::field_path::Path;
 use podlab_model::core::{PodSpec, SeccompProfile, SecurityContext, Sysctl};
 use podlab_model::names;
 
-use super::validate_one_of;
-
 const PROFILES: [&str; 3] = ["Localhost", "RuntimeDefault", "Unconfined"];
 /// Source: `SysctlMaxLength`, `SysctlContainSlashFmt`.
 const SYSCTL_LENGTH_MAX: usize = 253;
@@ -29,42 +27,44 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
     for (index, group) in context.supplemental_groups.iter().flatten().enumerate() {
         validate_id(Some(*group), groups.index(index), errors);
     }
+
     if spec.share_process_namespace == Some(true) && spec.host_pid == Some(true) {
         let detail = "ShareProcessNamespace and HostPID cannot both be enabled";
         errors.invalid(field.child("shareProcessNamespace"), true, detail);
     }
+
     validate_sysctls(
         context.sysctls.as_deref().unwrap_or_default(),
         field.child("sysctls"),
         errors,
     );
     let changes = ["Always", "OnRootMismatch"];
-    validate_one_of(
+    errors.one_of(
+        field.child("fsGroupChangePolicy"),
         context.fs_group_change_policy.as_deref(),
         &changes,
-        field.child("fsGroupChangePolicy"),
-        errors,
     );
+
     validate_seccomp(context.seccomp_profile.as_ref(), field.child("seccompProfile"), errors);
     let policies = ["Merge", "Strict"];
-    validate_one_of(
+    errors.one_of(
+        field.child("supplementalGroupsPolicy"),
         context.supplemental_groups_policy.as_deref(),
         &policies,
-        field.child("supplementalGroupsPolicy"),
-        errors,
     );
 }
 
 pub(super) fn validate_container(context: &SecurityContext, field: Path<'_>, errors: &mut Errors) {
     validate_id(context.run_as_user, field.child("runAsUser"), errors);
     validate_id(context.run_as_group, field.child("runAsGroup"), errors);
-    validate_one_of(
+    errors.one_of(
+        field.child("procMount"),
         context.proc_mount.as_deref(),
         &["Default", "Unmasked"],
-        field.child("procMount"),
-        errors,
     );
     validate_seccomp(context.seccomp_profile.as_ref(), field.child("seccompProfile"), errors);
+
+    // Forbidding escalation contradicts the settings that always allow it.
     if context.allow_privilege_escalation != Some(false) {
         return;
     }
@@ -89,6 +89,7 @@ fn validate_sysctls(sysctls: &[Sysctl], field: Path<'_>, errors: &mut Errors) {
             && text.ends_with(is_plain)
             && text.chars().all(|ch| is_plain(ch) || matches!(ch, '-' | '_'))
     };
+
     let mut seen = BTreeSet::new();
     for (index, sysctl) in sysctls.iter().enumerate() {
         let name = sysctl.name.as_str();
@@ -118,8 +119,9 @@ fn validate_seccomp(profile: Option<&SeccompProfile>, field: Path<'_>, errors: &
     let Some(profile) = profile else { return };
     match profile.type_.as_str() {
         "" => errors.required(field.child("type"), "type is required when seccompProfile is set"),
-        type_ => validate_one_of(Some(type_), &PROFILES, field.child("type"), errors),
+        type_ => errors.one_of(field.child("type"), Some(type_), &PROFILES),
     }
+
     let is_local = profile.type_ == "Localhost";
     let place = field.child("localhostProfile");
     match profile.localhost_profile.as_deref() {

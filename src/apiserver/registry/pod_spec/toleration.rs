@@ -5,8 +5,6 @@ use crate::field_path::Path;
 use podlab_model::core::Toleration;
 use podlab_model::names;
 
-use super::validate_one_of;
-
 const EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 
 pub(in crate::registry) fn validate(
@@ -21,16 +19,19 @@ pub(in crate::registry) fn validate(
         let value = text(&toleration.value);
         let operator = text(&toleration.operator);
         let effect = text(&toleration.effect);
+
         if !key.is_empty() {
             errors.all_invalid(field.child("key"), &key, names::label_key(&key));
         } else if operator != "Exists" {
-            let detail = "operator must be Exists when `key` is empty, which means \"match all values and all keys\"";
+            let detail = "operator must be Exists when `key` is empty, which means \"match all \
+                values and all keys\"";
             errors.invalid(field.child("operator"), operator.as_str(), detail);
         }
         if toleration.toleration_seconds.is_some() && effect != "NoExecute" {
             let detail = "effect must be 'NoExecute' when `tolerationSeconds` is set";
             errors.invalid(field.child("effect"), effect.as_str(), detail);
         }
+
         match operator.as_str() {
             "Equal" | "" => {
                 let messages = names::label_value(&value);
@@ -46,8 +47,9 @@ pub(in crate::registry) fn validate(
             ),
             other => errors.unsupported(field.child("operator"), other, &["Equal", "Exists"]),
         }
+
         if !effect.is_empty() {
-            validate_one_of(Some(&effect), &EFFECTS, field.child("effect"), errors);
+            errors.one_of(field.child("effect"), Some(&effect), &EFFECTS);
         }
     }
 }

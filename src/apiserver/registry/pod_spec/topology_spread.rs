@@ -5,7 +5,7 @@ use crate::field_path::Path;
 use crate::registry::label_selector;
 use podlab_model::core::{PodSpec, TopologySpreadConstraint};
 
-use super::{label_keys, validate_one_of};
+use super::label_keys;
 
 const ACTIONS: [&str; 2] = ["DoNotSchedule", "ScheduleAnyway"];
 const POLICIES: [&str; 2] = ["Honor", "Ignore"];
@@ -21,8 +21,9 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
         if constraint.topology_key.is_empty() {
             errors.required(field.child("topologyKey"), "can not be empty");
         }
+
         let action = constraint.when_unsatisfiable.as_str();
-        validate_one_of(Some(action), &ACTIONS, field.child("whenUnsatisfiable"), errors);
+        errors.one_of(field.child("whenUnsatisfiable"), Some(action), &ACTIONS);
         let kind = |one: &TopologySpreadConstraint| {
             (one.topology_key.clone(), one.when_unsatisfiable.clone())
         };
@@ -30,6 +31,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
             let pair = format!("{{{}, {action}}}", constraint.topology_key);
             errors.duplicate(field.child("{topologyKey, whenUnsatisfiable}"), pair);
         }
+
         if let Some(domains) = constraint.min_domains {
             if domains <= 0 {
                 errors.invalid(field.child("minDomains"), domains, NOT_POSITIVE);
@@ -41,18 +43,18 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
                 errors.invalid(field.child("minDomains"), domains, detail);
             }
         }
-        validate_one_of(
+
+        errors.one_of(
+            field.child("nodeAffinityPolicy"),
             constraint.node_affinity_policy.as_deref(),
             &POLICIES,
-            field.child("nodeAffinityPolicy"),
-            errors,
         );
-        validate_one_of(
+        errors.one_of(
+            field.child("nodeTaintsPolicy"),
             constraint.node_taints_policy.as_deref(),
             &POLICIES,
-            field.child("nodeTaintsPolicy"),
-            errors,
         );
+
         let selector = constraint.label_selector.as_ref();
         label_keys::validate(selector, constraint.match_label_keys.as_deref(), None, field, errors);
         label_selector::validate(

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use podlab_model::core::{ServicePort, ServiceSpec};
+use podlab_model::core::ServiceSpec;
 
 use super::{ServiceSpecExt, is_externally_accessible};
 
@@ -11,13 +11,15 @@ use super::{ServiceSpecExt, is_externally_accessible};
 pub(super) fn drop_type_dependent_fields(new: &mut ServiceSpec, old: &ServiceSpec) {
     if old.kind() != "ExternalName" && new.kind() == "ExternalName" {
         if new.cluster_ip == old.cluster_ip && new.cluster_ips == old.cluster_ips {
-            (new.cluster_ip, new.cluster_ips) = (None, None);
+            new.cluster_ip = None;
+            new.cluster_ips = None;
         }
         new.ip_families.take_if(|families| old.ip_families.as_ref() == Some(families));
         new.ip_family_policy.take_if(|policy| old.ip_family_policy.as_ref() == Some(policy));
         new.internal_traffic_policy
             .take_if(|policy| old.internal_traffic_policy.as_ref() == Some(policy));
     }
+
     if old.may_have_node_ports() && !new.may_have_node_ports() {
         let before: BTreeSet<_> =
             old.ports.iter().flatten().filter_map(|port| port.node_port).collect();
@@ -27,18 +29,21 @@ pub(super) fn drop_type_dependent_fields(new: &mut ServiceSpec, old: &ServiceSpe
             }
         }
     }
+
     if is_externally_accessible(old)
         && !is_externally_accessible(new)
         && new.external_traffic_policy == old.external_traffic_policy
     {
         new.external_traffic_policy = None;
     }
+
     if old.needs_health_check()
         && !new.needs_health_check()
         && new.health_check_node_port == old.health_check_node_port
     {
         new.health_check_node_port = None;
     }
+
     if new.kind() != "LoadBalancer" {
         new.allocate_load_balancer_node_ports = None;
         if old.kind() == "LoadBalancer" && new.load_balancer_class == old.load_balancer_class {
@@ -58,19 +63,16 @@ pub(super) fn patch_allocated(new: &mut ServiceSpec, old: &ServiceSpec) {
             new.cluster_ips.clone_from(&old.cluster_ips);
         }
     }
+
     if new.needs_health_check()
         && old.needs_health_check()
         && new.health_check_node_port.unwrap_or(0) == 0
     {
         new.health_check_node_port = old.health_check_node_port;
     }
+
     if new.needs_node_ports() && old.needs_node_ports() {
-        for port in new.ports.iter_mut().flatten().filter(|port| port.node_port.unwrap_or(0) == 0) {
-            let same_port =
-                |one: &&ServicePort| one.port == port.port && one.protocol == port.protocol;
-            port.node_port =
-                old.ports.iter().flatten().find(same_port).and_then(|one| one.node_port);
-        }
+        keep_node_ports(new, old);
     }
 }
 
@@ -80,6 +82,7 @@ pub(super) fn normalize_cluster_ips(new: &mut ServiceSpec, old: &ServiceSpec) {
     if !is_changed || new.cluster_ips != old.cluster_ips {
         return;
     }
+
     match new.cluster_ip.as_deref().unwrap_or_default() {
         "" => new.cluster_ips = None,
         address => {
@@ -87,5 +90,20 @@ pub(super) fn normalize_cluster_ips(new: &mut ServiceSpec, old: &ServiceSpec) {
                 *first = address.to_owned();
             }
         }
+    }
+}
+
+/// A port is recognised by its name, so it keeps its node port when its number changes.
+fn keep_node_ports(new: &mut ServiceSpec, old: &ServiceSpec) {
+    // The client may have given one of the old node ports to another port.
+    let taken: BTreeSet<i32> =
+        new.ports.iter().flatten().filter_map(|port| port.node_port).collect();
+
+    for port in new.ports.iter_mut().flatten().filter(|port| port.node_port.unwrap_or(0) == 0) {
+        let name = port.name.as_deref().unwrap_or_default();
+        let before =
+            old.ports.iter().flatten().find(|one| one.name.as_deref().unwrap_or_default() == name);
+        port.node_port =
+            before.and_then(|one| one.node_port).filter(|number| !taken.contains(number));
     }
 }

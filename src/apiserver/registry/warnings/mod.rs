@@ -8,9 +8,11 @@ mod pod;
 
 use std::sync::Arc;
 
-use podlab_model::core::{PersistentVolume, PodTemplateSpec, Service};
+use podlab_model::core::{PersistentVolume, Service};
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Meta, Object, names};
+
+use super::Template;
 
 /// The warnings about a new object, or (with `old`) about a change.
 #[must_use]
@@ -19,6 +21,7 @@ pub(crate) fn for_object(object: &Object, old: Option<&Object>) -> Vec<Arc<str>>
     if old.is_none() {
         warn_name(object, &mut warnings);
     }
+
     // Template warnings are repeated only when the generation changes.
     let is_unchanged = old.is_some_and(|old| old.meta().generation == object.meta().generation);
     match object {
@@ -28,35 +31,13 @@ pub(crate) fn for_object(object: &Object, old: Option<&Object>) -> Vec<Arc<str>>
         Object::Ingress(one) if old.is_none() => warn_ingress(&one.metadata, &mut warnings),
         _ if is_unchanged => {}
         _ => {
-            if let Some((path, template)) = pod_template(object) {
-                static NO_METADATA: std::sync::LazyLock<ObjectMeta> =
-                    std::sync::LazyLock::new(ObjectMeta::default);
-                let meta = template.metadata.as_ref().unwrap_or(&NO_METADATA);
-                if let Some(spec) = &template.spec {
-                    pod::collect(path, meta, spec, &mut warnings);
-                }
+            if let Some(template) = Template::of(object) {
+                pod::collect(template.path, template.meta, template.spec, &mut warnings);
             }
         }
     }
-    warnings.into_iter().map(Into::into).collect()
-}
 
-/// The field path and the Pod template of a workload.
-fn pod_template(object: &Object) -> Option<(&'static str, &PodTemplateSpec)> {
-    const PATH: &str = "spec.template";
-    Some(match object {
-        Object::ReplicationController(one) => (PATH, one.spec.as_ref()?.template.as_ref()?),
-        Object::ReplicaSet(one) => (PATH, one.spec.as_ref()?.template.as_ref()?),
-        Object::Deployment(one) => (PATH, &one.spec.as_ref()?.template),
-        Object::DaemonSet(one) => (PATH, &one.spec.as_ref()?.template),
-        Object::StatefulSet(one) => (PATH, &one.spec.as_ref()?.template),
-        Object::Job(one) => (PATH, &one.spec.as_ref()?.template),
-        Object::CronJob(one) => {
-            ("spec.jobTemplate.spec.template", &one.spec.job_template.spec.as_ref()?.template)
-        }
-        Object::PodTemplate(one) => ("template", one.template.as_ref()?),
-        _ => return None,
-    })
+    warnings.into_iter().map(Into::into).collect()
 }
 
 /// Names that become host names should be DNS labels.
@@ -70,11 +51,13 @@ fn warn_name(object: &Object, warnings: &mut Vec<String>) {
         | Object::CronJob(_) => "this is used in Pod names and hostnames",
         _ => return,
     };
+
     let messages = names::dns1123_label(object.name());
     if !messages.is_empty() {
         let messages = messages.join(" ");
         warnings.push(format!(
-            "metadata.name: {usage}, which can result in surprising behavior; a DNS label is recommended: [{messages}]"
+            "metadata.name: {usage}, which can result in surprising behavior; a DNS label is \
+             recommended: [{messages}]"
         ));
     }
 }
@@ -86,6 +69,7 @@ fn warn_service(service: &Service, warnings: &mut Vec<String>) {
     let has_external_ips = spec.external_ips.as_ref().is_some_and(|ips| !ips.is_empty());
     let is_external = spec.type_.as_deref() == Some("ExternalName");
     let is_headless = spec.cluster_ip.as_deref() == Some("None");
+
     if is_headless {
         let affinity = spec.session_affinity.as_deref().unwrap_or("None");
         let ignored = [
@@ -97,6 +81,7 @@ fn warn_service(service: &Service, warnings: &mut Vec<String>) {
         warnings
             .extend(ignored.map(|(_, field)| format!("{field} is ignored for headless services")));
     }
+
     if has_external_ips && !is_headless && !is_external {
         warnings.push(
             "spec.externalIPs is deprecated and may no longer be implemented in some clusters"
@@ -123,8 +108,8 @@ fn warn_volume(volume: &PersistentVolume, warnings: &mut Vec<String>) {
         volume.spec.as_ref().and_then(|spec| spec.persistent_volume_reclaim_policy.as_deref());
     if policy == Some("Recycle") {
         warnings.push(
-            "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is \
-             to use dynamic provisioning."
+            "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. \
+             Instead, the recommended approach is to use dynamic provisioning."
                 .into(),
         );
     }

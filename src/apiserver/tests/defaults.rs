@@ -1,0 +1,74 @@
+//! What the server fills in or normalises, and what it has to leave alone.
+
+use serde_json::json;
+
+use super::{cluster, create, object, patch, pod, rejection};
+use crate::PatchType;
+use podlab_model::Kind;
+
+#[test]
+fn only_fields_of_the_api_are_read_as_quantities() {
+    let mut cluster = cluster();
+    let secret = json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "settings"},
+        "stringData": {"divisor": "none"}});
+    let mut pod = pod("web");
+    pod["spec"]["nodeSelector"] = json!({"sizeLimit": "1024Mi"});
+    pod["spec"]["volumes"] = json!([{"name": "tmp", "emptyDir": {"sizeLimit": "1024Mi"}}]);
+
+    create(&mut cluster, secret).unwrap();
+    let pod = object(create(&mut cluster, pod)).to_value();
+
+    assert_eq!(pod["spec"]["nodeSelector"]["sizeLimit"], "1024Mi");
+    assert_eq!(pod["spec"]["volumes"][0]["emptyDir"]["sizeLimit"], "1Gi");
+}
+
+#[test]
+fn a_port_keeps_its_node_port_by_name() {
+    let mut cluster = cluster();
+    let service = json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"},
+        "spec": {"type": "NodePort", "ports": [{"name": "http", "port": 80, "nodePort": 30080}]}});
+    create(&mut cluster, service).unwrap();
+    let mut replace_ports = |ports| {
+        let change = json!({"spec": {"ports": ports}});
+        let request = patch(Kind::Service, "web", PatchType::Merge, change);
+        object(cluster.call(request)).to_value()["spec"]["ports"].take()
+    };
+
+    let renumbered = replace_ports(json!([{"name": "http", "port": 8080}]));
+    assert_eq!(renumbered[0]["nodePort"], 30080);
+
+    let other = json!({"name": "admin", "port": 9090, "nodePort": 30080});
+    let moved = replace_ports(json!([{"name": "http", "port": 8080}, other]));
+    assert_ne!(moved[0]["nodePort"], 30080);
+    assert_eq!(moved[1]["nodePort"], 30080);
+}
+
+#[test]
+fn the_tag_latest_is_always_pulled_even_with_a_digest() {
+    let digest = format!("sha256:{}", "0".repeat(64));
+    for (image, policy) in [
+        (format!("nginx:latest@{digest}"), "Always"),
+        (format!("nginx@{digest}"), "IfNotPresent"),
+        ("registry.example:5000/nginx".to_owned(), "Always"),
+    ] {
+        let mut pod = pod("web");
+        pod["spec"]["containers"][0]["image"] = json!(image);
+
+        let pod = object(create(&mut cluster(), pod)).to_value();
+
+        assert_eq!(pod["spec"]["containers"][0]["imagePullPolicy"], policy, "{image}");
+    }
+}
+
+#[test]
+fn a_pod_cannot_choose_its_preemption_policy() {
+    let mut pod = pod("web");
+    pod["spec"]["preemptionPolicy"] = json!("Never");
+
+    assert_eq!(
+        rejection(create(&mut cluster(), pod)),
+        "pods \"web\" is forbidden: the string value of PreemptionPolicy (Never) must not be \
+         provided in pod spec; priority admission controller computed PreemptLowerPriority from \
+         the given PriorityClass name"
+    );
+}
