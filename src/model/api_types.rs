@@ -132,6 +132,7 @@ impl Fields {
         let mut table = Self::default();
         let mut package = "";
         let mut current: Option<(MessageId, Message)> = None;
+
         for line in text.lines().filter(|line| !line.starts_with('#')) {
             if let Some(head) = line.strip_prefix('@') {
                 let (name, api_version) = head.split_once(' ').unwrap_or((head, ""));
@@ -144,6 +145,7 @@ impl Fields {
                 message.fields.extend(parse_field(package, line));
             }
         }
+
         table.messages.extend(current);
         table
     }
@@ -165,6 +167,7 @@ fn parse_message_header(package: &'static str, head: &'static str) -> (MessageId
 fn parse_field(package: &'static str, line: &'static str) -> Option<Field> {
     let (line, values) = line.split_once(" enum=").unwrap_or((line, ""));
     let mut words = line.split(' ');
+
     let json = words.next()?;
     let number = words.next()?.parse().ok()?;
     let mut word = words.next()?;
@@ -172,10 +175,12 @@ fn parse_field(package: &'static str, line: &'static str) -> Option<Field> {
     if is_map {
         word = words.next()?;
     }
+
     let (word, is_always_serialized) =
         word.strip_suffix('!').map_or((word, false), |word| (word, true));
     let (word, is_pointer) = word.strip_prefix('*').map_or((word, false), |word| (word, true));
     let (cardinality, type_) = parse_type(package, word);
+
     let mut field = Field {
         json: (json != "-").then_some(json),
         number,
@@ -188,6 +193,8 @@ fn parse_field(package: &'static str, line: &'static str) -> Option<Field> {
         patch: None,
         enum_values: values.split('|').filter(|_| !values.is_empty()).collect(),
     };
+
+    // The remaining words are the markers of the Go field.
     for (name, value) in words.filter_map(|word| word.split_once('=')) {
         match name {
             "list" => field.list_type = Some(value.split(':').collect()),
@@ -202,6 +209,7 @@ fn parse_field(package: &'static str, line: &'static str) -> Option<Field> {
             _ => {}
         }
     }
+
     Some(field)
 }
 

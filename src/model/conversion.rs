@@ -29,6 +29,7 @@ pub fn to_stored(kind: Kind, value: &mut Value) {
     if given.is_empty() || given == stored {
         return;
     }
+
     let Value::Object(fields) = value else { return };
     match kind {
         Kind::Event => rename(fields, EVENT_FIELDS.map(|(core, own)| (own, core))),
@@ -43,6 +44,7 @@ pub fn to_served(kind: Kind, api_version: &str, value: &mut Value) {
     if value.get("apiVersion").and_then(Value::as_str) == Some(api_version) {
         return;
     }
+
     let Value::Object(fields) = value else { return };
     match kind {
         Kind::Event => rename(fields, EVENT_FIELDS),
@@ -71,6 +73,7 @@ fn autoscaler_to_stored(fields: &mut Map<String, Value>) {
             json!([{"type": "Resource", "resource": {"name": "cpu", "target": target}}]),
         );
     }
+
     if let Some(status) = fields.get_mut("status").and_then(Value::as_object_mut)
         && let Some(percent) =
             status.remove("currentCPUUtilizationPercentage").filter(|percent| !percent.is_null())
@@ -89,11 +92,13 @@ fn autoscaler_to_v1(fields: &mut Map<String, Value>) {
             .find(|metric| metric.pointer("/resource/name") == Some(&json!("cpu")));
         found.and_then(|metric| metric.pointer(path).cloned())
     };
+
     if let Some(spec) = fields.get_mut("spec").and_then(Value::as_object_mut) {
         let percent = cpu(spec.remove("metrics"), "/resource/target/averageUtilization");
         spec.remove("behavior");
         spec.extend(percent.map(|percent| ("targetCPUUtilizationPercentage".to_owned(), percent)));
     }
+
     if let Some(status) = fields.get_mut("status").and_then(Value::as_object_mut) {
         let percent = cpu(status.remove("currentMetrics"), "/resource/current/averageUtilization");
         status.remove("conditions");

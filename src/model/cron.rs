@@ -70,12 +70,14 @@ impl Schedule {
         if text.is_empty() {
             return Err(CronError("empty spec string".into()));
         }
+
         if text.starts_with('@') {
             return match DESCRIPTORS.iter().find(|(name, _)| *name == text) {
                 Some((_, fields)) => Self::parse(fields),
                 None => Err(CronError(format!("unrecognized descriptor: {text}"))),
             };
         }
+
         let fields: Vec<&str> = text.split_whitespace().collect();
         let [minutes, hours, days, months, weekdays] = fields[..] else {
             let found = fields.len();
@@ -84,6 +86,7 @@ impl Schedule {
                 fields.join(" ")
             )));
         };
+
         Ok(Self {
             minutes: parse_field(minutes, &MINUTES)?,
             hours: parse_field(hours, &HOURS)?,
@@ -98,6 +101,8 @@ impl Schedule {
     pub fn has_day(&self, day: u32, month: u32, weekday: u32) -> bool {
         let by_day = self.days.contains(day);
         let by_weekday = self.weekdays.contains(weekday);
+
+        // If both day fields are restricted, cron fires when either matches.
         let is_day = if self.days.is_star || self.weekdays.is_star {
             by_day && by_weekday
         } else {
@@ -136,6 +141,7 @@ fn parse_range(text: &str, bounds: &Bounds) -> Result<BitSet, CronError> {
         [low, high] => (parse_number_or_name(low, bounds)?, parse_number_or_name(high, bounds)?),
         _ => return fail(format!("too many hyphens: {text}")),
     };
+
     let step = match halves[..] {
         [_] => 1,
         [_, step] => {
@@ -149,6 +155,7 @@ fn parse_range(text: &str, bounds: &Bounds) -> Result<BitSet, CronError> {
         }
         _ => return fail(format!("too many slashes: {text}")),
     };
+
     if low < bounds.low {
         return fail(format!("beginning of range ({low}) below minimum ({}): {text}", bounds.low));
     }
@@ -161,6 +168,7 @@ fn parse_range(text: &str, bounds: &Bounds) -> Result<BitSet, CronError> {
     if step == 0 {
         return fail(format!("step of range should be a positive number: {text}"));
     }
+
     let bits = (low..=high).step_by(step as usize).fold(0, |bits, number| bits | 1 << number);
     Ok(BitSet { bits, is_star })
 }

@@ -198,6 +198,7 @@ fn build_infos(spec: &CustomResourceDefinitionSpec) -> Vec<CustomInfo> {
     let mut versions: Vec<&CustomResourceDefinitionVersion> =
         spec.versions.iter().filter(|version| version.served).collect();
     versions.sort_by_key(|version| version_sort_key(&version.name));
+
     let group = leak_str(&spec.group);
     let names: Vec<&'static str> = versions.iter().map(|version| leak_str(&version.name)).collect();
     versions
@@ -224,6 +225,7 @@ fn build_info(
         (false, Some(_)) => &["scale"],
         (true, Some(_)) => &["scale", "status"],
     };
+
     let also: Vec<_> =
         all.iter().filter(|other| **other != name).map(|other| (group, *other)).collect();
     let singular = names.singular.clone().unwrap_or_else(|| names.kind.to_lowercase());
@@ -234,6 +236,7 @@ fn build_info(
         .map(|field| leak_str(field.json_path.trim_start_matches('.')));
     let (columns, cells) =
         printer_columns(version.additional_printer_columns.as_deref().unwrap_or_default());
+
     CustomInfo {
         info: KindInfo {
             name: leak_str(&names.kind),
@@ -273,6 +276,7 @@ fn printer_columns(
         let path = Template::parse(&format!("{{{}}}", one.json_path)).ok();
         cells.push(CellSource { type_: one.type_.clone(), path });
     }
+
     if definitions.is_empty() {
         columns.push(Column { name: "Age", wide: false });
         let path = Template::parse("{.metadata.creationTimestamp}").ok();
@@ -302,6 +306,7 @@ fn version_sort_key(version: &str) -> (u8, std::cmp::Reverse<(u32, u32)>, String
         }
         Some((0, rest.parse().ok()?, 0))
     };
+
     match parsed() {
         Some((rank, major, minor)) => (rank, std::cmp::Reverse((major, minor)), String::new()),
         None => (3, std::cmp::Reverse((0, 0)), version.to_owned()),

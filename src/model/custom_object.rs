@@ -43,12 +43,15 @@ impl CustomObject {
         };
         fields.remove("apiVersion");
         fields.remove("kind");
+
         let metadata = fields.remove("metadata").unwrap_or_else(|| Value::Object(Map::new()));
         let mut unknown_in_metadata = Vec::new();
         let metadata = read::<ObjectMeta>(metadata, &mut unknown_in_metadata).map_err(|error| {
             DecodeError { path: format!("metadata.{}", error.path), message: error.message }
         })?;
         unknown.extend(unknown_in_metadata.into_iter().map(|path| format!("metadata.{path}")));
+
+        // Pruning comes after the metadata was taken out: the schema does not describe it.
         if let Some(schema) = &kind.definition().schema {
             let mut whole = Value::Object(fields);
             prune(&mut whole, schema, "", unknown);
@@ -57,6 +60,7 @@ impl CustomObject {
                 _ => Map::new(),
             };
         }
+
         Ok(Self { kind, metadata, fields })
     }
 

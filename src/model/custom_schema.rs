@@ -48,6 +48,7 @@ pub fn prune(value: &mut Value, schema: &JSONSchemaProps, path: &str, unknown: &
             let keeps_all = schema.x_kubernetes_preserve_unknown_fields == Some(true)
                 || matches!(schema.additional_properties, Some(JSONSchemaPropsOrBool::Bool(true)));
             let is_object = path.is_empty() || schema.x_kubernetes_embedded_resource == Some(true);
+
             fields.retain(|name, value| match field(schema, name) {
                 Some(schema) => {
                     prune(value, schema, &child_path(path, name), unknown);
@@ -74,12 +75,15 @@ pub fn apply_defaults(value: &mut Value, schema: &JSONSchemaProps) {
         Value::Object(fields) => {
             for (name, schema) in schema.properties.iter().flatten() {
                 let Some(default) = &schema.default else { continue };
+                // An explicit null counts as unset, unless the schema allows null.
                 let is_null =
                     fields.get(name).is_some_and(Value::is_null) && schema.nullable != Some(true);
                 if is_null || !fields.contains_key(name) {
                     fields.insert(name.clone(), default.0.clone());
                 }
             }
+
+            // Defaults are themselves defaulted, so descend only after they were inserted.
             for (name, value) in fields.iter_mut() {
                 if let Some(schema) = field(schema, name) {
                     apply_defaults(value, schema);

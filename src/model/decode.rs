@@ -25,12 +25,14 @@ pub fn decode(value: Value, unknown: &mut Vec<String>) -> Result<Object, DecodeE
     let api_version = text("apiVersion");
     let kind = text("kind");
     let error = |message: String| DecodeError { path: String::new(), message };
+
     if kind.is_empty() {
         return Err(error("Object 'Kind' is missing".into()));
     }
     if api_version.is_empty() {
         return Err(error("Object 'apiVersion' is missing".into()));
     }
+
     let Some(known) = Kind::from_gvk(&api_version, &kind) else {
         return Err(error(format!("no matches for kind \"{kind}\" in version \"{api_version}\"")));
     };

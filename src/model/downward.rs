@@ -24,6 +24,7 @@ pub fn field(pod: &Pod, path: &str, addresses: (Option<IpAddr>, IpAddr)) -> Resu
             _ => Err(format!("unsupported fieldPath: {path}")),
         };
     }
+
     Ok(match path {
         "metadata.name" => meta.name().to_owned(),
         "metadata.namespace" => meta.namespace().to_owned(),
@@ -76,15 +77,19 @@ pub fn resource(
         "requests" => resources.and_then(|resources| resources.requests.as_ref()),
         _ => return Err(unsupported()),
     };
+
     let set = map.and_then(|map| map.get(name)).map(|quantity| quantity.0.clone());
     let text = set.or_else(|| allocatable.get(name).filter(|_| list == "limits").cloned());
     let amount =
         Quantity::parse(text.as_deref().unwrap_or("0")).map_err(|error| error.to_string())?;
+
     let divisor = divisor
         .map(|divisor| divisor.0.as_str())
         .filter(|text| !matches!(*text, "" | "0"))
         .unwrap_or("1");
     let divisor = Quantity::parse(divisor).map_err(|error| error.to_string())?;
+
+    // CPU is divided in millicores, so that a divisor of `1m` works.
     let units = if name == "cpu" {
         amount.milli_value().unsigned_abs().div_ceil(divisor.milli_value().unsigned_abs().max(1))
     } else {

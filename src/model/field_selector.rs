@@ -47,6 +47,7 @@ impl FieldSelector {
     /// Parses the value of `--field-selector`, with the error messages of `fields.ParseSelector`.
     pub fn parse(selector: &str) -> Result<Self, FieldSelectorError> {
         let mut parts = split_terms(selector);
+        // Upstream sorts the terms too, which decides the error that is reported first.
         parts.sort_unstable();
         let terms = parts.into_iter().filter(|part| !part.is_empty()).map(|part| {
             let (field, is_negated, value) = split_term(part).ok_or_else(|| {

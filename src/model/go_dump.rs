@@ -38,6 +38,7 @@ fn parse_line(line: &'static str) -> Option<(&'static str, GoType)> {
     if let Some((name, target)) = line.split_once(" = ") {
         return Some((name, GoType::Alias(target)));
     }
+
     let (name, fields) = line.split_once(": ")?;
     let field = |text: &'static str| {
         let mut words = text.split(' ');
@@ -61,6 +62,7 @@ fn write(out: &mut String, go_type: &str, value: &Value, with_type: bool) {
             out.extend(["(", go_type, ")"]);
         }
     };
+
     if let Some(target) = go_type.strip_prefix('*') {
         match value {
             Value::Null => {
@@ -75,10 +77,12 @@ fn write(out: &mut String, go_type: &str, value: &Value, with_type: bool) {
         }
         return;
     }
+
     write_type(out);
     if let Some(GoType::Struct(fields)) = table().get(go_type) {
         return write_struct(out, fields, value);
     }
+
     let underlying = match table().get(go_type) {
         Some(GoType::Alias(target)) => target,
         _ => go_type,
@@ -113,6 +117,7 @@ fn write_list(out: &mut String, element: &str, value: &Value) {
     let Some(items) = value.as_array().filter(|items| !items.is_empty()) else {
         return out.push_str("<nil>");
     };
+
     out.push('[');
     for (index, item) in items.iter().enumerate() {
         out.push_str(if index > 0 { " " } else { "" });
@@ -125,6 +130,7 @@ fn write_map(out: &mut String, element: &str, value: &Value) {
     let Some(entries) = value.as_object().filter(|entries| !entries.is_empty()) else {
         return out.push_str("<nil>");
     };
+
     let sorted: BTreeMap<_, _> = entries.iter().collect();
     out.push_str("map[");
     for (index, (key, item)) in sorted.into_iter().enumerate() {
@@ -165,6 +171,7 @@ fn write_quantity(out: &mut String, value: &Value) {
     let end = text.find(|ch: char| !ch.is_ascii_digit() && ch != '-').unwrap_or(text.len());
     let (digits, suffix) = text.split_at(end);
     let number: i64 = digits.parse().unwrap_or(0);
+
     let binary = ["Ki", "Mi", "Gi", "Ti", "Pi", "Ei"].iter().position(|one| *one == suffix);
     let (number, scale, is_cached, format) = match binary {
         Some(power) => {
@@ -187,6 +194,7 @@ fn write_quantity(out: &mut String, value: &Value) {
             (number, scale, digits == "0" || !digits.ends_with("000"), "DecimalSI")
         }
     };
+
     let cached_text = if is_cached { text.as_str() } else { "" };
     let _ = write!(
         out,

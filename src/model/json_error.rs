@@ -11,15 +11,18 @@ pub fn describe(text: &str, error: &serde_json::Error) -> (usize, String) {
     while !text.is_char_boundary(offset) {
         offset -= 1;
     }
+
     if error.is_eof() {
         return (offset, "unexpected end of JSON input".into());
     }
+
     let ch = text[offset..].chars().next().unwrap_or('\0');
     let quoted = match ch {
         '\'' => r"'\''".to_owned(),
         '"' => "'\"'".to_owned(),
         _ => format!("{ch:?}"),
     };
+
     let message = error.to_string();
     let context =
         match message.rsplit_once(" at line").map_or(message.as_str(), |(reason, _)| reason) {

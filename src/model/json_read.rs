@@ -104,6 +104,7 @@ impl<'de> Visitor<'de> for PathSeed<'_> {
             if seed.path.len() <= PATH_MAX {
                 self.paths.borrow_mut().fields.push(seed.path.clone());
             }
+
             let value = entries.next_value_seed(seed)?;
             map.insert(name, value);
         }

@@ -41,17 +41,20 @@ pub fn indent(compact: &str) -> String {
     let mut depth = 0_usize;
     let mut in_string = false;
     let new_line = |depth: usize| format!("\n{}", "  ".repeat(depth));
+
     let mut chars = compact.trim_end().chars().peekable();
     while let Some(ch) = chars.next() {
         if !in_string && matches!(ch, '}' | ']') {
             depth = depth.saturating_sub(1);
             text += &new_line(depth);
         }
+
         text.push(ch);
         match ch {
             '"' => in_string = !in_string,
             '\\' => text.extend(chars.next()),
             _ if in_string => {}
+            // An empty object or list stays on one line.
             '{' | '[' if matches!(chars.peek(), Some('}' | ']')) => text.extend(chars.next()),
             '{' | '[' => {
                 depth += 1;
@@ -73,10 +76,12 @@ fn write_indented(text: &mut String, value: &Value, depth: usize) {
         Value::Object(_) => return text.push_str("{}"),
         scalar => return text.push_str(&format_scalar(scalar)),
     };
+
     let new_line = |text: &mut String, depth: usize| {
         text.push('\n');
         text.extend(std::iter::repeat_n(' ', depth * INDENT));
     };
+
     text.push(open);
     let items = value.as_array().into_iter().flatten().map(|item| (None, item));
     let pairs = value.as_object().into_iter().flatten().map(|(key, item)| (Some(key), item));
@@ -91,6 +96,7 @@ fn write_indented(text: &mut String, value: &Value, depth: usize) {
             text.push(',');
         }
     }
+
     new_line(text, depth);
     text.push(close);
 }

@@ -113,6 +113,7 @@ impl Signer for Hmac {
             self.0.clone()
         };
         key.resize(SHA256_BLOCK_BYTES, 0);
+
         let padded = |byte: u8| key.iter().map(|one| one ^ byte).collect::<Vec<u8>>();
         let inner = Sha256::new().chain_update(padded(0x36)).chain_update(text).finalize();
         Sha256::new().chain_update(padded(0x5c)).chain_update(inner).finalize().to_vec()

@@ -70,6 +70,9 @@ impl LazyMeta {
         if self.compact.is_some() {
             return;
         }
+
+        // The compact form holds whole simulated seconds and a number. Use it only if both convert
+        // back to exactly what is there.
         let created = self
             .creation_timestamp
             .as_ref()
@@ -80,6 +83,7 @@ impl LazyMeta {
         {
             return;
         }
+
         let mut common = *self.full.take().expect("metadata has one of its forms");
         let name = common.name.take().map(Arc::from);
         let uid = common.uid.take().map(Arc::from);

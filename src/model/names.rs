@@ -77,6 +77,7 @@ pub fn wildcard_dns1123_subdomain(value: &str) -> Vec<String> {
 pub fn label_key(value: &str) -> Vec<String> {
     let message = "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character";
     let format_error = || regex_error(message, LABEL_KEY, &["MyName", "my.name", "123-abc"]);
+
     let mut errors = Vec::new();
     let name = match value.split('/').collect::<Vec<_>>()[..] {
         [name] => name,
@@ -97,6 +98,7 @@ pub fn label_key(value: &str) -> Vec<String> {
             )];
         }
     };
+
     if name.is_empty() {
         errors.push("name part must be non-empty".into());
     }
@@ -190,6 +192,7 @@ pub fn endpoint_ip(value: &str) -> Vec<String> {
         std::net::IpAddr::V4(ip) => ip.is_link_local(),
         std::net::IpAddr::V6(ip) => ip.is_unicast_link_local(),
     };
+
     let special = [
         (address.is_unspecified(), "may not be unspecified (0.0.0.0 or ::)"),
         (address.is_loopback(), "may not be in the loopback range (127.0.0.0/8, ::1/128)"),
@@ -199,6 +202,7 @@ pub fn endpoint_ip(value: &str) -> Vec<String> {
             "may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)",
         ),
     ];
+
     special
         .iter()
         .filter(|(applies, _)| *applies)
@@ -233,6 +237,7 @@ pub fn port_name(value: &str) -> Vec<String> {
     let mut errors = too_long(value, PORT_NAME_LENGTH_MAX, "characters");
     let mut report_if = |bad: bool, message: &str| errors.extend(bad.then(|| message.to_owned()));
     let allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
+
     report_if(
         value.is_empty() || !value.bytes().all(allowed),
         "must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)",

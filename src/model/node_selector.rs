@@ -61,6 +61,7 @@ impl Term {
                 None => parsed.is_valid = false,
             }
         }
+
         for field in term.match_fields.iter().flatten() {
             match parse_operator(&field.operator) {
                 Some(operator @ (Operator::In | Operator::NotIn))
@@ -71,6 +72,7 @@ impl Term {
                 _ => parsed.is_valid = false,
             }
         }
+
         parsed.is_valid &= !(parsed.labels.is_empty() && parsed.names.is_empty());
         parsed
     }

@@ -35,6 +35,7 @@ fn strip_message(fields: &mut Map<String, Value>, message: MessageId) {
             inner.into_iter().for_each(|inner| strip_message(fields, inner));
             continue;
         };
+
         let Some(value) = fields.get_mut(name) else { continue };
         if let Some(inner) = inner {
             match (field.cardinality, &mut *value) {
@@ -46,6 +47,7 @@ fn strip_message(fields: &mut Map<String, Value>, message: MessageId) {
                 _ => {}
             }
         }
+
         // An empty list is nil once stored; those that are always serialized become `null`.
         let is_written = field.is_always_serialized && field.cardinality == Cardinality::Single;
         if !is_written && !field.is_pointer && name != KEEP_WHEN_EMPTY && is_zero(field, value) {

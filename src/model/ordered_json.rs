@@ -48,6 +48,7 @@ fn write_patched(text: &mut String, value: &Value, patch: &Value, message: Optio
     let (Value::Object(fields), Value::Object(changes)) = (value, patch) else {
         return write(text, value, message);
     };
+
     let mut known = Vec::new();
     collect_declared_fields(message, &mut known);
     let pairs = fields.iter().map(|(name, value)| {
@@ -80,16 +81,20 @@ fn write(text: &mut String, value: &Value, message: Option<MessageId>) {
 }
 
 fn write_object(text: &mut String, fields: &Map<String, Value>, message: Option<MessageId>) {
+    // Candidates in the order of output; a name counts where it first appears, so fields that the
+    // Go type does not declare come last.
     let plain = |name| (name, None, Cardinality::Single);
     let is_top_level = TOP_LEVEL_MARKERS.iter().any(|name| fields.contains_key(*name));
     let mut names: Vec<_> = TYPE_META.into_iter().filter(|_| is_top_level).map(plain).collect();
     collect_declared_fields(message, &mut names);
     names.push(plain("metadata"));
     names.extend(fields.keys().map(|name| plain(name.as_str())));
+
     let mut seen = std::collections::BTreeSet::new();
     let present = names.into_iter().filter(|(name, ..)| seen.insert(*name));
     let present = present
         .filter_map(|(name, message, shape)| Some((name, fields.get(name)?, message, shape)));
+
     let pairs = present.map(|(name, value, message, shape)| {
         move |text: &mut String| {
             text.push_str(&json_text::compact(&Value::from(name)));
@@ -100,6 +105,7 @@ fn write_object(text: &mut String, fields: &Map<String, Value>, message: Option<
             }
         }
     });
+
     write_joined(text, ('{', '}'), pairs);
 }
 

@@ -32,6 +32,7 @@ impl PerPodSpec {
         if node.is_some() {
             Arc::make_mut(spec).node_name = None;
         }
+
         let token_volume: Option<Arc<str>> = token_volume(spec).map(Arc::from);
         if let Some(name) = &token_volume {
             rename_volume(Arc::make_mut(spec), name, TOKEN_VOLUME_PLACEHOLDER);
@@ -44,6 +45,7 @@ impl PerPodSpec {
         if self.node.is_none() && self.token_volume.is_none() {
             return Cow::Borrowed(spec);
         }
+
         let mut full = spec.clone();
         if let Some(name) = &self.token_volume {
             rename_volume(&mut full, TOKEN_VOLUME_PLACEHOLDER, name);
@@ -88,6 +90,7 @@ fn rename_volume(spec: &mut PodSpec, from: &str, to: &str) {
     let mounts = spec.containers.iter_mut().chain(spec.init_containers.iter_mut().flatten());
     let mounts = mounts.map(|container| &mut container.volume_mounts).chain(ephemeral);
     let mounts = mounts.flat_map(|all| all.iter_mut().flatten()).map(|mount| &mut mount.name);
+
     for name in volumes.chain(mounts).filter(|name| **name == from) {
         to.clone_into(name);
     }

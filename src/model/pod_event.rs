@@ -90,6 +90,7 @@ impl Report {
         let name = Some(event_name(regarding.name.as_deref().unwrap_or_default(), self.nanos));
         let namespace = owned(event_namespace(regarding.namespace.as_deref().unwrap_or_default()));
         regarding.field_path = owned(self.text.field_path()).filter(|path| !path.is_empty());
+
         let mut event = Event {
             metadata: ObjectMeta { name, namespace, ..ObjectMeta::default() },
             involved_object: regarding,
@@ -99,6 +100,7 @@ impl Report {
             reporting_component: owned(&self.source),
             ..Event::default()
         };
+
         match self.api {
             Api::Core { count, first_at } => {
                 event.first_timestamp = Some(time::time(first_at));
@@ -119,6 +121,7 @@ impl Report {
                 event.reporting_instance = Some([&*self.source, "-", &self.host].concat());
             }
         }
+
         event
     }
 }

@@ -172,6 +172,9 @@ fn pod_sum(spec: &PodSpec, list: impl Fn(Option<&ResourceRequirements>) -> Resou
     for container in &spec.containers {
         sum.add(&list(container.resources.as_ref()));
     }
+
+    // Init containers run one at a time, each beside the sidecars that started before it. Sidecars
+    // keep running, so they also count towards the sum.
     let mut sidecars = Resources::default();
     let mut init = Resources::default();
     for container in spec.init_containers.iter().flatten() {
@@ -186,11 +189,13 @@ fn pod_sum(spec: &PodSpec, list: impl Fn(Option<&ResourceRequirements>) -> Resou
         init.raise_to(&needed);
     }
     sum.raise_to(&init);
+
     if spec.resources.is_some() {
         for (name, amount) in pod_level(spec, &list) {
             sum.set(&name, amount);
         }
     }
+
     sum.add(&Resources::of(spec.overhead.as_ref()));
     sum
 }
@@ -259,6 +264,7 @@ pub fn qos_class(spec: &PodSpec) -> QosClass {
         .filter(|_| spec.resources.is_none())
         .map(|container| container.resources.as_ref());
     let counted = spec.resources.iter().map(Some).chain(of_containers);
+
     let mut requests = [0_i64; 2];
     let mut limits = [0_i64; 2];
     let mut all_limited = true;
@@ -271,6 +277,7 @@ pub fn qos_class(spec: &PodSpec) -> QosClass {
             limits[index] = limits[index].saturating_add(limited.amount(name).max(0));
         }
     }
+
     match (requests, limits) {
         ([0, 0], [0, 0]) => QosClass::BestEffort,
         _ if all_limited && requests == limits => QosClass::Guaranteed,

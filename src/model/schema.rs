@@ -131,9 +131,11 @@ fn add_field_enum(field: &Field, property: &mut Map<String, Value>) {
         None => format!(" - `{value:?}`"),
     };
     let values: Vec<_> = field.enum_values.iter().map(line).collect();
+
     let description = property.get("description").and_then(Value::as_str).unwrap_or_default();
     let description = format!("{description}\n\nPossible enum values:\n{}", values.join("\n"));
     property.insert("description".into(), description.into());
+
     let target = match (field.cardinality, property.get_mut("items")) {
         (Cardinality::List, Some(Value::Object(items))) => items,
         _ => property,

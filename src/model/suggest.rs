@@ -21,6 +21,7 @@ pub fn edit_distance(one: &str, other: &str) -> usize {
     let (one, other): (Vec<char>, Vec<char>) = (one.chars().collect(), other.chars().collect());
     let mut second_previous_row = vec![0; other.len() + 1];
     let mut previous_row: Vec<usize> = (0..=other.len()).collect();
+
     for (row, left) in one.iter().enumerate() {
         let mut current = vec![row + 1];
         for (column, right) in other.iter().enumerate() {
@@ -36,6 +37,7 @@ pub fn edit_distance(one: &str, other: &str) -> usize {
         }
         second_previous_row = std::mem::replace(&mut previous_row, current);
     }
+
     previous_row[other.len()]
 }
 

@@ -20,6 +20,7 @@ pub fn tolerates(toleration: &Toleration, taint: &Taint) -> bool {
     if !fits(&toleration.effect, &taint.effect) || !fits(&toleration.key, &taint.key) {
         return false;
     }
+
     match toleration.operator.as_deref() {
         None | Some("" | "Equal") => {
             toleration.value.as_deref().unwrap_or_default()

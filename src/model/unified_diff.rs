@@ -37,12 +37,14 @@ fn format_hunks(edits: &[(Edit, &str)]) -> String {
     let mut start = 0;
     while let Some(first) = (start..edits.len()).find(|at| edits[*at].0 != Edit::Unchanged) {
         let from = first.saturating_sub(CONTEXT).max(start);
+        // Changes whose contexts touch or overlap belong to one hunk.
         let mut last = first;
         while let Some(next) = (last + 1..edits.len().min(last + 2 * CONTEXT + 2))
             .rfind(|at| edits[*at].0 != Edit::Unchanged)
         {
             last = next;
         }
+
         let to = (last + CONTEXT + 1).min(edits.len());
         write_hunk(edits, from, to, &mut text);
         start = to;
@@ -58,6 +60,7 @@ fn write_hunk(edits: &[(Edit, &str)], from: usize, to: usize, text: &mut String)
     let new_before = lines(0..from, Edit::Removed);
     let old = lines(from..to, Edit::Added);
     let new = lines(from..to, Edit::Removed);
+
     text.push_str(&format!("@@ -{},{old} +{},{new} @@\n", old_before + 1, new_before + 1));
     for (edit, line) in &edits[from..to] {
         text.push(match edit {
@@ -148,6 +151,7 @@ impl<'a> Matcher<'a> {
             edits.extend(self.new[new].iter().map(|line| (Edit::Added, line.as_str())));
             return;
         }
+
         self.compare(old.start..at_old, new.start..at_new, edits);
         edits.extend(
             self.old[at_old..at_old + length].iter().map(|line| (Edit::Unchanged, line.as_str())),
@@ -160,6 +164,7 @@ impl<'a> Matcher<'a> {
         let mut at_old = old.start;
         let mut at_new = new.start;
         let mut length = 0;
+
         // `runs[j]` is the length of the match that ends at `new[j]` and `old[i - 1]`.
         let mut runs: BTreeMap<usize, usize> = BTreeMap::new();
         for i in old.clone() {
@@ -187,6 +192,7 @@ impl<'a> Matcher<'a> {
         {
             length += 1;
         }
+
         (at_old, at_new, length)
     }
 }

@@ -111,6 +111,8 @@ impl CelAuthorizer {
         if let Some(decision) = decisions.decided.get(&check.key) {
             return Ok(decision.clone());
         }
+
+        // The error stops the evaluation; the caller decides the check and evaluates again.
         decisions.pending = Some(check);
         Err("not decided yet".to_owned())
     }
@@ -132,12 +134,14 @@ impl CelAuthorizer {
                 };
                 let args: Option<Vec<String>> = call.args.iter().map(text).collect();
                 let args = args.ok_or_else(|| failed("no such overload".to_owned()))?;
+
                 call_method(name, this, &args, &checker)
                     .map(|result| CowVal::Owned(value::from_json(&result)))
                     .map_err(failed)
             });
             context.add_function(name, handler).map_err(|error| error.to_string())?;
         }
+
         let authorizer = json!({"requestResource": resource});
         context.add_variable_as_val("authorizer".to_owned(), value::from_json(&authorizer));
         Ok(())

@@ -55,6 +55,7 @@ pub(super) fn declare(source: &str, env: impl FnOnce() -> Env) -> Option<Arc<Env
     if names.is_empty() {
         return None;
     }
+
     let mut env = env();
     for name in names {
         // Each name is declared once.
@@ -74,6 +75,7 @@ impl Constructed {
         if self.0.get(TYPE_KEY).is_none() {
             return Err(format!("must evaluate to {type_}"));
         }
+
         let mut errors = Vec::new();
         check_type_names(&self.0, type_, &mut errors);
         if errors.is_empty() { Ok(strip_type_names(&self.0)) } else { Err(errors.join("\n")) }
@@ -87,6 +89,7 @@ impl Constructed {
         let Some(operations) = self.0.as_array() else {
             return Err("JSONPatchType.expression should evaluate to array".to_owned());
         };
+
         let mut errors = Vec::new();
         for operation in operations {
             if operation[TYPE_KEY] != JSON_PATCH {
@@ -98,6 +101,7 @@ impl Constructed {
                 check_type_names(&operation["value"], type_, &mut errors);
             }
         }
+
         if errors.is_empty() { Ok(strip_type_names(&self.0)) } else { Err(errors.join("\n")) }
     }
 }
@@ -110,11 +114,13 @@ fn check_type_names(value: &Value, expected: &str, errors: &mut Vec<String>) {
                 fields.values().for_each(|value| check_type_names(value, expected, errors));
                 return;
             };
+
             if type_ != expected {
                 errors.push(format!(
                     "unexpected type name \"{type_}\", expected \"{expected}\", which matches field name path from root Object type"
                 ));
             }
+
             for (name, value) in fields.iter().filter(|(name, _)| *name != TYPE_KEY) {
                 check_type_names(value, &format!("{expected}.{name}"), errors);
             }

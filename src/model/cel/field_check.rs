@@ -56,6 +56,7 @@ pub fn undefined_fields(source: &str, kind: Kind) -> Vec<String> {
         .message_for_kind(&kind.api_version(), kind.name())
         .filter(|_| !matches!(kind, Kind::Custom(_)));
     let (Some(root), Ok(program)) = (root, ENVIRONMENT.compile(source)) else { return Vec::new() };
+
     let names = ["object", "oldObject"].map(|name| (name.to_owned(), StaticType::Message(root)));
     let mut checker =
         Checker { source, program: &program, root, names: names.into(), errors: Vec::new() };
@@ -103,6 +104,7 @@ impl Checker<'_> {
                 } else {
                     StaticType::Unknown
                 };
+
                 let before = self.names.len();
                 self.infer(&loop_.accu_init);
                 self.names.push((loop_.accu_var.clone(), StaticType::Unknown));
@@ -143,6 +145,7 @@ impl Checker<'_> {
         if let Some(field) = find_field(message, name) {
             return StaticType::from_field(field);
         }
+
         self.errors.push(format_error(
             self.source,
             self.program,

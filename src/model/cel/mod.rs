@@ -109,6 +109,7 @@ pub fn evaluate_bool(source: &str, scope: &Scope) -> Result<bool, EvalError> {
     let context = build_context(scope, Arc::clone(&ENVIRONMENT)).map_err(EvalError::Compile)?;
     let value = Computed::resolve_val(program.expression(), &context)
         .map_err(|error| EvalError::Runtime(error_message(&error)))?;
+
     let result = value.downcast_ref::<CelBool>().map(|holds| *holds.inner());
     result.ok_or_else(|| {
         let type_ = value.get_type().name();
@@ -123,6 +124,7 @@ pub fn evaluate(source: &str, scope: &Scope) -> Result<Value, String> {
     let program = env
         .compile(source)
         .map_err(|errors| format!("compilation failed: {}", format_parse_errors(&errors)))?;
+
     let context = build_context(scope, env)?;
     let failed =
         |error| format!("expression '{source}' resulted in error: {}", error_message(&error));

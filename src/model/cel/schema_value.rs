@@ -93,6 +93,8 @@ fn convert_formatted_string(text: &str, format: Option<&str>) -> Option<Any> {
         }
         _ => return None,
     };
+
+    // CEL's own conversion functions parse the text, so both accept the same forms.
     let program = ENVIRONMENT.compile(function).ok()?;
     let context =
         build_context(&Scope::default().with("text", &Value::from(text)), Arc::clone(&ENVIRONMENT))

@@ -46,6 +46,7 @@ const FUNCTIONS: [(&str, &str); 8] = [
          fieldSelector labelSelector getQuery masked validate format.named format.dns1123Label cel.bind math.greatest math.least authorizer",
     ),
 ];
+
 /// The variables available in a policy, and their types.
 const GLOBALS: [(&str, &str); 7] = [
     ("object", DYN),
@@ -56,6 +57,7 @@ const GLOBALS: [(&str, &str); 7] = [
     ("request", "kubernetes.AdmissionRequest"),
     ("namespaceObject", "kubernetes.Namespace"),
 ];
+
 /// The fields of the built-in variable types. Source: `BuildRequestType`, `BuildNamespaceType` in
 /// `plugin/cel/compile.go`.
 const FIELDS: [(&str, &str); 9] = [
@@ -135,6 +137,7 @@ impl Checker<'_> {
                 if found.is_none() {
                     self.report(expression.id, &format!("undefined field '{}'", select.field));
                 }
+
                 if select.test {
                     "bool".to_owned()
                 } else {
@@ -154,6 +157,7 @@ impl Checker<'_> {
             Expr::Comprehension(loop_) => {
                 let range = self.infer(&loop_.iter_range);
                 let accumulator_type = self.infer(&loop_.accu_init);
+
                 let before = self.locals.len();
                 self.locals.push((loop_.accu_var.clone(), accumulator_type));
                 let item =
@@ -162,6 +166,7 @@ impl Checker<'_> {
                 self.locals.extend(
                     loop_.iter_var2.clone().map(|name| (name, element_type(&range).to_owned())),
                 );
+
                 self.infer(&loop_.loop_cond);
                 self.locals[before].1 = self.infer(&loop_.loop_step);
                 let result_type = self.infer(&loop_.result);
@@ -190,10 +195,12 @@ impl Checker<'_> {
         if let Some((_, type_)) = self.locals.iter().rev().find(|(known, _)| known == name) {
             return type_.clone();
         }
+
         let known = GLOBALS.iter().find(|(known, _)| *known == name);
         match known.filter(|_| name != "params" || self.declarations.has_params) {
             Some((_, type_)) => (*type_).to_owned(),
             None => {
+                // Names that start with `@` come from the expansion of macros.
                 if !name.starts_with('@') {
                     self.report(id, &undeclared(name));
                 }

@@ -188,10 +188,13 @@ impl Indexer for Map {
                 want: "string".into(),
             });
         };
+
+        // A lazy map can give some entries without building all the others.
         if let Some(value) = self.0.source.as_ref().and_then(|source| source.shortcut(key.inner()))
         {
             return Ok(CowVal::Owned(value));
         }
+
         let entry = self
             .entries()
             .get(key.inner())
@@ -324,6 +327,7 @@ impl Indexer for List {
                 });
             }
         };
+
         // Reported like a missing key, so that a scenario goal counts as not yet reached.
         let element = position.and_then(|position| self.0.get(position));
         element
@@ -374,6 +378,7 @@ pub fn to_json(value: &dyn Val) -> Option<Value> {
             map.entries().iter().map(|(key, entry)| Some((key.clone(), to_json(&*entry.value)?)));
         return entries.collect::<Option<serde_json::Map<_, _>>>().map(Value::Object);
     }
+
     if let Some(list) = value.downcast_ref::<List>() {
         return list
             .0
@@ -382,6 +387,7 @@ pub fn to_json(value: &dyn Val) -> Option<Value> {
             .collect::<Option<Vec<_>>>()
             .map(Value::Array);
     }
+
     if let Some(list) = value.downcast_ref::<CelList>() {
         return list
             .inner()
@@ -390,6 +396,7 @@ pub fn to_json(value: &dyn Val) -> Option<Value> {
             .collect::<Option<Vec<_>>>()
             .map(Value::Array);
     }
+
     if let Some(map) = value.downcast_ref::<CelMap>() {
         // Sort the keys: the iteration order of `CelMap` is not deterministic.
         let mut fields = BTreeMap::new();
@@ -400,6 +407,7 @@ pub fn to_json(value: &dyn Val) -> Option<Value> {
         }
         return Some(Value::Object(fields.into_iter().collect()));
     }
+
     Some(match cel::Value::try_from(value).ok()? {
         cel::Value::Null => Value::Null,
         cel::Value::Bool(flag) => flag.into(),

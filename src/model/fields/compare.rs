@@ -67,6 +67,7 @@ impl Granularity {
         };
         let maps = [as_map(one), as_map(other)];
         let lists = [as_list(one), as_list(other)];
+
         if maps.iter().flatten().any(|map| !map.is_empty())
             && fits(Value::is_object)
             && !schema.is_atomic_map()
@@ -98,6 +99,8 @@ impl Walker {
             Granularity::Map => self.compare_maps(as_map(old), as_map(new), schema),
             Granularity::List => self.compare_lists(as_list(old), as_list(new), schema),
         }
+
+        // A map or list that appears or disappears counts itself, besides its content.
         match (old, new) {
             (None, _) => self.found.added.insert(&self.path),
             (_, None) => self.found.removed.insert(&self.path),
@@ -141,6 +144,7 @@ impl Walker {
                 schema.field(name),
             );
         }
+
         for (name, value) in new
             .into_iter()
             .flatten()
@@ -167,6 +171,7 @@ impl Walker {
                 elements.entry(element).or_default().1.push(item);
             }
         }
+
         for (element, (old, new)) in elements {
             self.compare_elements(element, &old, &new, schema.elements());
         }
@@ -190,6 +195,7 @@ impl Walker {
             }
             _ => {}
         }
+
         self.path.push(element);
         match (old.len() > 1, new.len() > 1) {
             (true, true) if old != new => self.found.modified.insert(&self.path),

@@ -28,6 +28,8 @@ fn collect(
             for (name, value) in map {
                 path.push(PathElement::field(name));
                 collect(value, schema.field(name), path, set);
+                // A declared field is owned through its children; a map key or an empty value is
+                // owned itself.
                 let is_empty =
                     value.is_null() || value.as_object().is_some_and(serde_json::Map::is_empty);
                 if is_empty || !schema.declares(name) {
@@ -52,6 +54,7 @@ fn collect_items(
     for (element, item) in &keyed {
         let occurrences = keyed.iter().filter(|(other, _)| other == element).count();
         path.push(element.clone());
+        // Items that share a key are owned as a whole.
         if occurrences == 1 {
             collect(item, schema.elements(), path, set);
         }

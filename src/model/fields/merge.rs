@@ -74,12 +74,14 @@ fn index_by_key<'v>(
 fn merge_lists(live: &[Value], applied: &[Value], schema: MergeSchema<'_>) -> Vec<Value> {
     let (lefts, live_by_key) = index_by_key(live, schema);
     let (rights, applied_by_key) = index_by_key(applied, schema);
+
     let common = rights
         .iter()
         .map(|(element, _)| element)
         .filter(|element| live_by_key.contains_key(*element));
     let mut common: VecDeque<&PathElement> = common.collect();
     let mut next = common.pop_front();
+
     let mut done: BTreeSet<&PathElement> = BTreeSet::new();
     let mut merged = Vec::new();
     let mut left = 0;
@@ -89,6 +91,8 @@ fn merge_lists(live: &[Value], applied: &[Value], schema: MergeSchema<'_>) -> Ve
         let applied = applied_by_key.get(element);
         merge_values(live.copied().flatten(), applied.copied().flatten(), schema.elements())
     };
+
+    // Walk both lists at once. Items that only `live` has keep their place among the others.
     while left < lefts.len() || right < rights.len() {
         let live_item = lefts.get(left);
         let applied_item = rights.get(right);
@@ -106,6 +110,7 @@ fn merge_lists(live: &[Value], applied: &[Value], schema: MergeSchema<'_>) -> Ve
                 continue;
             }
         }
+
         if let Some((live_item, item)) = live_item {
             if !applied_by_key.contains_key(live_item) {
                 merged.extend(merge_values(Some(*item), None, schema.elements()));
@@ -114,6 +119,7 @@ fn merge_lists(live: &[Value], applied: &[Value], schema: MergeSchema<'_>) -> Ve
             }
             left += usize::from(done.contains(live_item));
         }
+
         if let Some((applied_item, _)) = applied_item {
             done.insert(applied_item);
             merged.extend(pair(applied_item));
@@ -123,5 +129,6 @@ fn merge_lists(live: &[Value], applied: &[Value], schema: MergeSchema<'_>) -> Ve
             }
         }
     }
+
     merged
 }

@@ -161,6 +161,7 @@ impl<'s> MergeSchema<'s> {
             let what = if item.is_null() { "a null element" } else { "non-map elements" };
             return Err(format!("associative list with keys may not have {what}"));
         };
+
         let mut found = Vec::new();
         for (name, default) in &keys {
             let value = map.get(*name).and_then(Scalar::from_value);
@@ -263,6 +264,7 @@ fn parse_rule(text: &'static str) -> (&'static str, Rule) {
         let empty = Value::Object(Map::new());
         if zero.is_empty() { empty } else { serde_json::from_str(zero).unwrap_or(empty) }
     });
+
     let (field, type_) = field.split_once(':').unwrap_or((field, ""));
     let (name, node) = if let Some(name) = field.strip_suffix("{}") {
         (name, Node::Map(type_))
@@ -281,5 +283,6 @@ fn parse_rule(text: &'static str) -> (&'static str, Rule) {
     } else {
         (field, Node::Struct(type_))
     };
+
     (name, Rule { node, zero })
 }

@@ -144,6 +144,7 @@ impl FieldSet {
             path.push(member.clone());
             paths.push(path);
         }
+
         for (element, child) in &self.children {
             prefix.push(element.clone());
             child.collect(prefix, paths);
@@ -159,6 +160,8 @@ impl FieldSet {
             .iter()
             .map(|member| (member.to_fields_v1_key(), Value::Object(Map::new())))
             .collect();
+
+        // The key "." says that a field with children is a member itself.
         for (element, child) in self.children.iter().filter(|(_, child)| !child.is_empty()) {
             let mut below = child.to_value();
             if let (Value::Object(below), true) = (&mut below, self.members.contains(element)) {
@@ -166,6 +169,7 @@ impl FieldSet {
             }
             map.insert(element.to_fields_v1_key(), below);
         }
+
         Value::Object(map)
     }
 
@@ -176,6 +180,7 @@ impl FieldSet {
             let Some(element) = (if name == "." { None } else { PathElement::parse(name)? }) else {
                 continue;
             };
+
             let child = Self::from_value(below)?;
             let is_leaf = below.as_object().is_none_or(Map::is_empty);
             if is_leaf || below.get(".").is_some() {

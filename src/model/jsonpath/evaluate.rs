@@ -70,6 +70,7 @@ impl Evaluator<'_> {
         if depth > DEPTH_MAX || self.unclosed_parts > UNCLOSED_PARTS_MAX {
             return Err("podlab: too many ranges are open; close each with {end}".to_owned());
         }
+
         let parts = self.parts;
         while let Some(at) = block.next() {
             let (values, control) = match &parts[at] {
@@ -80,6 +81,7 @@ impl Evaluator<'_> {
                 self.found.push(values.into_iter().map(Cow::into_owned).collect());
                 continue;
             }
+
             let body = at + 1..self.ends[at].unwrap_or(block.end);
             match self.ends[at] {
                 Some(end) => block.start = end + 1,
@@ -88,6 +90,7 @@ impl Evaluator<'_> {
                         body.len().saturating_mul(values.len()).saturating_add(self.unclosed_parts)
                 }
             }
+
             for value in &values {
                 self.block(body.clone(), value, depth + 1)?;
             }
@@ -199,11 +202,14 @@ fn slice_array(value: Cow<'_, Value>, slice: Slice) -> Result<Values<'_>, ErrorM
         Value::Array(items) => i64::try_from(items.len()).unwrap_or(i64::MAX),
         other => return Err(format!("{} is not array or slice", go_type(other))),
     };
+
+    // Negative bounds count from the end. For `[-1]` the upper bound is 0, which means the end too.
     let from = slice.from.unwrap_or(0);
     let from = if from < 0 { from + length } else { from };
     let to = slice.to.unwrap_or(length);
     let to = if to < 0 || to == 0 && slice.is_index { to + length } else { to };
     let step = slice.step.unwrap_or(1);
+
     let out_of_bounds =
         |index: i64| Err(format!("array index out of bounds: index {index}, length {length}"));
     match () {
@@ -228,6 +234,7 @@ fn filter_array(
     if !list.is_array() {
         return Err(format!("{} is not array or slice and cannot be filtered", go_print(&list)));
     }
+
     let mut kept = Vec::new();
     for value in children(list) {
         if passes(&value)? {
@@ -250,12 +257,15 @@ fn eval_comparison(
         }
         Ok(found.pop().map(Cow::into_owned))
     };
+
     let Some(left) = side(left)? else { return Ok(false) };
     let Some(right) = side(right)? else { return Ok(false) };
+
     let is_ordered = matches!(operator, "<" | ">" | "<=" | ">=");
     if !is_ordered && !matches!(operator, "==" | "!=") {
         return Err(format!("unrecognized filter operator {operator}"));
     }
+
     let order = compare(&left, &right, is_ordered)?;
     Ok(match operator {
         "==" => order.is_eq(),

@@ -18,6 +18,7 @@ pub(super) fn template(text: &str) -> Result<Vec<Part>, ErrorMessage> {
         parts.push(Part::Action(action.steps));
         rest = action.rest;
     }
+
     if !rest.is_empty() {
         parts.push(Part::Text(rest.to_owned()));
     }
@@ -64,6 +65,7 @@ impl<'t> ActionParser<'t> {
         let Some(ch) = self.rest.chars().next().filter(|ch| !matches!(ch, '\r' | '\n')) else {
             return Err("unclosed action".into());
         };
+
         let after = &self.rest[ch.len_utf8()..];
         match ch {
             ' ' | '@' | '$' => self.rest = after,
@@ -135,6 +137,7 @@ impl<'t> ActionParser<'t> {
         let sign = usize::from(self.rest.starts_with(['+', '-']));
         let digits = self.rest[sign..].find(|ch: char| ch != '.' && !ch.is_numeric());
         let text = self.take(digits.map_or(self.rest.len(), |digits| sign + digits));
+
         let plain = text.strip_prefix('+').unwrap_or(text);
         let float = || plain.parse().ok().and_then(Number::from_f64).map(Value::Number);
         let number = plain.parse::<i64>().ok().map(Value::from).or_else(float);
@@ -152,6 +155,7 @@ impl<'t> ActionParser<'t> {
                 ends
             });
         let Some((end, _)) = end else { return Err("unterminated quoted string".into()) };
+
         let source = self.take(end + 1);
         let text = unquote(&source[1..end])
             .ok_or_else(|| format!("unquote string {source} error invalid syntax"))?;
@@ -163,6 +167,7 @@ impl<'t> ActionParser<'t> {
         let end = self.rest.find([']', '\n']).filter(|&end| self.rest[end..].starts_with(']'));
         let text = self.take(end.ok_or("unterminated array")?);
         self.rest = &self.rest[1..];
+
         let parts: Vec<&str> = text.split(',').collect();
         if parts.len() > 1 {
             let union =
@@ -181,12 +186,14 @@ impl<'t> ActionParser<'t> {
         let end = filter_end(self.rest).ok_or("unterminated filter")?;
         let text = self.take(end);
         self.rest = self.rest[1..].strip_prefix(']').ok_or("unclosed array expect ]")?;
+
         let is_operator = |ch| matches!(ch, '!' | '<' | '>' | '=');
         let operator = text.find(is_operator).filter(|&at| at > 0);
         let split = operator.and_then(|at| {
             let length = text[at..].find(|ch| !is_operator(ch))?;
             Some((&text[..at], &text[at..at + length], &text[at + length..]))
         });
+
         self.steps.push(match split {
             Some((left, operator, right)) => {
                 Step::Filter(parse_action(left)?, operator.to_owned(), parse_action(right)?)
@@ -224,12 +231,14 @@ fn slice(text: &str) -> Result<Slice, ErrorMessage> {
     if parts.len() > 3 || !parts.iter().all(is_number) {
         return Err(format!("invalid array index {text}"));
     }
+
     let number = |index: usize| match parts.get(index).copied().unwrap_or_default() {
         "" => Ok(None),
         part => {
             part.parse::<i64>().map(Some).map_err(|_| format!("array index {part} is not a number"))
         }
     };
+
     let from = number(0)?;
     let is_index = parts.len() == 1;
     let to = if is_index { Some(from.unwrap_or(0) + 1) } else { number(1)? };

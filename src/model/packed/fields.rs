@@ -113,6 +113,7 @@ fn node(node: &mut Node, visitor: &mut impl Visitor) {
             .for_each(|range| visitor.text(range));
         spec.taints.iter_mut().flatten().for_each(|taint| times([&mut taint.time_added], visitor));
     }
+
     let Some(status) = &mut node.status else { return };
     status.addresses.iter_mut().flatten().for_each(|address| visitor.text(&mut address.address));
     for condition in status.conditions.iter_mut().flatten() {

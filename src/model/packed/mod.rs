@@ -82,11 +82,14 @@ impl Packer {
         let involved_name_hash = object
             .get::<Event>()
             .map(|event| hash(event.involved_object.name.as_deref().unwrap_or_default()));
+
         self.values.clear();
         fields::visit(object, &mut self.values);
+
         if self.groups.len() >= GROUPS_MAX {
             self.groups.clear();
         }
+
         let group = self.groups.entry(group).or_default();
         let found = group.iter().rposition(|(template, _)| template.fits(object));
         let at = found.filter(|at| group[*at].1 < USES_MAX).unwrap_or_else(|| {
@@ -96,6 +99,7 @@ impl Packer {
             group.push((Arc::new(Template::new(object.clone(), self.values.clone())), 0));
             group.len() - 1
         });
+
         let (template, uses) = &mut group[at];
         *uses += 1;
         self.differences.clear();
@@ -113,6 +117,7 @@ fn group_of(object: &Object) -> Option<u64> {
     let meta = object.common();
     let sizes =
         [&meta.labels, &meta.annotations].map(|map| map.as_ref().map_or(0, |map| map.len()));
+
     let likeness = match object {
         Object::Deployment(_) | Object::ReplicaSet(_) => hash(object.name()),
         Object::Event(event) => hash((&event.reason, &event.involved_object.field_path)),
@@ -132,5 +137,6 @@ fn group_of(object: &Object) -> Option<u64> {
         }
         _ => return None,
     };
+
     Some(hash((object.kind().number(), sizes, likeness)))
 }

@@ -50,6 +50,7 @@ impl Template {
                 equal += 1;
                 continue;
             }
+
             for number in [std::mem::take(&mut equal), prefix, value.len() - prefix] {
                 write_number(number, out);
             }
@@ -68,6 +69,7 @@ impl Template {
             values.extend_last(differences.split_off(..length).expect("a record is whole"));
         }
         own.for_each(|value| values.push(value));
+
         let mut object = self.emptied.clone();
         fields::visit(&mut object, &mut Restorer(values.iter()));
         object

@@ -37,6 +37,7 @@ pub fn three_way(
     let original = if original.is_null() { &empty } else { as_object(original)? };
     let modified = as_object(modified)?;
     let current = as_object(current)?;
+
     let delta = DiffOptions { changes: true, deletions: false }.diff_maps(
         current,
         modified,
@@ -49,6 +50,7 @@ pub fn three_way(
         schema,
         PatchStrategy::Plain,
     )?;
+
     Merge::IntoPatch.merge_maps(deletions, delta, schema).map(Value::Object)
 }
 
@@ -89,10 +91,13 @@ impl DiffOptions {
                 Some(previous) => self.diff_field(&mut patch, key, previous, value, schema)?,
             }
         }
+
         let deleted = before.keys().filter(|key| !after.contains_key(*key));
         if self.deletions {
             patch.extend(deleted.clone().map(|key| (key.clone(), Value::Null)));
         }
+
+        // `$retainKeys` lists the fields of a union that stay; the server clears the others.
         let has_lost_field = deleted.into_iter().any(|key| !before[key].is_null());
         let retained: Vec<Value> = after
             .iter()
@@ -102,6 +107,7 @@ impl DiffOptions {
         if rule.retains_keys() && !retained.is_empty() && (!patch.is_empty() || has_lost_field) {
             patch.insert(RETAIN_KEYS.into(), Value::Array(retained));
         }
+
         Ok(patch)
     }
 
@@ -156,6 +162,7 @@ impl DiffOptions {
             let patch = if self.changes { after.to_vec() } else { Vec::new() };
             return Ok(ListDiff { patch, ..ListDiff::default() });
         }
+
         if are_maps([before, after])? {
             self.diff_lists_of_maps(before, after, child, rule)
         } else {
@@ -171,6 +178,7 @@ impl DiffOptions {
         rule: PatchStrategy,
     ) -> Result<ListDiff, PatchError> {
         let merge_key = MergeKey(rule.merge_key());
+
         let mut patch = Vec::new();
         let mut deleted = Vec::new();
         for pair in pair_by_key(before, after, merge_key)? {
@@ -192,8 +200,11 @@ impl DiffOptions {
                 _ => {}
             }
         }
+
         let mut patch = merge_key.sorted(patch, after)?;
         patch.extend(deleted);
+
+        // `$setElementOrder` goes with every change of the list, and with a mere reordering.
         let keys = |list: &[Value]| {
             list.iter()
                 .map(|element| merge_key.value_of(element).cloned())
@@ -208,6 +219,7 @@ impl DiffOptions {
         } else {
             Vec::new()
         };
+
         Ok(ListDiff { patch, deleted: Vec::new(), order })
     }
 
@@ -224,6 +236,7 @@ impl DiffOptions {
                 _ => {}
             }
         }
+
         let is_ordered = !deleted.is_empty() || self.changes && before != after;
         let order = if is_ordered { after.to_vec() } else { Vec::new() };
         Ok(ListDiff { patch: merge_key.sorted(added, after)?, deleted, order })
@@ -246,6 +259,7 @@ fn pair_by_key<'l>(
         named.sort_by(|one, other| one.0.cmp(&other.0));
         Ok(named)
     };
+
     let mut before = sorted(before)?.into_iter().peekable();
     let mut after = sorted(after)?.into_iter().peekable();
     let mut pairs = Vec::new();

@@ -71,14 +71,17 @@ impl MergeKey {
             let named = self.position(wanted, &element)?.is_some();
             if named { patch_items.push(element) } else { live_only.push(element) }
         }
+
         let mut patch_items = self.sorted(patch_items, wanted)?.into_iter().peekable();
         let mut live_only = self.sorted(live_only, live)?.into_iter().peekable();
+
         let mut arranged = Vec::new();
         while let (Some(other), Some(our)) = (live_only.peek(), patch_items.peek()) {
             let positions = (self.position(live, other)?, self.position(live, our)?);
             let other_first = matches!(positions, (Some(other), Some(our)) if other < our);
             arranged.extend(if other_first { live_only.next() } else { patch_items.next() });
         }
+
         arranged.extend(patch_items);
         arranged.extend(live_only);
         Ok(arranged)
@@ -92,6 +95,7 @@ pub(super) fn are_maps(lists: [&[Value]; 2]) -> Result<bool, PatchError> {
     if first == "[]interface {}" {
         return Err(PatchError::ListOfLists);
     }
+
     if types.any(|other| other != first) {
         let printed: Vec<_> =
             lists.iter().map(|list| go_print(&Value::Array(list.to_vec()))).collect();

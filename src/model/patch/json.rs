@@ -14,6 +14,7 @@ use super::PatchError;
 pub fn apply(object: &Value, patch: &Value) -> Result<Value, PatchError> {
     let patch: Patch = serde_json::from_value(patch.clone())
         .map_err(|error| PatchError::Operation(error.to_string()))?;
+
     let mut patched = object.clone();
     for operation in patch.0 {
         let operation = replace_as_add(operation, &patched);

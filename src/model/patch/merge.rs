@@ -30,8 +30,10 @@ pub fn three_way(original: &Value, modified: &Value, current: &Value) -> Value {
     let original = map(original);
     let modified = map(modified);
     let current = map(current);
+
     let added = filter_nulls(two_way_maps(&current, &modified), false);
     let removed = filter_nulls(two_way_maps(&original, &modified), true);
+
     let mut patch = Value::Object(removed);
     overlay(&mut patch, Value::Object(added));
     patch

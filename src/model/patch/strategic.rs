@@ -51,6 +51,8 @@ impl Merge {
                 _ => Err(unknown_directive(&directive, &Value::Object(patch))),
             };
         }
+
+        // Directives first: they remove their own keys from the patch, and what is left is data.
         self.retain_keys(&mut object, &mut patch)?;
         self.merge_ordered_lists(&mut object, &mut patch, schema)?;
         for (key, value) in patch {
@@ -79,10 +81,13 @@ impl Merge {
             }
             return Ok(());
         }
+
+        // A null deletes the field.
         let before = object.remove(&key);
         if value.is_null() && self == Self::IntoObject {
             return Ok(());
         }
+
         let (child, rule) = schema.field(&key);
         let merged = match (before, value) {
             (Some(Value::Object(_)), after @ Value::Object(_))
@@ -99,6 +104,7 @@ impl Merge {
             (Some(Value::Array(_)), after @ Value::Array(_)) => Some(after),
             (_, after) => self.strip_directives(after),
         };
+
         object.extend(merged.map(|merged| (key, merged)));
         Ok(())
     }
@@ -110,6 +116,7 @@ impl Merge {
             let known = object.entry(RETAIN_KEYS).or_insert_with(|| list.clone());
             return if *known == list { Ok(()) } else { Err(PatchError::RetainKeys) };
         }
+
         let kept = list.as_array().ok_or(PatchError::RetainKeys)?;
         let is_kept = |key: &String| kept.iter().any(|name| name == key.as_str());
         let must_be_retained =
@@ -120,6 +127,7 @@ impl Merge {
         {
             return Err(PatchError::RetainKeys);
         }
+
         object.retain(|key, _| is_kept(key));
         Ok(())
     }
@@ -140,14 +148,17 @@ impl Merge {
             {
                 return Err(PatchError::SetElementOrder);
             }
+
             let order = into_list(Some(order))?.unwrap_or_default();
             let name = directive.strip_prefix(SET_ORDER).and_then(|name| name.strip_prefix('/'));
             let name = name.ok_or(PatchError::SetElementOrder)?;
             let (child, rule) = schema.field(name);
             let merge_key = MergeKey(rule.merge_key());
+
             let after = into_list(patch.remove(name))?;
             let before = into_list(object.remove(name))?;
             validate_order(after.as_deref().unwrap_or_default(), &order, merge_key)?;
+
             let live = before.clone().unwrap_or_default();
             let merged = match (before, after) {
                 (None, None) => continue,
@@ -160,6 +171,7 @@ impl Merge {
                 }
                 (Some(_), Some(after)) => after,
             };
+
             object.insert(
                 name.to_owned(),
                 Value::Array(merge_key.normalize_order(merged, &order, &live)?),
@@ -176,11 +188,13 @@ impl Merge {
         rule: PatchStrategy,
     ) -> Result<Vec<Value>, PatchError> {
         let merge_key = MergeKey(rule.merge_key());
+        // A list of scalars merges as a set.
         if !are_maps([&live, &patch])? {
             let mut merged = live.clone();
             merged.extend(patch.iter().cloned());
             return merge_key.normalize_order(deduplicated(merged), &patch, &live);
         }
+
         let (live, patch) = apply_list_directives(live, patch, merge_key)?;
         let mut merged = live.clone();
         for element in &patch {
@@ -263,6 +277,7 @@ fn apply_list_directives(
             }
         }
     }
+
     Ok(if replaces { (plain, Vec::new()) } else { (live, plain) })
 }
 
@@ -271,6 +286,7 @@ fn validate_order(patch: &[Value], order: &[Value], merge_key: MergeKey) -> Resu
     if order.is_empty() {
         return Ok(());
     }
+
     let mut rest = order;
     for element in
         patch.iter().filter(|element| element.get(DIRECTIVE).is_none() && !is_deletion(element))

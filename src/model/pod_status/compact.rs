@@ -172,6 +172,7 @@ impl CompactStatus {
             .map(|(it, type_)| it.expand(type_, self.generation));
         let host_ip = self.host_ip.to_string();
         let pod_ip = self.pod_ip.as_deref().map(str::to_owned);
+
         PodStatus {
             phase: Some(self.phase.into()),
             host_ip: Some(host_ip.clone()),
@@ -220,6 +221,7 @@ impl CompactStatus {
             }
             ContainerList::App | ContainerList::Ephemeral => &self.spec.containers[container.index],
         };
+
         let terminated = container.last_state.as_deref().cloned();
         let mut status = ContainerStatus {
             name: spec.name.clone(),
@@ -234,6 +236,7 @@ impl CompactStatus {
                 .map(|all| all.iter().map(|it| self.mount_status(it)).collect()),
             ..ContainerStatus::default()
         };
+
         if let Some(instance) = &container.instance {
             status.restart_count = instance.restart_count;
             status.container_id = Some(format!("containerd://{}", hexadecimal(instance.id)));
@@ -246,6 +249,7 @@ impl CompactStatus {
             status.allocated_resources =
                 spec.resources.as_ref().and_then(|resources| resources.requests.clone());
         }
+
         status
     }
 

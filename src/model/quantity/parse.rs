@@ -34,6 +34,7 @@ fn parse_fast(text: &[u8]) -> Option<Quantity> {
     if digits == 0 || digits > 15 {
         return None;
     }
+
     let amount = text[..digits].iter().fold(0i64, |sum, digit| sum * 10 + i64::from(digit - b'0'));
     match &text[digits..] {
         b"" => Some(Quantity::from_value(amount)),
@@ -57,6 +58,7 @@ pub(super) fn canonical(text: &str) -> Result<String, QuantityError> {
     let parts = split(text)?;
     let digits = format!("{}{}", parts.whole, parts.fraction);
     let places = i32::try_from(parts.fraction.len()).unwrap_or(i32::MAX);
+
     let keeps_original = match parse_suffix(parts.suffix)? {
         (Factor::Ten(exponent), _) => {
             let scale = exponent.saturating_sub(places);
@@ -72,6 +74,7 @@ pub(super) fn canonical(text: &str) -> Result<String, QuantityError> {
             places == 0 && precision >= 0 && odd
         }
     };
+
     Ok(if keeps_original { text.to_owned() } else { quantity.to_string() })
 }
 
@@ -81,11 +84,13 @@ fn split(text: &str) -> Result<Parts<'_>, QuantityError> {
     if text.is_empty() {
         return Err(QuantityError::FormatWrong);
     }
+
     let negative = text.starts_with('-');
     let rest = text.strip_prefix(['-', '+']).unwrap_or(text).trim_start_matches('0');
     let (whole, rest) = split_digits(rest);
     let whole = if whole.is_empty() { "0" } else { whole };
     let (fraction, suffix) = rest.strip_prefix('.').map_or(("", rest), split_digits);
+
     let letters = suffix.trim_start_matches(|letter| "eEinumkKMGTP".contains(letter));
     let exponent = letters.strip_prefix(['-', '+']).unwrap_or(letters);
     if exponent.bytes().all(|byte| byte.is_ascii_digit()) {
@@ -130,6 +135,7 @@ fn parse_exact(parts: &Parts<'_>) -> Result<Quantity, QuantityError> {
     let (factor, format) = parse_suffix(parts.suffix)?;
     let (digits, dropped, is_inexact) = parse_digits(parts);
     let places = i32::try_from(parts.fraction.len()).map_err(|_| QuantityError::Numeric)? - dropped;
+
     let (nanos, format) = match factor {
         Factor::Ten(exponent) => {
             (scale(digits, is_inexact, exponent.saturating_sub(places).saturating_add(9)), format)

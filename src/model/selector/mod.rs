@@ -57,10 +57,12 @@ impl Selector {
     /// For unknown operators, forbidden keys and values.
     pub fn from_typed(typed: Option<&LabelSelector>) -> Result<Self, SelectorError> {
         let Some(typed) = typed else { return Ok(Self::nothing()) };
+
         let mut requirements = Vec::new();
         for (key, value) in typed.match_labels.iter().flatten() {
             requirements.push(Requirement::new(key, Operator::Equals, vec![value.clone()])?);
         }
+
         for expression in typed.match_expressions.iter().flatten() {
             let operator = match expression.operator.as_str() {
                 "In" => Operator::In,
@@ -76,6 +78,7 @@ impl Selector {
             let values = expression.values.clone().unwrap_or_default();
             requirements.push(Requirement::new(&expression.key, operator, values)?);
         }
+
         Ok(Self::from_requirements(requirements))
     }
 

@@ -50,6 +50,8 @@ pub(super) fn selector(text: &str) -> Result<Vec<Requirement>, SelectorError> {
                 )));
             }
         }
+
+        // A requirement is followed by the end, or by a comma and another requirement.
         match (parser.next(), parser.peek()) {
             (Token::End, _) => return Ok(requirements),
             (Token::Symbol(","), Token::Word(_) | Token::Symbol("!")) => {}
@@ -88,6 +90,7 @@ impl<'t> Parser<'t> {
         let is_blank = |ch| matches!(ch, ' ' | '\t' | '\r' | '\n');
         let is_symbol = |ch| "=!(),><".contains(ch);
         let rest = self.rest.trim_start_matches(is_blank);
+
         let length = match rest.chars().next() {
             // A NUL ends the text upstream, where it stands for "no more bytes".
             None | Some('\0') => return (Token::End, rest),
@@ -98,6 +101,7 @@ impl<'t> Parser<'t> {
                 rest.find(|ch| is_blank(ch) || is_symbol(ch) || ch == '\0').unwrap_or(rest.len())
             }
         };
+
         let (token, after) = rest.split_at(length);
         (
             if token.starts_with(is_symbol) { Token::Symbol(token) } else { Token::Word(token) },
@@ -114,16 +118,19 @@ impl<'t> Parser<'t> {
         let Token::Word(key) = first else {
             return Err(syntax_error(format!("found '{}', expected: identifier", first.text())));
         };
+
         // Upstream reports the key without a path, which Go prints as `<nil>`.
         if let Some(message) = invalid_value_error("<nil>", key, &names::label_key(key)) {
             return Err(SelectorError(message));
         }
+
         if is_negated {
             return Requirement::new(key, Operator::DoesNotExist, Vec::new());
         }
         if self.peek().ends_term() {
             return Requirement::new(key, Operator::Exists, Vec::new());
         }
+
         let operator = self.operator()?;
         let values = match operator {
             Operator::In | Operator::NotIn => self.values()?,
@@ -172,6 +179,7 @@ impl<'t> Parser<'t> {
                 self.peek().text()
             )));
         }
+
         let mut values = BTreeSet::new();
         let mut is_empty_item = true;
         loop {

@@ -51,6 +51,7 @@ impl Requirement {
                 format!("values[{index}]: Invalid value: {value:?}: {message}")
             }));
         }
+
         for (index, value) in values.iter().enumerate() {
             errors.extend(invalid_value_error(
                 &format!("values[{index}][{key}]"),
@@ -58,6 +59,7 @@ impl Requirement {
                 &names::label_value(value),
             ));
         }
+
         match &errors[..] {
             [] => Ok(Self { key: key.to_owned(), operator, values }),
             [only] => Err(SelectorError(only.clone())),
@@ -123,6 +125,7 @@ fn value_count_error(operator: Operator, values: &[String]) -> Option<String> {
             (values.len() == 1, "for 'Gt', 'Lt' operators, exactly one value is required")
         }
     };
+
     (!fits).then(|| {
         let printed =
             if values.is_empty() { "null".into() } else { serde_json::json!(values).to_string() };

@@ -184,6 +184,7 @@ impl<'de> Deserializer<'de> for Reader<'_> {
             }
             other => return Err(de::Error::invalid_type(unexpected(&other), &"string or map")),
         };
+
         visitor.visit_enum(Variant {
             name: &name,
             content,

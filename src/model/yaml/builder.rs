@@ -67,6 +67,7 @@ impl<'t, 'r> Builder<'t, 'r> {
                 "yaml: control characters are not allowed",
             ));
         }
+
         if let Some(indented) = leading_tab(text) {
             let place = to_file_position(start, Place::at(text, indented));
             let line_prefix = if place.line == start.line {
@@ -79,6 +80,7 @@ impl<'t, 'r> Builder<'t, 'r> {
                 format!("yaml: {line_prefix}found character that cannot start any token"),
             ));
         }
+
         let options =
             granit_parser::options! { emit_comments: false, emit_unresolved_aliases: true };
         let parser = Parser::new_from_str_with_options(text, options);
@@ -98,6 +100,7 @@ impl<'t, 'r> Builder<'t, 'r> {
             path,
             open,
         };
+
         let Some(root) = builder.root()? else { return Ok(None) };
         let is_empty = root.value.is_null();
         Ok((!is_empty).then_some(Document {
@@ -193,6 +196,7 @@ impl<'t, 'r> Builder<'t, 'r> {
             }
         };
 
+        // The parser numbers anchors from 1; 0 means that the value has none.
         if anchor > 0 {
             self.reader.anchor_budget.spend(node.size, span.start)?;
             self.anchors.insert(anchor, node.clone());
@@ -217,6 +221,7 @@ impl<'t, 'r> Builder<'t, 'r> {
                 format!("yaml: anchor '{name}' value contains itself"),
             ));
         };
+
         self.decoded += node.size.values;
         self.aliased += node.size.values;
         // goyaml allows 99 % at this size.
@@ -247,9 +252,11 @@ impl<'t, 'r> Builder<'t, 'r> {
                 let spans = Spans::new(span, Children::Sequence(spans));
                 return Ok(Node { value: Value::Array(values), spans, size, is_merge: false });
             }
+
             self.path.push(values.len().to_string());
             let item = self.node(event, marked)?;
             self.path.pop();
+
             end = item.spans.value.end;
             size = size.plus(item.size);
             values.push(item.value);
@@ -273,6 +280,7 @@ impl<'t, 'r> Builder<'t, 'r> {
                 let spans = Spans::new(span, Children::Mapping(spans));
                 return Ok(Node { value: Value::Object(values), spans, size, is_merge: false });
             }
+
             let key = self.node(event, marked)?;
             let name = if key.is_merge { Ok(String::new()) } else { key_text(&key.value) };
             self.path.push(name.clone().unwrap_or_default());
@@ -281,10 +289,13 @@ impl<'t, 'r> Builder<'t, 'r> {
             self.path.pop();
             end = item.spans.value.end;
             size = size.plus(key.size).plus(item.size);
+
             if key.is_merge {
                 merge(item, &mut values, &mut spans)?;
                 continue;
             }
+
+            // A bad key is reported only now, because goyaml's message quotes the value.
             let name = name.map_err(|kind| bad_key(kind, &key, &item.value))?;
             let again = key.spans.value;
             let distinct_keys = written.len();
@@ -294,6 +305,7 @@ impl<'t, 'r> Builder<'t, 'r> {
                 self.reader.budget.spend(Size::of_bytes(pointer.len()), again.start)?;
                 self.duplicates.push(Duplicate { pointer, first, again });
             }
+
             item.spans.key = Some(again);
             values.insert(name.clone(), item.value);
             spans.push((name, item.spans));
@@ -418,6 +430,7 @@ fn merge(
         }
         (value, children) => vec![(value, Spans::new(node.spans.value, children))],
     };
+
     for source in sources {
         let (Value::Object(pairs), Children::Mapping(pair_spans)) = (source.0, source.1.children)
         else {

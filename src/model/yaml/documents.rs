@@ -36,12 +36,15 @@ fn split_parts<'t>(text: &'t str, budget: &mut Budget) -> Result<Vec<Part<'t>>, 
                     format!("invalid Yaml document separator: {after}"),
                 ));
             }
+
+            // Each part counts as a value, which bounds a text that holds nothing but separators.
             budget.spend(Size::of_one_value(0), here)?;
             parts.push(Part { text: &text[start.offset..here.offset], start });
             start = next;
         }
         here = next;
     }
+
     parts.push(Part { text: &text[start.offset..], start });
     Ok(parts)
 }

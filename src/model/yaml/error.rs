@@ -78,6 +78,7 @@ impl ScanFailure<'_> {
     fn libyaml_message(&self) -> (&str, usize) {
         let scanner = |message| (message, if self.line == 0 { 0 } else { self.line + 1 });
         let parser = |message| (message, self.line);
+
         match self.kind {
             ErrorKind::SimpleKeyExpected | ErrorKind::InvalidSimpleKey => {
                 ("could not find expected ':'", self.next_token_line() + 1)

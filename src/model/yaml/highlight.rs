@@ -58,6 +58,8 @@ impl Highlighter<'_> {
     fn line(&mut self, end: usize) {
         let line = &self.text[self.at.min(end)..end];
         let indent = line.len() - line.trim_start().len();
+
+        // A block scalar lasts while lines are indented deeper than the one that opened it.
         match self.block {
             Some(_) if line.is_empty() => {}
             Some(opened) if indent > opened => {
@@ -65,6 +67,7 @@ impl Highlighter<'_> {
             }
             _ => self.block = None,
         }
+
         self.at += indent;
         if matches!(&self.text[self.at..end], "---" | "...") {
             return self.push(Class::Punctuation, self.at, end);
@@ -81,6 +84,7 @@ impl Highlighter<'_> {
         let before_blank = rest.chars().nth(1).is_none_or(char::is_whitespace);
         let start = self.at;
         let first = rest.chars().next().unwrap_or(' ');
+
         match rest.as_bytes()[0] {
             _ if first.is_whitespace() => self.at += first.len_utf8(),
             b'#' if follows_blank => self.push(Class::Comment, start, end),
@@ -126,6 +130,7 @@ impl Highlighter<'_> {
         });
         let stop =
             cut.and_then(|index| rest.char_indices().nth(index)).map_or(rest.len(), |(at, _)| at);
+
         let word = rest[..stop].trim_end();
         let class = match word {
             _ if rest[stop..].starts_with(':') => Class::Key,

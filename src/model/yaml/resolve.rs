@@ -112,6 +112,7 @@ fn number(text: &str) -> Option<(Number, &'static str)> {
     if !text.starts_with(|first: char| first.is_ascii_digit() || matches!(first, '+' | '-' | '.')) {
         return None;
     }
+
     let digits = text.replace('_', "");
     match integer(&digits) {
         Some(integer) => Some((integer, "int")),
@@ -131,9 +132,12 @@ fn integer(text: &str) -> Option<Number> {
         [b'0', _, ..] => (&lower[1..], 8),
         _ => (&lower[..], 10),
     };
+
+    // `from_str_radix` would accept a second sign here.
     if !digits.starts_with(|first: char| first.is_ascii_alphanumeric()) {
         return None;
     }
+
     let magnitude = i128::from(u64::from_str_radix(digits, radix).ok()?);
     let signed = if negative { -magnitude } else { magnitude };
     match i64::try_from(signed) {
@@ -153,6 +157,7 @@ fn float(text: &str) -> Option<Number> {
         }
         None => (body, None),
     };
+
     let digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
     let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
     let has_digits = !whole.is_empty() || !fraction.is_empty();
@@ -160,6 +165,7 @@ fn float(text: &str) -> Option<Number> {
     if !(has_digits && digits(whole) && digits(fraction) && exponent_fits) {
         return None;
     }
+
     let float: f64 = text.parse().ok()?;
     // 2⁶³, the first float that no i64 holds.
     if float.fract() == 0.0 && float.abs() < 9_223_372_036_854_775_808.0 {

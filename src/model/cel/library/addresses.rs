@@ -54,6 +54,7 @@ fn parse_ip(text: &str) -> Result<Ip, String> {
     {
         return Err(format!("IP address {text:?} with zone value is not allowed"));
     }
+
     let address = text.parse().map_err(|_| {
         format!(
             "IP Address {text:?} parse error during conversion from string: ParseAddr({text:?}): unable to parse IP"

@@ -59,6 +59,7 @@ pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
     add_member_overload!(env, fn validate: (Format, CelString) -> CelOptional)
 }
 
+// A CEL overload is a plain function pointer and cannot capture its index.
 fn constant<'b, 'v, const INDEX: usize>(
     _: Vec<CowVal<'b, 'v>>,
 ) -> Result<CowVal<'b, 'v>, ExecutionError> {

@@ -55,6 +55,7 @@ fn sum<'b, 'v>(args: Vec<CowVal<'b, 'v>>) -> CallResult<'b, 'v> {
             None => element.clone_as_boxed(),
         });
     }
+
     Ok(CowVal::Owned(total.unwrap_or_else(|| Box::new(CelInt::from(0)))))
 }
 
@@ -74,6 +75,7 @@ fn extreme<'b, 'v>(function: &str, side: Ordering, list: &(dyn Val + 'v)) -> Cal
             best = Some(element);
         }
     }
+
     let empty_error =
         || ExecutionError::function_error(function, format!("{function} called on empty list"));
     best.map(|best| CowVal::Owned(best.clone_as_boxed())).ok_or_else(empty_error)

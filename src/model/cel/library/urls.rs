@@ -60,6 +60,7 @@ fn parse(text: &str) -> Result<Url, String> {
     if text.is_empty() {
         return Err("empty url".to_owned());
     }
+
     let (scheme, rest) = split_scheme(text)?;
     let (rest, query) = rest.split_once('?').unwrap_or((rest, ""));
     if !rest.starts_with('/') {
@@ -71,10 +72,13 @@ fn parse(text: &str) -> Result<Url, String> {
             Err("invalid URI for request".to_owned())
         };
     }
+
+    // Without a scheme, `//a/b` is a path and not a host.
     let (host, path) = match rest.strip_prefix("//").filter(|_| !scheme.is_empty()) {
         Some(rest) => rest.split_at(rest.find('/').unwrap_or(rest.len())),
         None => ("", rest),
     };
+
     check_escapes(path)?;
     Ok(Url { scheme, host: parse_host(host)?, path: path.to_owned(), query: query.to_owned() })
 }
@@ -103,12 +107,14 @@ fn parse_host(authority: &str) -> Result<String, String> {
     } else {
         host.rfind(':').map_or("", |colon| &host[colon..])
     };
+
     let is_port = |port: &str| {
         port.strip_prefix(':').is_some_and(|port| port.bytes().all(|digit| digit.is_ascii_digit()))
     };
     if !port.is_empty() && !is_port(port) {
         return Err(format!("invalid port {port:?} after host"));
     }
+
     if let Some(wrong) = host.chars().find(|ch| " \"\\^`{|}".contains(*ch)) {
         return Err(format!("invalid character {:?} in host name", wrong.to_string()));
     }
@@ -136,6 +142,7 @@ fn url(text: &CelString<'_>) -> Result<Url, ExecutionError> {
     if let Some(error) = parse_error(text.inner()) {
         return Err(to_error(error));
     }
+
     // Request URIs have no fragment, so the check above treats it as part of the path.
     let without_fragment = text.inner().split('#').next().unwrap_or_default();
     parse(without_fragment).map_err(to_error)
@@ -175,6 +182,7 @@ fn get_escaped_path(url: &Url) -> CelString<'static> {
     if url.path.chars().all(is_allowed) {
         return CelString::from(url.path.clone());
     }
+
     let decoded = percent_decode_str(&url.path).decode_utf8_lossy();
     CelString::from(utf8_percent_encode(&decoded, PATH).to_string())
 }
@@ -183,11 +191,13 @@ fn get_query(url: &Url) -> Map {
     let decode =
         |text: &str| percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned();
     let mut found: BTreeMap<String, Vec<Any>> = BTreeMap::new();
+
     // Go drops pairs that contain a semicolon or an invalid escape.
     let pairs = url.query.split('&').filter(|pair| !pair.is_empty() && !pair.contains(';'));
     for pair in pairs.filter(|pair| check_escapes(pair).is_ok()) {
         let (key, raw_value) = pair.split_once('=').unwrap_or((pair, ""));
         found.entry(decode(key)).or_default().push(value::text(decode(raw_value)));
     }
+
     Map::new(found.into_iter().map(|(key, values)| (key, Box::new(List::new(values)) as Any)))
 }

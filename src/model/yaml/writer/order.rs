@@ -8,6 +8,7 @@ pub(super) fn compare(one: &str, other: &str) -> Ordering {
     let Some(at) = one.iter().zip(&other).position(|(a, b)| a != b) else {
         return one.len().cmp(&other.len());
     };
+
     match (one[at].is_alphabetic(), other[at].is_alphabetic()) {
         (true, true) => one[at].cmp(&other[at]),
         (true, false) => Ordering::Greater,

@@ -84,15 +84,19 @@ impl Writer {
 
     fn write_literal(&mut self, text: &str, indent: usize) {
         self.put("|");
+        // Leading whitespace would be taken for indentation, so the header gives the width.
         if text.starts_with([' ', '\n']) {
             self.put("2");
         }
+
+        // The chomping indicator: `-` for no final newline, `+` for more than one.
         let body = text.strip_suffix('\n');
         match body {
             None => self.put("-"),
             Some(body) if body.ends_with('\n') || body.is_empty() => self.put("+"),
             Some(_) => {}
         }
+
         for line in body.unwrap_or(text).split('\n') {
             self.new_line(if line.is_empty() { 0 } else { indent });
             self.put(line);
@@ -104,14 +108,17 @@ fn choose_style(text: &str, role: Role) -> Style {
     let is_special = text.chars().any(|ch| !is_printable(ch) && ch != '\n');
     let breaks_after_blank = text.contains(" \n");
     let is_multiline = text.contains(['\n', '\u{85}', '\u{2028}', '\u{2029}']);
+
     if text.contains('\n') {
         let block_fits =
             !is_special && !breaks_after_blank && !text.ends_with(' ') && role == Role::Value;
         return if block_fits { Style::Literal } else { Style::DoubleQuoted };
     }
+
     if is_special || !resolves_to_string(text) {
         return Style::DoubleQuoted;
     }
+
     let has_edge_blank = text.starts_with(' ') || text.ends_with(' ');
     if is_multiline || has_edge_blank || has_indicator(text) {
         Style::SingleQuoted
@@ -145,6 +152,7 @@ fn is_timestamp(text: &str) -> bool {
     {
         return false;
     }
+
     let day = digits(rest);
     match rest.get(day..).unwrap_or_default().as_bytes() {
         [] => day == 2 && month.len() == 2,
@@ -165,6 +173,7 @@ fn is_base60(text: &str) -> bool {
     let is_digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit() || byte == b'_');
     let Some((first, rest)) = body.split_once(':') else { return false };
     let (sixties, fraction) = rest.split_once('.').unwrap_or((rest, ""));
+
     let is_sixty = |part: &str| match part.as_bytes() {
         [digit] => digit.is_ascii_digit(),
         [b'0'..=b'5', digit] => digit.is_ascii_digit(),
@@ -179,6 +188,7 @@ fn has_indicator(text: &str) -> bool {
     if text.starts_with("---") || text.starts_with("...") {
         return true;
     }
+
     let chars: Vec<char> = text.chars().collect();
     chars.iter().enumerate().any(|(at, ch)| {
         let before_blank = chars.get(at + 1).is_none_or(|next| matches!(next, ' ' | '\t' | '\n'));
