@@ -43,6 +43,7 @@ impl Caches {
             self.custom.insert(kind, informer);
             return;
         }
+
         let number = usize::from(kind.number());
         self.built_in.resize(self.built_in.len().max(number + 1), None);
         self.built_in[number] = Some(Box::new(informer));
@@ -62,6 +63,9 @@ impl Caches {
         let Incoming::Watch { ticket, .. } = incoming else {
             return self.informers_mut().find(|informer| informer.expects(incoming));
         };
+
+        // Watch events are most of the traffic, so their informer is looked up only once for each
+        // watch.
         let kind = match self.watches.get(ticket) {
             Some(kind) => *kind,
             None => {
@@ -71,6 +75,7 @@ impl Caches {
                 kind
             }
         };
+
         let informer = match kind {
             Kind::Custom(_) => self.custom.get_mut(&kind),
             _ => self.built_in[usize::from(kind.number())].as_deref_mut(),

@@ -210,6 +210,7 @@ impl Ctx<'_> {
                 text,
             });
         }
+
         self.cause
     }
 }

@@ -79,16 +79,20 @@ impl Correlator {
             aggregates: VecMap::new(),
             events: VecMap::new(),
         };
+
         let object = self
             .0
             .entry(hash([event.uid, event.name, event.event_type.as_str()]))
             .or_insert_with(new_log);
+
         let reason = hash([event.reason]) as u64;
         let message = hash([event.message]) as u64;
         let aggregate =
             object.aggregates.get_or_insert_with(reason, || Aggregate::new(message, now));
         let is_combined = aggregate.add(message, now);
         let is_allowed = object.take_token(now);
+
+        // A dropped Event is still counted, so the next one that passes shows the true count.
         let key = if is_combined {
             reason
         } else {
@@ -110,6 +114,7 @@ impl ObjectLog {
         self.tokens =
             self.tokens.saturating_add(u8::try_from(refills).unwrap_or(u8::MAX)).min(SPAM_BURST);
         self.filled_at += SPAM_REFILL * refills;
+
         let has_token = self.tokens > 0;
         self.tokens = self.tokens.saturating_sub(1);
         has_token
@@ -127,11 +132,13 @@ impl Aggregate {
         if now.since(self.last_at) > SIMILAR_INTERVAL {
             *self = Self::new(message, now);
         }
+
         self.last_at = now;
         let Some(at) = self.others.binary_search(&message).err().filter(|_| message != self.first)
         else {
             return false;
         };
+
         let mut others = [&self.others[..at], &[message], &self.others[at..]].concat();
         let is_too_many = others.len() + 1 >= SIMILAR_MAX;
         if is_too_many {
@@ -153,6 +160,7 @@ pub(super) fn hash<const N: usize>(parts: [&str; N]) -> u128 {
             *sum = (product as u64) ^ ((product >> 64) as u64) ^ sum.rotate_left(29);
         }
     };
+
     for part in parts {
         let (words, rest) = part.as_bytes().as_chunks::<8>();
         words.iter().for_each(|word| fold(u64::from_le_bytes(*word)));
@@ -160,5 +168,6 @@ pub(super) fn hash<const N: usize>(parts: [&str; N]) -> u128 {
         // The length separates the parts.
         fold(part.len() as u64);
     }
+
     u128::from(sums[0]) << 64 | u128::from(sums[1])
 }

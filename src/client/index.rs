@@ -56,6 +56,7 @@ impl Index {
         if self.groups.get().is_none() {
             return;
         }
+
         let old = self.membership(old);
         let new = self.membership(new);
         if old
@@ -64,11 +65,14 @@ impl Index {
         {
             return;
         }
+
+        // Keeping an index that nobody reads costs more than building it again.
         let Some(moves_left) = self.moves_left.get_mut().checked_sub(1) else {
             self.groups.take();
             return;
         };
         *self.moves_left.get_mut() = moves_left;
+
         let groups = Arc::make_mut(self.groups.get_mut().expect("the index is built"));
         if let Some((group, object)) = old {
             let members = groups.get_mut(group).expect("an object is in its group");

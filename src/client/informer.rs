@@ -178,6 +178,7 @@ impl Informer {
                 _ => self.list(ctx),
             },
         }
+
         Vec::new()
     }
 
@@ -204,6 +205,7 @@ impl Informer {
         self.failures += 1;
         self.state = State::Waiting { relist };
         ctx.cause = CauseId::NONE;
+
         // Full jitter of the same size again, as wait.Backoff with jitter 1.0.
         let backoff = ctx.random.jitter(backoff, 100);
         ctx.timer(backoff, Timer::new(Timer::INFORMER, u64::from(self.number)));
@@ -216,11 +218,14 @@ impl Informer {
             list.items.into_iter().map(|object| (name_of(&object), object)).collect();
         let gone: Vec<_> =
             self.store.iter().map(name_of).filter(|name| !listed.contains_key(name)).collect();
+
+        // Whatever the list lacks was deleted while the watch was down.
         let mut deltas = Vec::new();
         for (namespace, name) in gone {
             let old = self.store.remove(&namespace, &name);
             deltas.push(Delta { old, new: None, cause: CauseId::NONE });
         }
+
         for object in listed.into_values() {
             let old = self.store.insert(object.clone());
             let unchanged = old.as_ref().is_some_and(|old| old.revision() == object.revision());
@@ -228,6 +233,7 @@ impl Informer {
                 deltas.push(Delta { old, new: Some(object), cause: CauseId::NONE });
             }
         }
+
         self.revision = list.revision;
         self.has_synced = true;
         self.failures = 0;

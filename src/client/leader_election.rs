@@ -114,6 +114,7 @@ impl LeaderElector {
         ctx.cause = CauseId::NONE;
         let request = ctx.request(Verb::Get, Kind::Lease, NAMESPACE).named(self.lease);
         self.pending = Some(PendingRequest::Get(ctx.send(request)));
+
         let again =
             if self.leads { RETRY_PERIOD } else { ctx.random.jitter(RETRY_PERIOD, JITTER_PERCENT) };
         ctx.timer(again, Timer::new(Timer::LEASE, 0));
@@ -124,6 +125,7 @@ impl LeaderElector {
             self.leads = false;
             return Election::Lost;
         }
+
         self.request_lease(ctx);
         Election::Unchanged
     }
@@ -168,6 +170,7 @@ impl LeaderElector {
         if !holder.is_empty() && holder != &*self.identity && ctx.now < seen_at + lasts {
             return;
         }
+
         let mut lease = lease.clone();
         lease.spec = Some(self.new_record(Some(&spec), ctx.now));
         self.write(Verb::Update, lease.into(), ctx);
@@ -201,9 +204,12 @@ impl LeaderElector {
     fn on_write(&mut self, outcome: Outcome, ctx: &mut Ctx<'_>) -> Election {
         let Ok(response) = outcome else { return Election::Unchanged };
         self.renewed_at = ctx.now;
+
+        // A renewal changes nothing else.
         if self.leads {
             return Election::Unchanged;
         }
+
         self.leads = true;
         if let Some(lease) = response.object() {
             let message = format!("{} became leader", self.identity);

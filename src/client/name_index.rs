@@ -28,6 +28,7 @@ pub(super) fn hash_of(namespace: &str, name: &str) -> u64 {
         let product = u128::from(hash ^ word) * 0x9e37_79b9_7f4a_7c15;
         hash = product as u64 ^ (product >> 64) as u64;
     };
+
     for part in [namespace, name] {
         let (words, rest) = part.as_bytes().as_chunks::<8>();
         words.iter().for_each(|word| fold(u64::from_le_bytes(*word)));
@@ -61,6 +62,7 @@ impl NameIndex {
         let mut hole = self.position(hash, is_match)?;
         let removed = self.buckets[hole].take().expect("a position is that of a full bucket");
         self.len -= 1;
+
         let mask = self.buckets.len() - 1;
         let mut at = hole;
         loop {

@@ -188,6 +188,7 @@ impl Recorder {
             reason,
             action,
         ]);
+
         let is_running = |series: &Series| now.since(series.last_at) <= SERIES_FINISH;
         if let Some(series) = self.series.get_mut(&key).filter(|series| is_running(series)) {
             series.count += 1;
@@ -202,10 +203,12 @@ impl Recorder {
             }
             return;
         }
+
         if self.series.len() >= self.series_limit {
             self.series.retain(|_, series| is_running(series));
             self.series_limit = SERIES_LIMIT_MIN.max(2 * self.series.len());
         }
+
         let name = next_name(&mut self.last_name, ctx);
         self.series.insert(key, Series { name, count: 1, last_at: now, written_at: now });
         self.create_event(
@@ -230,18 +233,21 @@ impl Recorder {
         if !ctx.writes_events(event_type) {
             return;
         }
+
         let [_, name, uid, field_path] = subject.parts();
         let occurrence = Occurrence { uid, name, field_path, event_type, reason, message };
         let Some(Verdict { log, is_combined }) = self.correlator.correlate(&occurrence, ctx.now)
         else {
             return;
         };
+
         let combined = is_combined.then(|| format!("(combined from similar events): {message}"));
         let message = combined.as_deref().unwrap_or(message);
         if let Some(name) = log.name {
             let patch = json!({"count": log.count, "lastTimestamp": time::time(ctx.now), "message": message});
             return patch_event(ctx, subject, name, patch);
         }
+
         log.name = Some(next_name(&mut self.last_name, ctx));
         let api = Api::Core { count: log.count, first_at: log.first_at };
         self.create_event(ctx, subject, event_type, api, Text::new(field_path, reason, message));
@@ -261,6 +267,7 @@ impl Recorder {
         let is_warning = event_type == EventType::Warning;
         let report =
             Report { source, host, nanos: self.last_name, at: ctx.now, is_warning, api, text };
+
         let request = if let Subject::Pod(pod, _) = subject
             && let Some(pod) = pod.metadata.compact()
         {
@@ -270,6 +277,7 @@ impl Recorder {
         } else {
             ctx.request_with(Verb::Create, report.to_event(subject.reference()))
         };
+
         ctx.send_and_forget(request);
     }
 }

@@ -160,6 +160,7 @@ impl Runner {
             self.wake_at.take_if(|at| *at <= ctx.now);
             return;
         }
+
         (self.collected.now, self.collected.cause) = (ctx.now, CauseId::NONE);
         self.controller.on_tick(caches, &mut self.collected, ctx);
         self.enqueue_collected();
@@ -176,11 +177,14 @@ impl Runner {
         let (key, call) =
             *self.calls.remove(&ticket).expect("the answer is to a call of this controller");
         let running = self.running.get_mut(&key).expect("a plan with open calls is running");
+
         ctx.cause = running.cause;
         let verdict = self.controller.on_outcome(&key, &call, outcome, &mut self.recorder, ctx);
+        // The first call of a stage that fails decides.
         if verdict != Verdict::Continue && running.verdict == Verdict::Continue {
             running.verdict = verdict;
         }
+
         running.outstanding -= 1;
         if running.outstanding == 0 {
             self.advance(&key, ctx);
@@ -205,10 +209,12 @@ impl Runner {
             // `reconcile` may have recorded a cause for its calls.
             self.begin(key, ctx.cause, plan, ctx);
         }
+
         self.set_timer(ctx);
     }
 
     fn tick_timer(&self) -> Timer {
+        // The lowest bit tells the periodic timer from the one for delayed keys.
         Timer::new(Timer::QUEUE, self.number << 1 | 1)
     }
 
@@ -244,6 +250,7 @@ impl Runner {
                 self.send(key, stage, ctx);
                 return;
             }
+
             if running.worst == Verdict::Continue {
                 running.worst = running.verdict;
             }
@@ -251,10 +258,12 @@ impl Runner {
             if further.failed && running.worst == Verdict::Continue {
                 running.worst = Verdict::Retry;
             }
+
             running.cause = ctx.cause;
             running.requeue_after = further.requeue_after.or(running.requeue_after);
             running.verdict = Verdict::Continue;
             running.stages = further.stages.into();
+
             if running.stages.is_empty()
                 && let Some(ended) = self.running.remove(key)
             {
@@ -275,6 +284,7 @@ impl Runner {
             if let Some(account) = &self.account {
                 request.user = Arc::clone(account);
             }
+
             let ticket = ctx.send(request);
             self.calls.insert(ticket, Box::new((key.clone(), call)));
         }
@@ -289,11 +299,13 @@ impl Runner {
                 self.queue.add_after(key.clone(), ended.cause, delay, ctx.now);
             }
         }
+
         self.queue.done(key);
     }
 
     fn set_timer(&mut self, ctx: &mut Ctx<'_>) {
         let Some(at) = self.queue.next_release() else { return };
+        // A timer cannot be cancelled, so set one only if none that is pending comes in time.
         if self.wake_at.is_none_or(|earlier| at < earlier || earlier <= ctx.now) {
             self.wake_at = Some(at);
             ctx.cause = CauseId::NONE;

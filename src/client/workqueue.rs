@@ -77,6 +77,7 @@ impl WorkQueue {
             let replaced = self.delayed.remove(&known);
             debug_assert!(replaced.is_some(), "`delays` names an entry that `delayed` lacks");
         }
+
         self.sequence += 1;
         self.delays.insert(key.clone(), (at, self.sequence));
         self.delayed.insert((at, self.sequence), (key, cause));
@@ -137,6 +138,8 @@ impl WorkQueue {
     pub fn done(&mut self, key: &ObjectKey) {
         let was_processed = self.processing.remove(key);
         debug_assert!(was_processed, "{key} is done, but was not being processed");
+
+        // A key that was added while it was processed has waited for this moment.
         if self.dirty.contains_key(key) {
             self.ready.push_back(key.clone());
         }

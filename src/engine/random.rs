@@ -77,6 +77,8 @@ impl Stream {
     pub fn uuid_bytes(&mut self) -> [u8; 16] {
         let high = self.bits();
         let low = self.bits();
+
+        // The version is 4, and the variant bits are 10 (RFC 4122).
         let high = high & !0xf000 | 0x4000;
         let low = low & (u64::MAX >> 2) | 1 << 63;
         (u128::from(high) << 64 | u128::from(low)).to_be_bytes()

@@ -32,9 +32,11 @@ impl<V> SequenceMap<V> {
             let value = self.take_slot(oldest).expect("the first slot is full");
             self.stragglers.insert(oldest, value);
         }
+
         if self.slots.is_empty() {
             self.first = number;
         }
+
         let index = self
             .index_of(number)
             .filter(|index| *index >= self.slots.len())
@@ -58,6 +60,8 @@ impl<V> SequenceMap<V> {
     fn take_slot(&mut self, number: u64) -> Option<V> {
         let value = self.slots.get_mut(self.index_of(number)?)?.take()?;
         self.len -= 1;
+
+        // The first slot must stay full.
         while self.slots.pop_front_if(|slot| slot.is_none()).is_some() {
             self.first += 1;
         }

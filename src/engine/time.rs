@@ -96,6 +96,7 @@ impl SimDuration {
         if text == "0" {
             return Some(Self::ZERO);
         }
+
         let mut total = 0_u64;
         let mut rest = text;
         while !rest.is_empty() {
@@ -106,6 +107,7 @@ impl SimDuration {
             total = total.checked_add(parse_component(number, unit)?)?;
             rest = tail;
         }
+
         (!text.is_empty()).then_some(Self(total))
     }
 
@@ -204,10 +206,12 @@ fn parse_component(number: &str, unit: &str) -> Option<u64> {
         "h" => 3_600_000_000,
         _ => return None,
     };
+
     let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
     if whole.is_empty() && fraction.is_empty() || fraction.contains('.') {
         return None;
     }
+
     let whole: u64 = if whole.is_empty() { 0 } else { whole.parse().ok()? };
     let mut total = whole.checked_mul(unit)?;
     let mut place = unit;
@@ -215,6 +219,7 @@ fn parse_component(number: &str, unit: &str) -> Option<u64> {
         place /= 10;
         total = total.checked_add(u64::from(digit - b'0') * place)?;
     }
+
     Some(total)
 }
 

@@ -82,6 +82,7 @@ impl Trace {
         if self.recording == Recording::Off {
             return cause.parent;
         }
+
         match self.chunks.last_mut() {
             Some(chunk) if chunk.len() < CHUNK_LEN => Arc::make_mut(chunk).push(cause),
             _ => {
@@ -90,6 +91,8 @@ impl Trace {
                 self.chunks.push(Arc::new(chunk));
             }
         }
+
+        // IDs count from 1, because 0 is `CauseId::NONE`.
         CauseId(u32::try_from(self.len()).unwrap_or(u32::MAX))
     }
 
