@@ -11,10 +11,10 @@ use podlab_model::{Kind, Meta, Object};
 
 use super::recorder::EventType;
 
-/// A process that lives on the API: the scheduler, the controller manager, a kubelet.
+/// A process that works through the API: the scheduler, the controller manager, a kubelet.
 pub trait Component {
     fn start(&mut self, ctx: &mut Ctx<'_>);
-    /// A response, a watch event, a piece of a stream or a timer reached it.
+    /// Handles a response, watch events, a piece of a stream or a timer.
     fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>);
 }
 
@@ -96,7 +96,7 @@ pub enum Effect {
 /// The effects of one call to a component. The cluster empties it after every call.
 #[derive(Clone, Debug, Default)]
 pub struct EffectBuffer {
-    next_ticket: u64,
+    last_call_id: u64,
     is_fast_start: bool,
     effects: Vec<(CauseId, Effect)>,
 }
@@ -113,8 +113,8 @@ impl EffectBuffer {
     }
 }
 
-#[deprecated(note = "renamed to `EffectBuffer`")]
-pub type Desk = EffectBuffer;
+#[expect(deprecated, reason = "the old name still works")]
+pub use crate::compat::Desk;
 
 /// What a component can use during one call.
 pub struct Ctx<'a> {
@@ -143,10 +143,10 @@ impl Ctx<'_> {
     }
 
     pub fn send(&mut self, request: Request) -> CallId {
-        self.desk.next_ticket += 1;
-        let ticket = CallId(self.desk.next_ticket);
-        self.desk.effects.push((self.cause, Effect::Request(ticket, Box::new(request))));
-        ticket
+        self.desk.last_call_id += 1;
+        let id = CallId(self.desk.last_call_id);
+        self.desk.effects.push((self.cause, Effect::Request(id, Box::new(request))));
+        id
     }
 
     /// Sends a request whose answer does not matter, as for Events.
@@ -177,8 +177,8 @@ impl Ctx<'_> {
         request.named(object.shared_name()).body(Body::Object(object))
     }
 
-    pub fn cancel(&mut self, ticket: CallId) {
-        self.desk.effects.push((self.cause, Effect::Cancel(ticket)));
+    pub fn cancel(&mut self, id: CallId) {
+        self.desk.effects.push((self.cause, Effect::Cancel(id)));
     }
 
     /// Delivers `timer` to this component after `span`.

@@ -21,10 +21,10 @@ pub trait Controller: Any + Send + Sync {
     /// it says otherwise.
     fn name(&self) -> &'static str;
 
-    /// The ServiceAccount of kube-system in whose name it acts, as with
-    /// `--use-service-account-credentials`.
-    /// Source: the names that `cmd/kube-controller-manager/app` gives its client builders. Empty
-    /// for what upstream runs inside kube-apiserver, which asks itself.
+    /// The ServiceAccount in kube-system that it acts as, as with
+    /// `--use-service-account-credentials`. Empty for controllers that upstream runs inside
+    /// kube-apiserver, which use its loopback client.
+    /// Source: the names that `cmd/kube-controller-manager/app` gives its client builders.
     fn account(&self) -> &'static str {
         self.name()
     }

@@ -38,7 +38,7 @@ pub(super) struct EventLog {
 }
 
 pub(super) struct Verdict<'a> {
-    /// With this occurrence.
+    /// Includes this occurrence.
     pub log: &'a mut EventLog,
     pub is_combined: bool,
 }
@@ -163,7 +163,9 @@ pub(super) fn hash<const N: usize>(parts: [&str; N]) -> u128 {
 
     for part in parts {
         let (words, rest) = part.as_bytes().as_chunks::<8>();
-        words.iter().for_each(|word| fold(u64::from_le_bytes(*word)));
+        for word in words {
+            fold(u64::from_le_bytes(*word));
+        }
         fold(rest.iter().rfold(0, |word, byte| word << 8 | u64::from(*byte)));
         // The length separates the parts.
         fold(part.len() as u64);

@@ -1,5 +1,5 @@
-//! An index of a store that is built when it is read, and dropped when it has not been read for
-//! long. Most stores are never asked for most of theirs.
+//! An index of a store that is built on first use, and dropped when it has not been read for a long
+//! time. Most indices of most stores are never read.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -8,8 +8,8 @@ use std::sync::{Arc, OnceLock};
 use podlab_model::Object;
 use podlab_model::meta::is_same_text;
 
-/// An index is dropped after so many moves without a reader, and one more for every second object.
-/// To build it again then costs about what those moves have.
+/// An index is dropped after this many unread moves, plus one for every second object. By then,
+/// keeping it up to date has cost about as much as building it again.
 const UNREAD_MOVES_MIN: usize = 64;
 
 /// Slots by [`sort_key`].
@@ -59,10 +59,12 @@ impl Index {
 
         let old = self.membership(old);
         let new = self.membership(new);
-        if old
-            .zip(new)
-            .map_or(old.is_none() && new.is_none(), |((old, _), (new, _))| is_same_text(old, new))
-        {
+        let stays = match (old, new) {
+            (Some((old, _)), Some((new, _))) => is_same_text(old, new),
+            (None, None) => true,
+            _ => false,
+        };
+        if stays {
             return;
         }
 

@@ -130,8 +130,8 @@ impl Informer {
 
     /// Ends the watch and keeps the store.
     pub fn stop(&mut self, ctx: &mut Ctx<'_>) {
-        if let State::Listing(ticket) | State::Watching(ticket) = self.state {
-            ctx.cancel(ticket);
+        if let State::Listing(id) | State::Watching(id) = self.state {
+            ctx.cancel(id);
         }
         self.state = State::Idle;
     }

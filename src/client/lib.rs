@@ -11,6 +11,7 @@
 //! [`controller`], [`runner`], [`recorder`], [`leader_election`].
 
 pub mod caches;
+mod compat;
 pub mod component;
 pub mod controller;
 mod correlator;
@@ -45,4 +46,4 @@ pub use podlab_apiserver::{
     Verb, WatchEvent, WatchEventKind,
 };
 #[expect(deprecated, reason = "the old names still work")]
-pub use {component::Desk, podlab_apiserver::Ticket};
+pub use {compat::Desk, podlab_apiserver::Ticket};

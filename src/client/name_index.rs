@@ -14,7 +14,7 @@ pub(super) struct NameIndex {
 
 #[derive(Clone, Copy, Debug)]
 struct Bucket {
-    /// The low half.
+    /// The low 32 bits of the hash.
     hash: u32,
     slot: u32,
 }
@@ -31,7 +31,9 @@ pub(super) fn hash_of(namespace: &str, name: &str) -> u64 {
 
     for part in [namespace, name] {
         let (words, rest) = part.as_bytes().as_chunks::<8>();
-        words.iter().for_each(|word| fold(u64::from_le_bytes(*word)));
+        for word in words {
+            fold(u64::from_le_bytes(*word));
+        }
         fold(rest.iter().fold(1, |word, byte| word << 8 | u64::from(*byte)));
     }
     hash
@@ -101,7 +103,9 @@ impl NameIndex {
     fn grow(&mut self) {
         let larger = vec![None; (self.buckets.len() * 2).max(BUCKETS_MIN)];
         let buckets = std::mem::replace(&mut self.buckets, larger);
-        buckets.into_iter().flatten().for_each(|bucket| self.put(bucket));
+        for bucket in buckets.into_iter().flatten() {
+            self.put(bucket);
+        }
     }
 }
 

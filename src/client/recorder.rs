@@ -48,7 +48,7 @@ pub struct Recorder {
     correlator: Correlator,
     /// By a hash of what makes two events of a series equal.
     series: FastMap<u128, Series>,
-    /// Finished series are dropped when there are so many.
+    /// Finished series are dropped when `series` reaches this size.
     series_limit: usize,
     /// The nanosecond in the name of the last event.
     last_name: i64,
@@ -105,12 +105,10 @@ impl Recorder {
     /// A recorder for `source`: `replicaset-controller`, `kubelet`, `default-scheduler`.
     #[must_use]
     pub fn new(source: impl Into<Arc<str>>) -> Self {
-        let correlator = Correlator::default();
-        let series = FastMap::default();
         Self {
             source: source.into(),
-            correlator,
-            series,
+            correlator: Correlator::default(),
+            series: FastMap::default(),
             series_limit: SERIES_LIMIT_MIN,
             last_name: 0,
         }

@@ -25,7 +25,7 @@ pub struct Runner {
     number: u64,
     controller: Box<dyn Controller>,
     queue: WorkQueue,
-    /// Empty between calls. A dozen controllers see each change of a Pod.
+    /// Reused between calls to save allocations: a dozen controllers see each change of a Pod.
     collected: Enqueue,
     recorder: Recorder,
     running: BTreeMap<ObjectKey, Running>,
@@ -138,7 +138,8 @@ impl Runner {
     /// added.
     #[inline]
     pub fn on_watched_delta(&mut self, delta: &Delta, caches: &Caches, now: SimTime) -> bool {
-        (self.collected.now, self.collected.cause) = (now, delta.cause);
+        self.collected.now = now;
+        self.collected.cause = delta.cause;
         self.controller.on_change(delta, caches, &mut self.collected);
         let has_keys = !self.collected.keys.is_empty();
         if has_keys {
@@ -161,7 +162,8 @@ impl Runner {
             return;
         }
 
-        (self.collected.now, self.collected.cause) = (ctx.now, CauseId::NONE);
+        self.collected.now = ctx.now;
+        self.collected.cause = CauseId::NONE;
         self.controller.on_tick(caches, &mut self.collected, ctx);
         self.enqueue_collected();
         self.start(ctx);
@@ -169,13 +171,13 @@ impl Runner {
 
     /// Whether this is the answer to one of its calls.
     #[must_use]
-    pub fn expects(&self, ticket: CallId) -> bool {
-        self.calls.contains_key(&ticket)
+    pub fn expects(&self, id: CallId) -> bool {
+        self.calls.contains_key(&id)
     }
 
-    pub fn on_outcome(&mut self, ticket: CallId, outcome: &Outcome, ctx: &mut Ctx<'_>) {
+    pub fn on_outcome(&mut self, id: CallId, outcome: &Outcome, ctx: &mut Ctx<'_>) {
         let (key, call) =
-            *self.calls.remove(&ticket).expect("the answer is to a call of this controller");
+            *self.calls.remove(&id).expect("the answer is to a call of this controller");
         let running = self.running.get_mut(&key).expect("a plan with open calls is running");
 
         ctx.cause = running.cause;
@@ -285,8 +287,8 @@ impl Runner {
                 request.user = Arc::clone(account);
             }
 
-            let ticket = ctx.send(request);
-            self.calls.insert(ticket, Box::new((key.clone(), call)));
+            let id = ctx.send(request);
+            self.calls.insert(id, Box::new((key.clone(), call)));
         }
     }
 

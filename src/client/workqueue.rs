@@ -16,7 +16,8 @@ const BACKOFF_MAX: SimDuration = SimDuration::from_secs(1000);
 /// Keys of objects to reconcile, each at most once.
 #[derive(Clone, Debug)]
 pub struct WorkQueue {
-    backoff: (SimDuration, SimDuration),
+    backoff_initial: SimDuration,
+    backoff_max: SimDuration,
     ready: VecDeque<ObjectKey>,
     /// Keys to be processed, each with its latest cause. A key can be here and in `processing`.
     dirty: BTreeMap<ObjectKey, CauseId>,
@@ -39,7 +40,8 @@ impl WorkQueue {
     #[must_use]
     pub fn with_backoff(initial: SimDuration, max: SimDuration) -> Self {
         Self {
-            backoff: (initial, max),
+            backoff_initial: initial,
+            backoff_max: max,
             ready: VecDeque::new(),
             dirty: BTreeMap::new(),
             processing: BTreeSet::new(),
@@ -87,8 +89,7 @@ impl WorkQueue {
     /// Adds a key that failed after its back-off.
     pub fn add_rate_limited(&mut self, key: ObjectKey, cause: CauseId, now: SimTime) -> SimTime {
         let failures = self.failures.entry(key.clone()).or_default();
-        let (initial, max) = self.backoff;
-        let delay = (initial * (1_u64 << (*failures).min(20))).min(max);
+        let delay = (self.backoff_initial * (1_u64 << (*failures).min(20))).min(self.backoff_max);
         *failures += 1;
         self.add_after(key, cause, delay, now)
     }

@@ -5,6 +5,7 @@ use std::collections::BinaryHeap;
 
 use super::time::{SimDuration, SimTime};
 
+/// Signals that are due within this time go into the small heap.
 const NEAR: SimDuration = SimDuration::from_millis(5);
 
 /// The pending signals (simulation events) of one world.

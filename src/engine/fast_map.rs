@@ -1,5 +1,5 @@
-//! The hash map for what a large world has many of. A `BTreeMap` of names reads a dozen of them to
-//! find one.
+//! The hash map for large collections, where a `BTreeMap` would compare a dozen names for each
+//! lookup.
 
 /// Iterates in the order of insertion, which a removal may change, but never in that of the hashes.
 pub type FastMap<K, V> = indexmap::IndexMap<K, V, Hasher>;

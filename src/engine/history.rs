@@ -44,11 +44,6 @@ impl History {
         &self.entries
     }
 
-    #[deprecated(note = "renamed to `entries`")]
-    pub fn marks(&self) -> &[HistoryEntry] {
-        self.entries()
-    }
-
     /// `None` if the histories are equal.
     #[must_use]
     pub fn first_divergence(&self, other: &Self) -> Option<Divergence> {

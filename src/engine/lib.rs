@@ -11,6 +11,7 @@
 //! [`vec_map`], [`fast_map`], [`sequence_map`], [`fnv`].
 
 pub mod agenda;
+mod compat;
 pub mod fast_map;
 pub mod fnv;
 pub mod history;

@@ -6,7 +6,6 @@ use rand_core::Rng;
 use rand_pcg::Pcg64Mcg;
 
 use super::fnv;
-
 use super::time::SimDuration;
 
 /// The alphabet of generated names: no vowels and no look-alikes. Source:
@@ -92,7 +91,8 @@ pub fn uuid_text(bytes: [u8; 16]) -> String {
     for (byte, at) in
         bytes.into_iter().zip([0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34])
     {
-        (text[at], text[at + 1]) = (HEX[usize::from(byte >> 4)], HEX[usize::from(byte & 0xf)]);
+        text[at] = HEX[usize::from(byte >> 4)];
+        text[at + 1] = HEX[usize::from(byte & 0xf)];
     }
     String::from_utf8(text).expect("digits are ASCII")
 }

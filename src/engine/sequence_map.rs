@@ -1,5 +1,5 @@
-//! A map for numbered things in flight, such as requests, that end in about the order in which they
-//! began.
+//! A map from increasing numbers to things in flight, such as requests, that finish in roughly the
+//! order in which they started.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -9,12 +9,13 @@ const GAPS_MAX: usize = 64;
 
 #[derive(Clone, Debug)]
 pub struct SequenceMap<V> {
-    /// The first one is full.
+    /// The values from number `first` on. The front slot is never empty.
     slots: VecDeque<Option<V>>,
     first: u64,
-    /// Of the full slots.
+    /// How many slots hold a value.
     len: usize,
-    /// Lower numbers. One that never ends must not keep a slot for every number after it.
+    /// Values with numbers below `first`. One that never finishes must not keep a slot alive for
+    /// every number after it.
     stragglers: BTreeMap<u64, V>,
 }
 

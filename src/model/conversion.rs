@@ -84,23 +84,23 @@ fn autoscaler_to_stored(fields: &mut Map<String, Value>) {
     }
 }
 
-fn autoscaler_to_v1(fields: &mut Map<String, Value>) {
-    let cpu = |metrics: Option<Value>, path: &str| {
-        let metrics = metrics.and_then(|metrics| metrics.as_array().cloned()).unwrap_or_default();
-        let found = metrics
-            .into_iter()
-            .find(|metric| metric.pointer("/resource/name") == Some(&json!("cpu")));
-        found.and_then(|metric| metric.pointer(path).cloned())
-    };
+/// The value at `path` in the CPU entry of a list of metrics.
+fn cpu_metric(metrics: Option<Value>, path: &str) -> Option<Value> {
+    let metrics = metrics?;
+    let cpu = metrics.as_array()?.iter().find(|metric| metric["resource"]["name"] == "cpu")?;
+    cpu.pointer(path).cloned()
+}
 
+fn autoscaler_to_v1(fields: &mut Map<String, Value>) {
     if let Some(spec) = fields.get_mut("spec").and_then(Value::as_object_mut) {
-        let percent = cpu(spec.remove("metrics"), "/resource/target/averageUtilization");
+        let percent = cpu_metric(spec.remove("metrics"), "/resource/target/averageUtilization");
         spec.remove("behavior");
         spec.extend(percent.map(|percent| ("targetCPUUtilizationPercentage".to_owned(), percent)));
     }
 
     if let Some(status) = fields.get_mut("status").and_then(Value::as_object_mut) {
-        let percent = cpu(status.remove("currentMetrics"), "/resource/current/averageUtilization");
+        let percent =
+            cpu_metric(status.remove("currentMetrics"), "/resource/current/averageUtilization");
         status.remove("conditions");
         status.entry("currentReplicas").or_insert_with(|| json!(0));
         status

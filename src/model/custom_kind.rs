@@ -175,8 +175,7 @@ pub fn kinds_of(definition: &CustomResourceDefinition) -> Vec<Kind> {
 /// Like [`kinds_of`], given only the spec.
 #[must_use]
 pub fn kinds_of_spec(spec: &CustomResourceDefinitionSpec) -> Vec<Kind> {
-    // Serializing plain data cannot fail.
-    let content = serde_json::to_string(spec).unwrap_or_default();
+    let content = serde_json::to_string(spec).expect("a spec is plain data");
     let mut known = INTERNED.lock().unwrap_or_else(PoisonError::into_inner);
     let infos =
         *known.entry(content).or_insert_with(|| Box::leak(build_infos(spec).into_boxed_slice()));

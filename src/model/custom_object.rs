@@ -70,8 +70,8 @@ impl CustomObject {
         let mut whole = self.fields.clone();
         whole.insert("apiVersion".into(), Kind::Custom(self.kind).api_version().into());
         whole.insert("kind".into(), self.kind.definition().info.name.into());
-        // Serializing plain data cannot fail.
-        whole.insert("metadata".into(), serde_json::to_value(&self.metadata).unwrap_or_default());
+        let metadata = serde_json::to_value(&self.metadata).expect("metadata is plain data");
+        whole.insert("metadata".into(), metadata);
         Value::Object(whole)
     }
 

@@ -69,7 +69,9 @@ pub fn apply_defaults(value: &mut Value, schema: &JSONSchemaProps) {
     match value {
         Value::Array(elements) => {
             if let Some(schema) = items(schema) {
-                elements.iter_mut().for_each(|element| apply_defaults(element, schema));
+                for element in elements {
+                    apply_defaults(element, schema);
+                }
             }
         }
         Value::Object(fields) => {

@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::sync::OnceLock;
 
+use podlab_engine::fnv;
 use serde_json::Value;
 
 use super::quantity::Quantity;
@@ -20,10 +21,16 @@ const ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
 const ZERO_TIME: &str = "{Time:(time.Time){wall:(uint64)0 ext:(int64)0 loc:(*time.Location)<nil>}}";
 
 enum GoType {
-    /// For each field: Go name, JSON name (`-` if embedded), type.
-    Struct(Vec<[&'static str; 3]>),
+    Struct(Vec<GoField>),
     /// The underlying type.
     Alias(&'static str),
+}
+
+struct GoField {
+    name: &'static str,
+    /// `-` if the field is embedded.
+    json: &'static str,
+    go_type: &'static str,
 }
 
 fn table() -> &'static BTreeMap<&'static str, GoType> {
@@ -42,7 +49,7 @@ fn parse_line(line: &'static str) -> Option<(&'static str, GoType)> {
     let (name, fields) = line.split_once(": ")?;
     let field = |text: &'static str| {
         let mut words = text.split(' ');
-        Some([words.next()?, words.next()?, words.next()?])
+        Some(GoField { name: words.next()?, json: words.next()?, go_type: words.next()? })
     };
     Some((name, GoType::Struct(fields.split(", ").filter_map(field).collect())))
 }
@@ -98,17 +105,13 @@ fn write(out: &mut String, go_type: &str, value: &Value, with_type: bool) {
     }
 }
 
-fn write_struct(out: &mut String, fields: &[[&str; 3]], value: &Value) {
+fn write_struct(out: &mut String, fields: &[GoField], value: &Value) {
     out.push('{');
-    for (index, [name, json, go_type]) in fields.iter().enumerate() {
+    for (index, field) in fields.iter().enumerate() {
         out.push_str(if index > 0 { " " } else { "" });
-        out.extend([*name, ":"]);
-        write(
-            out,
-            go_type,
-            if *json == "-" { value } else { value.get(*json).unwrap_or(&Value::Null) },
-            true,
-        );
+        out.extend([field.name, ":"]);
+        let field_value = if field.json == "-" { value } else { &value[field.json] };
+        write(out, field.go_type, field_value, true);
     }
     out.push('}');
 }
@@ -206,15 +209,13 @@ fn write_quantity(out: &mut String, value: &Value) {
 /// 32-bit FNV-1a.
 #[must_use]
 pub fn fnv32a(bytes: &[u8]) -> u32 {
-    bytes.iter().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193))
+    fnv::hash_32a(bytes)
 }
 
 /// 32-bit FNV-1.
 #[must_use]
 pub fn fnv32(bytes: &[u8]) -> u32 {
-    bytes
-        .iter()
-        .fold(0x811c_9dc5_u32, |hash, byte| hash.wrapping_mul(0x0100_0193) ^ u32::from(*byte))
+    fnv::hash_32(bytes)
 }
 
 /// 128-bit FNV-1a.

@@ -27,7 +27,7 @@ macro_rules! row {
 }
 
 /// A row for a virtual kind (a review), which is not stored.
-macro_rules! asked {
+macro_rules! review {
     ($kind:ident, $group:literal, $plural:literal, $singular:literal, $scope:ident) => {
         KindInfo { storage: "", ..row!($kind, $group, $plural, $singular, &[], $scope, &[], &[]) }
     };
@@ -447,36 +447,36 @@ pub(super) static TABLE: [KindInfo; BUILT_IN.len()] = [
             STATUS
         )
     },
-    asked!(
+    review!(
         SelfSubjectReview,
         "authentication.k8s.io",
         "selfsubjectreviews",
         "selfsubjectreview",
         Cluster
     ),
-    asked!(TokenReview, "authentication.k8s.io", "tokenreviews", "tokenreview", Cluster),
-    asked!(
+    review!(TokenReview, "authentication.k8s.io", "tokenreviews", "tokenreview", Cluster),
+    review!(
         LocalSubjectAccessReview,
         "authorization.k8s.io",
         "localsubjectaccessreviews",
         "localsubjectaccessreview",
         Namespaced
     ),
-    asked!(
+    review!(
         SelfSubjectAccessReview,
         "authorization.k8s.io",
         "selfsubjectaccessreviews",
         "selfsubjectaccessreview",
         Cluster
     ),
-    asked!(
+    review!(
         SelfSubjectRulesReview,
         "authorization.k8s.io",
         "selfsubjectrulesreviews",
         "selfsubjectrulesreview",
         Cluster
     ),
-    asked!(
+    review!(
         SubjectAccessReview,
         "authorization.k8s.io",
         "subjectaccessreviews",

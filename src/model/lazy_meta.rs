@@ -24,7 +24,7 @@ pub struct LazyMeta {
 /// Shared metadata, and the fields that tell its objects apart.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CompactMeta {
-    /// Without the other four.
+    /// Everything but the four fields below.
     common: Arc<ObjectMeta>,
     name: Option<Arc<str>>,
     uid: Option<Arc<str>>,
@@ -64,8 +64,8 @@ fn time_of(created: NonZeroU64) -> Time {
 }
 
 impl LazyMeta {
-    /// Takes the compact form, unless a time or a resourceVersion is not one that the API server
-    /// writes. `share` may answer with an equal value that exists already.
+    /// Switches to the compact form, unless the creation time or the resourceVersion is not one
+    /// that the API server writes. `share` may return an equal value that already exists.
     pub fn make_compact(&mut self, share: impl FnOnce(ObjectMeta) -> Arc<ObjectMeta>) {
         if self.compact.is_some() {
             return;
@@ -87,7 +87,8 @@ impl LazyMeta {
         let mut common = *self.full.take().expect("metadata has one of its forms");
         let name = common.name.take().map(Arc::from);
         let uid = common.uid.take().map(Arc::from);
-        (common.creation_timestamp, common.resource_version) = (None, None);
+        common.creation_timestamp = None;
+        common.resource_version = None;
         self.compact = Some(CompactMeta { common: share(common), name, uid, created, revision });
     }
 

@@ -18,6 +18,7 @@ pub mod age;
 pub mod api_types;
 pub mod cel;
 pub mod claim;
+mod compat;
 pub mod conversion;
 pub mod cron;
 pub mod csi_migration;

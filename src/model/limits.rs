@@ -1,5 +1,5 @@
-//! What podlab takes on, so that the memory of the host is never at stake. A real cluster has none
-//! of these limits. `docs/limits.md` lists them.
+//! podlab's own limits, which keep a simulation from exhausting the host's memory. A real cluster
+//! has none of them. `docs/limits.md` lists them.
 //!
 //! All are counts of simulated things, never measurements of the host, so every run meets them at
 //! the same instant.
@@ -70,7 +70,7 @@ impl Limit {
         Self::Causes,
     ];
 
-    /// Its value in a cluster of so many nodes.
+    /// Its value in a cluster of `nodes` nodes.
     #[must_use]
     pub fn for_nodes(self, nodes: u64) -> u64 {
         let nodes = nodes.min(5_000);
@@ -143,7 +143,7 @@ impl Limit {
         if self.is_in_bytes() { format!("{} MiB", value >> 20) } else { value.to_string() }
     }
 
-    /// Says, in one sentence, that the limit was reached in a cluster of so many nodes.
+    /// Says, in one sentence, that the limit was reached in a cluster of `nodes` nodes.
     #[must_use]
     pub fn message(self, nodes: u64) -> String {
         let value = self.format(self.for_nodes(nodes));

@@ -15,8 +15,8 @@ static NO_LABELS: BTreeMap<String, String> = BTreeMap::new();
 
 /// Accessors of [`ObjectMeta`].
 pub trait Meta {
-    /// For all fields but `name`, `uid`, `creationTimestamp` and `resourceVersion`, which it may
-    /// lack.
+    /// The metadata for reading every field but `name`, `uid`, `creationTimestamp` and
+    /// `resourceVersion`, which may be missing from it.
     fn common(&self) -> &ObjectMeta;
 
     /// Empty if unset.
@@ -100,7 +100,7 @@ pub trait Meta {
     }
 }
 
-/// Equality that does not read a shared text, which is rarely in the processor's cache.
+/// String equality that compares pointers first, to avoid a cache miss for shared strings.
 #[inline]
 #[must_use]
 pub fn is_same_text(one: &str, other: &str) -> bool {

@@ -73,7 +73,7 @@ pub fn kinds() -> &'static [Kind; 2] {
     static KINDS: OnceLock<[Kind; 2]> = OnceLock::new();
     KINDS.get_or_init(|| {
         let only = |spec: &CustomResourceDefinitionSpec| {
-            kinds_of_spec(spec).into_iter().next().unwrap_or(Kind::Pod)
+            *kinds_of_spec(spec).first().expect("the definition has one served version")
         };
         [
             only(&definition("NodeMetrics", "nodes", "Cluster", &[".usage.cpu", ".usage.memory"])),

@@ -67,9 +67,8 @@ macro_rules! objects {
             /// The object as JSON, with `apiVersion` and `kind`.
             #[must_use]
             pub fn to_value(&self) -> Value {
-                // Serializing to a `Value` cannot fail: every map key is a string.
                 match self {
-                    $(Self::$kind(object) => serde_json::to_value(&**object).unwrap_or_default(),)+
+                    $(Self::$kind(object) => serde_json::to_value(&**object).expect("every map key is a string"),)+
                     Self::Custom(object) => object.to_value(),
                 }
             }

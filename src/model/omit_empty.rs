@@ -32,7 +32,9 @@ fn strip_message(fields: &mut Map<String, Value>, message: MessageId) {
         let inner = if let Type::Message(id) = field.type_ { Some(id) } else { None };
         let Some(name) = field.json else {
             // An inlined struct.
-            inner.into_iter().for_each(|inner| strip_message(fields, inner));
+            if let Some(inner) = inner {
+                strip_message(fields, inner);
+            }
             continue;
         };
 

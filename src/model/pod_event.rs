@@ -1,6 +1,6 @@
-//! Events as a recorder knows them. Starting a Pod makes four, and in a large cluster hardly any is
-//! read. So an Event about a Pod travels and is stored in this form, and the API's type is built
-//! for each reader.
+//! Events in a compact form. Starting a Pod makes four, and in a large cluster hardly any of them
+//! is read. So an Event about a Pod is sent and stored in this form, and the API's type is built on
+//! demand.
 
 use std::fmt::Write;
 use std::sync::Arc;
@@ -149,8 +149,7 @@ impl StoredPodEvent {
 pub fn event_name(object: &str, nanos: i64) -> String {
     let mut name = String::with_capacity(object.len() + 17);
     name.push_str(object);
-    // Writing to a String cannot fail.
-    write!(name, ".{nanos:x}").unwrap_or_default();
+    write!(name, ".{nanos:x}").expect("writing to a String cannot fail");
     name
 }
 

@@ -205,9 +205,9 @@ fn pod_level(
     spec: &PodSpec,
     list: impl Fn(Option<&ResourceRequirements>) -> Resources,
 ) -> Vec<(String, i64)> {
-    let (Some(resources), amounts) = (&spec.resources, list(spec.resources.as_ref())) else {
-        return Vec::new();
-    };
+    let Some(resources) = &spec.resources else { return Vec::new() };
+
+    let amounts = list(Some(resources));
     let named: Vec<&String> = [&resources.requests, &resources.limits]
         .into_iter()
         .flatten()

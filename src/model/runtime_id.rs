@@ -14,8 +14,7 @@ pub fn hexadecimal(number: u64) -> String {
         mixed ^ (mixed >> 31)
     };
     let mut digits = String::with_capacity(64);
-    // Writing to a String cannot fail.
     write!(digits, "{:016x}{:016x}{:016x}{:016x}", word(), word(), word(), word())
-        .unwrap_or_default();
+        .expect("writing to a String cannot fail");
     digits
 }

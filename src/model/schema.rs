@@ -55,7 +55,9 @@ macro_rules! all_types {
             $(let _: Schema = generator.subschema_for::<$type>();)+
             $(let _: Schema = generator.subschema_for::<$other>();)+
             let mut definitions = generator.take_definitions(false);
-            definitions.iter_mut().for_each(|(name, schema)| add_values(name, schema));
+            for (name, schema) in &mut definitions {
+                add_values(name, schema);
+            }
             definitions
         }
     };
@@ -95,7 +97,9 @@ fn root<T: JsonSchema>() -> Value {
     let mut root: Value = SchemaGenerator::default().into_root_schema_for::<T>().into();
     add_values(&T::schema_name(), &mut root);
     let inner = root.get_mut("$defs").and_then(Value::as_object_mut);
-    inner.into_iter().flatten().for_each(|(name, schema)| add_values(name, schema));
+    for (name, schema) in inner.into_iter().flatten() {
+        add_values(name, schema);
+    }
     root
 }
 

@@ -10,15 +10,16 @@ pub fn closest<'c>(typed: &str, candidates: impl IntoIterator<Item = &'c str>) -
     let ranked = candidates
         .into_iter()
         .map(|candidate| (edit_distance(&typed, &candidate.to_lowercase()), candidate));
-    let best = ranked.min_by_key(|&(edits, _)| edits)?;
-    (best.0 <= edits_max).then_some(best.1)
+    let (edits, best) = ranked.min_by_key(|&(edits, _)| edits)?;
+    (edits <= edits_max).then_some(best)
 }
 
 /// Optimal string alignment distance: substitutions, insertions, deletions and adjacent
 /// transpositions.
 #[must_use]
 pub fn edit_distance(one: &str, other: &str) -> usize {
-    let (one, other): (Vec<char>, Vec<char>) = (one.chars().collect(), other.chars().collect());
+    let one: Vec<char> = one.chars().collect();
+    let other: Vec<char> = other.chars().collect();
     let mut second_previous_row = vec![0; other.len() + 1];
     let mut previous_row: Vec<usize> = (0..=other.len()).collect();
 

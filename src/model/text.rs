@@ -10,7 +10,7 @@ pub enum Encoding {
     Utf16BigEndian,
 }
 
-/// Bytes that are no text. The message begins with `LINE:COLUMN`, to follow the name of a file.
+/// Bytes that are not valid text. The message begins with `LINE:COLUMN`, to follow a file name.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}:{}: {problem}; save it as UTF-8", .place.line, .place.column)]
 pub struct NotText {

@@ -76,16 +76,13 @@ fn write_hunk(edits: &[(Edit, &str)], from: usize, to: usize, text: &mut String)
 /// The edit script from the longest common subsequence.
 fn lcs_edits<'a>(old: &'a [String], new: &'a [String]) -> Vec<(Edit, &'a str)> {
     let prefix = old.iter().zip(new).take_while(|(one, other)| one == other).count();
-    let rest = (&old[prefix..], &new[prefix..]);
-    let suffix = rest
-        .0
-        .iter()
-        .rev()
-        .zip(rest.1.iter().rev())
-        .take_while(|(one, other)| one == other)
-        .count();
-    let old_middle = &rest.0[..rest.0.len() - suffix];
-    let new_middle = &rest.1[..rest.1.len() - suffix];
+    let old_rest = &old[prefix..];
+    let new_rest = &new[prefix..];
+    let from_end = old_rest.iter().rev().zip(new_rest.iter().rev());
+    let suffix = from_end.take_while(|(one, other)| one == other).count();
+    let old_middle = &old_rest[..old_rest.len() - suffix];
+    let new_middle = &new_rest[..new_rest.len() - suffix];
+
     let unchanged = |lines: &'a [String]| lines.iter().map(|line| (Edit::Unchanged, line.as_str()));
     let mut edits: Vec<_> = unchanged(&old[..prefix]).collect();
     diff_middle(old_middle, new_middle, &mut edits);
@@ -105,12 +102,14 @@ fn diff_middle<'a>(old: &'a [String], new: &'a [String], edits: &mut Vec<(Edit, 
             };
         }
     }
+
     let mut i = 0;
     let mut j = 0;
     while i < old.len() || j < new.len() {
         if i < old.len() && j < new.len() && old[i] == new[j] {
             edits.push((Edit::Unchanged, &old[i]));
-            (i, j) = (i + 1, j + 1);
+            i += 1;
+            j += 1;
         } else if i < old.len() && (j == new.len() || common[i + 1][j] >= common[i][j + 1]) {
             edits.push((Edit::Removed, &old[i]));
             i += 1;
@@ -174,17 +173,22 @@ impl<'a> Matcher<'a> {
                 let run = j.checked_sub(1).and_then(|before| runs.get(&before)).unwrap_or(&0) + 1;
                 next.insert(j, run);
                 if run > length {
-                    (at_old, at_new, length) = (i + 1 - run, j + 1 - run, run);
+                    at_old = i + 1 - run;
+                    at_new = j + 1 - run;
+                    length = run;
                 }
             }
             runs = next;
         }
+
         // Extend the match at both ends over lines too frequent to be indexed.
         while at_old > old.start
             && at_new > new.start
             && self.old[at_old - 1] == self.new[at_new - 1]
         {
-            (at_old, at_new, length) = (at_old - 1, at_new - 1, length + 1);
+            at_old -= 1;
+            at_new -= 1;
+            length += 1;
         }
         while at_old + length < old.end
             && at_new + length < new.end

@@ -22,8 +22,9 @@ const TYPE_KEY: &str = "\0type";
 const JSON_PATCH: &str = "JSONPatch";
 
 /// `Object{`, `Object.spec.template{`, `JSONPatch{`.
-static LITERALS: LazyLock<Option<Regex>> =
-    LazyLock::new(|| Regex::new(r"\b(Object(?:\.[A-Za-z_]\w*)*|JSONPatch)\s*\{").ok());
+static LITERALS: LazyLock<Regex> = LazyLock::new(|| {
+    Regex::new(r"\b(Object(?:\.[A-Za-z_]\w*)*|JSONPatch)\s*\{").expect("the pattern is valid")
+});
 
 struct LiteralType(Type);
 
@@ -50,7 +51,7 @@ impl StructType for LiteralType {
 
 /// Builds an environment with the struct types that `source` uses; `None` if it uses none.
 pub(super) fn declare(source: &str, env: impl FnOnce() -> Env) -> Option<Arc<Env>> {
-    let found = LITERALS.as_ref()?.captures_iter(source);
+    let found = LITERALS.captures_iter(source);
     let names: BTreeSet<String> = found.map(|one| one[1].to_owned()).collect();
     if names.is_empty() {
         return None;
@@ -111,7 +112,9 @@ fn check_type_names(value: &Value, expected: &str, errors: &mut Vec<String>) {
     match value {
         Value::Object(fields) => {
             let Some(type_) = fields.get(TYPE_KEY).and_then(Value::as_str) else {
-                fields.values().for_each(|value| check_type_names(value, expected, errors));
+                for value in fields.values() {
+                    check_type_names(value, expected, errors);
+                }
                 return;
             };
 
@@ -126,7 +129,9 @@ fn check_type_names(value: &Value, expected: &str, errors: &mut Vec<String>) {
             }
         }
         Value::Array(items) => {
-            items.iter().for_each(|item| check_type_names(item, expected, errors))
+            for item in items {
+                check_type_names(item, expected, errors);
+            }
         }
         _ => {}
     }

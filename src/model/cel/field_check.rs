@@ -86,9 +86,9 @@ impl Checker<'_> {
                 if select.test { StaticType::Unknown } else { field }
             }
             Expr::Call(call) => {
-                call.target.iter().for_each(|target| {
+                if let Some(target) = &call.target {
                     self.infer(target);
-                });
+                }
                 let arg_types: Vec<StaticType> =
                     call.args.iter().map(|one| self.infer(one)).collect();
                 match (call.func_name.as_str(), &arg_types[..]) {
@@ -118,9 +118,9 @@ impl Checker<'_> {
                 StaticType::Unknown
             }
             Expr::List(list) => {
-                list.elements.iter().for_each(|one| {
-                    self.infer(one);
-                });
+                for element in &list.elements {
+                    self.infer(element);
+                }
                 StaticType::Unknown
             }
             Expr::Map(map) => {

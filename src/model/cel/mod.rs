@@ -41,7 +41,7 @@ fn environment() -> Env {
 pub struct Scope {
     variables: Vec<(String, Arc<dyn Val>)>,
     /// Backs the `authorizer` variable; the value is `authorizer.requestResource`.
-    authorizer_state: Option<(authorizer::CelAuthorizer, Value)>,
+    authorizer: Option<(authorizer::CelAuthorizer, Value)>,
 }
 
 impl Scope {
@@ -70,8 +70,8 @@ impl Scope {
 
     /// Adds the `authorizer` variable; `resource` is the target of the request.
     #[must_use]
-    pub fn with_authorizer(self, authorizer_state: &CelAuthorizer, resource: Value) -> Self {
-        Self { authorizer_state: Some((authorizer_state.clone(), resource)), ..self }
+    pub fn with_authorizer(self, authorizer: &CelAuthorizer, resource: Value) -> Self {
+        Self { authorizer: Some((authorizer.clone(), resource)), ..self }
     }
 
     fn add_variables(&self, context: &mut Context<'_, '_>) {
@@ -144,8 +144,8 @@ fn format_parse_errors(errors: &impl std::fmt::Display) -> String {
 
 fn build_context(scope: &Scope, env: Arc<Env>) -> Result<Context<'static, 'static>, String> {
     let mut context = Context::with_env(env);
-    if let Some((authorizer_state, resource)) = &scope.authorizer_state {
-        authorizer_state.declare(&mut context, resource)?;
+    if let Some((authorizer, resource)) = &scope.authorizer {
+        authorizer.declare(&mut context, resource)?;
     }
     scope.add_variables(&mut context);
     Ok(context)

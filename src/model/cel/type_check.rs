@@ -178,14 +178,15 @@ impl Checker<'_> {
                 format!("list({})", common_type(&types))
             }
             Expr::Map(map) => {
-                let mut types = (Vec::new(), Vec::new());
+                let mut key_types = Vec::new();
+                let mut value_types = Vec::new();
                 for entry in &map.entries {
                     if let EntryExpr::MapEntry(entry) = &entry.expr {
-                        types.0.push(self.infer(&entry.key));
-                        types.1.push(self.infer(&entry.value));
+                        key_types.push(self.infer(&entry.key));
+                        value_types.push(self.infer(&entry.value));
                     }
                 }
-                format!("map({}, {})", common_type(&types.0), common_type(&types.1))
+                format!("map({}, {})", common_type(&key_types), common_type(&value_types))
             }
             _ => DYN.to_owned(),
         }

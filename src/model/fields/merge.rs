@@ -100,7 +100,9 @@ fn merge_lists(live: &[Value], applied: &[Value], schema: MergeSchema<'_>) -> Ve
             if live_item == applied_item {
                 done.insert(live_item);
                 merged.extend(pair(live_item));
-                (left, right, next) = (left + 1, right + 1, common.pop_front());
+                left += 1;
+                right += 1;
+                next = common.pop_front();
                 continue;
             }
             if applied_by_key.contains_key(live_item) && next.is_some_and(|next| next != live_item)

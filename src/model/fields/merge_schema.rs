@@ -203,7 +203,9 @@ impl<'s> MergeSchema<'s> {
             }
             Value::Array(items) if self.is_associative() => {
                 let item_schema = self.elements();
-                items.iter_mut().for_each(|item| item_schema.fill_zero_values(item));
+                for item in items {
+                    item_schema.fill_zero_values(item);
+                }
             }
             _ => {}
         }

@@ -11,37 +11,39 @@ use super::set::FieldSet;
 pub fn remove(value: &Value, to_remove: &FieldSet, schema: MergeSchema<'_>) -> Value {
     match value {
         Value::Object(map) if !schema.is_atomic_map() => {
-            let remaining =
-                map.iter().filter(|(name, _)| !to_remove.has_member(&PathElement::field(*name)));
-            let remaining = remaining.map(|(name, value)| {
-                let below = to_remove.child_set(&PathElement::field(name));
-                (
-                    name.clone(),
-                    below.map_or_else(
-                        || value.clone(),
-                        |below| remove(value, below, schema.field(name)),
-                    ),
-                )
-            });
-            Value::Object(remaining.collect::<Map<_, _>>())
+            let mut remaining = Map::new();
+            for (name, value) in map {
+                let kept =
+                    remainder(value, &PathElement::field(name), to_remove, schema.field(name));
+                remaining.extend(kept.map(|kept| (name.clone(), kept)));
+            }
+            Value::Object(remaining)
         }
         Value::Array(items) if schema.is_associative() => {
-            let remaining =
-                items.iter().filter_map(|item| {
-                    let Ok(element) = schema.path_element(item) else { return Some(item.clone()) };
-                    if to_remove.has_member(&element) {
-                        return None;
-                    }
-                    let below = to_remove.child_set(&element);
-                    Some(below.map_or_else(
-                        || item.clone(),
-                        |below| remove(item, below, schema.elements()),
-                    ))
-                });
+            let remaining = items.iter().filter_map(|item| match schema.path_element(item) {
+                Ok(element) => remainder(item, &element, to_remove, schema.elements()),
+                Err(_) => Some(item.clone()),
+            });
             Value::Array(remaining.collect())
         }
         other => other.clone(),
     }
+}
+
+/// What is left of the child at `element`; `None` if it is removed as a whole.
+fn remainder(
+    child: &Value,
+    element: &PathElement,
+    to_remove: &FieldSet,
+    schema: MergeSchema<'_>,
+) -> Option<Value> {
+    if to_remove.has_member(element) {
+        return None;
+    }
+    Some(match to_remove.child_set(element) {
+        Some(below) => remove(child, below, schema),
+        None => child.clone(),
+    })
 }
 
 impl FieldSet {

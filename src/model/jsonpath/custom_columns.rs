@@ -1,5 +1,6 @@
-//! `-o
-//! custom-columns=NAME:.metadata.name,NODE:.spec.nodeName` (`kubectl/pkg/cmd/get/customcolumn.go`).
+//! `-o custom-columns=NAME:.metadata.name,NODE:.spec.nodeName`.
+//!
+//! Source: `kubectl/pkg/cmd/get/customcolumn.go`.
 
 use serde_json::Value;
 

@@ -45,7 +45,9 @@ fn range_ends(parts: &[Part]) -> Vec<Option<usize>> {
         match steps.iter().rfind(|step| matches!(step, Step::Identifier(_))) {
             Some(Step::Identifier(word)) if word == "range" => open.push(at),
             Some(Step::Identifier(word)) if word == "end" => {
-                open.pop().into_iter().for_each(|it| ends[it] = Some(at))
+                if let Some(start) = open.pop() {
+                    ends[start] = Some(at);
+                }
             }
             _ => {}
         }
@@ -212,19 +214,25 @@ fn slice_array(value: Cow<'_, Value>, slice: Slice) -> Result<Values<'_>, ErrorM
 
     let out_of_bounds =
         |index: i64| Err(format!("array index out of bounds: index {index}, length {length}"));
-    match () {
-        () if from == to => Ok(Vec::new()),
-        () if !(0..length).contains(&from) => out_of_bounds(from),
-        () if !(0..=length).contains(&to) => out_of_bounds(to - 1),
-        () if from > to => Err(format!("starting index {from} is greater than ending index {to}")),
-        () if step <= 0 => Err("step must be > 0".into()),
-        () => {
-            let count = usize::try_from(to - from).unwrap_or_default();
-            let skipped = usize::try_from(from).unwrap_or_default();
-            let step = usize::try_from(step).unwrap_or(1);
-            Ok(children(value).into_iter().skip(skipped).take(count).step_by(step).collect())
-        }
+    if from == to {
+        return Ok(Vec::new());
     }
+    if !(0..length).contains(&from) {
+        return out_of_bounds(from);
+    }
+    if !(0..=length).contains(&to) {
+        return out_of_bounds(to - 1);
+    }
+    if from > to {
+        return Err(format!("starting index {from} is greater than ending index {to}"));
+    }
+    if step <= 0 {
+        return Err("step must be > 0".into());
+    }
+
+    // Both bounds are within the array by now.
+    let selected = children(value).into_iter().take(to as usize).skip(from as usize);
+    Ok(selected.step_by(usize::try_from(step).unwrap_or(usize::MAX)).collect())
 }
 
 fn filter_array(
@@ -279,7 +287,6 @@ fn eval_comparison(
 
 /// Go's template comparison: both sides must have the same basic type, and booleans are unordered.
 fn compare(left: &Value, right: &Value, is_ordered: bool) -> Result<Ordering, ErrorMessage> {
-    let mixed = || Err("incompatible types for comparison".to_owned());
     match (left, right) {
         (Value::String(left), Value::String(right)) => Ok(left.cmp(right)),
         (Value::Number(left), Value::Number(right)) if left.is_f64() == right.is_f64() => {
@@ -294,7 +301,7 @@ fn compare(left: &Value, right: &Value, is_ordered: bool) -> Result<Ordering, Er
         | (_, Value::Null | Value::Array(_) | Value::Object(_)) => {
             Err("invalid type for comparison".into())
         }
-        _ => mixed(),
+        _ => Err("incompatible types for comparison".into()),
     }
 }
 

@@ -22,13 +22,19 @@ pub(super) fn visit(object: &mut Object, visitor: &mut impl Visitor) {
     metadata(object.meta_mut(), visitor);
     match object {
         Object::Deployment(one) => {
-            Arc::make_mut(one).status.iter_mut().for_each(|it| deployment_status(it, visitor))
+            if let Some(status) = &mut Arc::make_mut(one).status {
+                deployment_status(status, visitor);
+            }
         }
         Object::ReplicaSet(one) => {
-            Arc::make_mut(one).status.iter_mut().for_each(|it| replica_set_status(it, visitor))
+            if let Some(status) = &mut Arc::make_mut(one).status {
+                replica_set_status(status, visitor);
+            }
         }
         Object::Lease(one) => {
-            Arc::make_mut(one).spec.iter_mut().for_each(|it| lease_spec(it, visitor))
+            if let Some(spec) = &mut Arc::make_mut(one).spec {
+                lease_spec(spec, visitor);
+            }
         }
         Object::Event(one) => event(Arc::make_mut(one), visitor),
         Object::Node(one) => node(Arc::make_mut(one), visitor),
@@ -49,7 +55,9 @@ fn metadata(meta: &mut ObjectMeta, visitor: &mut impl Visitor) {
     );
     times([&mut meta.creation_timestamp, &mut meta.deletion_timestamp], visitor);
     for map in [&mut meta.labels, &mut meta.annotations].into_iter().flatten() {
-        map.values_mut().for_each(|value| visitor.text(value));
+        for value in map.values_mut() {
+            visitor.text(value);
+        }
     }
     for owner in meta.owner_references.iter_mut().flatten() {
         visitor.text(&mut owner.name);
@@ -107,40 +115,53 @@ fn event(event: &mut Event, visitor: &mut impl Visitor) {
 
 fn node(node: &mut Node, visitor: &mut impl Visitor) {
     if let Some(spec) = &mut node.spec {
-        spec.pod_cidr
-            .iter_mut()
-            .chain(spec.pod_cidrs.iter_mut().flatten())
-            .for_each(|range| visitor.text(range));
-        spec.taints.iter_mut().flatten().for_each(|taint| times([&mut taint.time_added], visitor));
+        for range in spec.pod_cidr.iter_mut().chain(spec.pod_cidrs.iter_mut().flatten()) {
+            visitor.text(range);
+        }
+        for taint in spec.taints.iter_mut().flatten() {
+            times([&mut taint.time_added], visitor);
+        }
     }
 
     let Some(status) = &mut node.status else { return };
-    status.addresses.iter_mut().flatten().for_each(|address| visitor.text(&mut address.address));
+    for address in status.addresses.iter_mut().flatten() {
+        visitor.text(&mut address.address);
+    }
     for condition in status.conditions.iter_mut().flatten() {
         times([&mut condition.last_heartbeat_time, &mut condition.last_transition_time], visitor);
     }
     for image in status.images.iter_mut().flatten() {
-        image.names.iter_mut().flatten().for_each(|name| visitor.text(name));
+        for name in image.names.iter_mut().flatten() {
+            visitor.text(name);
+        }
     }
     if let Some(info) = &mut status.node_info {
-        [&mut info.boot_id, &mut info.machine_id, &mut info.system_uuid]
-            .into_iter()
-            .for_each(|id| visitor.text(id));
+        for id in [&mut info.boot_id, &mut info.machine_id, &mut info.system_uuid] {
+            visitor.text(id);
+        }
     }
 }
 
 fn texts<const N: usize>(fields: [&mut Option<String>; N], visitor: &mut impl Visitor) {
-    fields.into_iter().flatten().for_each(|text| visitor.text(text));
+    for text in fields.into_iter().flatten() {
+        visitor.text(text);
+    }
 }
 
 fn times<const N: usize>(fields: [&mut Option<Time>; N], visitor: &mut impl Visitor) {
-    fields.into_iter().flatten().for_each(|time| visitor.time(&mut time.0));
+    for time in fields.into_iter().flatten() {
+        visitor.time(&mut time.0);
+    }
 }
 
 fn micro_times<const N: usize>(fields: [&mut Option<MicroTime>; N], visitor: &mut impl Visitor) {
-    fields.into_iter().flatten().for_each(|time| visitor.time(&mut time.0));
+    for time in fields.into_iter().flatten() {
+        visitor.time(&mut time.0);
+    }
 }
 
 fn counts<const N: usize>(fields: [&mut Option<i32>; N], visitor: &mut impl Visitor) {
-    fields.into_iter().flatten().for_each(|count| visitor.count(count));
+    for count in fields.into_iter().flatten() {
+        visitor.count(count);
+    }
 }

@@ -21,11 +21,11 @@ use crate::{Kind, Meta, Object};
 use template::Template;
 use values::Values;
 
-/// The packer forgets its templates when it has so many groups.
+/// The packer forgets its templates when it has this many groups.
 const GROUPS_MAX: usize = 512;
 /// A group keeps the templates that were made last.
 const GROUP_LENGTH_MAX: usize = 4;
-/// A template is replaced after so many uses, because newer objects resemble each other more.
+/// A template is replaced after this many uses, because newer objects resemble each other more.
 const USES_MAX: u32 = 512;
 
 #[derive(Clone, Debug)]

@@ -63,12 +63,16 @@ impl Template {
         let mut values = Values::default();
         while !differences.is_empty() {
             let [equal, prefix, length] = std::array::from_fn(|_| read_number(&mut differences));
-            own.by_ref().take(equal).for_each(|value| values.push(value));
+            for value in own.by_ref().take(equal) {
+                values.push(value);
+            }
             values
                 .push(&own.next().expect("the differences were made with this template")[..prefix]);
             values.extend_last(differences.split_off(..length).expect("a record is whole"));
         }
-        own.for_each(|value| values.push(value));
+        for value in own {
+            values.push(value);
+        }
 
         let mut object = self.emptied.clone();
         fields::visit(&mut object, &mut Restorer(values.iter()));

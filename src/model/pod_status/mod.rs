@@ -186,16 +186,6 @@ impl LazyPodStatus {
             _ => Arc::clone(this),
         }
     }
-
-    #[deprecated(note = "use `to_api`")]
-    #[expect(
-        clippy::should_implement_trait,
-        reason = "`Pod::status` used to hold the API's type, which callers cloned"
-    )]
-    #[must_use]
-    pub fn clone(&self) -> PodStatus {
-        self.to_api().into_owned()
-    }
 }
 
 impl Deref for LazyPodStatus {

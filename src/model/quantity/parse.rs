@@ -157,7 +157,10 @@ fn parse_digits(parts: &Parts<'_>) -> (i128, i32, bool) {
         // 2⁶⁰ times a billion must still fit, else binary suffixes would overflow.
         match digits.checked_mul(10).filter(|&next| dropped == 0 && next < i128::MAX / 2) {
             Some(next) => digits = next + digit,
-            None => (dropped, is_inexact) = (dropped + 1, is_inexact || digit != 0),
+            None => {
+                dropped += 1;
+                is_inexact |= digit != 0;
+            }
         }
     }
     (digits, dropped, is_inexact)

@@ -22,7 +22,7 @@ const ALIASED_MAX: usize = 100_000;
 /// any object and fits on the stack.
 const DEPTH_MAX: usize = 128;
 
-/// A file that is full of tags is reported with its first ones.
+/// Only this many losses are reported, since a file may be full of tags.
 const LOSSES_MAX: usize = 20;
 
 /// A value under construction.
@@ -30,7 +30,7 @@ const LOSSES_MAX: usize = 20;
 struct Node {
     value: Value,
     spans: Spans,
-    /// Of the subtree, including its root.
+    /// The size of the subtree, including its root.
     size: Size,
     /// An unquoted `<<`.
     is_merge: bool,
@@ -84,21 +84,17 @@ impl<'t, 'r> Builder<'t, 'r> {
         let options =
             granit_parser::options! { emit_comments: false, emit_unresolved_aliases: true };
         let parser = Parser::new_from_str_with_options(text, options);
-        let anchors = BTreeMap::new();
-        let duplicates = Vec::new();
-        let path = Vec::new();
-        let open = Vec::new();
         let mut builder = Self {
             reader,
             parser,
             text,
             start,
-            anchors,
-            duplicates,
+            anchors: BTreeMap::new(),
+            duplicates: Vec::new(),
             decoded: 0,
             aliased: 0,
-            path,
-            open,
+            path: Vec::new(),
+            open: Vec::new(),
         };
 
         let Some(root) = builder.root()? else { return Ok(None) };
@@ -164,14 +160,14 @@ impl<'t, 'r> Builder<'t, 'r> {
                 let scalar = resolve::scalar(&text, style, tag.as_deref());
                 let resolve::Scalar { value, loss } =
                     scalar.map_err(|message| ReadError::yaml(span.start, message))?;
-                self.note(loss, &marked);
+                self.record_loss(loss, &marked);
 
                 let is_merge = style == ScalarStyle::Plain && text == "<<";
                 let size = Size::of_one_value(text.len());
                 (Node { value, spans: Spans::new(span, Children::None), size, is_merge }, anchor)
             }
             Event::SequenceStart(style, anchor, tag) => {
-                self.note(tag.and_then(|tag| resolve::ignored_unless("seq", &tag)), &marked);
+                self.record_loss(tag.and_then(|tag| resolve::ignored_unless("seq", &tag)), &marked);
                 self.open.push(if style == StructureStyle::Flow {
                     Collection::FlowSequence
                 } else {
@@ -180,7 +176,7 @@ impl<'t, 'r> Builder<'t, 'r> {
                 (self.sequence(span)?, anchor)
             }
             Event::MappingStart(style, anchor, tag) => {
-                self.note(tag.and_then(|tag| resolve::ignored_unless("map", &tag)), &marked);
+                self.record_loss(tag.and_then(|tag| resolve::ignored_unless("map", &tag)), &marked);
                 self.open.push(if style == StructureStyle::Flow {
                     Collection::FlowMapping
                 } else {
@@ -204,7 +200,7 @@ impl<'t, 'r> Builder<'t, 'r> {
         Ok(node)
     }
 
-    fn note(&mut self, loss: Option<LossKind>, marked: &Marked) {
+    fn record_loss(&mut self, loss: Option<LossKind>, marked: &Marked) {
         if let Some(kind) = loss
             && self.reader.losses.len() < LOSSES_MAX
         {
@@ -431,8 +427,8 @@ fn merge(
         (value, children) => vec![(value, Spans::new(node.spans.value, children))],
     };
 
-    for source in sources {
-        let (Value::Object(pairs), Children::Mapping(pair_spans)) = (source.0, source.1.children)
+    for (value, source_spans) in sources {
+        let (Value::Object(pairs), Children::Mapping(pair_spans)) = (value, source_spans.children)
         else {
             let message = "yaml: map merge requires map or sequence of maps as the value";
             return Err(ReadError::yaml(place, message));

@@ -153,9 +153,8 @@ impl ScanFailure<'_> {
     fn next_token_line(&self) -> usize {
         let is_token =
             |line: &str| !line.trim_start().is_empty() && !line.trim_start().starts_with('#');
-        let following = self.text.lines().enumerate().skip(self.line + 1);
+        let mut following = self.text.lines().enumerate().skip(self.line + 1);
         following
-            .into_iter()
             .find(|(_, line)| is_token(line))
             .map_or_else(|| self.end_line(), |(number, _)| number)
     }

@@ -121,15 +121,14 @@ impl Highlighter<'_> {
 
     fn plain(&mut self, rest: &str) {
         let in_flow = self.depth > 0;
-        let cut = rest.char_indices().position(|(at, ch)| {
+        let cut = rest.char_indices().find(|&(at, ch)| {
             let after = rest[at + ch.len_utf8()..].chars().next();
             let ends = after.is_none_or(char::is_whitespace)
                 || in_flow && after.is_some_and(|c| ",[]{}".contains(c));
             let comment = ch == '#' && rest[..at].ends_with(char::is_whitespace);
             ch == ':' && ends || comment || in_flow && ",[]{}".contains(ch)
         });
-        let stop =
-            cut.and_then(|index| rest.char_indices().nth(index)).map_or(rest.len(), |(at, _)| at);
+        let stop = cut.map_or(rest.len(), |(at, _)| at);
 
         let word = rest[..stop].trim_end();
         let class = match word {

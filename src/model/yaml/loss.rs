@@ -1,11 +1,11 @@
-//! What a text says, and kubectl drops without a word.
+//! Information in a YAML text that kubectl silently drops.
 
 use super::span::Place;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Loss {
     pub file: String,
-    /// Of the tag.
+    /// The position of the tag.
     pub place: Place,
     pub kind: LossKind,
 }

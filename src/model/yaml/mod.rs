@@ -66,8 +66,8 @@ pub fn read(file: &str, text: &str) -> Result<Vec<Document>, ReadError> {
     Reader::default().read(file, text)
 }
 
-/// Reads texts like [`read`], and tells what that loses. All texts of one reader share the
-/// [limits](crate::limits) of one.
+/// Reads texts like [`read`], and records each [`Loss`]. The [limits](crate::limits) apply to all
+/// texts of one reader together.
 #[derive(Clone, Debug, Default)]
 pub struct Reader {
     budget: Budget,

@@ -72,7 +72,8 @@ fn named(name: &CelString<'_>) -> CelOptional<'static> {
 }
 
 fn validate(format: &Format, text: &CelString<'_>) -> CelOptional<'static> {
-    let errors = RULES.get(format.0).map(|(_, _, check)| check(text.inner())).unwrap_or_default();
+    let (_, _, check) = RULES[format.0];
+    let errors = check(text.inner());
     if errors.is_empty() {
         return CelOptional::none();
     }
@@ -84,8 +85,9 @@ fn require(is_valid: bool, message: &str) -> Vec<String> {
 }
 
 fn is_uuid(text: &str) -> bool {
-    static UUID: LazyLock<Option<Regex>> = LazyLock::new(|| {
-        Regex::new("(?i)^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$").ok()
+    static UUID: LazyLock<Regex> = LazyLock::new(|| {
+        Regex::new("(?i)^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$")
+            .expect("the pattern is valid")
     });
-    UUID.as_ref().is_some_and(|uuid| uuid.is_match(text))
+    UUID.is_match(text)
 }

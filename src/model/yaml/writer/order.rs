@@ -4,7 +4,8 @@
 use std::cmp::Ordering;
 
 pub(super) fn compare(one: &str, other: &str) -> Ordering {
-    let (one, other): (Vec<char>, Vec<char>) = (one.chars().collect(), other.chars().collect());
+    let one: Vec<char> = one.chars().collect();
+    let other: Vec<char> = other.chars().collect();
     let Some(at) = one.iter().zip(&other).position(|(a, b)| a != b) else {
         return one.len().cmp(&other.len());
     };
