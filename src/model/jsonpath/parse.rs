@@ -241,7 +241,8 @@ fn slice(text: &str) -> Result<Slice, ErrorMessage> {
 
     let from = number(0)?;
     let is_index = parts.len() == 1;
-    let to = if is_index { Some(from.unwrap_or(0) + 1) } else { number(1)? };
+    // The sum wraps as in Go; evaluation then finds `from` out of bounds.
+    let to = if is_index { Some(from.unwrap_or(0).wrapping_add(1)) } else { number(1)? };
     Ok(Slice { from, to, is_index, step: number(2)? })
 }
 

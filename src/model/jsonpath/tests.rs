@@ -130,3 +130,9 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn the_largest_index_is_out_of_bounds() {
+    let message = render("{.data.list[9223372036854775807]}");
+    assert_eq!(message, "array index out of bounds: index 9223372036854775807, length 3");
+}
