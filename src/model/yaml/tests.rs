@@ -268,3 +268,19 @@ fn what_is_nested_too_deep_is_refused() {
     let error = read("f", &block).unwrap_err();
     assert_eq!(error.message, "error converting YAML to JSON: yaml: exceeded max depth of 128");
 }
+
+#[test]
+fn keys_without_a_consistent_order_are_written() {
+    for count in [30_u32, 100, 300, 1_000] {
+        let hashes =
+            (0..count).map(|n| format!("{:x}", podlab_engine::fnv::hash_32a(&n.to_be_bytes())));
+        let value: Value = hashes.map(|key| (key, 1)).collect();
+        assert_eq!(values(&write(&value)), [value]);
+    }
+}
+
+#[test]
+fn many_keys_are_in_natural_order() {
+    let value: Value = (0..100).map(|n| (format!("k{n}"), 1)).collect();
+    assert_eq!(write(&value), (0..100).map(|n| format!("k{n}: 1\n")).collect::<String>());
+}

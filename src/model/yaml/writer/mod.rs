@@ -105,7 +105,7 @@ impl Writer {
 
     fn mapping(&mut self, pairs: &Map<String, Value>, indent: usize) {
         let mut sorted: Vec<_> = pairs.iter().collect();
-        sorted.sort_by(|one, other| order::compare(one.0, other.0));
+        order::sort(&mut sorted);
 
         for (index, (key, value)) in sorted.into_iter().enumerate() {
             if index > 0 {

@@ -3,7 +3,43 @@
 
 use std::cmp::Ordering;
 
-pub(super) fn compare(one: &str, other: &str) -> Ordering {
+use serde_json::Value;
+
+type Entry<'v> = (&'v String, &'v Value);
+
+/// Slices up to this length are sorted by insertion.
+const INSERTION_MAX: usize = 20;
+
+/// A stable merge sort. The order has cycles (`2` < `10` < `1a` < `2`), on which the sorts of the
+/// standard library may panic.
+pub(super) fn sort(entries: &mut [Entry<'_>]) {
+    let is_before = |one: &Entry<'_>, other: &Entry<'_>| compare(one.0, other.0).is_lt();
+    if entries.len() <= INSERTION_MAX {
+        for unsorted in 1..entries.len() {
+            let mut at = unsorted;
+            while at > 0 && is_before(&entries[at], &entries[at - 1]) {
+                entries.swap(at, at - 1);
+                at -= 1;
+            }
+        }
+        return;
+    }
+
+    let mut halves = entries.to_vec();
+    let (left, right) = halves.split_at_mut(entries.len() / 2);
+    sort(left);
+    sort(right);
+
+    let mut left = left.iter().peekable();
+    let mut right = right.iter().peekable();
+    for entry in entries {
+        let from_right =
+            right.next_if(|next| left.peek().is_none_or(|first| is_before(next, first)));
+        *entry = *from_right.or_else(|| left.next()).expect("the halves hold every entry");
+    }
+}
+
+fn compare(one: &str, other: &str) -> Ordering {
     let one: Vec<char> = one.chars().collect();
     let other: Vec<char> = other.chars().collect();
     let Some(at) = one.iter().zip(&other).position(|(a, b)| a != b) else {
