@@ -284,3 +284,23 @@ fn many_keys_are_in_natural_order() {
     let value: Value = (0..100).map(|n| (format!("k{n}"), 1)).collect();
     assert_eq!(write(&value), (0..100).map(|n| format!("k{n}: 1\n")).collect::<String>());
 }
+
+/// Compared with `kubectl label --local -o yaml` of v1.34.
+#[test]
+fn only_valid_timestamps_are_quoted() {
+    for text in
+        ["2001-1-2", "2001-01-02T03:04:05Z", "2001-01-02T03:04:05+01:00", "2001-01-02 03:04:05.5"]
+    {
+        assert_eq!(write(&json!(text)), format!("\"{text}\"\n"));
+    }
+    for text in [
+        "2001-13-45",
+        "2001-02-30",
+        "2001-01-02T03:04:05",
+        "2001-01-02 03:04",
+        "2001-01-02 03:04:05 x",
+        "2001-01-02T24:00:00Z",
+    ] {
+        assert_eq!(write(&json!(text)), format!("{text}\n"));
+    }
+}

@@ -1,5 +1,10 @@
 //! Writing of YAML strings: plain, quoted or block style, chosen by libyaml's rules.
 
+use std::sync::LazyLock;
+
+use jiff::civil::Date;
+use regex::Regex;
+
 use super::Writer;
 use crate::yaml::resolve;
 
@@ -138,32 +143,23 @@ fn resolves_to_string(text: &str) -> bool {
     !(is_word || is_float_word || resolve::is_number(text) || is_timestamp(text) || is_base60(text))
 }
 
-/// `2001-1-2T3:4:5`, `2001-01-02 03:04:05`, `2001-01-02`: what goyaml's `parseTimestamp` takes.
+/// Whether goyaml's `parseTimestamp` accepts the text: a date that exists, alone, or with `T`, a
+/// time and a zone, or with a space and a time.
 fn is_timestamp(text: &str) -> bool {
-    let digits = |part: &str| part.bytes().take_while(u8::is_ascii_digit).count();
-    let mut parts = text.splitn(3, '-');
-    let (Some(year), Some(month), Some(rest)) = (parts.next(), parts.next(), parts.next()) else {
-        return false;
-    };
-    if year.len() != 4
-        || digits(year) != 4
-        || !matches!(month.len(), 1 | 2)
-        || digits(month) != month.len()
-    {
-        return false;
-    }
+    static TIMESTAMP: LazyLock<Regex> = LazyLock::new(|| {
+        let date = "([0-9]{4})-([0-9]{1,2})-([0-9]{1,2})";
+        let time = "(?:[01]?[0-9]|2[0-3]):[0-5]?[0-9]:[0-5]?[0-9](?:[.,][0-9]+)?";
+        let zone = "(?:Z|[+-][0-9]{2}:[0-9]{2})";
+        Regex::new(&format!("^{date}(?:[Tt]{time}{zone}| +{time})?$"))
+            .expect("the pattern is valid")
+    });
 
-    let day = digits(rest);
-    match rest.get(day..).unwrap_or_default().as_bytes() {
-        [] => day == 2 && month.len() == 2,
-        [b'T' | b't' | b' ', time @ ..] => {
-            matches!(day, 1 | 2)
-                && time.len() > 4
-                && time[0].is_ascii_digit()
-                && time.contains(&b':')
-        }
-        _ => false,
-    }
+    let date = || {
+        let parts = TIMESTAMP.captures(text)?;
+        Date::new(parts[1].parse().ok()?, parts[2].parse().ok()?, parts[3].parse().ok()?).ok()
+    };
+    // Nearly every text fails the first test, which is cheap.
+    text.as_bytes().get(4) == Some(&b'-') && date().is_some()
 }
 
 /// YAML 1.1 sexagesimal numbers such as `12:30:45`:
