@@ -141,10 +141,7 @@ impl<'t, 'r> Builder<'t, 'r> {
         let span = Span { start: self.position(&marked.start), end: self.position(&marked.end) };
         self.decoded += 1;
         if self.open.len() > DEPTH_MAX {
-            return Err(ReadError::yaml(
-                span.start,
-                format!("yaml: exceeded max depth of {DEPTH_MAX}"),
-            ));
+            return Err(too_deep(span.start));
         }
         self.reader.budget.spend(Size::of_one_value(0), span.start)?;
 
@@ -225,6 +222,10 @@ impl<'t, 'r> Builder<'t, 'r> {
             self.decoded > 1000 && self.aliased > 100 && self.aliased * 100 > self.decoded * 99;
         if mostly_aliased || self.aliased > ALIASED_MAX {
             return Err(ReadError::yaml(span.start, "yaml: document contains excessive aliasing"));
+        }
+        // Each anchor is within the limit, but anchors that hold aliases would stack their depths.
+        if self.open.len() + depth(&node.value) > DEPTH_MAX {
+            return Err(too_deep(span.start));
         }
         self.reader.budget.spend(node.size, span.start)?;
 
@@ -335,6 +336,17 @@ impl<'t, 'r> Builder<'t, 'r> {
             .get(bytes.start - self.start.offset..bytes.end - self.start.offset)
             .unwrap_or_default()
     }
+}
+
+fn too_deep(place: Place) -> ReadError {
+    ReadError::yaml(place, format!("yaml: exceeded max depth of {DEPTH_MAX}"))
+}
+
+/// How many collections enclose the innermost value.
+fn depth(value: &Value) -> usize {
+    let items = value.as_array().into_iter().flatten();
+    let fields = value.as_object().into_iter().flat_map(Map::values);
+    items.chain(fields).map(|child| 1 + depth(child)).max().unwrap_or(0)
 }
 
 /// Converts a position in the part that begins at `start` to a position in the file.

@@ -304,3 +304,12 @@ fn only_valid_timestamps_are_quoted() {
         assert_eq!(write(&json!(text)), format!("{text}\n"));
     }
 }
+
+#[test]
+fn aliases_count_towards_the_depth() {
+    let nested = |inner: &str| format!("{}{inner}{}", "[".repeat(100), "]".repeat(100));
+    let anchor = format!("a: &a {}\n", nested("1"));
+    assert!(read("f", &format!("{anchor}b: [*a]\n")).is_ok());
+    let error = read("f", &format!("{anchor}b: {}\n", nested("*a"))).unwrap_err();
+    assert_eq!(error.message, "error converting YAML to JSON: yaml: exceeded max depth of 128");
+}
