@@ -17,17 +17,25 @@ struct Part<'t> {
     start: Place,
 }
 
-pub(super) fn read(text: &str, reader: &mut Reader) -> Result<Vec<Document>, ReadError> {
-    let parts = split_parts(text, &mut reader.budget)?;
+/// Reads what follows `start`.
+pub(super) fn read(
+    text: &str,
+    start: Place,
+    reader: &mut Reader,
+) -> Result<Vec<Document>, ReadError> {
+    let parts = split_parts(text, start, &mut reader.budget)?;
     let documents = parts.into_iter().map(|part| Builder::read(part.text, part.start, reader));
     documents.filter_map(Result::transpose).collect()
 }
 
-fn split_parts<'t>(text: &'t str, budget: &mut Budget) -> Result<Vec<Part<'t>>, ReadError> {
+fn split_parts<'t>(
+    text: &'t str,
+    mut start: Place,
+    budget: &mut Budget,
+) -> Result<Vec<Part<'t>>, ReadError> {
     let mut parts = Vec::new();
-    let mut start = Place::START;
-    let mut here = Place::START;
-    for line in text.split_inclusive('\n') {
+    let mut here = start;
+    for line in text[start.offset..].split_inclusive('\n') {
         let next = Place { line: here.line + 1, column: 1, offset: here.offset + line.len() };
         if let Some(after) = line.strip_prefix(SEPARATOR).map(str::trim) {
             if !after.is_empty() && !after.starts_with('#') {

@@ -10,14 +10,38 @@ use super::error::ReadError;
 use super::span::{Children, Place, Span, Spans};
 use super::{Document, Reader};
 
-pub(super) fn read(text: &str, reader: &mut Reader) -> Result<Vec<Document>, ReadError> {
+/// What happens when the text turns out not to be JSON.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Fallback {
+    None,
+    Yaml,
+}
+
+pub(super) fn read(
+    text: &str,
+    fallback: Fallback,
+    reader: &mut Reader,
+) -> Result<Vec<Document>, ReadError> {
     count_values(text, &mut reader.budget)?;
 
     let mut stream = Deserializer::from_str(text).into_iter::<Value>();
     let mut documents = Vec::new();
     let mut end = Place::START;
     while let Some(next) = stream.next() {
-        let value = next.map_err(|error| syntax_error(text, &error))?;
+        let value = match next {
+            Ok(value) => value,
+            // After two values the text counts as JSON for good.
+            Err(error) if fallback == Fallback::Yaml && documents.len() < 2 => {
+                // If it is not YAML either, kubectl reports what is wrong with it as JSON.
+                let rest = rest_as_yaml(text, end, reader).map_err(|yaml_error| {
+                    if yaml_error.is_too_large() { yaml_error } else { syntax_error(text, &error) }
+                })?;
+                documents.extend(rest);
+                break;
+            }
+            Err(error) => return Err(syntax_error(text, &error)),
+        };
+
         let consumed = &text[end.offset..stream.byte_offset()];
         let source = consumed.trim_start();
 
@@ -26,6 +50,13 @@ pub(super) fn read(text: &str, reader: &mut Reader) -> Result<Vec<Document>, Rea
         documents.push(document(value, source, start, end));
     }
     Ok(documents)
+}
+
+/// Reads what follows `end`, from the next line on if the rest of this one is blank.
+fn rest_as_yaml(text: &str, end: Place, reader: &mut Reader) -> Result<Vec<Document>, ReadError> {
+    let line = text[end.offset..].split_inclusive('\n').next().unwrap_or_default();
+    let blank = &line[..line.len() - line.trim_start().len()];
+    super::documents::read(text, end.after(blank), reader)
 }
 
 /// Spends the budget before anything is built: about one value follows each bracket, comma and

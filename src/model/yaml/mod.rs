@@ -26,6 +26,7 @@ pub mod writer;
 use serde_json::Value;
 
 use budget::{Budget, Size};
+use json::Fallback;
 
 pub use error::ReadError;
 pub use highlight::{Class, Piece, highlight};
@@ -57,7 +58,8 @@ pub struct Duplicate {
 /// Parses all documents in `text`, skipping empty and `null` ones. `file` names the input in error
 /// messages (`STDIN`).
 ///
-/// A text that starts with `{` is a stream of JSON, as for kubectl.
+/// A text that starts with `{` is a stream of JSON, as for `kubectl patch`; see also
+/// [`Reader::read_manifests`].
 ///
 /// # Errors
 /// kubectl's message, with the position in the file; or podlab's own for a text beyond its
@@ -80,8 +82,28 @@ impl Reader {
     /// # Errors
     /// As [`read`].
     pub fn read(&mut self, file: &str, text: &str) -> Result<Vec<Document>, ReadError> {
+        self.read_with(file, text, Fallback::None)
+    }
+
+    /// Like [`Self::read`], for the files of `kubectl -f`: a text that starts with `{` but is not
+    /// JSON is read as YAML.
+    ///
+    /// Source: `apimachinery/pkg/util/yaml/decoder.go`, `YAMLOrJSONDecoder`.
+    ///
+    /// # Errors
+    /// As [`read`].
+    pub fn read_manifests(&mut self, file: &str, text: &str) -> Result<Vec<Document>, ReadError> {
+        self.read_with(file, text, Fallback::Yaml)
+    }
+
+    fn read_with(
+        &mut self,
+        file: &str,
+        text: &str,
+        fallback: Fallback,
+    ) -> Result<Vec<Document>, ReadError> {
         let known_losses = self.losses.len();
-        let documents = self.documents(text.strip_prefix('\u{feff}').unwrap_or(text));
+        let documents = self.documents(text.strip_prefix('\u{feff}').unwrap_or(text), fallback);
 
         for loss in &mut self.losses[known_losses..] {
             file.clone_into(&mut loss.file);
@@ -95,13 +117,13 @@ impl Reader {
         &self.losses
     }
 
-    fn documents(&mut self, text: &str) -> Result<Vec<Document>, ReadError> {
+    fn documents(&mut self, text: &str, fallback: Fallback) -> Result<Vec<Document>, ReadError> {
         self.budget.spend(Size::of_bytes(text.len()), Place::START)?;
 
         if text.trim_start().starts_with('{') {
-            json::read(text, self)
+            json::read(text, fallback, self)
         } else {
-            documents::read(text, self)
+            documents::read(text, Place::START, self)
         }
     }
 }

@@ -313,3 +313,20 @@ fn aliases_count_towards_the_depth() {
     let error = read("f", &format!("{anchor}b: {}\n", nested("*a"))).unwrap_err();
     assert_eq!(error.message, "error converting YAML to JSON: yaml: exceeded max depth of 128");
 }
+
+/// Compared with `kubectl label --local` of v1.34.
+#[test]
+fn manifests_that_only_begin_like_json_are_yaml() {
+    let manifests = |text: &str| {
+        let documents =
+            Reader::default().read_manifests("f", text).map_err(|error| error.message)?;
+        Ok::<_, String>(documents.into_iter().map(|document| document.value).collect::<Value>())
+    };
+    assert_eq!(manifests("{a: 1}\n"), Ok(json!([{"a": 1}])));
+    assert_eq!(manifests("{\"a\": 1,}\n"), Ok(json!([{"a": 1}])));
+    assert_eq!(manifests("{\"a\": 1}\n---\nb: 2\n"), Ok(json!([{"a": 1}, {"b": 2}])));
+    for text in ["{\"a\": \"b\" \"c\": 1}", "{}\n{\"a\" 1}", "{}\n---\na: [\n", "{}{}\n---\na: 1\n"]
+    {
+        assert!(manifests(text).unwrap_err().starts_with("json: offset"), "{text}");
+    }
+}
