@@ -188,26 +188,24 @@ pub fn ip(value: &str) -> Vec<String> {
 #[must_use]
 pub fn endpoint_ip(value: &str) -> Vec<String> {
     let Ok(address) = value.parse::<std::net::IpAddr>() else { return ip(value) };
-    let is_link_local = match address {
-        std::net::IpAddr::V4(ip) => ip.is_link_local(),
-        std::net::IpAddr::V6(ip) => ip.is_unicast_link_local(),
+    let (is_link_local, is_link_local_multicast) = match address {
+        std::net::IpAddr::V4(ip) => (ip.is_link_local(), ip.octets()[..3] == [224, 0, 0]),
+        std::net::IpAddr::V6(ip) => {
+            (ip.is_unicast_link_local(), ip.segments()[0] & 0xff0f == 0xff02)
+        }
     };
 
-    let special = [
-        (address.is_unspecified(), "may not be unspecified (0.0.0.0 or ::)"),
-        (address.is_loopback(), "may not be in the loopback range (127.0.0.0/8, ::1/128)"),
-        (is_link_local, "may not be in the link-local range (169.254.0.0/16, fe80::/10)"),
-        (
-            address.is_multicast(),
-            "may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)",
-        ),
-    ];
-
-    special
-        .iter()
-        .filter(|(applies, _)| *applies)
-        .map(|(_, message)| (*message).to_owned())
-        .collect()
+    if address.is_unspecified() {
+        vec![format!("may not be unspecified ({value})")]
+    } else if address.is_loopback() {
+        vec!["may not be in the loopback range (127.0.0.0/8, ::1/128)".into()]
+    } else if is_link_local {
+        vec!["may not be in the link-local range (169.254.0.0/16, fe80::/10)".into()]
+    } else if is_link_local_multicast {
+        vec!["may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)".into()]
+    } else {
+        Vec::new()
+    }
 }
 
 /// Source: `validation.IsValidCIDR`.
@@ -413,5 +411,13 @@ mod tests {
         }
         assert_eq!(dns1035_label("1a").len(), 1);
         assert_eq!(mask_trailing_dash("web-"), "wea");
+    }
+
+    #[test]
+    fn of_multicast_addresses_only_link_local_ones_are_refused() {
+        assert_eq!(endpoint_ip("224.0.0.1").len(), 1);
+        assert_eq!(endpoint_ip("ff02::1").len(), 1);
+        assert!(endpoint_ip("239.1.1.1").is_empty());
+        assert_eq!(endpoint_ip("0.0.0.0"), ["may not be unspecified (0.0.0.0)"]);
     }
 }
