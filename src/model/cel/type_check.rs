@@ -8,7 +8,7 @@
 use std::collections::BTreeMap;
 
 use ::cel::Program;
-use ::cel::common::ast::{EntryExpr, Expr, IdedExpr, LiteralValue};
+use ::cel::common::ast::{CallExpr, EntryExpr, Expr, IdedExpr, LiteralValue};
 
 use super::ENVIRONMENT;
 
@@ -43,7 +43,10 @@ const FUNCTIONS: [(&str, &str); 8] = [
         "_+_ _-_ _*_ _/_ _%_ -_ _[_] _?_:_ _[?_] _?._ dyn orValue or value optional.of optional.none optional.ofNonZeroValue optMap \
          optFlatMap sum min max first last split findAll reverse slice flatten sort sortBy distinct range lists.range ip cidr url \
          semver uint bytes type add sub path resource subresource group serviceAccount namespace name check \
-         fieldSelector labelSelector getQuery masked validate format.named format.dns1123Label cel.bind math.greatest math.least authorizer",
+         fieldSelector labelSelector getQuery masked validate authorizer format.named format.dns1123Label \
+         format.dns1123Subdomain format.dns1035Label format.qualifiedName format.dns1123LabelPrefix \
+         format.dns1123SubdomainPrefix format.dns1035LabelPrefix format.labelValue format.uri \
+         format.uuid format.byte format.date format.datetime",
     ),
 ];
 
@@ -145,14 +148,15 @@ impl Checker<'_> {
                 }
             }
             Expr::Call(call) => {
-                call.target.iter().for_each(|target| {
-                    // In `sets.contains`, `sets` is a namespace and not a value.
-                    if !matches!(&target.expr, Expr::Ident(name) if is_namespace(name)) {
-                        self.infer(target);
-                    }
-                });
+                // In `sets.contains`, `sets` is a namespace and not a value.
+                let qualified = qualified_name(call);
+                if let (Some(target), None) = (&call.target, &qualified) {
+                    self.infer(target);
+                }
+
                 let arg_types: Vec<_> = call.args.iter().map(|one| self.infer(one)).collect();
-                self.call_type(&call.func_name, &arg_types, expression.id)
+                let name = qualified.as_deref().unwrap_or(&call.func_name);
+                self.call_type(name, &arg_types, expression.id)
             }
             Expr::Comprehension(loop_) => {
                 let range = self.infer(&loop_.iter_range);
@@ -211,15 +215,13 @@ impl Checker<'_> {
     }
 
     fn call_type(&mut self, name: &str, arg_types: &[String], id: u64) -> String {
-        let known =
-            FUNCTIONS.iter().find(|(_, names)| names.split_whitespace().any(|known| known == name));
-        match known {
+        match return_type(name) {
             None if name.contains(['@', '_', '.']) => DYN.to_owned(),
             None => {
                 self.report(id, &undeclared(name));
                 DYN.to_owned()
             }
-            Some((DYN, _)) => match (name, arg_types) {
+            Some(DYN) => match (name, arg_types) {
                 ("_[_]", [container, _]) => element_type(container).to_owned(),
                 ("_?_:_", [_, one, other]) => unify(one, other).to_owned(),
                 ("_+_" | "_-_" | "_*_" | "_/_" | "_%_", [one, other]) => {
@@ -228,7 +230,7 @@ impl Checker<'_> {
                 ("-_", [one]) => one.clone(),
                 _ => DYN.to_owned(),
             },
-            Some((type_, _)) => (*type_).to_owned(),
+            Some(type_) => type_.to_owned(),
         }
     }
 
@@ -311,13 +313,17 @@ fn undeclared(name: &str) -> String {
     format!("undeclared reference to '{name}' (in container '')")
 }
 
-/// Whether `name` is a function namespace such as `sets`.
-fn is_namespace(name: &str) -> bool {
-    FUNCTIONS.iter().any(|(_, names)| {
-        names
-            .split_whitespace()
-            .any(|known| known.split_once('.').is_some_and(|(first, _)| first == name))
-    })
+/// The full name of a call such as `sets.contains(…)`; `None` for a method of a value.
+fn qualified_name(call: &CallExpr) -> Option<String> {
+    let Expr::Ident(namespace) = &call.target.as_ref()?.expr else { return None };
+    let name = format!("{namespace}.{}", call.func_name);
+    return_type(&name).map(|_| name)
+}
+
+/// `None` for an unknown function.
+fn return_type(function: &str) -> Option<&'static str> {
+    let has_function = |names: &str| names.split_whitespace().any(|name| name == function);
+    FUNCTIONS.iter().find(|(_, names)| has_function(names)).map(|(type_, _)| *type_)
 }
 
 /// Formats an error with its source line and a caret.
@@ -362,6 +368,11 @@ mod tests {
             ("namespaceObject", "kubernetes.Namespace"),
             ("sets.contains([1], [object.n])", "bool"),
             ("quantity('1').isGreaterThan(quantity(object.x))", "bool"),
+            ("ip.isCanonical(object.x)", "bool"),
+            ("strings.quote(object.x)", "string"),
+            ("optional.of(1).hasValue()", "bool"),
+            ("format.named('uuid').hasValue()", "bool"),
+            ("format.dns1123Subdomain().validate(object.x).hasValue()", "bool"),
             ("quantity('1')", "kubernetes.Quantity"),
             ("object.items.map(i, 1)", "list(int)"),
             ("[1, 2].map(i, i)[0]", "int"),
@@ -371,6 +382,7 @@ mod tests {
         }
         for (source, message) in [
             ("object.items.all(i, i == j)", "undeclared reference to 'j'"),
+            ("'éééé' == j", "<input>:1:11: undeclared reference to 'j'"),
             ("params.x", "undeclared reference to 'params'"),
             ("variables.b", "undefined field 'b'"),
             ("request.object", "undefined field 'object'"),
