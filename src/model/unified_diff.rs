@@ -6,8 +6,13 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use similar::{Algorithm, DiffTag};
+
 /// Unchanged lines around a change.
 const CONTEXT: usize = 3;
+
+/// The table of [`diff_by_table`] has a cell for each pair of lines; this many take 64 MiB.
+const TABLE_CELLS_MAX: usize = 16 << 20;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Edit {
@@ -85,12 +90,36 @@ fn lcs_edits<'a>(old: &'a [String], new: &'a [String]) -> Vec<(Edit, &'a str)> {
 
     let unchanged = |lines: &'a [String]| lines.iter().map(|line| (Edit::Unchanged, line.as_str()));
     let mut edits: Vec<_> = unchanged(&old[..prefix]).collect();
-    diff_middle(old_middle, new_middle, &mut edits);
+    if old_middle.len().saturating_mul(new_middle.len()) <= TABLE_CELLS_MAX {
+        diff_by_table(old_middle, new_middle, &mut edits);
+    } else {
+        diff_in_linear_space(old_middle, new_middle, &mut edits);
+    }
     edits.extend(unchanged(&old[old.len() - suffix..]));
     edits
 }
 
-fn diff_middle<'a>(old: &'a [String], new: &'a [String], edits: &mut Vec<(Edit, &'a str)>) {
+/// Myers' algorithm. Its result is minimal too, but among equally short scripts it picks another
+/// one than [`diff_by_table`].
+fn diff_in_linear_space<'a>(
+    old: &'a [String],
+    new: &'a [String],
+    edits: &mut Vec<(Edit, &'a str)>,
+) {
+    for operation in similar::capture_diff_slices(Algorithm::Myers, old, new) {
+        let (tag, old_lines, new_lines) = operation.as_tag_tuple();
+        let old_lines = old[old_lines].iter().map(String::as_str);
+        if tag == DiffTag::Equal {
+            edits.extend(old_lines.map(|line| (Edit::Unchanged, line)));
+        } else {
+            edits.extend(old_lines.map(|line| (Edit::Removed, line)));
+            edits.extend(new[new_lines].iter().map(|line| (Edit::Added, line.as_str())));
+        }
+    }
+}
+
+/// Takes the earliest match, and removes before it adds.
+fn diff_by_table<'a>(old: &'a [String], new: &'a [String], edits: &mut Vec<(Edit, &'a str)>) {
     // common[i][j]: how many lines old[i..] and new[j..] have in common.
     let mut common = vec![vec![0_u32; new.len() + 1]; old.len() + 1];
     for i in (0..old.len()).rev() {
@@ -198,5 +227,23 @@ impl<'a> Matcher<'a> {
         }
 
         (at_old, at_new, length)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn changes_at_both_ends_of_a_long_text_need_no_table() {
+        let old: Vec<String> = (0..100_000).map(|number| number.to_string()).collect();
+        let mut new = old.clone();
+        new[0] = "first".into();
+        new[99_999] = "last".into();
+        assert_eq!(
+            unified(&old, &new),
+            "@@ -1,4 +1,4 @@\n-0\n+first\n 1\n 2\n 3\n\
+             @@ -99997,4 +99997,4 @@\n 99996\n 99997\n 99998\n-99999\n+last\n"
+        );
     }
 }
