@@ -128,11 +128,16 @@ impl Server {
                 ),
             ));
         }
+
+        // A seat's own secret returns to that seat.
         let code = normalized(&request.code);
         if code.len() == SECRET_LENGTH {
             self.seat_of(&code).await?.ok_or_else(no_such_seat)?;
             return Ok(json(&JoinResponse { secret: code }));
         }
+
+        // Only wrong codes cost anything. Once the budget is spent the right code is refused too,
+        // or guessing could go on.
         let cost = usize::from(!is_same(&code, &self.settings.code));
         if !(self.limits.wrong_codes.charge(address, cost)
             && self.limits.all_wrong_codes.charge((), cost))
@@ -142,6 +147,7 @@ impl Server {
         if cost > 0 {
             return Err(Refusal::new(403, "This is not the code of the class."));
         }
+
         let name = request.name.split_whitespace().collect::<Vec<_>>().join(" ");
         if !(1..=NAME_CHARACTERS_MAX).contains(&name.chars().count())
             || name.contains(char::is_control)
@@ -157,6 +163,7 @@ impl Server {
                 format!("`nonce` needs {SECRET_LENGTH} random characters."),
             ));
         }
+
         with_retries(|| self.add_seat(&name, &request.nonce)).await
     }
 
@@ -217,10 +224,12 @@ impl Server {
             receipt::verified(&self.settings, secret, &known).ok_or_else(no_such_seat)?;
             return with_retries(|| self.answer_seat(secret, &bytes)).await;
         };
+
         if let Err(refusal) = self.charge(seat, 1) {
             discard_body(body).await;
             return Err(refusal);
         }
+
         let bytes = read_body(body, REQUEST_BYTES_MAX).await?;
         self.charge(seat, bytes.len() / BYTES_PER_REQUEST)?;
         with_retries(|| self.answer_seat(secret, &bytes)).await
@@ -230,6 +239,7 @@ impl Server {
         let mut request: Request<SeatAction> = parse(bytes)?;
         let known: Known = parse(bytes)?;
         let (is_lost, mark) = self.compare(&known).await?;
+
         let receipt = is_lost.then(|| receipt::verified(&self.settings, secret, &known)).flatten();
         if let Some(receipt) = receipt {
             self.replica
@@ -260,6 +270,7 @@ impl Server {
                 .map(|receipt| receipt::signed(&self.settings, secret, receipt));
             Stamped { view, stamp }
         };
+
         self.check_claims(stamped.view.attempt.id);
         let answer = json(&stamped);
         self.limits.seat.charge(seat, answer.len() / BYTES_PER_REQUEST);

@@ -72,6 +72,7 @@ impl Address {
                     .map(|first| tls::fingerprint(first)),
             )
         };
+
         let found = async {
             let needs_none =
                 self.0.scheme_str() == Some("http") || handshake(Trust::System).await.is_ok();
@@ -103,6 +104,7 @@ impl Client {
         tcp.enforce_http(false);
         tcp.set_nodelay(true);
         tcp.set_connect_timeout(Some(CONNECT_TIMEOUT));
+
         let builder = HttpsConnectorBuilder::new()
             .with_tls_config(tls::client_config(trust)?)
             .https_or_http();
@@ -124,6 +126,7 @@ impl Client {
             .header(header::AUTHORIZATION, format!("Bearer {secret}"))
             .header(header::CONTENT_TYPE, "application/json")
             .body(body.unwrap_or_default())?;
+
         let exchange = async {
             let (parts, body) = self.http.request(request).await?.into_parts();
             let bytes = to_bytes(Body::new(body), ANSWER_BYTES_MAX).await?;
@@ -185,6 +188,7 @@ impl Transport for HttpTransport {
     fn send(&mut self, Call { channel, path, secret, body }: Call) {
         let start = self.next_start[channel as usize].max(Instant::now());
         self.next_start[channel as usize] = start + CALL_INTERVAL;
+
         let client = self.client.clone();
         let sender = self.sender.clone();
         self.runtime.spawn(async move {

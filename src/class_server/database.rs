@@ -159,6 +159,7 @@ impl Database {
              WHERE class = $1 AND {} ORDER BY number DESC LIMIT 1 ON CONFLICT DO NOTHING RETURNING number, class{notify}",
             has_row()
         );
+
         let rows = self
             .query(&sql, &[Text(class), Number(read.number), Text(&read.start), Text(body)])
             .await?;
@@ -276,6 +277,7 @@ fn open_sqlite(path: &std::path::Path) -> Result<Backend> {
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
     options.create(true).append(true).open(path)?;
+
     let connection = rusqlite::Connection::open(path)?;
     connection.busy_timeout(TIMEOUT)?;
     connection.execute_batch(

@@ -66,6 +66,7 @@ pub(super) fn projector(class: &Class, options: &Options, now: u64) -> String {
     let language = options.language;
     let word = |words: Words| words[language as usize];
     let spec = class.lessons[class.lesson].scenario.spec();
+
     let mut counts = vec![0_usize; spec.steps.len() + 1];
     for attempt in class
         .seats
@@ -79,6 +80,7 @@ pub(super) fn projector(class: &Class, options: &Options, now: u64) -> String {
             attempt.status.steps_done
         }] += 1;
     }
+
     let seats = class.seats.len();
     let bar = |(index, count): (usize, &usize)| {
         let name = if index == spec.steps.len() {
@@ -92,6 +94,7 @@ pub(super) fn projector(class: &Class, options: &Options, now: u64) -> String {
         )
     };
     let bars: String = counts.iter().enumerate().map(bar).collect();
+
     let seconds = now.min(class.ends_at).saturating_sub(class.settings.started_at);
     let clock = format!("{}:{:02}:{:02}", seconds / 3600, seconds / 60 % 60, seconds % 60);
     let state = if now >= class.ends_at {
@@ -101,6 +104,7 @@ pub(super) fn projector(class: &Class, options: &Options, now: u64) -> String {
     } else {
         ""
     };
+
     let code = &class.settings.code;
     let qr = qr_code(url, code).map(|qr| qr.render::<svg::Color<'_>>().build()).unwrap_or_default();
     let certificate = options
@@ -108,6 +112,7 @@ pub(super) fn projector(class: &Class, options: &Options, now: u64) -> String {
         .as_ref()
         .map(|it| format!("{} {it}", word(CERTIFICATE)))
         .unwrap_or_default();
+
     let body = format!(
         "<section><p>{}</p>{qr}<p>{} <strong>{code}</strong></p><small>{certificate}</small></section>\
          <section><h1>{}</h1><p><time>{clock}</time> · {} {seats} <em>{state}</em></p><table>{bars}</table></section>",
@@ -129,6 +134,7 @@ pub fn results(grades: &[Grade], language: Language) -> String {
         "<h1>{}</h1><nav><a href=\"results.csv\">results.csv</a></nav>",
         RESULTS[language as usize]
     );
+
     for lesson in grades.chunk_by(|one, other| one.lesson == other.lesson) {
         let rows: String = lesson.iter().copied().map(result_row).collect();
         body += &format!(
@@ -151,6 +157,7 @@ fn result_row(grade: &Grade) -> String {
     let sum = |count: fn(&GoalGrade) -> usize| grade.goals.iter().map(count).sum::<usize>();
     let wrong: Vec<&str> =
         grade.goals.iter().flat_map(|goal| &goal.wrong_answers).map(String::as_str).collect();
+
     let cells = [
         format!("<a href=\"./{}\">{}</a>", escaped(&grade.file), escaped(&grade.person)),
         format!("{}/{}", grade.points, grade.points_max),

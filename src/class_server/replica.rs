@@ -268,6 +268,7 @@ impl LogWriter {
                 Err(error) if was_connected => report(&error),
                 Err(_) => sleep(READ_INTERVAL).await,
             }
+
             if std::mem::take(&mut self.has_unreported_loss) {
                 report(&anyhow::anyhow!(
                     "it has fallen back to an older copy, with which the class goes on"
@@ -275,6 +276,7 @@ impl LogWriter {
             }
             sleep(BATCH_INTERVAL).await;
         }
+
         self.take_database().await?.delete_expired(now()).await
     }
 
@@ -320,6 +322,7 @@ impl LogWriter {
                 return Err(error);
             }
         };
+
         for sender in writers {
             drop(sender.send(outcomes.next().map_or(Err(Setback::Again), |outcome| Ok(outcome?))));
         }

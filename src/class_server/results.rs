@@ -95,6 +95,7 @@ impl Server {
             }
             (class.mark(), revision, class.attempt_text(id)?)
         };
+
         let grader = self.options.grader;
         let language = self.options.language;
         let grade = tokio::task::spawn_blocking(move || grader(&file_name(id), &text, language))
@@ -108,6 +109,7 @@ impl Server {
         if self.unchecked_claim(id).is_none() || !lock(&self.replays.busy_seats).insert(id.seat) {
             return;
         }
+
         let server = Arc::clone(self);
         tokio::spawn(async move {
             while let Some(claim) = server.unchecked_claim(id)
@@ -127,6 +129,7 @@ impl Server {
             position: attempt.transcript.position(),
             status: attempt.status.clone(),
         };
+
         let is_checked = lock(&self.replays.checked).get(&id).is_some_and(|checked| {
             checked.position == claim.position
                 && checked.status == claim.status
@@ -143,6 +146,7 @@ impl Server {
             let caught = grade.goals.iter().flat_map(|goal| &goal.wrong_answers);
             caught.filter_map(|name| wrong.iter().position(|wrong| wrong.name == *name)).collect()
         };
+
         self.replica
             .commit(Event::Replayed { id, is_finished: grade.finished, mistakes }, mark)
             .await

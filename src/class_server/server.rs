@@ -74,6 +74,7 @@ impl Server {
             limits: Limits::default(),
             replays: Replays::default(),
         });
+
         loop {
             match listener.accept().await {
                 Ok((stream, peer)) => {
@@ -88,6 +89,8 @@ impl Server {
     /// Errors of a connection concern only its client.
     async fn accept(self: Arc<Self>, stream: TcpStream, peer: IpAddr) -> std::io::Result<()> {
         stream.set_nodelay(true)?;
+
+        // One port takes both TLS and plain HTTP; the first byte tells which.
         let mut first = [0];
         timeout(CLIENT_TIMEOUT, stream.peek(&mut first)).await??;
         match self.options.tls.clone() {
@@ -118,6 +121,7 @@ impl Server {
                 Ok(server.route(peer, request.map(Body::new)).await.unwrap_or_else(refused))
             }
         });
+
         let mut builder = auto::Builder::new(TokioExecutor::new());
         builder
             .http1()
@@ -142,6 +146,7 @@ impl Server {
         let secret = last_header(&parts.headers, "authorization")
             .strip_prefix("Bearer ")
             .unwrap_or_default();
+
         let answer = match (parts.method, path) {
             (Method::POST, JOIN_PATH) => {
                 self.join(self.address(peer, &parts.headers), body).await?

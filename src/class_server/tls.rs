@@ -49,6 +49,7 @@ pub fn acceptor(pem: &str) -> Result<(TlsAcceptor, String)> {
     let fingerprint = fingerprint(chain.first().context("there is no certificate in PEM")?);
     let key = PrivateKeyDer::from_pem_slice(pem.as_bytes())
         .context("there is no private key in PEM; --tls-key names its file")?;
+
     let builder = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
         .with_safe_default_protocol_versions()?;
     let mut config = builder.with_no_client_auth().with_single_cert(chain, key)?;
@@ -61,6 +62,7 @@ pub(super) fn client_config(trust: Trust) -> Result<ClientConfig> {
     let algorithms = provider.signature_verification_algorithms;
     let builder =
         ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
+
     let expected = match trust {
         Trust::System => {
             let mut roots = RootCertStore::empty();
@@ -70,6 +72,7 @@ pub(super) fn client_config(trust: Trust) -> Result<ClientConfig> {
         Trust::Fingerprint(expected) => Some(normalized(&expected)),
         Trust::Anybody => None,
     };
+
     let verifier = Arc::new(FingerprintVerifier { expected, algorithms });
     Ok(builder.dangerous().with_custom_certificate_verifier(verifier).with_no_client_auth())
 }

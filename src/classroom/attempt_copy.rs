@@ -102,12 +102,16 @@ impl AttemptCopy {
     fn merge(&mut self, view: AttemptView, own: &[ClientId]) {
         let is_foreign = view.delta.rest.revision != self.remote.revision
             && view.author.is_some_and(|author| !own.contains(&author));
+
         self.remote.update(view.delta);
         self.is_writer = view.writer.is_some_and(|writer| own.contains(&writer));
         (self.is_latest, self.instructions) = (view.is_latest, view.instructions);
         if let Some(scenario) = view.scenario {
             (self.scenario, self.disclosed, self.has_new_texts) = (scenario, view.disclosed, true);
         }
+
+        // If another client has written what does not continue our inputs, or has taken the session
+        // over, the replay starts again.
         let was_ahead = is_foreign && !self.remote.inputs.starts_with(&self.local.inputs);
         if was_ahead || self.is_playing() && (is_foreign || !self.is_writer) {
             self.phase = Phase::Unopened;
@@ -202,6 +206,7 @@ impl AttemptCopy {
         {
             return false;
         }
+
         let change = recorder.record(session);
         if change.is_from_start {
             self.local.inputs.clear();
@@ -241,6 +246,7 @@ impl AttemptCopy {
         let read = |text: &str| {
             load_stored("lesson.yaml", text).map(Arc::new).map_err(|error| error.to_string())
         };
+
         let verdict = match (&mut self.trial, &self.phase) {
             (Some(trial), Phase::Unopened | Phase::Following(_)) => {
                 trial.check(&self.scenario, self.seed, &self.local, self.is_writer)?
@@ -281,10 +287,12 @@ impl AttemptCopy {
             }
             Phase::Following(follower) => follower,
         };
+
         if has_new_texts {
             follower.replay.set_texts(read(&self.scenario)?);
             follower.is_shown = false;
         }
+
         if follower.position.generation != transcript.generation
             || follower.feed(transcript).is_err()
         {
@@ -292,14 +300,17 @@ impl AttemptCopy {
             self.phase = Phase::Unopened;
             return Ok(Some(Update::Loading(0)));
         }
+
         if follower.replay.advance() {
             return Ok(Some(Update::Loading(follower.replay.percent())));
         }
+
         let was_shown = std::mem::replace(&mut follower.is_shown, true);
         let session = || Box::new(follower.replay.session().clone());
         if !may_play {
             return Ok((!was_shown).then(|| Update::Show(session())));
         }
+
         let update = Update::Play(session());
         self.phase = Phase::Playing(Recorder::default());
         if let Some(trial) = &mut self.trial {

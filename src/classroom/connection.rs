@@ -137,6 +137,7 @@ impl Connection {
             // Also the pages of proxies and of hotel networks.
             _ => Outcome::Failed,
         };
+
         self.failures =
             if matches!(outcome, Outcome::Failed) { self.failures.saturating_add(1) } else { 0 };
         Some((channel, outcome))

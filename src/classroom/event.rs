@@ -107,6 +107,7 @@ impl Class {
     }
 
     fn join(&mut self, seat: Seat, seats_max: usize) -> Result<(), Refusal> {
+        // A repeated request keeps the seat that it already got.
         if self.seats.values().any(|other| other.nonce == seat.nonce) {
             return Ok(());
         }
@@ -116,6 +117,7 @@ impl Class {
                 format!("All {seats_max} seats are taken. The teacher can add more with --seats."),
             ));
         }
+
         self.add_seat(seat, self.lesson);
         Ok(())
     }
@@ -125,6 +127,7 @@ impl Class {
         while self.seats.values().any(|other| other.name == seat.name) {
             seat.name = format!("{} {id}", seat.name);
         }
+
         seat.begin(lesson, seat.seen_at);
         (seat.is_paused, seat.version) = (self.is_paused, self.version);
         self.seats_by_secret.insert(seat.secret.clone(), id);
@@ -166,6 +169,7 @@ impl Class {
         let attempt = self.attempt(AttemptId { seat: id, number }).ok_or_else(no_such_attempt)?;
         let lesson = Arc::clone(&self.lessons[attempt.lesson]);
         let dropped = attempt.transcript.inputs.len().saturating_sub(splice.keep);
+
         let seat = self.changed_seat(id)?;
         let stored: usize =
             seat.attempts.iter().map(|attempt| attempt.transcript.inputs.len()).sum();
@@ -177,11 +181,14 @@ impl Class {
                 "This seat has sent 4 MB of inputs, the limit. Rewind to go on.",
             ));
         }
+
         let is_writer = seat.writer() == Some(client);
         let attempt = &mut seat.attempts[number];
         if !is_writer || !attempt.transcript.apply(splice) {
             return Ok(());
         }
+
+        // The status is the seat's own claim, so keep it within the lesson.
         let spec = lesson.scenario.spec();
         status.steps_done = status.steps_done.min(spec.steps.len());
         status.hints.retain(|step, count| {
@@ -189,6 +196,7 @@ impl Class {
         });
         status.answers.retain(|step, _| *step < spec.steps.len());
         status.mistakes.retain(|index| *index < spec.wrong.len());
+
         for (step, count) in &status.hints {
             attempt
                 .disclosed
@@ -200,6 +208,7 @@ impl Class {
         for (step, option) in &status.answers {
             attempt.disclosed.answers.entry(*step).or_insert(*option);
         }
+
         if status.steps_done > attempt.status.steps_done {
             attempt.progress_at = now;
         }
@@ -227,6 +236,7 @@ impl Class {
                     (Order::Pause(is_paused), None) => self.is_paused = *is_paused,
                     _ => {}
                 }
+
                 for id in seats.unwrap_or_else(|| self.seats.keys().copied().collect()) {
                     self.order(now, client, id, &order);
                 }

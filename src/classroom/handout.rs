@@ -60,15 +60,18 @@ impl ClassLesson {
         if !disclosed.debrief {
             withhold(spec, "debrief");
         }
+
         for (index, wrong) in items(spec, "wrong").enumerate() {
             (wrong["name"], wrong["run"]) = (json!(index.to_string()), json!([]));
             if !disclosed.mistakes.contains(&index) {
                 withhold(wrong, "because");
             }
         }
+
         items(spec, "steps")
             .enumerate()
             .for_each(|(index, step)| withhold_in_step(step, index, disclosed));
+
         format!("{document:#}")
     }
 }
@@ -82,6 +85,7 @@ fn withhold_in_step(step: &mut Value, index: usize, disclosed: &Disclosed) {
             *hint = placeholder();
         }
     }
+
     if let Some(options) = step["predict"].get("options").and_then(Value::as_array).map(Vec::len)
         && !disclosed.answers.contains_key(&index)
     {
@@ -89,6 +93,7 @@ fn withhold_in_step(step: &mut Value, index: usize, disclosed: &Disclosed) {
         step["predict"]["answer"] = json!(options);
         step["predict"]["because"] = placeholder();
     }
+
     if let Some(task) = step.get_mut("task").filter(|task| task.is_object() && !disclosed.debrief) {
         withhold(task, "explanation");
         task["review"] = json!([]);

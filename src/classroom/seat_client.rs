@@ -133,6 +133,7 @@ impl SeatClient {
                 _ => {}
             }
         }
+
         if let (Some(attempt), Some(start)) = (&mut self.attempt, self.start_trial) {
             attempt.require_trial(start);
         }
@@ -178,13 +179,16 @@ impl SeatClient {
         let upload =
             self.attempt.as_ref().and_then(AttemptCopy::upload).filter(|_| !self.state.has_ended);
         let is_refused = matches!(self.problem(), Some(Problem::Refused(_)));
+        // An attempt that was superseded is kept only until its last inputs are uploaded.
         self.attempt.take_if(|attempt| !attempt.is_latest && (upload.is_none() || is_refused));
+
         let have = self.attempt.as_ref().map(AttemptCopy::cursor);
         let since = if have.is_some() { self.connection.since(self.version) } else { 0 };
         let request = Request { client: self.ids[0], since, have, action: None };
         if self.connection.is_free(Channel::Poll) && !self.wants_claim && self.attempt.is_some() {
             self.connection.send(Channel::Poll, &request);
         }
+
         let action = self
             .wants_claim
             .then_some(SeatAction::Claim)

@@ -132,6 +132,7 @@ impl TeacherClient {
     }
 
     pub fn show(&mut self, screen: Option<SharedScreen>) {
+        // Only the latest screen matters, but the first action may already be in flight.
         if self.queue.len() > 1 {
             self.queue.pop_back_if(|waiting| matches!(waiting, TeacherAction::Show(_)));
         }
@@ -161,6 +162,7 @@ impl TeacherClient {
             {
                 self.acknowledge();
             }
+
             match outcome {
                 Outcome::View(view, stamp) if stamp.is_some() || view.version >= self.version => {
                     self.merge(view)
@@ -170,6 +172,7 @@ impl TeacherClient {
             }
             self.release_held();
         }
+
         if let (Some(attempt), Some(start)) = (&mut self.attempt, self.start_trial) {
             attempt.require_trial(start);
         }
@@ -249,12 +252,14 @@ impl TeacherClient {
                 .map_while(|text| load_stored("lesson.yaml", text).ok().map(Arc::new))
                 .collect();
         }
+
         for (id, row) in view.seats {
             match row {
                 Some(row) => self.seats.insert(id, row),
                 None => self.seats.remove(&id),
             };
         }
+
         if let Some(attempt) = view.attempt.filter(|attempt| Some(attempt.id.seat) == self.watched)
         {
             AttemptCopy::receive(&mut self.attempt, attempt, &[self.id]);
@@ -268,6 +273,7 @@ impl TeacherClient {
         if self.queue.is_empty() {
             self.queue_upload();
         }
+
         let have = self.attempt.as_ref().map(AttemptCopy::cursor);
         let request = Request {
             client: self.id,
@@ -275,6 +281,7 @@ impl TeacherClient {
             have,
             action: None,
         };
+
         if self.connection.is_free(Channel::Poll) {
             self.connection.send(Channel::Poll, &request);
         }
@@ -315,6 +322,7 @@ impl TeacherClient {
             () if self.seconds_without_progress(seat) >= stuck_seconds => Need::Stuck,
             () => Need::Working,
         };
+
         let mut ranking: Vec<(SeatId, Need)> =
             self.seats.iter().map(|(id, seat)| (*id, need(seat))).collect();
         ranking.sort_by_cached_key(|(id, need)| {

@@ -35,6 +35,7 @@ impl Class {
             message: seat.message.clone(),
             screen: self.screen.clone().filter(|_| !has_ended),
         };
+
         Some(SeatView {
             version: self.version,
             seat: state,
@@ -49,6 +50,7 @@ impl Class {
         let watched = self.teachers.get(&request.client).and_then(|teacher| teacher.watched);
         let texts = || self.lessons.iter().map(|lesson| lesson.scenario.text.to_string()).collect();
         let code = self.settings.code.clone();
+
         TeacherView {
             version: self.version,
             class: ClassState {
@@ -77,6 +79,7 @@ impl Class {
         let number = have.map_or(latest, |have| have.id.number);
         let attempt = &seat.attempts[number];
         let has_scenario = have.is_some_and(|have| have.disclosed == attempt.disclosed);
+
         Some(AttemptView {
             id: AttemptId { seat: seat_id, number },
             is_latest: number == latest,

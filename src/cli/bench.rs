@@ -49,6 +49,7 @@ pub fn bench(args: &args::Bench, out: &mut dyn Write) -> Result<u8, Failure> {
             format!("--pods: {} Pods fit no cluster; ask for at most {PODS_MAX}", args.pods);
         return Err(Failure::input(message));
     }
+
     // The smallest first, since the peak of a process never falls.
     let divisors: &[u32] = if args.growth { &[4, 2, 1] } else { &[1] };
     let mut smaller = None;
@@ -59,12 +60,14 @@ pub fn bench(args: &args::Bench, out: &mut dyn Write) -> Result<u8, Failure> {
             args.control_planes,
             args.pods.div_ceil(*divisor),
         )?;
+
         let peak = peak_memory_kib();
         measurement.json["peakKiB"] = json!(peak);
         measurement.lines.extend(peak.map(|peak| format!("peak       {} MiB", peak / 1_024)));
         if let Some(smaller) = &smaller {
             measurement.add_growth(smaller);
         }
+
         match args.output {
             Format::Json => writeln!(out, "{}", measurement.json)?,
             Format::Text => writeln!(out, "{}", measurement.lines.join("\n  "))?,
@@ -92,6 +95,7 @@ fn measure_cluster(nodes: u32, control_planes: u32, pods: u32) -> Result<Measure
     let start = now();
     let mut bench = Bench::new(nodes, control_planes).map_err(Failure::input)?;
     let booted = start.elapsed().as_secs_f64();
+
     let needed = pods.div_ceil(PODS_PER_NODE);
     if needed > nodes {
         let message = format!(
@@ -99,6 +103,7 @@ fn measure_cluster(nodes: u32, control_planes: u32, pods: u32) -> Result<Measure
         );
         return Err(Failure::NotMet(message));
     }
+
     let steps = bench.cluster().steps();
     let start = now();
     bench.apply(pods);
@@ -110,6 +115,7 @@ fn measure_cluster(nodes: u32, control_planes: u32, pods: u32) -> Result<Measure
     let ran = start.elapsed().as_secs_f64();
     let steps = bench.cluster().steps() - steps;
     let rate = f64::from(pods) / ran;
+
     Ok(Measurement {
         json: json!({"nodes": nodes, "pods": pods, "bootSeconds": rounded(booted), "runSeconds": rounded(ran),
             "simulatedSeconds": simulated.as_secs(), "signals": steps, "podsPerSecond": rate.round()}),
@@ -131,10 +137,12 @@ fn measure_app(nodes: u32, control_planes: u32, pods: u32) -> Result<Measurement
     draw_after(&mut app, Some(Event::Resize(SCREEN.width, SCREEN.height)));
     let open = start.elapsed().as_secs_f64();
     let open_peak = peak_memory_kib();
+
     let running = app
         .session_mut()
         .map_or(0, |session| session.cluster().count::<Pod>(|pod| pod.phase() == "Running"));
     let minute = simulate(&mut app, SimDuration::from_secs(60)).as_secs_f64();
+
     let [frame, key] = [None, Some(Event::Key(KeyCode::Down.into()))].map(|event| {
         let times = (0..FRAMES).map(|_| {
             simulate(&mut app, FRAME_INTERVAL);
@@ -142,6 +150,7 @@ fn measure_app(nodes: u32, control_planes: u32, pods: u32) -> Result<Measurement
         });
         (times.sum::<Duration>() / FRAMES).as_secs_f64() * 1_000.0
     });
+
     let memory = open_peak.map(|peak| format!(", {} MiB", peak / 1_024)).unwrap_or_default();
     Ok(Measurement {
         json: json!({"nodes": nodes, "pods": pods, "running": running, "openSeconds": rounded(open), "openPeakKiB": open_peak,

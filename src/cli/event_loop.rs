@@ -145,10 +145,12 @@ where
         if app.take_dirty() {
             draw(app, terminal)?;
         }
+
         let timeout = app.needs_ticks().then_some(FRAME);
         // Requests to the API server do not wait for a frame or a key.
         let timeout = if app.is_serving() { Some(POLL_INTERVAL) } else { timeout };
         let timeout = if app.is_loading() { Some(Duration::ZERO) } else { timeout };
+
         match input.next(timeout)? {
             Next::Event(event) => {
                 let mut burst = vec![event];
@@ -162,15 +164,18 @@ where
             Next::Nothing => {}
             Next::End => break,
         }
+
         let elapsed = input.elapsed();
         if timeout.is_some() {
             app.tick(elapsed.min(FRAME_TIME_MAX_MICROS));
         }
         app.handle_requests();
+
         if app.take_shell_request() {
             lend_terminal(app, terminal, input)?;
         }
     }
+
     if app.take_dirty() && !app.is_over() {
         draw(app, terminal)?;
     }

@@ -67,6 +67,7 @@ pub fn explain(args: &Explain, out: &mut dyn Write) -> Result<u8, Failure> {
             vec![("The entries of `run` in solutions and wrong answers:", reference::commands())]
         }
     };
+
     for (introduction, entries) in sections {
         if args.output == Format::Json {
             entries.iter().try_for_each(|entry| writeln!(out, "{}", json!(entry)))?;

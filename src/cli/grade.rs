@@ -54,6 +54,7 @@ pub fn grade(
     let own = environment::data_folder()
         .filter(|_| args.paths.is_empty())
         .map(|data| data.join("attempts"));
+
     let mut files = Vec::new();
     for given in args.paths.iter().chain(&own) {
         for path in sources::files_ending_in(std::slice::from_ref(given), &["jsonl"])? {
@@ -65,6 +66,7 @@ pub fn grade(
             files.push((name.display().to_string(), person_of(given, &path), path.clone()));
         }
     }
+
     let lessons = sources::files(&args.lessons)?
         .iter()
         .map(|path| sources::from_file(path))
@@ -72,6 +74,7 @@ pub fn grade(
     let language = language.unwrap_or_default();
     let grader =
         Grader { lessons, language, timeout: Duration::from_micros(args.timeout.as_micros()) };
+
     let grades = in_parallel(&files, |(name, person, path)| {
         let graded = attempt_file::read(path)
             .map_err(|error| format!("{error:#}"))
@@ -83,6 +86,7 @@ pub fn grade(
         });
         if grade.person.is_empty() { Grade { person: person.clone(), ..grade } } else { grade }
     });
+
     let text = match args.output {
         Format::Text => table(&grades),
         Format::Csv => to_csv(&grades),

@@ -34,6 +34,7 @@ pub fn images(args: &Images, out: &mut dyn Write) -> Result<u8, Failure> {
         .as_deref()
         .map_or_else(|| catalog::sandbox().map_err(Failure::input), sources::scenario)?;
     let catalogue = scenario.catalogue().map_err(Failure::input)?;
+
     let word = args
         .word
         .as_deref()
@@ -50,16 +51,19 @@ pub fn images(args: &Images, out: &mut dyn Write) -> Result<u8, Failure> {
             .chain(&spec.aliases)
             .any(|text| text.to_lowercase().contains(&word))
     });
+
     if specs.is_empty() {
         return Err(Failure::NotMet(format!(
             "no image matches \"{word}\"; a scenario can describe its own under `images:`"
         )));
     }
+
     for spec in specs.into_values() {
         if args.output == Format::Json {
             writeln!(out, "{}", json!(spec))?;
             continue;
         }
+
         writeln!(out, "{}", spec.name)?;
         let ports: Vec<String> = spec.expose.iter().map(u16::to_string).collect();
         let lists = [

@@ -46,11 +46,13 @@ pub(super) fn run(
         .map_or_else(|| catalog::sandbox().map_err(Failure::input), sources::scenario)?;
     let mut session = Session::open(scenario, args.seed).map_err(Failure::input)?;
     session.run_for(args.at);
+
     let line = args.line.iter().map(|word| quoted(word)).collect::<Vec<_>>().join(" ");
     let paths = workspace::named_paths(&line);
     let stdin = if paths.iter().any(|(path, _)| path == "-") { stdin()? } else { None };
     let lesson_files =
         if args.scenario.is_some() { session.files().clone() } else { BTreeMap::new() };
+
     let invocation = 1;
     session.submit(Input::Kubectl {
         invocation,
@@ -58,8 +60,10 @@ pub(super) fn run(
         files: with_disk_files(lesson_files, paths)?.into(),
         stdin,
     });
+
     let files_before = session.files().clone();
     let ended = session.run_until_done(invocation, COMMAND_TIME_MAX);
+
     for exceeded in session.cluster().exceeded_limits() {
         writeln!(err, "warning: {exceeded}")?;
     }
@@ -71,6 +75,7 @@ pub(super) fn run(
             "warning: {name:?} is not written: `podlab kubectl` changes no files of yours"
         )?;
     }
+
     let Some(running) = session.cluster().invocation(invocation) else {
         return Err(Failure::NotMet("the command did not start".into()));
     };
@@ -84,6 +89,7 @@ pub(super) fn run(
             }
         }
     }
+
     if running.editing().is_some() {
         return Err(Failure::input("`edit` needs the app: podlab play"));
     }
@@ -104,6 +110,7 @@ fn with_disk_files(
     paths.retain(|(path, _)| {
         !files.keys().any(|name| path == "." || name.starts_with(&format!("{path}/")))
     });
+
     let mut seen = BTreeSet::new();
     let mut total_bytes = 0;
     while let Some((name, reading)) = paths.pop() {
@@ -111,6 +118,7 @@ fn with_disk_files(
         if !path.exists() || !seen.insert((name.clone(), reading)) {
             continue;
         }
+
         if !path.is_dir() {
             let bytes = read_bytes(path)?;
             total_bytes += bytes.len();
@@ -124,6 +132,7 @@ fn with_disk_files(
             files.insert(name, held);
             continue;
         }
+
         files.insert(format!("{name}/"), String::new());
         for entry in fs::read_dir(path).with_context(|| name.clone())? {
             let entry = entry?;

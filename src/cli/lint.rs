@@ -23,9 +23,11 @@ pub fn lint(args: &Paths, out: &mut dyn Write) -> Result<u8, Failure> {
     for (file, text) in &texts {
         findings.extend(lint_text(file, text));
     }
+
     for finding in &findings {
         print(finding, args.output, out)?;
     }
+
     if args.output == Format::Text {
         let files =
             if texts.len() == 1 { "1 file".to_owned() } else { format!("{} files", texts.len()) };
@@ -35,6 +37,7 @@ pub fn lint(args: &Paths, out: &mut dyn Write) -> Result<u8, Failure> {
             count => writeln!(out, "{files}, {count} findings")?,
         }
     }
+
     Ok(if findings.iter().any(is_error) { BAD_INPUT } else { 0 })
 }
 

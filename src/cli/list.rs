@@ -22,12 +22,14 @@ pub fn list(
     let language = language.unwrap_or_else(environment::language);
     let all = catalog::all().map_err(Failure::input)?;
     let width = all.iter().map(|scenario| scenario.name().len()).max().unwrap_or(0);
+
     for scenario in all {
         let spec = scenario.spec();
         let name = scenario.name();
         let track = scenario.label("track").unwrap_or("-");
         let level = scenario.label("level").unwrap_or("1");
         let title = spec.title.get(language);
+
         match args.output {
             Format::Json => writeln!(
                 out,

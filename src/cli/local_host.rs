@@ -32,11 +32,13 @@ impl HostServices for LocalHost {
         if let Some(server) = &self.server {
             return Ok(server.kubeconfig.path.clone());
         }
+
         let address = SocketAddr::from(([127, 0, 0, 1], 0));
         let identity = Identity::new(address.ip()).map_err(|error| error.to_string())?;
         let (sender, receiver) = session_channel::open();
         let server = Server::start(address, &identity, sender)
             .map_err(|error| format!("cannot listen: {error}"))?;
+
         let url = format!("https://{}", server.address());
         let kubeconfig = Kubeconfig::temporary(&kubeconfig::text(&identity, &url))
             .map_err(|error| format!("{error:#}"))?;

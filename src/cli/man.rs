@@ -25,21 +25,25 @@ Draw without colours.
 pub fn man(out: &mut dyn Write) -> io::Result<()> {
     let mut program = Arguments::command().disable_help_subcommand(true);
     program.build();
+
     let page = Man::new(program.clone());
     page.render_title(out)?;
     page.render_name_section(out)?;
     page.render_synopsis_section(out)?;
     page.render_options_section(out)?;
+
     for command in program.get_subcommands() {
         let page = Man::new(command.clone());
         let mut sections = Vec::new();
         page.render_synopsis_section(&mut sections)?;
         page.render_description_section(&mut sections)?;
         page.render_options_section(&mut sections)?;
+
         writeln!(out, ".SH \"PODLAB {}\"", command.get_name().to_uppercase())?;
         for line in String::from_utf8_lossy(&sections).lines() {
             writeln!(out, "{}", if line.starts_with(".SH") { ".PP" } else { line })?;
         }
     }
+
     out.write_all(LAST_SECTIONS.as_bytes())
 }

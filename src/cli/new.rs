@@ -36,10 +36,12 @@ pub fn new(args: &New, out: &mut dyn Write) -> Result<u8, Failure> {
             "\"{name}\" cannot name a lesson; use lower case letters, digits and '-'"
         )));
     }
+
     let file = quoted(&path.display().to_string());
     if path.symlink_metadata().is_ok() {
         return Err(Failure::input(format!("{file} exists already; choose another name")));
     }
+
     let folder = folder_of(&path);
     std::fs::create_dir_all(folder).with_context(|| folder.display().to_string())?;
 

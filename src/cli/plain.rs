@@ -80,6 +80,7 @@ impl LinePlayer<'_> {
     fn enter(&mut self, line: &str, ticks_max: u64) -> io::Result<()> {
         let blocks = self.plain.enter(self.app, line);
         self.print(&blocks)?;
+
         for _ in 0..ticks_max {
             if let Some(text) = self.app.edited_text() {
                 let edited = edit(&text);
@@ -117,6 +118,7 @@ fn edit(text: &str) -> anyhow::Result<String> {
     let path =
         tempfile::Builder::new().prefix("podlab-").suffix(".yaml").tempfile()?.into_temp_path();
     std::fs::write(&path, text)?;
+
     let editor = environment::editor();
     let mut words = editor.split_whitespace();
     signals::set_terminal_lent(true);

@@ -56,10 +56,12 @@ pub fn play(
     if !(0.1..=1_000.0).contains(&args.speed) {
         return Err(Failure::input("--speed goes from 0.1 to 1000"));
     }
+
     let scenario = args.scenario.as_deref().map(sources::scenario).transpose()?;
     if !args.plain {
         needs_terminal()?;
     }
+
     let options = options(args.seed, args.speed, language);
     // A script always prints the same, so it has no earlier attempts.
     let mut app =
@@ -69,10 +71,12 @@ pub fn play(
         Some(scenario) => app.play(scenario).map_err(io::Error::other)?,
         None => {}
     }
+
     app.settle();
     if args.serve {
         app.serve();
     }
+
     if args.plain { plain::play(&mut app, out) } else { run_on_terminal(&mut app) }?;
     Ok(0)
 }
@@ -103,6 +107,7 @@ pub(super) fn learners_app(options: Options, folders: &[PathBuf]) -> Result<App,
         lessons.extend(sources::lessons_in(folder)?);
     }
     lessons.extend(sources::own_lessons());
+
     if let Some(data) = environment::data_folder() {
         app.keep_attempts_in(Box::new(AttemptFolder::in_data_folder(&data)));
     }
@@ -123,6 +128,7 @@ pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App>
     let language =
         options.language.or(lesson_list.language()).or_else(environment::system_language);
     let locale = Locale::new(language.unwrap_or_default());
+
     let mut app = App::new(
         lesson_list,
         options.theme,

@@ -23,6 +23,7 @@ pub fn proxies(args: &args::Proxies, out: &mut dyn Write) -> Result<u8, Failure>
         .services
         .iter()
         .map(|services| (*services, compare_proxies(*services, args.endpoints, hop)));
+
     if args.output == Format::Json {
         let row = |services: u64, cost: &ProxyCost| {
             json!({
@@ -38,6 +39,7 @@ pub fn proxies(args: &args::Proxies, out: &mut dyn Write) -> Result<u8, Failure>
         writeln!(out, "{}", json!(rows))?;
         return Ok(0);
     }
+
     let mut table = vec![
         ["SERVICES", "WAY", "RECORDS", "ONE CHANGE", "FIRST PACKET"].map(str::to_owned).to_vec(),
     ];
@@ -54,6 +56,7 @@ pub fn proxies(args: &args::Proxies, out: &mut dyn Write) -> Result<u8, Failure>
             ]
         }));
     }
+
     write!(out, "{}", TableWriter::new().rows(&table))?;
     writeln!(
         out,

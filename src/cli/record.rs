@@ -54,9 +54,11 @@ pub fn save(
     for omitted in &recording.omitted {
         writeln!(out, "# not recorded: {omitted}")?;
     }
+
     if recording.commands.is_empty() {
         return Err(unchanged("no command changed anything"));
     }
+
     let is_free =
         |name: &String| session.scenario().spec().solutions.iter().all(|known| known.name != *name);
     let mut names =
@@ -65,6 +67,7 @@ pub fn save(
         name: names.find(is_free).expect("numbers do not end"),
         run: recording.commands,
     };
+
     writeln!(out, "{}", solution.to_yaml())?;
     let solved = recording.outcome.map_err(|why| unchanged(&why))?;
 

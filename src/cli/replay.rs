@@ -25,6 +25,7 @@ pub fn replay(args: &Replay, language: Option<Language>) -> Result<u8, Failure> 
             attempt.duration()
         )));
     }
+
     play::needs_terminal()?;
     let mut app = play::learners_app(play::options(1, 1.0, language), &[])?;
     app.load(attempt, Opening::Viewed(args.at)).map_err(Failure::input)?;

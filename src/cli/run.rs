@@ -28,18 +28,22 @@ pub fn run(args: &args::Run, out: &mut dyn Write) -> Result<u8, Failure> {
     let scenario = sources::scenario(&args.scenario)?;
     let commands = commands(args, &scenario)?;
     let mut run = Run::open(scenario, args.seed).map_err(Failure::input)?;
+
     let mut timeline = Timeline::new(args.output, &run);
     timeline.print(&run, out)?;
+
     for command in &commands {
         run.run(command);
         timeline.print(&run, out)?;
     }
+
     let end = run.lesson().arrived_at() + args.until;
     while run.cluster().now() < end && !run.lesson().is_solved() {
         let left = end.since(run.cluster().now());
         run.run_until_solved(left.min(SLICE));
         timeline.print(&run, out)?;
     }
+
     summarise(&run, args.output, out)?;
     Ok(if run.lesson().is_solved() { 0 } else { NOT_MET })
 }
@@ -54,11 +58,13 @@ fn commands(
             Failure::input(format!("{}:{}: {error}", path.display(), error.line))
         });
     }
+
     let Some(name) = &args.solution else { return Ok(Vec::new()) };
     let spec = scenario.spec();
     let solutions = spec.solutions.iter().map(|solution| (&solution.name, &solution.run));
     let wrong = spec.wrong.iter().map(|answer| (&answer.name, &answer.run));
     let all: Vec<_> = solutions.chain(wrong).collect();
+
     let Some((_, lines)) = all.iter().find(|(known, _)| name.is_empty() || *known == name) else {
         let known: Vec<&str> = all.iter().map(|(name, _)| name.as_str()).collect();
         let message =
@@ -76,6 +82,7 @@ fn summarise(run: &Run, format: Format, out: &mut dyn Write) -> Result<(), Failu
     let lesson = run.lesson();
     let goals: Vec<_> = lesson.goals().collect();
     let reached = goals.iter().filter(|(_, _, state)| is_reached(state)).count();
+
     if format == Format::Json {
         let now = run.cluster().now().as_micros();
         writeln!(
@@ -85,6 +92,7 @@ fn summarise(run: &Run, format: Format, out: &mut dyn Write) -> Result<(), Failu
         )?;
         return Ok(());
     }
+
     writeln!(out)?;
     for (_, goal, state) in &goals {
         let sign = if is_reached(state) { "reached    " } else { "not reached" };
@@ -98,6 +106,7 @@ fn summarise(run: &Run, format: Format, out: &mut dyn Write) -> Result<(), Failu
             answer.because.get(Language::English).trim_end()
         )?;
     }
+
     let verdict = if lesson.is_solved() { "solved" } else { "not solved" };
     writeln!(
         out,

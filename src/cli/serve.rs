@@ -46,6 +46,7 @@ pub fn serve(args: &args::Serve, out: &mut dyn Write) -> Result<u8, Failure> {
     // There is no screen here on which to look back, and what old checkpoints hold grows with every
     // write.
     session.disable_history();
+
     let address = args.listen.unwrap_or_else(|| SocketAddr::from(([127, 0, 0, 1], 0)));
     let identity = Identity::new(address.ip()).map_err(Failure::input)?;
     let (sender, mut receiver) = session_channel::open();
@@ -87,6 +88,7 @@ fn scenario(args: &args::Serve) -> Result<Arc<Scenario>, Failure> {
     if let Some(name) = &args.scenario {
         return sources::scenario(name).map(starting_now);
     }
+
     let mut spec = ClusterSpec {
         control_planes: args.control_planes,
         control_plane_nodes: false,
@@ -95,6 +97,7 @@ fn scenario(args: &args::Serve) -> Result<Arc<Scenario>, Failure> {
         addons: args.addons.clone(),
         ..ClusterSpec::default()
     };
+
     if let Some(path) = &args.cluster {
         let name = path.display().to_string();
         let bytes = files::read_bytes(path)
@@ -104,11 +107,13 @@ fn scenario(args: &args::Serve) -> Result<Arc<Scenario>, Failure> {
         spec.nodes = nodes;
         spec.addons.extend(addons);
     }
+
     let is_like_kind = args.cluster.is_none()
         && args.like.map_or(args.nodes <= KIND_NODES_MAX, |like| like == Like::Kind);
     if is_like_kind {
         equip_like_kind(&mut spec);
     }
+
     spec.check().map_err(Failure::input)?;
     let mut scenario = bare::scenario(&spec).map_err(Failure::input)?;
     if is_like_kind {
@@ -122,10 +127,12 @@ fn equip_like_kind(spec: &mut ClusterSpec) {
     spec.born = Some(start_time(ADDON_SECONDS));
     spec.stand_in_images = true;
     spec.network = Some(NetworkSpec { plugin: Some(Plugin::Calico), mtu: None });
+
     // Unlike in kind, the manifest of metrics-server works as it is published.
     for pool in &mut spec.nodes {
         pool.kubelet.get_or_insert_default().server_tls_bootstrap = true;
     }
+
     let dns = if spec.addons.contains(&Addon::SkyDns) { Addon::SkyDns } else { Addon::CoreDns };
     for addon in [Addon::DefaultStorageClass, dns] {
         if !spec.addons.contains(&addon) {
@@ -225,6 +232,7 @@ fn inject_fault(session: &mut Session, line: &str) {
             _ => line.to_owned(),
         },
     );
+
     let outcome =
         ScriptCommand::parse(&format!("fault {fault}")).and_then(|command| match command {
             ScriptCommand::Fault(fault) => session.fault(fault).map_err(|error| error.to_string()),

@@ -27,6 +27,7 @@ pub fn shot(
         let file = args.output.display();
         return Err(Failure::input(format!("{file}: a screen is saved as .svg, .png or .txt")));
     }
+
     let scenario = args.scenario.as_deref().map(sources::scenario).transpose()?;
     let plain = environment::variable("NO_COLOR").is_some_and(|value| !value.is_empty());
     let colours = if plain { Colours::None } else { Colours::True };
@@ -43,6 +44,7 @@ pub fn shot(
         ScreenshotError::Io(error) => Failure::Io(error),
         ScreenshotError::Key { .. } => Failure::input(error),
     })?;
+
     let bytes = match kind {
         "svg" => picture::svg(&buffer).into_bytes(),
         "png" => png(&picture::svg(&buffer))?,

@@ -20,6 +20,7 @@ pub fn scenario(name: &str) -> Result<Arc<Scenario>, Failure> {
     if is_readable(path) {
         return from_file(path);
     }
+
     if let Some(found) = catalog::find(name).map_err(Failure::input)? {
         return Ok(found);
     }
@@ -29,6 +30,7 @@ pub fn scenario(name: &str) -> Result<Arc<Scenario>, Failure> {
     if name == "sandbox" {
         return catalog::sandbox().map_err(Failure::input);
     }
+
     if name.contains('/') || name.ends_with(".yaml") || name.ends_with(".yml") {
         return Err(Failure::input(format!("{name}: no such file")));
     }
@@ -79,12 +81,14 @@ pub fn lessons_in(folder: &Path) -> Result<Vec<Result<Arc<Scenario>, Failure>>, 
         .filter(|path| !is_other(path))
         .map(|path| from_file(path))
         .collect();
+
     if lessons.is_empty() {
         return Err(Failure::input(format!(
             "{}: there is no lesson in it; `podlab new NAME` writes one",
             folder.display()
         )));
     }
+
     let order = |lesson: &Arc<Scenario>| lesson.label("order")?.parse::<u64>().ok();
     lessons.sort_by_key(|lesson| lesson.as_ref().ok().and_then(order).unwrap_or(u64::MAX));
     Ok(lessons)
@@ -127,11 +131,13 @@ fn search(folder: &Path, extensions: &[&str], found: &mut Vec<PathBuf>) -> Resul
     let mut entries = fs::read_dir(folder)?
         .map(|entry| Ok(entry?.path()))
         .collect::<Result<Vec<_>, std::io::Error>>()?;
+
     // macOS puts such a file beside each one in an archive.
     entries.retain(|path| {
         !path.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"._"))
     });
     entries.sort();
+
     for path in entries {
         if path.is_dir() {
             search(&path, extensions, found)?;

@@ -40,6 +40,7 @@ pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
     for (file, text) in &texts {
         let scenario = Arc::new(load(file, text).map_err(Failure::input)?);
         let mut report = test_scenario(&scenario, args.seed);
+
         // Other seeds would mostly repeat the failures of the first.
         let goes_on = report.is_passed();
         if goes_on {
@@ -48,12 +49,14 @@ pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
                     .flat_map(|more| other_seed(&scenario, args.seed.wrapping_add(more))),
             );
         }
+
         all_passed &= report.is_passed();
         print(&report, format, out)?;
         if goes_on && args.mutate {
             print_weaknesses(&scenario, args, out)?;
         }
     }
+
     if format == Format::Text {
         let verdict = if all_passed { "all pass" } else { "not all pass" };
         writeln!(out, "{} scenarios, {verdict}", texts.len())?;
@@ -100,6 +103,7 @@ fn print(report: &Report, format: Format, out: &mut dyn Write) -> Result<(), Fai
     if format == Format::Text {
         writeln!(out, "{}", report.scenario)?;
     }
+
     for check in &report.checks {
         let (passed, detail) = match &check.outcome {
             Ok(detail) => (true, detail),

@@ -38,12 +38,15 @@ impl Timeline {
         let events = events.into_iter().filter(|(at, event)| self.is_relevant(*at, event));
         let mut lines: Vec<(SimTime, String)> =
             events.map(|(at, event)| (at, self.event(at, &event))).collect();
+
         let entries = &run.transcript()[self.entries..];
         lines.extend(entries.iter().map(|entry| (entry.at, self.entry(entry))));
         self.entries += entries.len();
+
         let limits = &run.cluster().exceeded_limits()[self.limits..];
         lines.extend(limits.iter().map(|exceeded| (exceeded.at, self.limit(exceeded))));
         self.limits += limits.len();
+
         // The sort is stable: lines of one instant keep their order.
         lines.sort_by_key(|(at, _)| *at);
         lines.iter().try_for_each(|(_, line)| writeln!(out, "{line}"))
@@ -66,6 +69,7 @@ impl Timeline {
         );
         let count =
             event.series.as_ref().and_then(|series| series.count).or(event.count).unwrap_or(1);
+
         match self.format {
             Format::Json => json!({
                 "at": at.as_micros(), "type": event.type_, "reason": event.reason, "object": object,

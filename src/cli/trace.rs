@@ -30,6 +30,7 @@ pub fn trace(args: &args::Trace, out: &mut dyn Write) -> Result<u8, Failure> {
     };
     let target = Target::parse(&args.target).ok_or_else(refused)?;
     let source = source(&args.from, &args.namespace)?;
+
     let scenario = args
         .scenario
         .as_deref()
@@ -40,6 +41,7 @@ pub fn trace(args: &args::Trace, out: &mut dyn Write) -> Result<u8, Failure> {
         session.run_until_done(invocation, COMMAND_TIME_MAX);
     }
     session.run_for(args.at);
+
     let trace = session.cluster().trace_url(&source, &target).map_err(Failure::input)?;
     print(&trace, args.output, out)?;
     Ok(if trace.arrives { 0 } else { NOT_MET })
@@ -55,6 +57,7 @@ fn print(trace: &Trace, format: Format, out: &mut dyn Write) -> std::io::Result<
             json!({"hops": hops, "arrives": trace.arrives, "end": trace.end})
         );
     }
+
     let header = ["HOP", "WHERE", "WHAT"].map(str::to_owned).to_vec();
     let rows =
         trace.hops.iter().map(|hop| vec![hop.hop.to_owned(), hop.place.clone(), hop.what.clone()]);

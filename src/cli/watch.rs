@@ -45,10 +45,12 @@ pub(super) fn play_file(
 ) -> Result<App, Failure> {
     let text = read(&args.file);
     let scenario = sources::from_file(&args.file)?;
+
     play::needs_terminal()?;
     let options = play::Options { progress: None, ..play::options(args.seed, 1.0, language) };
     let mut app = play::app(Some(scenario), options).map_err(Failure::input)?;
     app.show_author_pane(mode);
+
     let mut input = UntilSaved {
         keyboard: Keyboard::new(),
         path: &args.file,
@@ -56,8 +58,11 @@ pub(super) fn play_file(
         seen: text,
         waited: Duration::ZERO,
     };
+
     signals::catch()?;
     let mut screen = TerminalGuard::take_over()?;
+
+    // The event loop ends whenever the file has changed, and starts again after the reload.
     loop {
         let ended = event_loop::run(&mut app, screen.terminal(), &mut input);
         if app.is_over() || has_to_end() {

@@ -24,6 +24,7 @@ const BUILT_IN_SITE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/site
 pub fn web(args: &args::Web, out: &mut dyn Write) -> Result<u8, Failure> {
     let site = site(args.site.clone())?;
     let listener = listen(args.listen)?;
+
     let address = reachable(listener.local_addr()?);
     let url = format!("http://{address}/");
     writeln!(out, "{url}")?;
@@ -36,6 +37,7 @@ pub fn web(args: &args::Web, out: &mut dyn Write) -> Result<u8, Failure> {
     if !args.no_open && open::that_detached(&url).is_err() {
         writeln!(out, "No browser could be started; open the address in one.")?;
     }
+
     out.flush()?;
     site.serve(listener)?;
     Ok(0)

@@ -55,6 +55,7 @@ impl RemoteApi {
         if group == metrics::GROUP || Catalog::built_in().group(&group).is_some() {
             return None;
         }
+
         let target = ResourcePath {
             resource: "services".to_owned(),
             namespace: reference.namespace.clone()?,
@@ -73,6 +74,7 @@ impl RemoteApi {
     ) -> Result<Response<Body>, Box<Status>> {
         let verb = route.verb(&request.method)?.as_str();
         let Route { credentials, target, .. } = route;
+
         let decision = sender.read(move |session| {
             let attributes = Attributes::resource(
                 &credentials.user,
@@ -88,9 +90,12 @@ impl RemoteApi {
             session.cluster().authorize(&credentials, &attributes)
         });
         decision.await.flatten().ok_or_else(unavailable)??;
+
+        // A client must not tell the backend who it is through these headers.
         request.headers.retain(|(name, _)| {
             !name.starts_with("x-remote-") && !name.starts_with("impersonate-")
         });
+
         Ok(proxy::response(
             self.send(sender, request, REQUEST_TIMEOUT).await.ok_or_else(unavailable)?,
             "",
@@ -123,6 +128,7 @@ impl RemoteApi {
             headers: Vec::new(),
             body: Vec::new(),
         };
+
         let response =
             self.send(sender, request, DISCOVERY_TIMEOUT).await.filter(|it| it.status == 200)?;
         let list: Value = serde_json::from_slice(&response.body).unwrap_or_default();
@@ -154,6 +160,7 @@ pub(super) async fn discovery(
     apis.sort_by(|one, other| one.group.cmp(&other.group));
     let groups: Vec<&[RemoteApi]> = apis.chunk_by(|one, other| one.group == other.group).collect();
     let parts: Vec<&str> = path.trim_matches('/').split('/').collect();
+
     Ok(match (&parts[..], local) {
         (["apis"], Some(local)) if !groups.is_empty() => {
             let mut list = serde_json::from_slice(local).expect("discovery documents are JSON");

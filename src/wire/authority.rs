@@ -39,11 +39,13 @@ impl Authority {
     ) -> Result<String, IdentityError> {
         let (_, own) =
             X509Certificate::from_der(self.0.der()).expect("rcgen writes valid certificates");
+
         // The first byte keeps the number positive and without leading zeros.
         let mut serial = [1_u8; 16];
         getrandom::fill(&mut serial[1..]).map_err(IdentityError::Random)?;
         let [from, until] = validity
             .map(|at| der(UTC_TIME, &[at.strftime("%y%m%d%H%M%SZ").to_string().as_bytes()]));
+
         let content = der(
             SEQUENCE,
             &[
@@ -57,8 +59,10 @@ impl Authority {
                 &der(EXTENSIONS, &[&der(SEQUENCE, &[CLIENT_AUTH, NO_AUTHORITY])]),
             ],
         );
+
         let signature = der(BIT_STRING, &[&[0], &self.0.key().sign(&content)?]);
         let certificate = der(SEQUENCE, &[&content, ECDSA_WITH_SHA256, &signature]);
+
         let lines: String =
             certificate.chunks(PEM_LINE_BYTES).map(|line| STANDARD.encode(line) + "\n").collect();
         Ok(format!("-----BEGIN CERTIFICATE-----\n{lines}-----END CERTIFICATE-----\n"))
@@ -69,6 +73,8 @@ fn der(tag: u8, parts: &[&[u8]]) -> Vec<u8> {
     let content = parts.concat();
     let length: Vec<u8> =
         content.len().to_be_bytes().into_iter().skip_while(|byte| *byte == 0).collect();
+
+    // DER writes a length below 128 in one byte, and otherwise first the number of its bytes.
     match u8::try_from(content.len()) {
         Ok(short @ ..0x80) => [vec![tag, short], content].concat(),
         _ => [vec![tag, 0x80 | length.len() as u8], length, content].concat(),

@@ -87,6 +87,7 @@ impl NodeLine {
         let mut pool = NodePool { name: self.name.clone(), ..NodePool::default() };
         pool.keeps_name = self.count.is_none();
         pool.count = self.count.unwrap_or(1);
+
         let given = [("cpu", &self.cpu), ("memory", &self.memory), ("pods", &self.pods)];
         for (resource, amount) in given {
             if let Some(amount) = amount {
@@ -94,6 +95,7 @@ impl NodeLine {
                 pool.allocatable.insert(resource.to_owned(), text);
             }
         }
+
         pool.kubelet.clone_from(&self.kubelet);
         pool.labels.clone_from(&self.labels);
         pool.taints.clone_from(&self.taints);
@@ -111,6 +113,7 @@ pub fn scenario(cluster: &ClusterSpec) -> Result<Scenario, ClusterFileError> {
         "metadata": {"name": "cluster"},
         "spec": {"title": {"en": "Cluster"}, "settle": "0s", "cluster": cluster, "steps": [], "solutions": []}
     });
+
     let mut scenario = load("cluster", &text.to_string())?;
     // Restore the parts of the spec that the scenario format does not carry.
     Arc::make_mut(&mut scenario.file).spec.cluster.clone_from(cluster);

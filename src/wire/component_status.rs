@@ -48,12 +48,14 @@ pub async fn handle(
         let message = "the server does not allow this method on the requested resource";
         return Err(Box::new(Status::new(405, Reason::MethodNotAllowed, message)));
     }
+
     let name = target.name.clone();
     let read_cluster = move |cluster: &Cluster| {
         let verb = if name.is_empty() { "list" } else { "get" };
         let attributes =
             Attributes::resource(&credentials.user, verb, "", "componentstatuses", &name);
         cluster.authorize(&credentials, &attributes).unwrap_or(Ok(()))?;
+
         let mut all = conditions(cluster);
         if name.is_empty() {
             return Ok((all, true));
@@ -63,10 +65,12 @@ pub async fn handle(
             || Box::new(Status::new(500, Reason::Unknown, format!("Component not found: {name}")));
         if all.is_empty() { Err(unknown()) } else { Ok((all, false)) }
     };
+
     let Some(found) = sender.read(move |session| read_cluster(session.cluster())).await else {
         return Ok(None);
     };
     let (all, is_list) = found?;
+
     let mut response =
         reply::document(200, &render(&all, is_list, accept.representation), accept.encoding, false);
     reply::append_header(&mut response, "warning", DEPRECATED);
@@ -82,6 +86,7 @@ fn conditions(cluster: &Cluster) -> Vec<Condition> {
             one.component == component && server.is_some_and(|it| it.name == one.node) && one.is_up
         })
     };
+
     let check = |name, component, port: u16, path: &str| {
         let is_healthy = is_up(component);
         let connection_error = format!(
@@ -93,6 +98,7 @@ fn conditions(cluster: &Cluster) -> Vec<Condition> {
             message: if is_healthy { "ok".to_owned() } else { connection_error },
         }
     };
+
     vec![
         check("scheduler", ComponentName::KubeScheduler, 10259, "healthz"),
         check("controller-manager", ComponentName::KubeControllerManager, 10257, "healthz"),
@@ -116,6 +122,7 @@ fn render(all: &[Condition], is_list: bool, representation: Representation) -> V
         item["apiVersion"] = "v1".into();
         item
     };
+
     match (representation, all) {
         (Representation::Table, _) => {
             json!({"kind": "Table", "apiVersion": "meta.k8s.io/v1", "metadata": {},

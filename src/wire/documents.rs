@@ -14,6 +14,7 @@ use super::openapi::{self, Documents};
 pub use podlab_cluster::discovery::{Document, custom_kinds, find, resolve_kind};
 
 const JSON: &str = "application/json";
+
 /// The OpenAPI document at `path`, if any. `custom` lists the custom kinds. The first call builds
 /// all documents and is slow.
 #[must_use]
@@ -28,6 +29,7 @@ pub fn openapi(custom: Vec<Kind>, path: &str, accept: &str) -> Option<Document> 
         "openapi/v3" => (documents(custom).index().to_string().into_bytes().into(), JSON),
         _ => (Arc::clone(&documents(custom).get(path.strip_prefix("openapi/v3/")?)?.body), JSON),
     };
+
     Some(Document { content_type: content_type.into(), bytes })
 }
 
@@ -58,9 +60,11 @@ fn documents(custom: Vec<Kind>) -> Cow<'static, Documents> {
     for kind in custom {
         groups.entry(kind.api_version()).or_default().push(kind);
     }
+
     if groups.is_empty() {
         return Cow::Borrowed(Documents::built_in());
     }
+
     let mut all = Documents::built_in().clone();
     for (api_version, kinds) in groups {
         all = all.with(&api_version, openapi::custom(&with_schemas(&kinds)));

@@ -63,6 +63,7 @@ impl Framing {
     /// Queues the initial messages and returns the connections that are open from the start.
     pub fn handshake(&self, out: &mut Vec<Vec<u8>>) -> Vec<ClientEvent> {
         let Self::Channels(ports) = self else { return Vec::new() };
+
         let mut opened = Vec::new();
         for (stream, port) in (0u8..).step_by(2).zip(ports) {
             let [low, high] = port.to_le_bytes();
@@ -70,6 +71,7 @@ impl Framing {
             let (stream, error_stream) = (u32::from(stream), u32::from(stream) + 1);
             opened.push(ClientEvent::Opened { stream, error_stream, port: *port, is_ended: false });
         }
+
         opened
     }
 

@@ -60,12 +60,14 @@ async fn route(
 ) -> Result<Response<Body>, Box<Status>> {
     let peer = request.extensions().get::<Peer>().cloned().unwrap_or(Peer(None));
     let credentials = users::authenticate(request.headers(), peer.0.as_ref(), &state.token)?;
+
     let path = request.uri().path().to_owned();
     let query = Query::parse(request.uri().query());
     let Some(target) = path::parse(&path) else {
         let verb = request.method().as_str().to_ascii_lowercase();
         return nonresource(state, credentials, (&verb, &path), &query, request.headers()).await;
     };
+
     let user_agent = header_value(request.headers(), "user-agent").to_owned();
     let resource_request =
         ResourceRequest { state, route: Route { credentials, target, query, user_agent } };
@@ -80,6 +82,7 @@ async fn nonresource(
     query: &Query,
     headers: &HeaderMap,
 ) -> Result<Response<Body>, Box<Status>> {
+    // These paths never reach the simulated API server, so they are authorized here.
     let verb = verb.to_owned();
     let requested_path = path.to_owned();
     let authorize = move |session: &Session| {
@@ -89,6 +92,7 @@ async fn nonresource(
     };
     let decision = state.sender.read(authorize).await;
     decision.ok_or_else(session_gone)?.unwrap_or(Ok(()))?;
+
     let first = path.trim_matches('/').split('/').next().unwrap_or_default();
     if matches!(first, "healthz" | "livez" | "readyz") {
         let path = path.to_owned();
@@ -100,6 +104,7 @@ async fn nonresource(
             .ok_or_else(session_gone)?;
         return Ok(health::response(health_result));
     }
+
     let accept = header_value(headers, "accept").to_owned();
     let accepts_gzip = accepts_gzip(headers);
     let path = path.to_owned();
@@ -117,6 +122,7 @@ async fn nonresource(
         let encoding = Encoding::json(query, header_value(headers, "user-agent"));
         discovery(&state.sender, &path, accept, encoding).await?
     };
+
     let Some(found) = found else { return Ok(not_found()) };
     Ok(reply::from_bytes(200, &found.content_type, found.bytes.to_vec(), accepts_gzip))
 }
@@ -131,6 +137,7 @@ async fn discovery(
     let local = sender
         .read(move |session| documents::find(session.cluster(), &requested, &accept, encoding));
     let local = local.await.ok_or_else(session_gone)?;
+
     let Some(merged) =
         aggregator::discovery(sender, path, local.as_ref().map(|it| &*it.bytes)).await?
     else {
@@ -161,6 +168,7 @@ impl ResourceRequest<'_> {
             .await?;
             return response.ok_or_else(session_gone);
         }
+
         if node_proxy::matches_path(&self.route.target) {
             let sender = &self.state.sender;
             let method = request.method();
@@ -168,6 +176,7 @@ impl ResourceRequest<'_> {
                 .await?
                 .ok_or_else(session_gone);
         }
+
         if proxy::matches_path(&self.route.target) {
             let (parts, body) = request.into_parts();
             let bytes = read_body(body).await?;
@@ -183,6 +192,8 @@ impl ResourceRequest<'_> {
             .await?;
             return response.ok_or_else(session_gone);
         }
+
+        // A resource that is neither built in nor custom may belong to an APIService.
         let target = self.route.target.clone();
         let kind = self
             .state
@@ -194,6 +205,7 @@ impl ResourceRequest<'_> {
         let Some(subresource) = path::subresource(&self.route.target.subresource) else {
             return Ok(not_found());
         };
+
         let verb = self.route.verb(request.method().as_str())?;
         let (accept, rendering) =
             self.route.negotiate(kind, subresource, header_value(request.headers(), "accept"))?;
@@ -205,6 +217,7 @@ impl ResourceRequest<'_> {
             computes_ages: client_clock::computes_ages(request.headers()),
         };
         let content_type = header_value(request.headers(), "content-type").to_owned();
+
         if subresource.is_upgraded()
             || subresource == Subresource::Log && upgrade::is_websocket(request.headers())
         {
@@ -223,10 +236,12 @@ impl ResourceRequest<'_> {
             api_request.options.dry_run |= !upgrade::is_websocket(&parts.headers);
             let body = api_request.body.clone();
             let call = self.state.sender.call(api_request).await.ok_or_else(session_gone)?;
+
             let ports = self.route.query.all("ports").flat_map(|ports| ports.split(','));
             let ports = ports.filter_map(|port| port.parse().ok()).collect();
             return upgrade::handle(parts, call, &body, ports).await;
         }
+
         let bytes = read_body(request.into_body()).await;
         let api_request = bytes.and_then(|bytes| {
             self.route.build_request(kind, verb, subresource, &content_type, &bytes)
@@ -237,17 +252,21 @@ impl ResourceRequest<'_> {
                 return Err(self.prefer_auth_error(kind, verb, subresource, rejection).await);
             }
         };
+
         let may_approve = subresource == Subresource::Approval
             && verb != Verb::Get
             && !api_request.options.dry_run;
         let mut call = self.state.sender.call(api_request).await.ok_or_else(session_gone)?;
         let first_reply = call.next().await.ok_or_else(session_gone)?;
+
+        // Sign before answering, so that the client finds the certificate when it looks next.
         if may_approve
             && let CallAnswer::Outcome(Ok(response)) = &first_reply.response
             && let Some(Object::CertificateSigningRequest(request)) = response.object()
         {
             signer::sign_if_approved(request, &self.state.authority, &self.state.sender).await;
         }
+
         respond(first_reply, call, response_options)
     }
 
@@ -262,6 +281,7 @@ impl ResourceRequest<'_> {
         else {
             return Ok(not_found());
         };
+
         let (parts, body) = request.into_parts();
         let mut forwarded = proxy::forwarded_request(
             &parts.method,

@@ -49,6 +49,7 @@ pub fn parse(bytes: &[u8]) -> Parsed {
     };
     let connection = header("connection");
     let closes = connection == "close" || (*version == "HTTP/1.0" && connection != "keep-alive");
+
     let start = end + 4;
     let body = match header("transfer-encoding").as_str() {
         "chunked" => decode_chunked(&bytes[start..]),
@@ -58,6 +59,7 @@ pub fn parse(bytes: &[u8]) -> Parsed {
         },
     };
     let Some((body, length)) = body else { return Parsed::Incomplete };
+
     // An absolute-form target, as sent to proxies, is passed on as the path.
     let request =
         ForwardedRequest { method: (*method).to_owned(), path: (*path).to_owned(), headers, body };
@@ -69,10 +71,12 @@ fn looks_like_http(bytes: &[u8]) -> bool {
     if bytes.len() > HEAD_MAX {
         return false;
     }
+
     let first = bytes.split(|byte| *byte == b'\n').next().unwrap_or_default();
     if first.len() < bytes.len() {
         return first.ends_with(b" HTTP/1.1\r") || first.ends_with(b" HTTP/1.0\r");
     }
+
     let method = first.split(|byte| *byte == b' ').next().unwrap_or_default();
     method.len() <= 20 && method.iter().all(u8::is_ascii_uppercase)
 }
@@ -112,8 +116,10 @@ pub fn write(response: &HttpResponse, is_head: bool, closes: bool) -> Vec<u8> {
             head += &format!("{name}: {value}\r\n");
         }
     }
+
     head += &format!("Content-Length: {}\r\n", response.body.len());
     head += if closes { "Connection: close\r\n\r\n" } else { "Connection: keep-alive\r\n\r\n" };
+
     let mut bytes = head.into_bytes();
     if !is_head {
         bytes.extend_from_slice(&response.body);

@@ -53,11 +53,13 @@ impl Identity {
     /// If the system's random number generator fails.
     pub fn new(address: IpAddr) -> Result<Self, IdentityError> {
         let ca = CertifiedIssuer::self_signed(ca_params(), KeyPair::generate()?)?;
+
         let server_key = KeyPair::generate()?;
         let server = server_params(address)?.signed_by(&server_key, &ca)?;
         let client_key = KeyPair::generate()?;
         let client = client_params().signed_by(&client_key, &ca)?;
         let tls = tls_config(ca.der().clone(), server.der().clone(), server_key.serialize_der())?;
+
         Ok(Self {
             ca: ca.pem(),
             client_certificate: client.pem(),
@@ -94,11 +96,13 @@ fn server_params(address: IpAddr) -> Result<CertificateParams, rcgen::Error> {
         "kubernetes.default.svc",
         "kubernetes.default.svc.cluster.local",
     ];
+
     let mut params = CertificateParams::new(names.map(str::to_owned).to_vec())?;
     params.subject_alt_names.push(SanType::IpAddress(IpAddr::from([127, 0, 0, 1])));
     if address.is_loopback() || !address.is_unspecified() {
         params.subject_alt_names.push(SanType::IpAddress(address));
     }
+
     params.distinguished_name = distinguished_name(&[], "kube-apiserver");
     params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
     Ok(params)
@@ -120,12 +124,14 @@ fn tls_config(
     let provider = Arc::new(ring::default_provider());
     let mut roots = RootCertStore::empty();
     roots.add(ca).map_err(|error| failed(&error))?;
+
     // A client without a certificate may still have a token.
     let verifier =
         WebPkiClientVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider))
             .allow_unauthenticated()
             .build()
             .map_err(|error| failed(&error))?;
+
     let key = PrivateKeyDer::try_from(key).map_err(|error| failed(&error))?;
     let mut config = ServerConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()
@@ -133,6 +139,7 @@ fn tls_config(
         .with_client_cert_verifier(verifier)
         .with_single_cert(vec![certificate], key)
         .map_err(|error| failed(&error))?;
+
     config.alpn_protocols = vec![b"h2".to_vec(), b"http/1.1".to_vec()];
     Ok(Arc::new(config))
 }

@@ -34,10 +34,12 @@ pub fn write(path: &Path, text: &str) -> io::Result<()> {
     let folder =
         path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
     std::fs::create_dir_all(folder)?;
+
     // On Unix, temporary files are made for their owner only, mode 0600.
     let mut file = tempfile::NamedTempFile::new_in(folder)?;
     #[cfg(windows)]
     restrict_to_owner(file.path())?;
+
     file.write_all(text.as_bytes())?;
     file.as_file().sync_all()?;
     file.persist(path).map_err(|error| error.error)?;

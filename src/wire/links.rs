@@ -35,10 +35,13 @@ pub fn rewrite_html(page: &str, prefix: &str) -> String {
     let mut result = String::new();
     let mut in_tag = false;
     let mut starts_with_url = false;
+
+    // Each piece starts with an attribute's value and ends with the next attribute's name.
     for piece in page.split_inclusive('=') {
         let value = piece.trim_start_matches([' ', '"', '\'']);
         result += &piece[..piece.len() - value.len()];
         result += &if starts_with_url { rewrite_url(value, prefix) } else { value.to_owned() };
+
         if let Some(at) = piece.rfind(['<', '>']) {
             in_tag = piece[at..]
                 .strip_prefix('<')

@@ -24,6 +24,7 @@ pub async fn relay(mut socket: WebSocket, mut call: Call, mut chunk: StreamChunk
         if chunk.exit_code.is_some() {
             break;
         }
+
         chunk = tokio::select! {
             reply = call.next() => match reply.map(|reply| reply.response) {
                 Some(CallAnswer::Stream(next)) => next,
@@ -35,5 +36,6 @@ pub async fn relay(mut socket: WebSocket, mut call: Call, mut chunk: StreamChunk
             },
         };
     }
+
     remote_command::close(socket).await;
 }

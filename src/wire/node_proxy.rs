@@ -40,6 +40,7 @@ pub async fn handle(
         let message = "the server does not allow this method on the requested resource";
         return Err(Box::new(Status::new(405, Reason::MethodNotAllowed, message)));
     }
+
     let requested = target.clone();
     let read_cluster = move |cluster: &Cluster| {
         let (name, _) = super::proxy::split_name_and_port(&requested.name);
@@ -52,6 +53,7 @@ pub async fn handle(
     let Some(result) = sender.read(move |session| read_cluster(session.cluster())).await else {
         return Ok(None);
     };
+
     let Some((content_type, text)) = result? else {
         let mut missing = Response::new(Body::from("404 page not found\n"));
         *missing.status_mut() = StatusCode::NOT_FOUND;

@@ -57,15 +57,18 @@ enum State {
 pub async fn relay(mut socket: WebSocket, call: Call, framing: Framing) {
     let mut tunnel = Tunnel { call, framing, connections: BTreeMap::new(), out: Vec::new() };
     tunnel.start();
+
     loop {
         for message in std::mem::take(&mut tunnel.out) {
             if socket.send(Message::Binary(message.into())).await.is_err() {
                 return;
             }
         }
+
         if tunnel.framing.ends_with_its_connections() && tunnel.connections.is_empty() {
             break;
         }
+
         let keep_open = tokio::select! {
             reply = tunnel.call.next() => match reply.map(|reply| reply.response) {
                 Some(CallAnswer::Forwarded { connection, outcome }) => {
@@ -85,6 +88,7 @@ pub async fn relay(mut socket: WebSocket, call: Call, framing: Framing) {
             break;
         }
     }
+
     // The client may be gone already.
     drop(socket.send(Message::Close(None)).await);
 }
@@ -125,6 +129,7 @@ impl Tunnel {
             is_raw: false,
         };
         self.connections.insert(stream, connection);
+
         if self.connections.len() > CONNECTIONS_MAX {
             return self.close(stream, "too many connections over one port-forward");
         }
@@ -149,6 +154,7 @@ impl Tunnel {
         if !matches!(connection.state, State::Idle) {
             return;
         }
+
         let port = connection.port;
         let parsed =
             if connection.is_raw { Parsed::NotHttp } else { http1::parse(&connection.input) };
@@ -163,6 +169,8 @@ impl Tunnel {
             _ if connection.input.is_empty() => {}
             Parsed::Incomplete if !connection.is_ended => {}
             Parsed::Incomplete | Parsed::NotHttp => {
+                // From here on the connection is relayed as bytes; its path tells it from the
+                // others.
                 connection.is_raw = true;
                 connection.state = State::AwaitingResponse { is_head: false, closes: false };
                 let path = format!("{}/{stream}", self.call.id());

@@ -48,6 +48,7 @@ pub async fn handle(
 ) -> Result<Option<Response<Body>>, Box<Status>> {
     let requested = target.clone();
     let verb = verb_for_method(&request.method);
+
     let read_cluster = move |cluster: &Cluster| {
         let user = &credentials.user;
         // As upstream, roles name the whole `scheme:name:port`.
@@ -62,10 +63,12 @@ pub async fn handle(
         return Ok(None);
     };
     let backend = found?;
+
     let prefix = format!(
         "/api/v1/namespaces/{}/{}/{}/proxy",
         target.namespace, target.resource, target.name
     );
+
     // Relative links of the page work only below the slash.
     if backend_path(uri).is_none() && matches!(request.method.as_str(), "GET" | "HEAD") {
         let mut redirect = Response::new(Body::empty());
@@ -73,6 +76,7 @@ pub async fn handle(
         reply::append_header(&mut redirect, "location", &format!("{prefix}{}", request.path));
         return Ok(Some(redirect));
     }
+
     Ok(match send(sender, &backend, request).await {
         Some(ForwardOutcome::Response(upstream)) => Some(response(upstream, &prefix)),
         Some(_) => {
@@ -109,12 +113,14 @@ pub(super) async fn send(
         .part(Subresource::PortForward)
         .body(ApiBody::PortForward);
     let call = &mut sender.call(tunnel).await?;
+
     let call_id = call.id();
     let port = backend.port;
     let submit = |call: &Call, request| {
         let input = Input::Forward { call: call_id, connection: 0, port, request };
         call.sender().act(move |session| session.submit(input));
     };
+
     let mut request = Some(request);
     loop {
         match call.next().await?.response {
@@ -145,6 +151,7 @@ pub(super) fn response(mut upstream: HttpResponse, prefix: &str) -> Response<Bod
     {
         *value = links::rewrite_url(value, prefix);
     }
+
     // Simulated servers may leave the type out.
     let content_type =
         upstream.headers.iter().find(|(name, _)| name.eq_ignore_ascii_case("content-type"));
@@ -153,6 +160,7 @@ pub(super) fn response(mut upstream: HttpResponse, prefix: &str) -> Response<Bod
     {
         upstream.body = links::rewrite_html(page, prefix).into_bytes().into();
     }
+
     let mut response = Response::new(Body::from(upstream.body.to_vec()));
     *response.status_mut() =
         StatusCode::from_u16(upstream.status).unwrap_or(StatusCode::BAD_GATEWAY);
@@ -195,6 +203,7 @@ pub(super) fn resolve_backend(
     let kind = if target.resource == "pods" { Kind::Pod } else { Kind::Service };
     let object = cluster.object(&ObjectKey::new(kind, target.namespace.as_str(), name));
     let object = object.ok_or_else(|| Box::new(Status::not_found(kind, name)))?;
+
     if let Some(pod) = object.get::<Pod>() {
         let first = || pod.spec.containers.iter().flat_map(|one| one.ports.iter().flatten()).next();
         let number = match port {
@@ -205,12 +214,14 @@ pub(super) fn resolve_backend(
         };
         return pod_backend(pod, number).ok_or_else(|| unavailable("address not allowed"));
     }
+
     let Some(service) = object.get::<Service>() else {
         return Err(Box::new(Status::not_found(kind, name)));
     };
     let spec = service.spec.as_ref();
     let ports: Vec<&ServicePort> =
         spec.and_then(|spec| spec.ports.as_ref()).into_iter().flatten().collect();
+
     let matches_port =
         |one: &&&ServicePort| one.name.as_deref() == Some(port) || one.port.to_string() == port;
     let chosen = match (&ports[..], port) {
@@ -220,6 +231,7 @@ pub(super) fn resolve_backend(
     let chosen = chosen.ok_or_else(|| {
         unavailable(&format!("no service port {port:?} found for service {name:?}"))
     })?;
+
     let selector = spec.and_then(|spec| spec.selector.as_ref()).map(Selector::from_labels);
     let pods = cluster.all::<Pod>();
     let ready_pods = pods.iter().filter(|pod| {

@@ -49,6 +49,7 @@ pub async fn relay(
         Err(status) => send_final_status(&mut socket, format, &failure(status)).await,
     };
     let Ok(mut is_over) = first_sent else { return };
+
     while !is_over {
         let done = tokio::select! {
             reply = call.next() => match reply.map(|reply| reply.response) {
@@ -69,6 +70,7 @@ pub async fn relay(
         let Ok(now_over) = done else { return };
         is_over = now_over;
     }
+
     close(socket).await;
 }
 
@@ -98,6 +100,7 @@ fn handle_client_message(call: &Call, bytes: &[u8]) {
         }
         _ => return,
     };
+
     call.sender().act(move |session| session.submit(input));
 }
 

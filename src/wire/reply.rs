@@ -73,6 +73,7 @@ pub fn from_bytes(
 ) -> Response<Body> {
     let compressed = (accepts_gzip && bytes.len() >= GZIP_MIN).then(|| gzip(&bytes)).flatten();
     let is_compressed = compressed.is_some();
+
     let mut response = Response::new(Body::from(compressed.unwrap_or(bytes)));
     *response.status_mut() =
         StatusCode::from_u16(code).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
@@ -109,6 +110,7 @@ pub fn outcome(outcome: &Outcome, options: &ResponseOptions, at: SimTime) -> Res
         Ok(api_response) => api_response,
         Err(rejection) => return status(rejection, options.accept.encoding),
     };
+
     let code = api_response.http_status(options.verb);
     let value = options.in_client_time(options.rendering.payload(&api_response.payload, at), at);
     let mut response = document(code, &value, options.accept.encoding, options.accepts_gzip);
@@ -148,6 +150,7 @@ pub fn watch(call: Call, options: ResponseOptions) -> Response<Body> {
         }
         Some((Ok::<_, std::io::Error>(Bytes::from(bytes)), (call, is_first)))
     });
+
     let mut response = Response::new(Body::from_stream(lines));
     append_header(&mut response, "content-type", "application/json");
     append_header(&mut response, "cache-control", "no-cache, private");
@@ -179,6 +182,7 @@ pub fn log(first: &[u8], is_over: bool, call: Call) -> Response<Body> {
                 return Some((Ok(Bytes::copy_from_slice(&chunk.stdout)), (None, call, is_over)));
             }
         });
+
     let mut response = Response::new(Body::from_stream(lines));
     append_header(&mut response, "content-type", "text/plain");
     response

@@ -60,8 +60,10 @@ impl Server {
             .thread_name("podlab-wire")
             .enable_all()
             .build()?;
+
         let listener = runtime.block_on(TcpListener::bind(address))?;
         let address = listener.local_addr()?;
+
         let state = Arc::new(ServerState {
             sender,
             token: identity.token.clone(),
@@ -104,11 +106,13 @@ async fn serve(
     let Ok(Ok(stream)) = timeout(READ_HEADER_TIMEOUT, acceptor.accept(stream)).await else {
         return;
     };
+
     let peer = Peer(certificate_user(&stream));
     let service = service_fn(move |mut request: Request<Incoming>| {
         request.extensions_mut().insert(peer.clone());
         handle(Arc::clone(&state), request.map(Body::new))
     });
+
     let mut builder = auto::Builder::new(TokioExecutor::new());
     builder
         .http1()
@@ -120,6 +124,7 @@ async fn serve(
         .timer(TokioTimer::new())
         .max_concurrent_streams(STREAMS_MAX)
         .max_header_list_size(HEADERS_MAX as u32);
+
     // Connection errors concern only the client.
     drop(
         builder.serve_connection_with_upgrades(TokioIo::new(Lingering::new(stream)), service).await,

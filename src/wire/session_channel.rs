@@ -62,6 +62,7 @@ impl SessionSender {
             id: id_sender,
         };
         self.requests.send(message).ok()?;
+
         let id = id.await.ok()?;
         Some(Call { id, replies, is_finished: false, sender: self.clone() })
     }
@@ -170,6 +171,7 @@ impl SessionReceiver {
             SessionRequest::Call { request, replies, id } => {
                 let call = session.send_request(*request);
                 self.callers.insert(call, replies);
+                // The connection went away while the request waited in the channel.
                 if id.send(call).is_err() {
                     self.cancel(call, session);
                 }

@@ -42,6 +42,7 @@ pub async fn sign_if_approved(
     {
         return;
     }
+
     let (path, value) = match certificate(&request.spec, authority) {
         Ok(pem) => ("/status/certificate", json!(ByteString(pem.into_bytes()))),
         Err(why) => (
@@ -49,9 +50,12 @@ pub async fn sign_if_approved(
             json!({"type": "Failed", "status": "True", "reason": "SignerValidationFailure", "message": why}),
         ),
     };
+
+    // The request may have been deleted and created again since it was approved.
     let is_same = json!({"op": "test", "path": "/metadata/uid", "value": request.metadata.uid});
     let patch =
         Body::Patch(PatchType::Json, json!([is_same, {"op": "add", "path": path, "value": value}]));
+
     let user = Arc::new(User::new(ACCOUNT, &[User::MASTERS]));
     let write = Request::new(
         &user,
@@ -79,6 +83,7 @@ fn certificate(
     if !usages.iter().any(|usage| usage == USAGES[0]) {
         return Err(format!("missing required usage for client certificate: {}", USAGES[0]));
     }
+
     let (_, pem) =
         parse_x509_pem(&spec.request.0).map_err(|error| format!("unable to parse csr: {error}"))?;
     let (_, parsed) = X509CertificationRequest::from_der(&pem.contents)
@@ -87,6 +92,7 @@ fn certificate(
     if info.subject.iter_organization().any(|group| group.as_str() == Ok(User::MASTERS)) {
         return Err(format!("use of {SIGNER} signer with system:masters group is not allowed"));
     }
+
     let lifetime = spec.expiration_seconds.map_or(LIFETIME_MAX, |seconds| {
         SignedDuration::from_secs(seconds.into()).min(LIFETIME_MAX)
     });

@@ -54,6 +54,7 @@ impl Site {
         let Some(bytes) = self.0.get(path) else {
             return (StatusCode::NOT_FOUND, "404 page not found\n").into_response();
         };
+
         let (content_type, caching) = match path.rsplit('.').next() {
             Some("html") => ("text/html; charset=utf-8", "no-cache"),
             Some("js") => ("text/javascript", "no-cache"),
@@ -65,6 +66,7 @@ impl Site {
             Some("bin") => ("application/octet-stream", "max-age=31536000, immutable"),
             _ => ("text/plain; charset=utf-8", "no-cache"),
         };
+
         let headers = [
             (header::CONTENT_TYPE, content_type),
             (header::CACHE_CONTROL, caching),

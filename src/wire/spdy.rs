@@ -158,12 +158,16 @@ impl Reader {
         if self.bytes.len() < 8 + length {
             return Ok(None);
         }
+
         let payload: Vec<u8> = self.bytes.drain(..8 + length).skip(8).collect();
         let is_ended = head[4] & FLAG_FIN != 0;
         let first = be_u32(&head[..4]);
+
+        // The first bit tells a control frame from a data frame.
         if first >> 31 == 0 {
             return Ok(Some(Frame::Data { stream: first, bytes: payload, is_ended }));
         }
+
         let u32_at = |at: usize| payload.get(at..at + 4).map(be_u32).ok_or(SpdyError);
         Ok(Some(match first & 0xffff {
             1 => {
@@ -195,6 +199,7 @@ impl Reader {
             stored.extend(dictionary_bytes);
             self.inflate(&stored)?;
         }
+
         let bytes = self.inflate(block)?;
         read_headers(&bytes).ok_or(SpdyError)
     }
@@ -202,6 +207,7 @@ impl Reader {
     fn inflate(&mut self, input: &[u8]) -> Result<Vec<u8>, SpdyError> {
         let mut output = Vec::with_capacity(4096);
         let start = self.inflater.total_in();
+
         loop {
             let taken = (self.inflater.total_in() - start) as usize;
             let before = output.len();
@@ -209,6 +215,7 @@ impl Reader {
                 self.inflater.decompress_vec(&input[taken..], &mut output, FlushDecompress::Sync);
             let is_stuck =
                 output.len() == before && (self.inflater.total_in() - start) as usize == taken;
+
             match status {
                 Ok(Inflated::Ok | Inflated::BufError) if output.len() == output.capacity() => {
                     if output.len() > HEADERS_MAX {
@@ -240,6 +247,7 @@ fn read_headers(bytes: &[u8]) -> Option<Headers> {
         rest = &rest[4 + length..];
         Some(text)
     };
+
     let mut headers = Headers::new();
     for _ in 0..count {
         let name = next_string()?;
@@ -261,6 +269,7 @@ impl Writer {
         if !std::mem::replace(&mut self.has_written_headers, true) {
             block.extend([0x78, 0x01]);
         }
+
         let headers = 0u32.to_be_bytes();
         let length = headers.len() as u16;
         block.push(0);
@@ -269,6 +278,7 @@ impl Writer {
         block.extend(headers);
         // A sync flush marker: Go's inflater yields no output before it.
         block.extend([0, 0, 0, 0xff, 0xff]);
+
         let mut payload = stream.to_be_bytes().to_vec();
         payload.extend(block);
         control_frame(2, &payload)

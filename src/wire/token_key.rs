@@ -37,6 +37,7 @@ pub fn generate() -> io::Result<Key> {
     let pair = pair.ok_or_else(|| {
         io::Error::other("cannot make a signing key: the system gives no random numbers")
     })?;
+
     let id = URL_SAFE_NO_PAD.encode(Sha256::digest(pair.public_key()));
     Ok(Key(Arc::new(TokenKey { pair, header: json!({"alg": "ES256", "kid": id}).to_string(), id })))
 }

@@ -47,6 +47,7 @@ pub async fn handle(
     body: &ApiBody,
     ports: Vec<u16>,
 ) -> Result<Response<Body>, Box<Status>> {
+    // For exec and attach, an error of the kubelet is kept for the WebSocket's error channel.
     let first = match wait_for_stream(&mut call).await {
         Err(rejection)
             if matches!(body, ApiBody::PortForward | ApiBody::Log(_))
@@ -56,9 +57,11 @@ pub async fn handle(
         }
         first => first,
     };
+
     let Ok(upgrade) = WebSocketUpgrade::from_request_parts(&mut parts, &()).await else {
         return Err(first.err().unwrap_or_else(|| websocket_required(&parts.headers)));
     };
+
     if matches!(body, ApiBody::Log(_)) {
         let upgrade = upgrade.protocols(LOG_PROTOCOLS);
         let first = first?;
@@ -68,6 +71,7 @@ pub async fn handle(
             upgrade.on_upgrade(move |socket| log_socket::relay(socket, call, first, is_base64))
         );
     }
+
     if *body == ApiBody::PortForward {
         let upgrade = upgrade.protocols(PORT_FORWARD_PROTOCOLS);
         let framing = match upgrade.selected_protocol() {
@@ -85,6 +89,7 @@ pub async fn handle(
         };
         return Ok(upgrade.on_upgrade(move |socket| port_forward::relay(socket, call, framing)));
     }
+
     let upgrade = upgrade.protocols(REMOTE_COMMAND_PROTOCOLS);
     if upgrade.selected_protocol().is_none() && parts.headers.contains_key("sec-websocket-protocol")
     {

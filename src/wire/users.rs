@@ -26,9 +26,11 @@ pub fn from_certificate(der: &[u8]) -> Option<User> {
     let (_, certificate) = X509Certificate::from_der(der).ok()?;
     let subject = certificate.subject();
     let name = subject.iter_common_name().next()?.as_str().ok()?;
+
     let mut groups: Vec<Arc<str>> =
         subject.iter_organization().filter_map(|one| one.as_str().ok()).map(Arc::from).collect();
     groups.push(User::AUTHENTICATED.into());
+
     let fingerprint: String =
         Sha256::digest(der).iter().map(|byte| format!("{byte:02x}")).collect();
     let extra =
@@ -72,6 +74,7 @@ fn impersonated(headers: &HeaderMap) -> Result<Option<Arc<User>>, Box<Status>> {
             .collect()
     };
     let first = |name: &str| texts(name).into_iter().next().unwrap_or_default();
+
     let mut user = User {
         name: first("impersonate-user"),
         groups: texts("impersonate-group"),
@@ -83,12 +86,14 @@ fn impersonated(headers: &HeaderMap) -> Result<Option<Arc<User>>, Box<Status>> {
             user.extra.insert(percent_decode(key).into(), texts(name.as_str()));
         }
     }
+
     if !user.name.is_empty() {
         return Ok(Some(Arc::new(user)));
     }
     if user == User::default() {
         return Ok(None);
     }
+
     let fields = format!("Name:\"\", UID:\"{}\", Groups:{:?}", user.uid, user.groups);
     Err(Box::new(Status::bad_request(format!(
         "requested &user.DefaultInfo{{{fields}}} without impersonating a user name"

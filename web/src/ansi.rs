@@ -32,10 +32,12 @@ impl AnsiScreen {
     pub(crate) fn draw(&mut self, draw: impl FnOnce(&mut Buffer) -> Option<Position>) -> String {
         let mut frame = Buffer::empty(self.shown.area);
         let cursor = draw(&mut frame);
+
         let mut out =
             String::from(if std::mem::take(&mut self.is_new) { "\x1b[0m\x1b[2J" } else { "" });
         let mut next = None;
         let mut style = None;
+
         for (column, row, cell) in self.shown.diff(&frame) {
             if next != Some((column, row)) {
                 out += &move_to(column, row);
@@ -52,12 +54,14 @@ impl AnsiScreen {
             // Beyond ASCII the terminal may count another width.
             next = (cell.symbol().len() == 1).then_some((column + 1, row));
         }
+
         if !out.is_empty() || cursor != self.cursor {
             out += &cursor.map_or_else(
                 || "\x1b[?25l".to_owned(),
                 |cursor| move_to(cursor.x, cursor.y) + "\x1b[?25h",
             );
         }
+
         (self.shown, self.cursor) = (frame, cursor);
         out
     }

@@ -60,6 +60,8 @@ fn control_sequence(sequence: &str) -> Option<KeyEvent> {
         ("6", "~") => KeyCode::PageDown,
         _ => return None,
     };
+
+    // The parameter is one more than the bits of the modifiers.
     let bits = modifiers.parse::<u8>().ok()?.checked_sub(1)?;
     Some(KeyEvent::new(
         code,

@@ -12,6 +12,7 @@ pub(crate) fn shortened(session: &Session, lessons: &LessonList) -> String {
     if !lessons.find(scenario.name()).is_ok_and(|known| known.text == scenario.text) {
         return text;
     }
+
     let (header, lines) = text.split_once('\n').expect("an attempt has a header");
     let mut header: Value = serde_json::from_str(header).expect("the header is JSON");
     (header["scenario"], header["lesson"]) = (Value::Null, scenario.name().into());
@@ -24,6 +25,7 @@ pub(crate) fn parse(file: &str, text: &str, lessons: &LessonList) -> Result<Atte
     let (first, lines) = text.split_once('\n').unwrap_or((text, ""));
     let mut header: Value = serde_json::from_str(first).unwrap_or_default();
     let Some(name) = header["lesson"].as_str() else { return Attempt::parse(file, text) };
+
     let scenario = lessons.find(name)?;
     (header["scenario"], header["sha256"]) =
         ((*scenario.text).into(), scenario_hash(&scenario.text).into());

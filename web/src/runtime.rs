@@ -60,10 +60,12 @@ impl Runtime {
     pub(crate) fn handle(&mut self, request: Request) -> Response {
         let mut response = Response::default();
         response.error = self.execute(request, &mut response).err();
+
         // A hidden tab sends no ticks.
         self.app.sync_class(0);
         self.app.refuse_shell_request();
         self.app.go_home_if_over();
+
         match &mut self.view {
             Some(View::Terminal(screen)) if self.app.take_dirty() => {
                 response.ansi = screen.draw(|buffer| self.app.draw(buffer.area, buffer));
@@ -71,6 +73,7 @@ impl Runtime {
             Some(View::Text(plain)) => response.blocks.extend(plain.poll(&mut self.app)),
             _ => {}
         }
+
         let progress = self.changed_progress();
         let mut page = self.page.0.borrow_mut();
         Response {
@@ -215,10 +218,12 @@ impl Runtime {
         let scenario = self.app.lesson_list().find(name)?;
         let solution =
             scenario.spec().solutions.get(solution).ok_or("there is no such solution")?;
+
         let mut run =
             Run::open(Arc::clone(&scenario), START.seed).map_err(|error| error.to_string())?;
         run.run_all(&solution.run).map_err(|error| error.to_string())?;
         run.run_until_solved(SOLUTION_TIME_MAX);
+
         let history = history(run.cluster());
         let causes = history
             .entries()

@@ -95,6 +95,7 @@ pub fn classroom(
         Err(error) if args.site.is_some() => return Err(error.into()),
         Err(error) => writeln!(out, "Only `podlab join` will work: {error}\n").map(|()| None)?,
     };
+
     // A seat has two connections at most.
     let files_needed = 2 * u64::from(args.seats) + 100;
     if rlimit::increase_nofile_limit(u64::MAX).is_ok_and(|limit| limit < files_needed) {
@@ -104,6 +105,7 @@ pub fn classroom(
             args.seats
         )?;
     }
+
     let runtime = super::runtime()?;
     let served = runtime.block_on(serve(
         args,
@@ -131,6 +133,7 @@ fn programme(names: &[String]) -> Result<Vec<Arc<ClassLesson>>, Failure> {
             scenarios.push(scenario);
         }
     }
+
     scenarios
         .iter()
         .map(|scenario| {
@@ -150,11 +153,13 @@ async fn serve(
         format!("cannot listen at {} (--listen takes another address)", args.listen)
     })?;
     let bound = listener.local_addr()?;
+
     let scheme = if args.behind_proxy { "http" } else { "https" };
     let url = args
         .url
         .clone()
         .map_or_else(|| Address::parse(&format!("{scheme}://{}", outside_address(bound))), Ok)?;
+
     let given = args
         .tls_cert
         .iter()
@@ -166,6 +171,8 @@ async fn serve(
         .as_ref()
         .map(|path| tls::acceptor(&given).with_context(|| path.display().to_string()))
         .transpose()?;
+
+    // If the class exists, it keeps its stored settings; an unchanged code shows that it is new.
     let new = new_class(args, lessons, &url)?;
     let new_code = new.settings.code.clone();
     let (replica, log) = Replica::open(location(args)?, &args.class, new).await?;
@@ -173,6 +180,7 @@ async fn serve(
     let (acceptor, fingerprint) = given.map_or_else(|| tls::acceptor(&settings.certificate), Ok)?;
     let own_fingerprint =
         (args.tls_cert.is_none() && !args.behind_proxy).then(|| fingerprint.clone());
+
     let greeting = greeting(
         args,
         &replica.class(),
@@ -180,6 +188,7 @@ async fn serve(
         own_fingerprint.as_deref(),
         settings.code == new_code,
     );
+
     let options = Options {
         url: url.to_string(),
         site,
@@ -192,6 +201,7 @@ async fn serve(
     };
     tokio::spawn(Server::run(replica, options, listener));
     writeln!(out, "{greeting}")?;
+
     if io::stdin().is_terminal() && io::stdout().is_terminal() {
         writeln!(
             out,
@@ -214,6 +224,7 @@ async fn serve(
         })?;
     }
     out.flush()?;
+
     tokio::select! {
         ended = log.run(|error| drop(writeln!(out, "The database fails; seats play on and try again: {error:#}"))) => ended?,
         stopped = termination_signal() => return Ok(stopped?),
@@ -284,6 +295,7 @@ fn greeting(
 ) -> String {
     let Settings { code, teacher_secret, projector_secret, results_secret, delete_at, .. } =
         &class.settings;
+
     let until = |at: u64| match at.saturating_sub(now()).div_ceil(60) {
         minutes @ ..120 => format!("{minutes} min"),
         minutes => format!("{} h", minutes / 60),
@@ -294,6 +306,7 @@ fn greeting(
         "has ended".to_owned()
     };
     let is_local = args.listen.ip().is_loopback() && !args.behind_proxy;
+
     let lines = [
         Some(format!(
             "{}\nAddress      {url}\nCode         {code}",

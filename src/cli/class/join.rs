@@ -37,10 +37,12 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
     if !args.plain {
         play::needs_terminal()?;
     }
+
     let runtime = runtime()?;
     let code = normalized(&args.code);
     let client = args.connection.client(&runtime, out)?;
     let path = args.connection.file(&code, "json")?;
+
     let saved = if path.exists() && !args.new_seat {
         let saved = SavedSeat::parse(&files::read_text(&path)?);
         saved.map_err(|error| {
@@ -59,6 +61,7 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
         }
         seat
     };
+
     let seat =
         SeatClient::new(client.into_transport(runtime.handle().clone()), random_number(), saved)
             .with_trials(trial_process::start);
@@ -67,11 +70,13 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
             .map_err(|error| format!("{}: {error}", path.display()))
     };
     save(&seat.saved_text()).map_err(Failure::input)?;
+
     let mut app = play::app(None, play::options(1, 1.0, language))?;
     app.join_class(seat, Box::new(save));
     if args.serve {
         app.serve();
     }
+
     if args.plain {
         sync_while(&mut app, |app| app.session().is_none());
         while app.is_loading() {
@@ -81,6 +86,7 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
     } else {
         play::run_on_terminal(&mut app)?;
     }
+
     sync_while(&mut app, App::has_unsent_inputs);
     if app.has_unsent_inputs() {
         writeln!(

@@ -47,6 +47,7 @@ impl Connection {
         if std::fs::read_to_string(&known).is_ok_and(|known| known == fingerprint) {
             return Ok(());
         }
+
         writeln!(
             out,
             "The class has a certificate of its own, with the fingerprint {fingerprint}."

@@ -36,7 +36,10 @@ pub fn teach(args: &Teach, language: Option<Language>, out: &mut dyn Write) -> R
     let client = args.connection.client(&runtime, out)?;
     let secret =
         args.secret.clone().map_or_else(|| ask("The teacher's secret: ", "--secret", out), Ok)?;
+
+    // This also checks the secret before the app takes the terminal.
     let listed = runtime.block_on(client.expect(ATTEMPTS_PATH, &secret, None))?;
+
     if let Some(folder) = &args.export {
         let ids: Vec<AttemptId> =
             serde_json::from_str(&listed).context("this is no class of podlab")?;
@@ -49,6 +52,7 @@ pub fn teach(args: &Teach, language: Option<Language>, out: &mut dyn Write) -> R
         )?;
         return Ok(0);
     }
+
     play::needs_terminal()?;
     let mut app =
         play::app(None, play::Options { progress: None, ..play::options(1, 1.0, language) })?;

@@ -18,6 +18,7 @@ pub fn custom(resources: &[(Resource, Value)]) -> Document {
     let mut all = definitions::built_in().clone();
     let mut paths = Map::new();
     let mut roots = vec![meta("ObjectMeta")];
+
     for (resource, schema) in resources {
         let name = definition_name(resource);
         let object = object_schema(OpenApiVersion::V3, resource, schema);
@@ -32,6 +33,7 @@ pub fn custom(resources: &[(Resource, Value)]) -> Document {
         all.insert(name.clone(), Value::Object(object));
         paths::add(resource, &name, true, &mut paths);
     }
+
     Document::new(&assemble(paths, &all, &roots))
 }
 
@@ -64,6 +66,7 @@ pub(super) fn object_schema(
         properties["metadata"] =
             reference_with_siblings(version, &version.reference(&meta("ObjectMeta")), description);
     }
+
     object.insert("type".into(), "object".into());
     let kind = gvk(&resource.group, &resource.version, &resource.kind);
     object.insert("x-kubernetes-group-version-kind".into(), json!([kind]));
@@ -81,6 +84,7 @@ fn reduce_to_v2(schema: &mut Map<String, Value>) {
         "type" | "items" | "properties" => !is_open,
         _ => true,
     });
+
     if let Some(Value::Array(mut required)) = schema.remove("required") {
         let is_nullable =
             |name: &Value| schema.get("properties")?.get(name.as_str()?)?["nullable"].as_bool();
@@ -89,6 +93,7 @@ fn reduce_to_v2(schema: &mut Map<String, Value>) {
             schema.insert("required".into(), required.into());
         }
     }
+
     for (key, inner) in schema {
         match (key.as_str(), inner) {
             ("properties", Value::Object(all)) => {

@@ -64,6 +64,7 @@ pub(super) fn definitions(
         }
         all.insert(name, schema);
     }
+
     let mut versions = Vec::new();
     for (group, version, resources) in catalog.versions() {
         versions.push((group.name.as_str(), version));
@@ -71,6 +72,8 @@ pub(super) fn definitions(
             add_kind(openapi_version, resource, &mut all);
         }
     }
+
+    // `DeleteOptions` exists in every group and version.
     let kinds =
         versions.iter().map(|(group, version)| gvk(group, version, "DeleteOptions")).collect();
     set_extension(&mut all, &meta("DeleteOptions"), "x-kubernetes-group-version-kind", kinds);
@@ -80,6 +83,7 @@ pub(super) fn definitions(
         "x-kubernetes-group-version-kind",
         json!([gvk("", "v1", "Status")]),
     );
+
     for (kind, group) in [
         ("Scale", "autoscaling"),
         ("Eviction", "policy"),
@@ -94,6 +98,7 @@ pub(super) fn definitions(
             );
         }
     }
+
     all
 }
 
@@ -114,6 +119,7 @@ fn add_kind(openapi_version: OpenApiVersion, resource: &Resource, all: &mut Map<
     let Some(schema) = all.get_mut(&name).and_then(Value::as_object_mut) else { return };
     let kind = gvk(&resource.group, &resource.version, &resource.kind);
     schema.insert("x-kubernetes-group-version-kind".into(), json!([kind]));
+
     // The `k8s_openapi` schemas require `metadata`; upstream's do not.
     if let Some(required) = schema.get_mut("required").and_then(Value::as_array_mut) {
         required.retain(|name| name != "metadata");
@@ -121,6 +127,7 @@ fn add_kind(openapi_version: OpenApiVersion, resource: &Resource, all: &mut Map<
             schema.remove("required");
         }
     }
+
     if resource.verbs.contains(&"list") {
         let list = list(openapi_version, resource, &openapi_version.reference(&name), schema);
         all.insert(format!("{name}List"), list);
@@ -147,6 +154,7 @@ pub(super) fn list(
         &openapi_version.reference(&meta("ListMeta")),
         Map::from_iter([("description".into(), "Standard list metadata.".into())]),
     );
+
     json!({
         "description": format!("{kind} is a list of {}.", resource.kind),
         "type": "object",
@@ -186,6 +194,7 @@ fn convert_references(openapi_version: OpenApiVersion, schema: Value) -> Value {
                 .into_iter()
                 .map(|(name, inner)| (name, convert_references(openapi_version, inner)))
                 .collect();
+
             match reference
                 .as_ref()
                 .and_then(Value::as_str)
@@ -234,6 +243,7 @@ fn fix_union_types(openapi_version: OpenApiVersion, name: &str, schema: &mut Val
         }
         _ => {}
     }
+
     object.remove("x-kubernetes-int-or-string");
 }
 
@@ -243,6 +253,7 @@ fn annotate(fields: &Fields, id: MessageId, schema: &mut Value) {
     if let Some(object) = schema.as_object_mut().filter(|_| message.is_atomic) {
         object.insert("x-kubernetes-map-type".into(), "atomic".into());
     }
+
     for field in &message.fields {
         let Some(name) = field.json else {
             if let Type::Message(inner) = field.type_ {

@@ -109,12 +109,14 @@ pub(super) fn assemble(
     let paths = Value::Object(paths);
     let mut referenced: Vec<_> = roots.iter().map(String::as_str).collect();
     collect_references(&paths, &mut referenced);
+
     let mut wanted = BTreeSet::new();
     for name in referenced {
         collect_reachable(name, all, &mut wanted);
     }
     let schemas: Map<_, _> =
         all.iter().filter(|(name, _)| wanted.contains(*name)).map(owned).collect();
+
     let bearer = json!({
         "type": "apiKey", "description": "Bearer Token authentication", "name": "authorization", "in": "header",
     });

@@ -103,11 +103,13 @@ fn entries(value: Option<&Value>) -> impl Iterator<Item = (&String, &Value)> {
 fn document(value: &Value) -> Vec<u8> {
     let mut document = Message::default();
     document.bytes(1, b"2.0");
+
     let mut info = Message::default();
     if let Some(object) = value.get("info").and_then(Value::as_object) {
         info.strings(object, &[("title", 1), ("version", 2)]);
     }
     document.bytes(2, &info.0);
+
     let mut paths = Message::default();
     paths.named(2, entries(value.get("paths")).map(|(path, item)| (path, path_item(item))));
     document.bytes(8, &paths.0);
@@ -137,6 +139,7 @@ fn path_item(item: &Value) -> Vec<u8> {
 fn operation(value: &Value) -> Vec<u8> {
     let mut message = Message::default();
     let Some(object) = value.as_object() else { return message.0 };
+
     message.strings(
         object,
         &[("tags", 1), ("description", 3), ("operationId", 5), ("produces", 6), ("consumes", 7)],
@@ -144,6 +147,7 @@ fn operation(value: &Value) -> Vec<u8> {
     for one in object.get("parameters").and_then(Value::as_array).into_iter().flatten() {
         message.bytes(8, &parameter(one));
     }
+
     let mut responses = Message::default();
     responses.named(
         1,
@@ -171,6 +175,7 @@ fn parameter(value: &Value) -> Vec<u8> {
     let Some(object) = value.as_object() else { return message.0 };
     let is_required = object.get("required").and_then(Value::as_bool).unwrap_or_default();
     let location = object.get("in").and_then(Value::as_str).unwrap_or_default();
+
     let layers = if location == "body" {
         message.strings(object, &[("name", 2), ("in", 3)]);
         message.flag(4, is_required);
@@ -197,6 +202,7 @@ fn schema(value: &Value) -> Vec<u8> {
     let mut message = Message::default();
     let Some(object) = value.as_object() else { return message.0 };
     message.strings(object, &[("$ref", 1), ("format", 2), ("description", 4), ("required", 19)]);
+
     for one in object.get("enum").and_then(Value::as_array).into_iter().flatten() {
         message.bytes(20, &any(one));
     }
@@ -209,6 +215,7 @@ fn schema(value: &Value) -> Vec<u8> {
         Some(inner) => message.bytes(21, &wrap(1, &schema(inner))),
         None => {}
     }
+
     if let Some(type_) = object.get("type").and_then(Value::as_str) {
         message.bytes(22, &wrap(1, type_.as_bytes()));
     }
@@ -218,6 +225,7 @@ fn schema(value: &Value) -> Vec<u8> {
     if object.contains_key("properties") {
         message.bytes(25, &schemas(object.get("properties")));
     }
+
     message.extensions(31, object);
     message.0
 }

@@ -143,6 +143,7 @@ pub(super) fn operation(target: Target<'_>, action: Action, scope: &str) -> Valu
         capitalize(&resource.version),
         resource.kind
     );
+
     let mut operation = Map::new();
     operation.insert(
         "description".into(),
@@ -152,6 +153,7 @@ pub(super) fn operation(target: Target<'_>, action: Action, scope: &str) -> Valu
     operation.insert("tags".into(), json!([format!("{group_name}_{}", resource.version)]));
     operation.insert("x-kubernetes-action".into(), action.name().into());
     operation.insert("x-kubernetes-group-version-kind".into(), gvk(group, version, kind));
+
     let parameters: Vec<_> =
         action.parameters().iter().map(|(name, type_)| query(name, type_)).collect();
     if !parameters.is_empty() {
@@ -160,6 +162,7 @@ pub(super) fn operation(target: Target<'_>, action: Action, scope: &str) -> Valu
     if let Some(body) = body(&target, action) {
         operation.insert("requestBody".into(), body);
     }
+
     let response_type = match action {
         Action::List => Some(format!("{}List", target.type_)),
         Action::DeleteCollection | Action::Delete => Some(meta("Status")),

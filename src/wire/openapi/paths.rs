@@ -26,8 +26,10 @@ pub(super) fn add(
     } else {
         format!("{base}/{}", resource.plural)
     };
+
     insert(paths, target, &collection, COLLECTION);
     insert(paths, target, &format!("{collection}/{{name}}"), OBJECT);
+
     for subresource in &resource.subresources {
         let verbs = if is_stream(subresource) { STREAM } else { SUBRESOURCE };
         insert(
@@ -98,6 +100,7 @@ fn insert(paths: &mut Map<String, Value>, target: Target<'_>, path: &str, rows: 
     if item.is_empty() {
         return;
     }
+
     let mut parameters = Vec::new();
     for name in ["name", "namespace"] {
         if path.contains(&format!("{{{name}}}")) {
@@ -108,6 +111,7 @@ fn insert(paths: &mut Map<String, Value>, target: Target<'_>, path: &str, rows: 
     }
     parameters.extend(target.subresource.into_iter().flat_map(options));
     parameters.push(pretty());
+
     item.insert("parameters".into(), parameters.into());
     paths.insert(path.to_owned(), Value::Object(item));
 }
@@ -123,6 +127,7 @@ fn options(subresource: &SubresourceInfo) -> Vec<Value> {
     } else {
         subresource.kind.filter(|_| is_stream(subresource))
     };
+
     let fields = Fields::get();
     let message =
         kind.and_then(|kind| fields.message_for_kind("v1", kind)).and_then(|id| fields.message(id));

@@ -26,6 +26,7 @@ pub(super) fn value(custom_resources: &[(Resource, Value)]) -> Value {
             }
         }
     }
+
     let mut all = definitions::definitions(OpenApiVersion::V2, catalog);
     for (resource, schema) in custom_resources {
         let name = custom::definition_name(resource);
@@ -40,6 +41,7 @@ pub(super) fn value(custom_resources: &[(Resource, Value)]) -> Value {
         all.insert(format!("{name}List"), list);
         all.insert(name, Value::Object(object));
     }
+
     json!({
         "swagger": "2.0",
         "info": {"title": "Kubernetes", "version": GIT_VERSION},
@@ -66,6 +68,7 @@ fn path_item_to_v2(item: Value) -> Value {
 fn operation(operation: Value) -> Value {
     let Value::Object(mut operation) = operation else { return operation };
     let mut list = operation.remove("parameters").map(parameters).unwrap_or_else(|| json!([]));
+    // Version 2 has no request body; it is a parameter named `body`.
     if let (Some(body), Some(list)) = (operation.remove("requestBody"), list.as_array_mut()) {
         let content = body.get("content").and_then(Value::as_object);
         let schema =
@@ -77,8 +80,10 @@ fn operation(operation: Value) -> Value {
         operation.insert("consumes".into(), consumed.into());
         list.push(json!({"name": "body", "in": "body", "required": is_required, "schema": schema}));
     }
+
     operation.insert("parameters".into(), list);
     operation.insert("produces".into(), json!(["application/json"]));
+
     if let Some(responses) = operation.get_mut("responses").and_then(Value::as_object_mut) {
         for response in responses.values_mut().filter_map(Value::as_object_mut) {
             let content = response.remove("content").unwrap_or_default();
