@@ -83,7 +83,7 @@ impl TrialReplay {
     }
 }
 
-/// The app's end: which state of one attempt has passed.
+/// The app's side of the trials of one attempt: which job runs, and which state has passed.
 pub(super) struct Trial {
     start_process: StartTrialProcess,
     process: Option<Box<dyn TrialProcess>>,
@@ -94,8 +94,24 @@ pub(super) struct Trial {
 struct Run {
     transcript: Transcript,
     will_be_played: bool,
-    /// Of a run without the last input: why the one with it has failed.
+    /// Set if this run leaves out the last input: why the run with that input crashed.
     crash: Option<String>,
+}
+
+impl Run {
+    /// Whether `transcript` begins with what this run has replayed.
+    fn is_continued_by(&self, transcript: &Transcript) -> bool {
+        self.transcript.generation == transcript.generation
+            && transcript.inputs.starts_with(&self.transcript.inputs)
+    }
+
+    /// Whether a run that [is continued by](Self::is_continued_by) `transcript` leaves nothing of
+    /// it to try.
+    fn covers(&self, transcript: &Transcript, will_be_played: bool) -> bool {
+        self.transcript.inputs.len() == transcript.inputs.len()
+            && self.transcript.clock == transcript.clock
+            && (self.will_be_played || !will_be_played)
+    }
 }
 
 pub(super) enum Verdict<'t> {
@@ -127,62 +143,43 @@ impl Trial {
         transcript: &Transcript,
         will_be_played: bool,
     ) -> Result<Verdict<'_>, String> {
-        let mut next = None;
-        if let Some(process) = &mut self.process
-            && self.running.is_some()
-            && let Poll::Ready(result) = process.result()
-            && let Some(run) = self.running.take()
-        {
-            match result {
-                Ok(()) if run.crash.is_none() => self.passed = Some(run),
-                Ok(())
-                    if will_be_played
-                        && without_last_input(transcript).inputs == run.transcript.inputs =>
+        let mut crash = None;
+        match self.take_finished() {
+            None => {}
+            Some((run, Ok(()))) if run.crash.is_none() => self.passed = Some(run),
+            // Without its last input the attempt passes. That counts unless it has changed since.
+            Some((run, Ok(()))) => {
+                if will_be_played && without_last_input(transcript).inputs == run.transcript.inputs
                 {
-                    return Ok(Verdict::WithoutLastInput(
-                        self.passed.insert(run).transcript.clone(),
-                    ));
+                    let shorter = self.passed.insert(run).transcript.clone();
+                    return Ok(Verdict::WithoutLastInput(shorter));
                 }
-                // The attempt has changed meanwhile.
-                Ok(()) => {}
-                Err(TrialFailure::Crashed(message)) if will_be_played && run.crash.is_none() => {
-                    self.stop();
-                    next = Some(Run {
-                        transcript: without_last_input(transcript),
-                        will_be_played,
-                        crash: Some(message),
-                    });
-                }
-                Err(TrialFailure::Crashed(message) | TrialFailure::Other(message)) => {
-                    self.stop();
-                    return Err(run.crash.unwrap_or(message));
-                }
+            }
+            Some((run, Err(failure))) => {
+                self.stop();
+                crash = Some(crash_to_retry(run, failure, will_be_played)?);
             }
         }
 
         // A rewind drops inputs, and with them what has passed.
-        self.passed.take_if(|run| {
-            run.transcript.generation != transcript.generation
-                || !transcript.inputs.starts_with(&run.transcript.inputs)
-        });
-        let has_passed = self.passed.as_ref().is_some_and(|run| {
-            run.transcript.inputs.len() == transcript.inputs.len()
-                && run.transcript.clock == transcript.clock
-                && (run.will_be_played || !will_be_played)
-        });
-        if has_passed {
+        self.passed.take_if(|run| !run.is_continued_by(transcript));
+        if self.passed.as_ref().is_some_and(|run| run.covers(transcript, will_be_played)) {
             return Ok(Verdict::Passed);
         }
 
         if self.running.is_none() {
-            let run = next.unwrap_or_else(|| Run {
-                transcript: transcript.clone(),
-                will_be_played,
-                crash: None,
-            });
-            self.start(scenario, seed, run)?;
+            let transcript =
+                if crash.is_some() { without_last_input(transcript) } else { transcript.clone() };
+            self.start(scenario, seed, Run { transcript, will_be_played, crash })?;
         }
         Ok(self.passed.as_ref().map_or(Verdict::Pending, |run| Verdict::Partly(&run.transcript)))
+    }
+
+    /// The running job and its result, once it has one.
+    fn take_finished(&mut self) -> Option<(Run, Result<(), TrialFailure>)> {
+        self.running.as_ref()?;
+        let Poll::Ready(result) = self.process.as_mut()?.result() else { return None };
+        Some((self.running.take()?, result))
     }
 
     fn start(&mut self, scenario: &str, seed: u64, run: Run) -> Result<(), String> {
@@ -200,6 +197,17 @@ impl Trial {
         });
         self.running = Some(run);
         Ok(())
+    }
+}
+
+/// An attempt that is to be played gets one more try after a crash, without its last input; this
+/// returns the message of that crash. Any other failure is final, and is reported with the first
+/// message.
+fn crash_to_retry(run: Run, failure: TrialFailure, will_be_played: bool) -> Result<String, String> {
+    match (run.crash, failure) {
+        (Some(first), _) => Err(first),
+        (None, TrialFailure::Crashed(message)) if will_be_played => Ok(message),
+        (None, TrialFailure::Crashed(message) | TrialFailure::Other(message)) => Err(message),
     }
 }
 
