@@ -35,7 +35,7 @@ const JOIN_BYTES_MAX: usize = 1024;
 /// JSON may double the length of a splice.
 const REQUEST_BYTES_MAX: usize = 3 * SPLICE_BYTES_MAX;
 const NAME_CHARACTERS_MAX: usize = 30;
-/// So many bytes, sent or received, count as one more request.
+/// This many bytes, sent or received, count as one more request.
 const BYTES_PER_REQUEST: usize = 8 * 1024;
 /// A failover takes two: one finds the connection broken, the next finds the loss.
 const TRIES_MAX: usize = 4;
@@ -203,9 +203,10 @@ impl Server {
     }
 
     fn charge(&self, seat: SeatId, cost: usize) -> Result<(), Refusal> {
-        match self.limits.seat.charge(seat, cost) {
-            true => Ok(()),
-            false => Err(Refusal::new(429, "This seat sends too much. Wait ten seconds.")),
+        if self.limits.seat.charge(seat, cost) {
+            Ok(())
+        } else {
+            Err(Refusal::new(429, "This seat sends too much. Wait ten seconds."))
         }
     }
 

@@ -68,17 +68,11 @@ pub(super) fn projector(class: &Class, options: &Options, now: u64) -> String {
     let spec = class.lessons[class.lesson].scenario.spec();
 
     let mut counts = vec![0_usize; spec.steps.len() + 1];
-    for attempt in class
-        .seats
-        .values()
-        .map(|seat| seat.latest())
-        .filter(|attempt| attempt.lesson == class.lesson)
-    {
-        counts[if attempt.status.is_finished {
-            spec.steps.len()
-        } else {
-            attempt.status.steps_done
-        }] += 1;
+    let latest_attempts = class.seats.values().map(|seat| seat.latest());
+    for attempt in latest_attempts.filter(|attempt| attempt.lesson == class.lesson) {
+        let status = &attempt.status;
+        let step = if status.is_finished { spec.steps.len() } else { status.steps_done };
+        counts[step] += 1;
     }
 
     let seats = class.seats.len();

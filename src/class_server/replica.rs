@@ -1,5 +1,5 @@
 //! This server's copy of a class: appends events to the log in batches, applies those of all
-//! servers, and wakes who waits.
+//! servers, and wakes the requests that wait for a change.
 
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
@@ -53,8 +53,8 @@ struct Batch {
 /// Why a submission has no result.
 pub(super) enum Setback {
     Refused(Refusal),
-    /// What it was made for is gone, or it is not known what became of it. The request has to be
-    /// handled from its start.
+    /// The state that the submission was based on is gone, or its fate is unknown. The request has
+    /// to be handled again from the start.
     Again,
 }
 
@@ -96,7 +96,7 @@ pub struct LogWriter {
     snapshot_bytes: usize,
     event_bytes: usize,
     /// What has to be written after a loss, before anything else.
-    mending: Option<Batch>,
+    recovery: Option<Batch>,
     has_unreported_loss: bool,
 }
 
@@ -183,7 +183,7 @@ impl Replica {
             last_row: RowHead::default(),
             snapshot_bytes: 0,
             event_bytes: 0,
-            mending: None,
+            recovery: None,
             has_unreported_loss: false,
         };
         let stored = writer.load(&rows)?;
@@ -284,8 +284,8 @@ impl LogWriter {
     /// reached.
     async fn handle(&mut self, submissions: Vec<Submission>) -> Result<()> {
         let mut batch = Batch::default();
-        let mut of_repairs = Vec::new();
-        let mut of_events = Vec::new();
+        let mut repair_senders = Vec::new();
+        let mut event_senders = Vec::new();
         let mut readers = Vec::new();
         for (work, sender) in submissions {
             match work {
@@ -294,16 +294,16 @@ impl LogWriter {
                 }
                 Work::Event(event, _) => {
                     batch.events.push(event);
-                    of_events.push(sender);
+                    event_senders.push(sender);
                 }
                 Work::Repair(repair) => {
                     batch.repairs.push(repair);
-                    of_repairs.push(sender);
+                    repair_senders.push(sender);
                 }
                 Work::Read => readers.push(sender),
             }
         }
-        let writers = of_repairs.into_iter().chain(of_events);
+        let writers = repair_senders.into_iter().chain(event_senders);
 
         // The log must forget a removed seat too.
         let is_removal = |event: &Event| {
@@ -363,8 +363,8 @@ impl LogWriter {
     async fn exchange(&mut self, batch: Batch) -> Result<Vec<Result<(), Refusal>>> {
         let mut database = self.take_database().await?;
         let outcomes = self.append_and_read(&mut database, batch).await?;
-        while let Some(mending) = self.mending.take() {
-            self.append_and_read(&mut database, mending).await?;
+        while let Some(recovery) = self.recovery.take() {
+            self.append_and_read(&mut database, recovery).await?;
         }
         self.database = Some(database);
 
@@ -393,7 +393,9 @@ impl LogWriter {
                 // A snapshot has replaced the row, or it is lost already.
                 self.id = random_number();
             }
-            if own_row.is_some() || self.mending.is_some() || !self.replica.class().has_passed(mark)
+            if own_row.is_some()
+                || self.recovery.is_some()
+                || !self.replica.class().has_passed(mark)
             {
                 return Ok(outcomes);
             }
@@ -483,7 +485,7 @@ impl LogWriter {
         // Otherwise another server has only compacted the log.
         if !stored.has_passed(class.mark()) {
             let events = lessons_added(&class.lessons, &stored);
-            self.mending = Some(Batch { repairs: vec![class.skip()], events, ..Batch::default() });
+            self.recovery = Some(Batch { repairs: vec![class.skip()], events, ..Batch::default() });
             self.id = random_number();
             self.has_unreported_loss = true;
         }

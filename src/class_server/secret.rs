@@ -2,7 +2,7 @@
 
 use sha2::{Digest, Sha256};
 
-/// Without signs that look alike, and without vowels, so that no code is a word.
+/// Without characters that look alike, and without vowels, so that no code is a word.
 const ALPHABET: &[u8] = b"23456789BCDFGHJKMNPQRSTVWXZ";
 /// 387 million codes; the limit on tries does the rest.
 pub const CODE_LENGTH: usize = 6;

@@ -26,8 +26,9 @@ pub struct AttemptCopy {
     scenario: String,
     disclosed: Disclosed,
     instructions: Vec<Instruction>,
-    /// What the server has acknowledged, and what is true here.
+    /// What the server has acknowledged.
     remote: Transcript,
+    /// What this client has, including inputs that are not uploaded yet.
     local: Transcript,
     status: Status,
     #[serde(skip)]
@@ -71,7 +72,8 @@ pub enum Update {
 }
 
 impl AttemptCopy {
-    /// Takes a view into the slot. `own` are the ids of this client, the present one first.
+    /// Merges a view into `slot`, or creates the copy there. `own` holds this client's IDs, the
+    /// current one first.
     pub(super) fn receive(slot: &mut Option<Self>, view: AttemptView, own: &[ClientId]) {
         match slot {
             Some(copy) if copy.id == view.id => copy.merge(view, own),
@@ -105,9 +107,12 @@ impl AttemptCopy {
 
         self.remote.update(view.delta);
         self.is_writer = view.writer.is_some_and(|writer| own.contains(&writer));
-        (self.is_latest, self.instructions) = (view.is_latest, view.instructions);
+        self.is_latest = view.is_latest;
+        self.instructions = view.instructions;
         if let Some(scenario) = view.scenario {
-            (self.scenario, self.disclosed, self.has_new_texts) = (scenario, view.disclosed, true);
+            self.scenario = scenario;
+            self.disclosed = view.disclosed;
+            self.has_new_texts = true;
         }
 
         // If another client has written what does not continue our inputs, or has taken the session
@@ -117,12 +122,13 @@ impl AttemptCopy {
             self.phase = Phase::Unopened;
         }
         if is_foreign {
-            (self.local, self.status) = (self.remote.clone(), view.status);
+            self.local = self.remote.clone();
+            self.status = view.status;
         }
     }
 
-    /// Takes a whole view of this attempt in another history of the class as what the server has.
-    /// What is true here stays.
+    /// Adopts the server's state from a full view, after the database has lost data. The local
+    /// transcript stays.
     pub(super) fn rebase(&mut self, view: &AttemptView) {
         self.id = view.id;
         self.remote = view.delta.rest.clone();
@@ -137,7 +143,7 @@ impl AttemptCopy {
         self.status.instructions_done = self.status.instructions_done.min(kept);
     }
 
-    /// Drops what is true here for what another client has written.
+    /// Drops the local transcript in favour of what another client has written.
     pub(super) fn give_way(&mut self, view: &AttemptView) {
         self.local = self.remote.clone();
         self.status = view.status.clone();
@@ -153,7 +159,7 @@ impl AttemptCopy {
         matches!(self.phase, Phase::Damaged)
     }
 
-    /// Says once that the last input was taken back, because it ends podlab.
+    /// Whether the last input was dropped because it crashes podlab. Returns `true` only once.
     pub fn take_dropped_input(&mut self) -> bool {
         std::mem::take(&mut self.has_dropped_input)
     }
@@ -212,7 +218,8 @@ impl AttemptCopy {
             self.local.inputs.clear();
         }
         self.local.inputs += &change.inputs;
-        (self.local.clock, self.status) = (change.clock, status);
+        self.local.clock = change.clock;
+        self.status = status;
         true
     }
 
@@ -326,7 +333,8 @@ impl Follower {
             let inputs = transcript.complete_inputs();
             let new_inputs = inputs.get(self.position.bytes..).ok_or("the attempt was rewound")?;
             self.replay.extend(&format!("{new_inputs}{}", transcript.clock))?;
-            (self.position.bytes, self.is_shown) = (inputs.len(), false);
+            self.position.bytes = inputs.len();
+            self.is_shown = false;
         }
         Ok(())
     }

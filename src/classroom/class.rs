@@ -35,8 +35,8 @@ pub struct Settings {
 pub struct Class {
     /// Counts the events.
     pub version: u64,
-    /// Of the last batch. It stands early, so that the start of a stored snapshot tells it from any
-    /// other.
+    /// The writer of the last batch. It is serialized early, so that the start of a stored snapshot
+    /// identifies it.
     #[serde(default)]
     pub(super) writer: Option<WriterId>,
     #[serde(default)]
@@ -49,13 +49,13 @@ pub struct Class {
     pub lesson: usize,
     pub is_paused: bool,
     pub(super) screen: Option<SharedScreen>,
-    /// Of what all seats see.
+    /// The last change of something that all seats see.
     pub(super) broadcast_version: u64,
     pub seats: BTreeMap<SeatId, Seat>,
     pub(super) seats_by_secret: BTreeMap<String, SeatId>,
-    /// With the version of the removal.
+    /// Removed seats, each with the version at which it was removed.
     pub(super) removed: Vec<(SeatId, u64)>,
-    /// Their hashes, so that no receipt brings a removed seat back.
+    /// The hashes of their secrets, so that no receipt brings a removed seat back.
     #[serde(default)]
     pub(super) removed_secrets: BTreeSet<String>,
     pub(super) teachers: BTreeMap<ClientId, Teacher>,
@@ -87,7 +87,7 @@ pub struct Seat {
     pub(super) hand_since: Option<u64>,
     pub(super) message: Option<(u64, String)>,
     pub(super) version: u64,
-    /// Without the changes that the writer has made itself.
+    /// Like `version`, but not raised by changes that the writer has made itself.
     pub(super) writer_version: u64,
 }
 
@@ -138,7 +138,7 @@ impl Class {
         self.seats_by_secret.get(secret).copied()
     }
 
-    /// How many have been given out.
+    /// How many seat numbers have been assigned.
     pub(super) fn seat_numbers(&self) -> usize {
         self.seats.len() + self.removed.len()
     }

@@ -25,8 +25,9 @@ pub struct Call {
 #[derive(Clone, Debug, Deserialize)]
 pub struct Reply {
     pub channel: Channel,
-    /// 0 if no answer came.
+    /// The HTTP status; 0 if no answer came.
     pub status: u16,
+    /// With status 0: why no answer came, if the transport knows.
     pub body: String,
 }
 

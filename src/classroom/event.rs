@@ -129,7 +129,8 @@ impl Class {
         }
 
         seat.begin(lesson, seat.seen_at);
-        (seat.is_paused, seat.version) = (self.is_paused, self.version);
+        seat.is_paused = self.is_paused;
+        seat.version = self.version;
         self.seats_by_secret.insert(seat.secret.clone(), id);
         self.seats.insert(id, seat);
         id
@@ -145,7 +146,8 @@ impl Class {
         match action {
             SeatAction::Claim => {
                 let seat = self.notified_seat(id)?;
-                (seat.client, seat.taken_over_by) = (Some(client), None);
+                seat.client = Some(client);
+                seat.taken_over_by = None;
             }
             SeatAction::Hand(is_up) => {
                 let seat = self.notified_seat(id)?;
@@ -212,7 +214,8 @@ impl Class {
         if status.steps_done > attempt.status.steps_done {
             attempt.progress_at = now;
         }
-        (attempt.status, attempt.author) = (status, Some(client));
+        attempt.status = status;
+        attempt.author = Some(client);
         attempt.written_at = now;
         Ok(())
     }
@@ -245,15 +248,18 @@ impl Class {
                 let before = std::mem::replace(&mut teacher.watched, watched);
                 for id in before.into_iter().chain(watched) {
                     let Ok(seat) = self.notified_seat(id) else { continue };
-                    (seat.is_watched, seat.taken_over_by) = (Some(id) == watched, None);
+                    seat.is_watched = Some(id) == watched;
+                    seat.taken_over_by = None;
                 }
             }
             TeacherAction::Show(screen) => {
-                (self.screen, self.broadcast_version) = (screen, self.version)
+                self.screen = screen;
+                self.broadcast_version = self.version;
             }
             TeacherAction::Upload(seat, upload) => self.upload(now, seat, client, upload)?,
             TeacherAction::End => {
-                (self.ends_at, self.broadcast_version) = (self.ends_at.min(now), self.version)
+                self.ends_at = self.ends_at.min(now);
+                self.broadcast_version = self.version;
             }
         }
         Ok(())

@@ -62,15 +62,16 @@ impl ClassLesson {
         }
 
         for (index, wrong) in items(spec, "wrong").enumerate() {
-            (wrong["name"], wrong["run"]) = (json!(index.to_string()), json!([]));
+            wrong["name"] = json!(index.to_string());
+            wrong["run"] = json!([]);
             if !disclosed.mistakes.contains(&index) {
                 withhold(wrong, "because");
             }
         }
 
-        items(spec, "steps")
-            .enumerate()
-            .for_each(|(index, step)| withhold_in_step(step, index, disclosed));
+        for (index, step) in items(spec, "steps").enumerate() {
+            withhold_in_step(step, index, disclosed);
+        }
 
         format!("{document:#}")
     }

@@ -24,7 +24,7 @@ pub type ClientId = u32;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct JoinRequest {
-    /// That of the class for a new seat, or that of a seat to return to it.
+    /// The class's code to get a new seat, or a seat's secret to return to that seat.
     pub code: String,
     pub name: String,
     /// Random. A request that is repeated with it gets the same seat.
@@ -259,8 +259,8 @@ impl Status {
 #[must_use]
 pub fn normalized(code: &str) -> String {
     code.chars()
-        .filter(|sign| sign.is_alphanumeric())
-        .map(|sign| sign.to_ascii_uppercase())
+        .filter(|character| character.is_alphanumeric())
+        .map(|character| character.to_ascii_uppercase())
         .collect()
 }
 

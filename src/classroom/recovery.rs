@@ -73,7 +73,7 @@ pub struct Known {
 #[serde(rename_all = "camelCase")]
 pub struct Stamp {
     pub(super) mark: Mark,
-    /// Those that have written since the mark of the request.
+    /// The writers that have written since the mark of the request.
     writers: Writers,
     /// Whether the mark of the request was lost. The view is whole then, and the action was not
     /// done.
@@ -243,7 +243,7 @@ impl Class {
             return Err(Refusal::new(400, message));
         };
 
-        // Who has had a seat gets it back, although others may have filled the class meanwhile.
+        // A seat that existed is restored even if others have filled the class meanwhile.
         let id = self.seat_of(&secret).unwrap_or_else(|| {
             self.add_seat(
                 Seat { name: receipt.name.clone(), secret, seen_at: now, ..Seat::default() },
@@ -272,7 +272,7 @@ impl Class {
         Ok(())
     }
 
-    /// Unlike the order itself, this lets no seat begin anew that is at work on the lesson.
+    /// Unlike the original order, this does not restart seats that already have the lesson.
     fn restore_lesson(&mut self, now: u64, teacher: ClientId, sent: SentLesson) {
         let last_serial = self.teachers.get(&teacher).map_or(0, |teacher| teacher.last_serial);
         if sent.serial <= last_serial || sent.lesson >= self.lessons.len() {

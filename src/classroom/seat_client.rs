@@ -1,4 +1,5 @@
-//! A seat's end of the connection. It works on without one, and the inputs follow later.
+//! A seat's end of the connection. The seat keeps working offline, and its inputs are uploaded
+//! later.
 
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -153,7 +154,8 @@ impl SeatClient {
             self.ids.truncate(1);
         }
         self.wanted_hand.take_if(|is_up| *is_up == view.seat.is_hand_up);
-        (self.version, self.state) = (view.version, view.seat);
+        self.version = view.version;
+        self.state = view.seat;
     }
 
     /// The server has found the attempt of the seat's receipt, or made it again. What it lacks is

@@ -47,7 +47,7 @@ pub struct TeacherClient {
 
 struct SentOrder {
     serial: u64,
-    /// Of the seats, whose numbers may go to others after a loss.
+    /// The seats by their secrets, since their numbers may go to others after a loss.
     secrets: Option<Vec<String>>,
     order: Order,
 }
@@ -127,7 +127,8 @@ impl TeacherClient {
     pub fn watch(&mut self, seat: Option<SeatId>) {
         self.queue_upload();
         self.held.retain(|(_, held)| !matches!(held, Held::Watch));
-        (self.watched, self.attempt) = (seat, None);
+        self.watched = seat;
+        self.attempt = None;
         self.queue.push_back(TeacherAction::Watch(seat));
     }
 
@@ -245,7 +246,8 @@ impl TeacherClient {
     }
 
     fn merge(&mut self, view: TeacherView) {
-        (self.version, self.class) = (view.version, view.class);
+        self.version = view.version;
+        self.class = view.class;
         if let Some(texts) = view.lessons.filter(|texts| texts.len() != self.lessons.len()) {
             self.lessons = texts
                 .iter()
@@ -300,7 +302,7 @@ impl TeacherClient {
         self.class.now.saturating_sub(seat.seen_at) > AWAY_SECONDS
     }
 
-    /// Of the seats that are at work.
+    /// The median time without progress of the seats that are working.
     #[must_use]
     pub fn median_seconds(&self) -> u64 {
         let working = self.seats.values().filter(|seat| !seat.is_finished && !self.is_away(seat));
@@ -310,21 +312,13 @@ impl TeacherClient {
         seconds.get(seconds.len().saturating_sub(1) / 2).copied().unwrap_or(0)
     }
 
-    /// Who needs help stands on top: hands in the order in which they went up, then by minutes
-    /// without progress, to which each hint adds one and each wrong answer two.
+    /// Seats that need help come first: raised hands in the order in which they went up, then by
+    /// minutes without progress, to which each hint adds one and each wrong answer two.
     #[must_use]
     pub fn ranking(&self) -> Vec<(SeatId, Need)> {
         let stuck_seconds = STUCK_SECONDS_MIN.max(2 * self.median_seconds());
-        let need = |seat: &SeatRow| match () {
-            () if seat.hand_since.is_some() => Need::HandUp,
-            () if seat.is_finished => Need::Finished,
-            () if self.is_away(seat) => Need::Away,
-            () if self.seconds_without_progress(seat) >= stuck_seconds => Need::Stuck,
-            () => Need::Working,
-        };
-
         let mut ranking: Vec<(SeatId, Need)> =
-            self.seats.iter().map(|(id, seat)| (*id, need(seat))).collect();
+            self.seats.iter().map(|(id, seat)| (*id, self.need(seat, stuck_seconds))).collect();
         ranking.sort_by_cached_key(|(id, need)| {
             let seat = &self.seats[id];
             let trouble = self.seconds_without_progress(seat)
@@ -332,5 +326,19 @@ impl TeacherClient {
             (*need, seat.hand_since, Reverse(trouble))
         });
         ranking
+    }
+
+    fn need(&self, seat: &SeatRow, stuck_seconds: u64) -> Need {
+        if seat.hand_since.is_some() {
+            Need::HandUp
+        } else if seat.is_finished {
+            Need::Finished
+        } else if self.is_away(seat) {
+            Need::Away
+        } else if self.seconds_without_progress(seat) >= stuck_seconds {
+            Need::Stuck
+        } else {
+            Need::Working
+        }
     }
 }

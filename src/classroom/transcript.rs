@@ -93,8 +93,9 @@ impl Transcript {
     pub fn update(&mut self, Delta { keep, rest }: Delta) {
         if self.inputs.is_char_boundary(keep) {
             self.inputs.replace_range(keep.., &rest.inputs);
-            (self.revision, self.generation, self.clock) =
-                (rest.revision, rest.generation, rest.clock);
+            self.revision = rest.revision;
+            self.generation = rest.generation;
+            self.clock = rest.clock;
         }
     }
 

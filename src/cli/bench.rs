@@ -21,7 +21,7 @@ use super::play;
 /// What the 5,000 nodes of the largest cluster hold.
 const PODS_MAX: u32 = 5_000 * PODS_PER_NODE;
 const SCREEN: Rect = Rect::new(0, 0, 120, 36);
-/// The time of a frame is the mean of so many, with this much simulated time between them.
+/// The time of a frame is the mean of this many frames, with this much simulated time between them.
 const FRAMES: u32 = 30;
 const FRAME_INTERVAL: SimDuration = SimDuration::from_millis(33);
 /// The figures whose growth is shown: JSON field and label.

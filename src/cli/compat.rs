@@ -1,8 +1,10 @@
 //! What released versions had in this crate and podlab no longer uses.
 
 use std::io::{self, Write};
+use std::path::PathBuf;
 
 use super::args;
+use super::environment::runtime_folder;
 use super::failure::Failure;
 
 /// # Errors
@@ -10,4 +12,10 @@ use super::failure::Failure;
 #[deprecated(note = "call `cli::main`, which takes a writer for errors too")]
 pub fn kubectl(args: &args::Kubectl, out: &mut dyn Write) -> Result<u8, Failure> {
     super::kubectl::run(args, out, &mut io::stderr())
+}
+
+#[deprecated(note = "others can guess this name; a served cluster gets a folder with a random one")]
+#[must_use]
+pub fn kubeconfig_file() -> PathBuf {
+    runtime_folder().join(format!("podlab-{}", std::process::id())).join("kubeconfig")
 }

@@ -6,6 +6,9 @@ use etcetera::{AppStrategy, AppStrategyArgs, choose_app_strategy};
 
 use podlab_session::Language;
 
+#[expect(deprecated, reason = "the released path has to resolve")]
+pub use super::compat::kubeconfig_file;
+
 #[must_use]
 #[expect(clippy::disallowed_methods, reason = "the environment is read here and nowhere else")]
 pub fn variable(name: &str) -> Option<String> {
@@ -42,12 +45,6 @@ pub(crate) fn runtime_folder() -> PathBuf {
     let runtime =
         variable("XDG_RUNTIME_DIR").filter(|folder| !folder.is_empty()).map(PathBuf::from);
     runtime.unwrap_or_else(std::env::temp_dir)
-}
-
-#[deprecated(note = "others can guess this name; a served cluster gets a folder with a random one")]
-#[must_use]
-pub fn kubeconfig_file() -> PathBuf {
-    runtime_folder().join(format!("podlab-{}", std::process::id())).join("kubeconfig")
 }
 
 /// Where progress, attempts and own lessons are kept: the user's data folder, or `PODLAB_DATA`.

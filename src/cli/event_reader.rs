@@ -29,10 +29,10 @@ pub(crate) struct EventReader {
 
 impl EventReader {
     pub(crate) fn start() -> io::Result<Self> {
-        let (timeouts, asked) = mpsc::channel();
+        let (timeouts, requests) = mpsc::channel();
         let (answers, bursts) = mpsc::channel();
         let answer =
-            move || asked.into_iter().try_for_each(|timeout| answers.send(read_burst(timeout)));
+            move || requests.into_iter().try_for_each(|timeout| answers.send(read_burst(timeout)));
         std::thread::Builder::new().name("podlab-keys".to_owned()).spawn(answer)?;
         Ok(Self { timeouts, bursts })
     }

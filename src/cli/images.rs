@@ -5,7 +5,6 @@ use std::io::Write;
 
 use serde_json::json;
 
-use podlab_scenario::catalog;
 use podlab_tui::widget::text::wrap;
 
 use super::args::Format;
@@ -29,10 +28,7 @@ pub struct Images {
 /// # Errors
 /// When the scenario does not load, or no image matches.
 pub fn images(args: &Images, out: &mut dyn Write) -> Result<u8, Failure> {
-    let scenario = args
-        .scenario
-        .as_deref()
-        .map_or_else(|| catalog::sandbox().map_err(Failure::input), sources::scenario)?;
+    let scenario = sources::scenario_or_sandbox(args.scenario.as_deref())?;
     let catalogue = scenario.catalogue().map_err(Failure::input)?;
 
     let word = args

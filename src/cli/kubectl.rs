@@ -9,7 +9,6 @@ use anyhow::Context;
 
 use podlab_engine::SimDuration;
 use podlab_model::limits::DOCUMENT_BYTES;
-use podlab_scenario::catalog;
 use podlab_session::workspace::{self, Reading};
 use podlab_session::{Input, Session, StreamName, quoted};
 
@@ -40,10 +39,7 @@ pub(super) fn run(
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> Result<u8, Failure> {
-    let scenario = args
-        .scenario
-        .as_deref()
-        .map_or_else(|| catalog::sandbox().map_err(Failure::input), sources::scenario)?;
+    let scenario = sources::scenario_or_sandbox(args.scenario.as_deref())?;
     let mut session = Session::open(scenario, args.seed).map_err(Failure::input)?;
     session.run_for(args.at);
 

@@ -109,11 +109,13 @@ pub fn main(
 /// A first word that is no path is a misspelt command, and gets the suggestions for one.
 fn parse(words: &[OsString]) -> Result<Arguments, clap::Error> {
     let lenient = Arguments::command().ignore_errors(true).try_get_matches_from(words).ok();
-    if lenient.is_some_and(|found| {
-        found
-            .get_one::<PathBuf>("folder")
-            .is_some_and(|folder| !folder.exists() || found.subcommand().is_some())
-    }) {
+    let is_misspelt = |found: &clap::ArgMatches| {
+        let folder = found.get_one::<PathBuf>("folder");
+        folder.is_some_and(|folder| !folder.exists() || found.subcommand().is_some())
+    };
+
+    if lenient.as_ref().is_some_and(is_misspelt) {
+        // Without the positional argument, clap takes the word for a command and suggests one.
         Arguments::command()
             .mut_arg("folder", |folder| folder.long("folder").hide(true))
             .try_get_matches_from(words)?;

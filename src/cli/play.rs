@@ -144,11 +144,11 @@ pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App>
 }
 
 pub(super) fn options(seed: u64, speed: f64, language: Option<Language>) -> Options {
-    let asked = language.or_else(|| environment::is_chinese().then(environment::language));
+    let language = language.or_else(|| environment::is_chinese().then(environment::language));
     Options {
         seed,
         speed: (speed * 1_000.0) as u64,
-        language: asked,
+        language,
         progress: environment::data_folder().map(|data| data.join("progress.json")),
         theme: Theme::detect(environment::variable),
     }

@@ -215,7 +215,7 @@ fn read_faults(sender: SessionSender) {
         }
     };
     // Without that thread faults cannot be given; everything else works.
-    drop(spawn("podlab-faults", read));
+    drop(std::thread::Builder::new().name("podlab-faults".to_owned()).spawn(read));
 }
 
 #[expect(
@@ -224,14 +224,11 @@ fn read_faults(sender: SessionSender) {
 )]
 fn inject_fault(session: &mut Session, line: &str) {
     // On standard input `node-down` stops only the kubelet; `NodeDown` powers the machine off.
-    let fault = line.split_once(' ').map_or_else(
-        || line.to_owned(),
-        |(word, rest)| match word {
-            "node-down" => format!("StopComponent kubelet {rest}"),
-            "node-up" => format!("StartComponent kubelet {rest}"),
-            _ => line.to_owned(),
-        },
-    );
+    let fault = match line.split_once(' ') {
+        Some(("node-down", node)) => format!("StopComponent kubelet {node}"),
+        Some(("node-up", node)) => format!("StartComponent kubelet {node}"),
+        _ => line.to_owned(),
+    };
 
     let outcome =
         ScriptCommand::parse(&format!("fault {fault}")).and_then(|command| match command {
@@ -241,11 +238,6 @@ fn inject_fault(session: &mut Session, line: &str) {
     if let Err(error) = outcome {
         eprintln!("error: {line}: {error}");
     }
-}
-
-fn spawn(name: &str, run: impl FnOnce() + Send + 'static) -> Result<(), Failure> {
-    std::thread::Builder::new().name(name.to_owned()).spawn(run)?;
-    Ok(())
 }
 
 #[cfg(test)]

@@ -42,6 +42,11 @@ pub fn scenario(name: &str) -> Result<Arc<Scenario>, Failure> {
     Err(Failure::input(format!("there is no scenario \"{name}\"; {hint}")))
 }
 
+/// Like [`scenario`]; without a name, the sandbox.
+pub(super) fn scenario_or_sandbox(name: Option<&str>) -> Result<Arc<Scenario>, Failure> {
+    name.map_or_else(|| catalog::sandbox().map_err(Failure::input), scenario)
+}
+
 /// A file, or a pipe such as `/dev/stdin`.
 fn is_readable(path: &Path) -> bool {
     path.exists() && !path.is_dir()
@@ -94,7 +99,7 @@ pub fn lessons_in(folder: &Path) -> Result<Vec<Result<Arc<Scenario>, Failure>>, 
     Ok(lessons)
 }
 
-/// Those in `lessons` of the data folder, which need not exist.
+/// The lessons in `lessons` of the data folder, which need not exist.
 #[must_use]
 pub fn own_lessons() -> Vec<Result<Arc<Scenario>, Failure>> {
     environment::data_folder()

@@ -42,8 +42,8 @@ pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
         let mut report = test_scenario(&scenario, args.seed);
 
         // Other seeds would mostly repeat the failures of the first.
-        let goes_on = report.is_passed();
-        if goes_on {
+        let has_passed = report.is_passed();
+        if has_passed {
             report.checks.extend(
                 (1..args.seeds)
                     .flat_map(|more| other_seed(&scenario, args.seed.wrapping_add(more))),
@@ -52,7 +52,7 @@ pub fn test(args: &Test, out: &mut dyn Write) -> Result<u8, Failure> {
 
         all_passed &= report.is_passed();
         print(&report, format, out)?;
-        if goes_on && args.mutate {
+        if has_passed && args.mutate {
             print_weaknesses(&scenario, args, out)?;
         }
     }

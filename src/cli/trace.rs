@@ -7,7 +7,6 @@ use serde_json::json;
 use podlab_cluster::trace::{Source, Target, Trace};
 use podlab_engine::SimDuration;
 use podlab_printers::tabwriter::TableWriter;
-use podlab_scenario::catalog;
 use podlab_session::Session;
 
 use super::args::{self, Format};
@@ -31,10 +30,7 @@ pub fn trace(args: &args::Trace, out: &mut dyn Write) -> Result<u8, Failure> {
     let target = Target::parse(&args.target).ok_or_else(refused)?;
     let source = source(&args.from, &args.namespace)?;
 
-    let scenario = args
-        .scenario
-        .as_deref()
-        .map_or_else(|| catalog::sandbox().map_err(Failure::input), sources::scenario)?;
+    let scenario = sources::scenario_or_sandbox(args.scenario.as_deref())?;
     let mut session = Session::open(scenario, args.seed).map_err(Failure::input)?;
     for line in &args.after {
         let invocation = session.kubectl(line.strip_prefix("kubectl ").unwrap_or(line));

@@ -1,8 +1,8 @@
-//! Timestamps for the commands of kubectl that compute ages with the clock of their own machine.
+//! Timestamps for the kubectl commands that compute ages with the client's own clock.
 //!
-//! A cluster that runs faster than real time is in their future, and every age would be
-//! `<invalid>`. These commands write nothing back, so they are shown all times moved back by the
-//! lead of the cluster. Other clients get the stored times.
+//! A cluster that runs faster than real time is in the client's future, so every age would be
+//! `<invalid>`. These commands write nothing back, so their timestamps are moved back by the
+//! cluster's lead. Other clients get the stored times.
 
 use axum::http::HeaderMap;
 use jiff::{SignedDuration, Timestamp};
@@ -35,7 +35,11 @@ pub(super) fn adjust(response: &mut Value, now: SimTime) {
 
 fn move_back(value: &mut Value, is_time: bool, lead: SignedDuration) {
     match value {
-        Value::Array(items) => items.iter_mut().for_each(|item| move_back(item, false, lead)),
+        Value::Array(items) => {
+            for item in items {
+                move_back(item, false, lead);
+            }
+        }
         Value::Object(fields) => {
             for (name, value) in
                 fields.iter_mut().filter(|(name, _)| !OPAQUE_FIELDS.contains(&name.as_str()))

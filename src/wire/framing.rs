@@ -2,7 +2,7 @@
 //! channels.
 //!
 //! Sources:
-//! `client-go/tools/portforward/tunneling_dialer.go`; `kubelet/pkg/cri/streaming/portforward/websocket.go`,
+//! `client-go/tools/portforward/tunneling_dialer.go`, and `kubelet/pkg/cri/streaming/portforward/websocket.go`,
 //! where each port has a channel for data and one for errors, and the first message of each names
 //! the port.
 
@@ -68,7 +68,8 @@ impl Framing {
         for (stream, port) in (0u8..).step_by(2).zip(ports) {
             let [low, high] = port.to_le_bytes();
             out.extend([vec![stream, low, high], vec![stream + 1, low, high]]);
-            let (stream, error_stream) = (u32::from(stream), u32::from(stream) + 1);
+            let stream = u32::from(stream);
+            let error_stream = stream + 1;
             opened.push(ClientEvent::Opened { stream, error_stream, port: *port, is_ended: false });
         }
 

@@ -221,25 +221,7 @@ impl ResourceRequest<'_> {
         if subresource.is_upgraded()
             || subresource == Subresource::Log && upgrade::is_websocket(request.headers())
         {
-            let parts = request.into_parts().0;
-            let mut api_request =
-                match self.route.build_request(kind, verb, subresource, &content_type, b"") {
-                    Ok(api_request) => api_request,
-                    Err(rejection) => {
-                        return Err(self
-                            .prefer_auth_error(kind, verb, subresource, rejection)
-                            .await);
-                    }
-                };
-            // Without a WebSocket the request must have no effect, but a dry run still reports why
-            // it would be rejected.
-            api_request.options.dry_run |= !upgrade::is_websocket(&parts.headers);
-            let body = api_request.body.clone();
-            let call = self.state.sender.call(api_request).await.ok_or_else(session_gone)?;
-
-            let ports = self.route.query.all("ports").flat_map(|ports| ports.split(','));
-            let ports = ports.filter_map(|port| port.parse().ok()).collect();
-            return upgrade::handle(parts, call, &body, ports).await;
+            return self.upgrade(request, kind, verb, subresource, &content_type).await;
         }
 
         let bytes = read_body(request.into_body()).await;
@@ -268,6 +250,35 @@ impl ResourceRequest<'_> {
         }
 
         respond(first_reply, call, response_options)
+    }
+
+    /// Handles exec, attach, port-forward, and a log that is requested over a WebSocket.
+    async fn upgrade(
+        &self,
+        request: HttpRequest<Body>,
+        kind: Kind,
+        verb: Verb,
+        subresource: Subresource,
+        content_type: &str,
+    ) -> Result<Response<Body>, Box<Status>> {
+        let (parts, _) = request.into_parts();
+        let mut api_request =
+            match self.route.build_request(kind, verb, subresource, content_type, b"") {
+                Ok(api_request) => api_request,
+                Err(rejection) => {
+                    return Err(self.prefer_auth_error(kind, verb, subresource, rejection).await);
+                }
+            };
+
+        // Without a WebSocket the request must have no effect, but a dry run still reports why it
+        // would be rejected.
+        api_request.options.dry_run |= !upgrade::is_websocket(&parts.headers);
+        let body = api_request.body.clone();
+        let call = self.state.sender.call(api_request).await.ok_or_else(session_gone)?;
+
+        let ports = self.route.query.all("ports").flat_map(|ports| ports.split(','));
+        let ports = ports.filter_map(|port| port.parse().ok()).collect();
+        upgrade::handle(parts, call, &body, ports).await
     }
 
     async fn forward_to_remote_api(
@@ -374,7 +385,7 @@ fn too_slow() -> Box<Status> {
 }
 
 /// The session has ended or was rewound.
-fn session_gone() -> Box<Status> {
+pub(super) fn session_gone() -> Box<Status> {
     Box::new(Status::new(
         503,
         Reason::ServiceUnavailable,

@@ -99,7 +99,7 @@ fn server_params(address: IpAddr) -> Result<CertificateParams, rcgen::Error> {
 
     let mut params = CertificateParams::new(names.map(str::to_owned).to_vec())?;
     params.subject_alt_names.push(SanType::IpAddress(IpAddr::from([127, 0, 0, 1])));
-    if address.is_loopback() || !address.is_unspecified() {
+    if !address.is_unspecified() {
         params.subject_alt_names.push(SanType::IpAddress(address));
     }
 

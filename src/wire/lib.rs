@@ -18,6 +18,7 @@ mod aggregator;
 pub mod authority;
 pub mod bare;
 mod client_clock;
+mod compat;
 pub mod component_status;
 pub mod documents;
 pub mod framing;
@@ -47,7 +48,5 @@ pub mod users;
 
 pub use podlab_apiserver::endpoints::{accept, body, discovery, path, protobuf, query, rendering};
 
-#[deprecated(note = "renamed to `session_channel`")]
-pub mod gate {
-    pub use super::session_channel::{SessionReceiver as Gate, SessionSender as Door, open};
-}
+#[expect(deprecated, reason = "the released path has to resolve")]
+pub use compat::gate;

@@ -105,7 +105,9 @@ impl Tunnel {
     /// Returns `false` on a protocol error.
     fn on_message(&mut self, bytes: &[u8]) -> bool {
         let Ok(events) = self.framing.decode(bytes, &mut self.out) else { return false };
-        events.into_iter().for_each(|event| self.on_event(event));
+        for event in events {
+            self.on_event(event);
+        }
         true
     }
 

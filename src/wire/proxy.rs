@@ -2,7 +2,7 @@
 //! cluster.
 //!
 //! Source: `pkg/registry/core/{pod,service}`, `ResourceLocation`, `apimachinery/pkg/util/proxy`.
-//! **Not modelled.** TLS to the backend: `https:` is asked as HTTP.
+//! **Not modelled.** TLS to the backend: `https:` is requested as HTTP.
 
 use axum::body::Body;
 use axum::http::{HeaderName, HeaderValue, Method, Response, StatusCode, Uri};
@@ -12,6 +12,7 @@ use podlab_apiserver::{Body as ApiBody, Credentials, Reason, Request, Status, Su
 use podlab_cluster::streams::{ForwardOutcome, HttpResponse};
 use podlab_cluster::{Cluster, ForwardedRequest, Input};
 use podlab_model::core::{Service, ServicePort};
+use podlab_model::metav1::IntOrString;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Selector};
 use podlab_session::CallAnswer;
 
@@ -235,10 +236,9 @@ pub(super) fn resolve_backend(
     let selector = spec.and_then(|spec| spec.selector.as_ref()).map(Selector::from_labels);
     let pods = cluster.all::<Pod>();
     let ready_pods = pods.iter().filter(|pod| {
-        let labels = pod.metadata.common().labels.clone().unwrap_or_default();
         pod.metadata.namespace() == target.namespace
             && pod.is_ready()
-            && selector.as_ref().is_some_and(|selector| selector.matches(&labels))
+            && selector.as_ref().is_some_and(|selector| selector.matches(pod.metadata.label_map()))
     });
     let found =
         ready_pods.filter_map(|pod| pod_backend(pod, resolve_target_port(chosen, pod)?)).next();
@@ -257,13 +257,15 @@ fn pod_backend(pod: &Pod, port: u16) -> Option<Backend> {
 
 /// Resolves a Service port's `targetPort` on `pod`.
 fn resolve_target_port(port: &ServicePort, pod: &Pod) -> Option<u16> {
-    let target = serde_json::to_value(&port.target_port).unwrap_or_default();
-    if let Some(name) = target.as_str() {
-        let mut ports = pod.spec.containers.iter().flat_map(|one| one.ports.iter().flatten());
-        let found = ports.find(|one| one.name.as_deref() == Some(name))?;
-        return u16::try_from(found.container_port).ok();
-    }
-    u16::try_from(target.as_i64().unwrap_or_else(|| port.port.into())).ok()
+    let number = match &port.target_port {
+        Some(IntOrString::String(name)) => {
+            let mut ports = pod.spec.containers.iter().flat_map(|one| one.ports.iter().flatten());
+            ports.find(|one| one.name.as_ref() == Some(name))?.container_port
+        }
+        Some(IntOrString::Int(number)) => *number,
+        None => port.port,
+    };
+    u16::try_from(number).ok()
 }
 
 /// Source: `errors.NewServiceUnavailable`.

@@ -61,9 +61,11 @@ pub fn serve_and_report(
     report: &mut dyn FnMut(&ExceededLimit),
 ) {
     let mut reported = 0;
-    let goes_on = |session: &Session| {
+    let keep_running = |session: &Session| {
         let limits = session.cluster().exceeded_limits();
-        limits.iter().skip(reported).for_each(&mut *report);
+        for exceeded in limits.iter().skip(reported) {
+            report(exceeded);
+        }
         reported = limits.len();
         !stop.load(Ordering::Relaxed)
     };
@@ -71,19 +73,19 @@ pub fn serve_and_report(
     match speed {
         Speed::Times(times) => {
             session.pace_mut().set_speed((times * 1_000.0) as u64);
-            follow_real_time(session, receiver, goes_on);
+            follow_real_time(session, receiver, keep_running);
         }
-        Speed::Max => run_at_max_speed(session, receiver, goes_on),
+        Speed::Max => run_at_max_speed(session, receiver, keep_running),
     }
 }
 
 fn follow_real_time(
     session: &mut Session,
     receiver: &mut SessionReceiver,
-    mut goes_on: impl FnMut(&Session) -> bool,
+    mut keep_running: impl FnMut(&Session) -> bool,
 ) {
     let mut last = now();
-    while goes_on(session) {
+    while keep_running(session) {
         let catch_up = |session: &mut Session| {
             let instant = now();
             let elapsed =
@@ -110,9 +112,9 @@ fn until_next(session: &Session) -> Duration {
 fn run_at_max_speed(
     session: &mut Session,
     receiver: &mut SessionReceiver,
-    mut goes_on: impl FnMut(&Session) -> bool,
+    mut keep_running: impl FnMut(&Session) -> bool,
 ) {
-    while goes_on(session) {
+    while keep_running(session) {
         // The cluster sees a call only once simulated time has reached it, so check both.
         if receiver.has_callers() || session.cluster().has_open_calls() {
             for _ in 0..BURST {

@@ -13,6 +13,13 @@ const HEADERS_MAX: usize = 64 * 1024;
 const DATA_MAX: usize = 0x00ff_ffff;
 const FLAG_FIN: u8 = 1;
 
+// The types of control frames.
+const SYN_STREAM: u16 = 1;
+const SYN_REPLY: u16 = 2;
+const RST_STREAM: u16 = 3;
+const PING: u16 = 6;
+const GOAWAY: u16 = 7;
+
 /// The beginning of the dictionary of SPDY/3 header blocks: names, each with its length in front,
 /// then values.
 const DICTIONARY_NAMES: &[&str] = &[
@@ -169,15 +176,15 @@ impl Reader {
         }
 
         let u32_at = |at: usize| payload.get(at..at + 4).map(be_u32).ok_or(SpdyError);
-        Ok(Some(match first & 0xffff {
-            1 => {
+        Ok(Some(match first as u16 {
+            SYN_STREAM => {
                 let stream = u32_at(0)? & 0x7fff_ffff;
                 let headers = self.headers(payload.get(10..).ok_or(SpdyError)?)?;
                 Frame::Open { stream, headers, is_ended }
             }
-            3 => Frame::Reset(u32_at(0)? & 0x7fff_ffff),
-            6 => Frame::Ping(u32_at(0)?),
-            7 => Frame::GoAway,
+            RST_STREAM => Frame::Reset(u32_at(0)? & 0x7fff_ffff),
+            PING => Frame::Ping(u32_at(0)?),
+            GOAWAY => Frame::GoAway,
             _ if (first >> 16) & 0x7fff == 3 => Frame::Other,
             _ => return Err(SpdyError),
         }))
@@ -281,7 +288,7 @@ impl Writer {
 
         let mut payload = stream.to_be_bytes().to_vec();
         payload.extend(block);
-        control_frame(2, &payload)
+        control_frame(SYN_REPLY, &payload)
     }
 
     /// Data frames; `is_ended` sets FIN on the last one.
@@ -302,7 +309,7 @@ impl Writer {
     /// The answer to a ping.
     #[must_use]
     pub fn ping(number: u32) -> Vec<u8> {
-        control_frame(6, &number.to_be_bytes())
+        control_frame(PING, &number.to_be_bytes())
     }
 }
 

@@ -14,6 +14,7 @@ use podlab_apiserver::{Body as ApiBody, Payload, Reason, Status, StreamChunk};
 use podlab_session::CallAnswer;
 
 use super::framing::Framing;
+use super::handler::session_gone;
 use super::remote_command::StatusFormat;
 use super::session_channel::Call;
 use super::{log_socket, port_forward, remote_command};
@@ -103,21 +104,14 @@ pub async fn handle(
 
 /// Waits until the kubelet has accepted the request.
 async fn wait_for_stream(call: &mut Call) -> Result<StreamChunk, Box<Status>> {
-    let gone = || {
-        Box::new(Status::new(
-            503,
-            Reason::ServiceUnavailable,
-            "the cluster that was asked is gone; ask again",
-        ))
-    };
-    match call.next().await.ok_or_else(gone)?.response {
+    match call.next().await.ok_or_else(session_gone)?.response {
         CallAnswer::Stream(chunk) => Ok(chunk),
         CallAnswer::Outcome(Ok(response)) => match response.payload {
             Payload::Stream(chunk) => Ok(chunk),
-            _ => Err(gone()),
+            _ => Err(session_gone()),
         },
         CallAnswer::Outcome(Err(rejection)) => Err(rejection),
-        _ => Err(gone()),
+        _ => Err(session_gone()),
     }
 }
 

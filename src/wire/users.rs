@@ -78,9 +78,9 @@ fn impersonated(headers: &HeaderMap) -> Result<Option<Arc<User>>, Box<Status>> {
     let mut user = User {
         name: first("impersonate-user"),
         groups: texts("impersonate-group"),
+        uid: first("impersonate-uid"),
         ..User::default()
     };
-    user.uid = first("impersonate-uid");
     for name in headers.keys() {
         if let Some(key) = name.as_str().strip_prefix(IMPERSONATE_EXTRA_PREFIX) {
             user.extra.insert(percent_decode(key).into(), texts(name.as_str()));

@@ -62,7 +62,8 @@ impl AnsiScreen {
             );
         }
 
-        (self.shown, self.cursor) = (frame, cursor);
+        self.shown = frame;
+        self.cursor = cursor;
         out
     }
 }

@@ -15,7 +15,8 @@ pub(crate) fn shortened(session: &Session, lessons: &LessonList) -> String {
 
     let (header, lines) = text.split_once('\n').expect("an attempt has a header");
     let mut header: Value = serde_json::from_str(header).expect("the header is JSON");
-    (header["scenario"], header["lesson"]) = (Value::Null, scenario.name().into());
+    header["scenario"] = Value::Null;
+    header["lesson"] = scenario.name().into();
     format!("{header}\n{lines}")
 }
 
@@ -27,7 +28,7 @@ pub(crate) fn parse(file: &str, text: &str, lessons: &LessonList) -> Result<Atte
     let Some(name) = header["lesson"].as_str() else { return Attempt::parse(file, text) };
 
     let scenario = lessons.find(name)?;
-    (header["scenario"], header["sha256"]) =
-        ((*scenario.text).into(), scenario_hash(&scenario.text).into());
+    header["scenario"] = (*scenario.text).into();
+    header["sha256"] = scenario_hash(&scenario.text).into();
     Attempt::parse(file, &format!("{header}\n{lines}"))
 }

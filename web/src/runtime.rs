@@ -164,7 +164,9 @@ impl Runtime {
             }
             Request::Tick { micros } => self.app.tick(micros),
             Request::Keys { data } => {
-                keys::parse(&data).into_iter().for_each(|key| self.app.on(Event::Key(key)))
+                for key in keys::parse(&data) {
+                    self.app.on(Event::Key(key));
+                }
             }
             Request::Paste { text } => self.app.on(Event::Paste(text)),
             Request::Click { column, row } => self.app.on(Event::Click { column, row }),

@@ -1,4 +1,4 @@
-//! Checks the certificate of a PostgreSQL as libpq does, which takes more than a browser would.
+//! Checks a PostgreSQL server's certificate as libpq does, which accepts more than a browser would.
 
 use std::path::{Path, PathBuf};
 

@@ -88,13 +88,13 @@ fn of_pairs(mut text: &str) -> Result<Parameters> {
         let rest = rest.trim_start();
         let is_quoted = rest.starts_with('\'');
 
-        let mut signs = rest[usize::from(is_quoted)..].chars();
+        let mut characters = rest[usize::from(is_quoted)..].chars();
         let mut value = String::new();
         loop {
-            match signs.next() {
-                Some('\\') => value.extend(signs.next()),
+            match characters.next() {
+                Some('\\') => value.extend(characters.next()),
                 Some('\'') if is_quoted => break,
-                Some(sign) if is_quoted || !sign.is_whitespace() => value.push(sign),
+                Some(character) if is_quoted || !character.is_whitespace() => value.push(character),
                 _ => {
                     ensure!(!is_quoted, "the quote after {key}= is not closed");
                     break;
@@ -103,7 +103,7 @@ fn of_pairs(mut text: &str) -> Result<Parameters> {
         }
 
         found.insert(key.trim_end().to_owned(), value);
-        text = signs.as_str().trim_start();
+        text = characters.as_str().trim_start();
     }
     Ok(found)
 }

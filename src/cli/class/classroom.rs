@@ -160,17 +160,7 @@ async fn serve(
         .clone()
         .map_or_else(|| Address::parse(&format!("{scheme}://{}", outside_address(bound))), Ok)?;
 
-    let given = args
-        .tls_cert
-        .iter()
-        .chain(&args.tls_key)
-        .map(|path| Ok(files::read_text(path)? + "\n"))
-        .collect::<Result<String>>()?;
-    let given = args
-        .tls_cert
-        .as_ref()
-        .map(|path| tls::acceptor(&given).with_context(|| path.display().to_string()))
-        .transpose()?;
+    let given = given_certificate(args)?;
 
     // If the class exists, it keeps its stored settings; an unchanged code shows that it is new.
     let new = new_class(args, lessons, &url)?;
@@ -207,21 +197,12 @@ async fn serve(
             out,
             "Enter opens the teacher's app. Ctrl-C stops the server; the same command goes on with the class."
         )?;
-        let mut teach = Command::new(std::env::current_exe()?);
-        teach.args([
-            "teach",
+        open_teacher_app_on_enter(
             &format!("{scheme}://{}", reachable(bound)),
-            "--fingerprint",
             &fingerprint,
-            "--lang",
-            language.tag(),
-        ]);
-        teach.env("PODLAB_TEACHER_SECRET", &settings.teacher_secret);
-        // The app replays seats. In a process of its own, nothing that a seat does can stop the
-        // server.
-        std::thread::Builder::new().spawn(move || {
-            io::stdin().lines().map_while(Result::ok).for_each(|_| drop(teach.status()))
-        })?;
+            &settings.teacher_secret,
+            language,
+        )?;
     }
     out.flush()?;
 
@@ -230,6 +211,37 @@ async fn serve(
         stopped = termination_signal() => return Ok(stopped?),
     }
     Ok(writeln!(out, "The time of the class is over. Its names and inputs are deleted.")?)
+}
+
+/// The acceptor and fingerprint of `--tls-cert`, if that is given.
+fn given_certificate(args: &Classroom) -> Result<Option<(tls::TlsAcceptor, String)>> {
+    let Some(certificate) = &args.tls_cert else { return Ok(None) };
+
+    let mut pem = files::read_text(certificate)? + "\n";
+    if let Some(key) = &args.tls_key {
+        pem += &files::read_text(key)?;
+        pem.push('\n');
+    }
+    tls::acceptor(&pem).map(Some).with_context(|| certificate.display().to_string())
+}
+
+/// The app replays seats. In a process of its own, nothing that a seat does can stop the server.
+fn open_teacher_app_on_enter(
+    address: &str,
+    fingerprint: &str,
+    secret: &str,
+    language: Language,
+) -> io::Result<()> {
+    let mut teach = Command::new(std::env::current_exe()?);
+    teach.args(["teach", address, "--fingerprint", fingerprint, "--lang", language.tag()]);
+    teach.env("PODLAB_TEACHER_SECRET", secret);
+
+    std::thread::Builder::new().spawn(move || {
+        for _ in io::stdin().lines().map_while(Result::ok) {
+            drop(teach.status());
+        }
+    })?;
+    Ok(())
 }
 
 fn grade(file: &str, text: &str, language: Language) -> Grade {

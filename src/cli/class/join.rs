@@ -97,11 +97,11 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
     Ok(0)
 }
 
-/// For five seconds at most.
-fn sync_while(app: &mut App, goes_on: impl Fn(&App) -> bool) {
+/// Exchanges with the class while `is_pending` holds, for five seconds at most.
+fn sync_while(app: &mut App, is_pending: impl Fn(&App) -> bool) {
     for _ in 0..500 {
         app.sync_class(0);
-        if !goes_on(app) {
+        if !is_pending(app) {
             return;
         }
         std::thread::sleep(Duration::from_millis(10));

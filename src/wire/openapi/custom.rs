@@ -97,7 +97,9 @@ fn reduce_to_v2(schema: &mut Map<String, Value>) {
     for (key, inner) in schema {
         match (key.as_str(), inner) {
             ("properties", Value::Object(all)) => {
-                all.values_mut().filter_map(Value::as_object_mut).for_each(reduce_to_v2)
+                for property in all.values_mut().filter_map(Value::as_object_mut) {
+                    reduce_to_v2(property);
+                }
             }
             ("items" | "additionalProperties", Value::Object(inner)) => reduce_to_v2(inner),
             _ => {}

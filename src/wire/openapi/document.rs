@@ -157,7 +157,11 @@ fn collect_references<'v>(value: &'v Value, into: &mut Vec<&'v str>) {
                 }
             }
         }
-        Value::Array(list) => list.iter().for_each(|inner| collect_references(inner, into)),
+        Value::Array(list) => {
+            for inner in list {
+                collect_references(inner, into);
+            }
+        }
         _ => {}
     }
 }

@@ -52,9 +52,9 @@ impl Message {
             match object.get(*name) {
                 Some(Value::String(text)) => self.bytes(*number, text.as_bytes()),
                 Some(Value::Array(list)) => {
-                    list.iter()
-                        .filter_map(Value::as_str)
-                        .for_each(|text| self.bytes(*number, text.as_bytes()));
+                    for text in list.iter().filter_map(Value::as_str) {
+                        self.bytes(*number, text.as_bytes());
+                    }
                 }
                 _ => {}
             }

@@ -215,10 +215,9 @@ pub(super) fn query(name: &str, type_: &str) -> Value {
 
 /// `core`, `apps`, `rbacAuthorization`: a group as operation ids and tags spell it.
 pub(super) fn camel_case_group(group: &str) -> String {
-    let mut parts =
-        group.trim_end_matches(".k8s.io").split('.').filter(|subresource| !subresource.is_empty());
+    let mut parts = group.trim_end_matches(".k8s.io").split('.').filter(|part| !part.is_empty());
     let first = parts.next().unwrap_or("core");
-    parts.fold(first.to_owned(), |word, subresource| word + &capitalize(subresource))
+    parts.fold(first.to_owned(), |word, part| word + &capitalize(part))
 }
 
 fn capitalize(word: &str) -> String {
