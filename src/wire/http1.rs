@@ -28,42 +28,73 @@ pub enum Parsed {
     NotHttp,
 }
 
+/// The request line and the headers.
+struct Head {
+    method: String,
+    /// An absolute-form target, as sent to proxies, is passed on as the path.
+    path: String,
+    is_http_1_0: bool,
+    headers: Vec<(String, String)>,
+    /// Bytes consumed, with the empty line.
+    length: usize,
+}
+
 #[must_use]
 pub fn parse(bytes: &[u8]) -> Parsed {
     let Some(end) = bytes.windows(4).position(|four| four == b"\r\n\r\n") else {
         return if looks_like_http(bytes) { Parsed::Incomplete } else { Parsed::NotHttp };
     };
-    let Ok(head) = std::str::from_utf8(&bytes[..end]) else { return Parsed::NotHttp };
-    let mut lines = head.split("\r\n");
-    let request_line: Vec<&str> = lines.next().unwrap_or_default().split(' ').collect();
-    let [method, path, version @ ("HTTP/1.1" | "HTTP/1.0")] = request_line.as_slice() else {
-        return Parsed::NotHttp;
-    };
-    let headers: Vec<(String, String)> = lines
-        .filter_map(|line| line.split_once(':'))
-        .map(|(name, value)| (name.to_owned(), value.trim().to_owned()))
-        .collect();
-    let header = |name: &str| {
-        let found = headers.iter().find(|(key, _)| key.eq_ignore_ascii_case(name));
-        found.map_or("", |(_, value)| value.as_str()).to_ascii_lowercase()
-    };
-    let connection = header("connection");
-    let closes = connection == "close" || (*version == "HTTP/1.0" && connection != "keep-alive");
+    let Some(head) = Head::parse(&bytes[..end + 4]) else { return Parsed::NotHttp };
 
-    let start = end + 4;
-    let body = match header("transfer-encoding").as_str() {
-        "chunked" => decode_chunked(&bytes[start..]),
-        _ => match header("content-length").parse::<usize>().unwrap_or(0) {
+    let rest = &bytes[head.length..];
+    let body = match head.header("transfer-encoding").as_str() {
+        "chunked" => decode_chunked(rest),
+        _ => match head.header("content-length").parse::<usize>().unwrap_or(0) {
             length if length > BODY_MAX => return Parsed::NotHttp,
-            length => bytes.get(start..start + length).map(|body| (body.to_vec(), length)),
+            length => rest.get(..length).map(|body| (body.to_vec(), length)),
         },
     };
-    let Some((body, length)) = body else { return Parsed::Incomplete };
+    let Some((body, body_length)) = body else { return Parsed::Incomplete };
 
-    // An absolute-form target, as sent to proxies, is passed on as the path.
-    let request =
-        ForwardedRequest { method: (*method).to_owned(), path: (*path).to_owned(), headers, body };
-    Parsed::Request { request, length: start + length, closes }
+    let connection = head.header("connection");
+    let closes = connection == "close" || (head.is_http_1_0 && connection != "keep-alive");
+    let Head { method, path, headers, length, .. } = head;
+    let request = ForwardedRequest { method, path, headers, body };
+    Parsed::Request { request, length: length + body_length, closes }
+}
+
+impl Head {
+    /// `None` unless `bytes` hold a whole, valid head.
+    fn parse(bytes: &[u8]) -> Option<Self> {
+        let lines = bytes.iter().filter(|byte| **byte == b'\n').count();
+        let mut slots = vec![httparse::EMPTY_HEADER; lines];
+        let mut request = httparse::Request::new(&mut slots);
+
+        // A malformed header line is skipped; the request is still HTTP.
+        let mut config = httparse::ParserConfig::default();
+        config.ignore_invalid_headers_in_requests(true);
+        let httparse::Status::Complete(length) = config.parse_request(&mut request, bytes).ok()?
+        else {
+            return None;
+        };
+
+        let owned = |header: &httparse::Header<'_>| {
+            Some((header.name.to_owned(), str::from_utf8(header.value).ok()?.to_owned()))
+        };
+        Some(Self {
+            method: request.method?.to_owned(),
+            path: request.path?.to_owned(),
+            is_http_1_0: request.version? == 0,
+            headers: request.headers.iter().map(owned).collect::<Option<_>>()?,
+            length,
+        })
+    }
+
+    /// The value in lower case; empty if there is no such header.
+    fn header(&self, name: &str) -> String {
+        let found = self.headers.iter().find(|(key, _)| key.eq_ignore_ascii_case(name));
+        found.map_or("", |(_, value)| value.as_str()).to_ascii_lowercase()
+    }
 }
 
 /// Whether incomplete input can still become a request.
@@ -159,5 +190,18 @@ mod tests {
             text,
             "HTTP/1.1 404 Not Found\r\nServer: x\r\nContent-Length: 2\r\nConnection: close\r\n\r\nno"
         );
+    }
+
+    #[test]
+    fn headers_are_trimmed_and_malformed_ones_skipped() {
+        let Parsed::Request { request, closes, .. } =
+            parse(b"GET / HTTP/1.0\r\nA:  b c \r\nno colon\r\nEmpty:\r\n\r\n")
+        else {
+            panic!("no request")
+        };
+        assert_eq!(request.headers, [("A".into(), "b c".into()), ("Empty".into(), String::new())]);
+        assert!(closes);
+        assert_eq!(parse(b"GET / HTTP/2.0\r\n\r\n"), Parsed::NotHttp);
+        assert_eq!(parse(b"\r\n\r\n"), Parsed::NotHttp);
     }
 }
