@@ -15,7 +15,7 @@ use tokio::time::{Instant, sleep_until, timeout};
 use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::pki_types::ServerName;
 
-use podlab_classroom::connection::{Call, Reply, Transport};
+use podlab_classroom::connection::{Call, NO_ANSWER, Reply, Transport};
 use podlab_classroom::protocol::{JOIN_PATH, JoinRequest, JoinResponse, PODLAB_VERSION};
 
 use super::secret::{SECRET_LENGTH, random_code};
@@ -193,8 +193,8 @@ impl Transport for HttpTransport {
         let sender = self.sender.clone();
         self.runtime.spawn(async move {
             sleep_until(start).await;
-            let (status, body) =
-                client.request(path, &secret, Some(body)).await.unwrap_or_default();
+            let answer = client.request(path, &secret, Some(body)).await;
+            let (status, body) = answer.unwrap_or_else(|error| (NO_ANSWER, format!("{error:#}")));
             // The app may have ended.
             drop(sender.send(Reply { channel, status, body }));
         });
@@ -207,5 +207,39 @@ impl Transport for HttpTransport {
             *next = (*next + RETRY_INTERVAL).max(Instant::now() + RETRY_DELAY_MIN);
         }
         Some(reply)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use podlab_classroom::connection::Channel;
+
+    use super::*;
+
+    #[test]
+    fn a_call_without_an_answer_says_why() {
+        let runtime = tokio::runtime::Runtime::new().unwrap();
+        let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+        let address =
+            Address::parse(&format!("http://{}", listener.local_addr().unwrap())).unwrap();
+        let client = Client::new(address.clone(), Trust::Anybody).unwrap();
+        let mut transport = client.into_transport(runtime.handle().clone());
+
+        transport.send(Call {
+            channel: Channel::Poll,
+            path: JOIN_PATH,
+            secret: String::new(),
+            body: String::new(),
+        });
+        drop(listener.accept().unwrap());
+        let reply = loop {
+            match transport.receive() {
+                Some(reply) => break reply,
+                None => std::thread::sleep(CALL_INTERVAL),
+            }
+        };
+
+        assert_eq!(reply.status, NO_ANSWER);
+        assert!(reply.body.starts_with(&format!("cannot reach {address}: ")), "{}", reply.body);
     }
 }

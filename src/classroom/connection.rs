@@ -22,12 +22,15 @@ pub struct Call {
     pub body: String,
 }
 
+/// The status of a [`Reply`] when the server was not reached.
+pub const NO_ANSWER: u16 = 0;
+
 #[derive(Clone, Debug, Deserialize)]
 pub struct Reply {
     pub channel: Channel,
-    /// The HTTP status; 0 if no answer came.
+    /// The HTTP status, or [`NO_ANSWER`].
     pub status: u16,
-    /// With status 0: why no answer came, if the transport knows.
+    /// With [`NO_ANSWER`]: why no answer came, if the transport knows.
     pub body: String,
 }
 

@@ -9,6 +9,7 @@ use podlab_classroom::seat_client::{SavedSeat, SeatClient};
 use podlab_scenario::Language;
 use podlab_tui::App;
 
+use super::network_error::NetworkError;
 use super::{Connection, ask, runtime, trial_process};
 use crate::failure::Failure;
 use crate::{files, plain, play};
@@ -62,9 +63,9 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
         seat
     };
 
-    let seat =
-        SeatClient::new(client.into_transport(runtime.handle().clone()), random_number(), saved)
-            .with_trials(trial_process::start);
+    let network_error = NetworkError::default();
+    let transport = network_error.watch(client.into_transport(runtime.handle().clone()));
+    let seat = SeatClient::new(transport, random_number(), saved).with_trials(trial_process::start);
     let save = move |text: &str| {
         files::write_atomically(&path, text.as_bytes())
             .map_err(|error| format!("{}: {error}", path.display()))
@@ -89,6 +90,7 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
 
     sync_while(&mut app, App::has_unsent_inputs);
     if app.has_unsent_inputs() {
+        network_error.report();
         writeln!(
             out,
             "Your last inputs have not reached the class. They are sent when you join it again."

@@ -2,6 +2,7 @@
 
 pub mod classroom;
 pub mod join;
+mod network_error;
 pub mod teach;
 pub(crate) mod trial_process;
 

@@ -14,6 +14,7 @@ use podlab_classroom::teacher_client::TeacherClient;
 use podlab_scenario::Language;
 use podlab_session::attempt::Header;
 
+use super::network_error::NetworkError;
 use super::{Connection, ask, runtime, trial_process};
 use crate::failure::Failure;
 use crate::{files, play};
@@ -56,13 +57,13 @@ pub fn teach(args: &Teach, language: Option<Language>, out: &mut dyn Write) -> R
     play::needs_terminal()?;
     let mut app =
         play::app(None, play::Options { progress: None, ..play::options(1, 1.0, language) })?;
-    let teacher = TeacherClient::new(
-        client.into_transport(runtime.handle().clone()),
-        random_number(),
-        secret,
-    );
+    let network_error = NetworkError::default();
+    let transport = network_error.watch(client.into_transport(runtime.handle().clone()));
+    let teacher = TeacherClient::new(transport, random_number(), secret);
     app.teach_class(teacher.with_trials(trial_process::start));
+
     play::run_on_terminal(&mut app)?;
+    network_error.report();
     Ok(0)
 }
 
