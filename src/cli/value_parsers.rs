@@ -1,5 +1,6 @@
 //! Parsers for the values of flags. An error says how to write the value.
 
+use std::str::FromStr;
 use std::sync::LazyLock;
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
@@ -20,6 +21,11 @@ pub(super) fn addon_parser() -> impl TypedValueParser<Value = Addon> {
 
 pub(super) fn duration(text: &str) -> Result<SimDuration, String> {
     SimDuration::parse(text).ok_or_else(|| "write it like 500ms, 30s or 10m".to_owned())
+}
+
+/// For the `NonZero` types, whose own message speaks of Rust.
+pub(super) fn count<T: FromStr>(text: &str) -> Result<T, String> {
+    text.parse().map_err(|_| "write a whole number, 1 or more".to_owned())
 }
 
 /// `TERM@3s`

@@ -31,7 +31,7 @@ pub struct FuzzArgs {
     #[arg(value_name = "NAME|FILE")]
     scenario: Option<String>,
     /// How many seeds to play [default: 100, or 1 with --seed].
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", value_parser = value_parsers::count::<NonZeroU64>)]
     seeds: Option<NonZeroU64>,
     /// The first seed [default: 1].
     #[arg(long, value_name = "N")]
@@ -46,7 +46,7 @@ pub struct FuzzArgs {
     #[arg(long, default_value = "1m", value_parser = value_parsers::duration)]
     timeout: SimDuration,
     /// How many processes play at once [default: one for each core].
-    #[arg(short, long, value_name = "N")]
+    #[arg(short, long, value_name = "N", value_parser = value_parsers::count::<NonZeroUsize>)]
     jobs: Option<NonZeroUsize>,
 }
 
@@ -183,5 +183,20 @@ fn save(folder: &Path, seed: u64, text: &str) -> io::Result<PathBuf> {
             Err(error) => return Err(error),
         }
         path = folder.join(format!("fuzz-{seed}-{number}.do"));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::Parser;
+
+    use crate::args::Arguments;
+
+    #[test]
+    fn a_count_of_zero_is_refused_in_plain_words() {
+        for flag in ["--seeds", "--jobs"] {
+            let error = Arguments::try_parse_from(["podlab", "fuzz", flag, "0"]).unwrap_err();
+            assert!(error.to_string().contains("write a whole number, 1 or more"), "{error}");
+        }
     }
 }
