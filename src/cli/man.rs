@@ -32,7 +32,7 @@ pub fn man(out: &mut dyn Write) -> io::Result<()> {
     page.render_synopsis_section(out)?;
     page.render_options_section(out)?;
 
-    for command in program.get_subcommands() {
+    for command in program.get_subcommands().filter(|command| !command.is_hide_set()) {
         let page = Man::new(command.clone());
         let mut sections = Vec::new();
         page.render_synopsis_section(&mut sections)?;
@@ -46,4 +46,16 @@ pub fn man(out: &mut dyn Write) -> io::Result<()> {
     }
 
     out.write_all(LAST_SECTIONS.as_bytes())
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn hidden_commands_have_no_section() {
+        let mut page = Vec::new();
+        super::man(&mut page).unwrap();
+        let page = String::from_utf8(page).unwrap();
+        assert!(page.contains("PODLAB GRADE\""));
+        assert!(!page.contains("GRADE-ONE") && !page.contains("FUZZ-WORKER"));
+    }
 }
