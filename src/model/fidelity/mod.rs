@@ -9,17 +9,27 @@ mod api;
 mod network;
 mod nodes;
 mod storage;
+mod wording;
 mod workloads;
-
-use std::fmt::Write;
 
 use serde::Serialize;
 
 use super::kind::Kind;
 
-/// `docs/fidelity.md` must contain the same rows; a test prints the expected text.
-const AREAS: [&[Row]; 6] =
-    [api::ROWS, nodes::ROWS, workloads::ROWS, network::ROWS, storage::ROWS, access::ROWS];
+/// A section of `docs/fidelity.md`. A test prints the text that the page must contain.
+struct Area {
+    title: &'static str,
+    rows: &'static [Row],
+}
+
+const AREAS: [Area; 6] = [
+    Area { title: "The API and kubectl", rows: api::ROWS },
+    Area { title: "Nodes and Pods", rows: nodes::ROWS },
+    Area { title: "Workloads and configuration", rows: workloads::ROWS },
+    Area { title: "Services and networking", rows: network::ROWS },
+    Area { title: "Storage", rows: storage::ROWS },
+    Area { title: "Access control and admission", rows: access::ROWS },
+];
 
 /// How closely a feature follows Kubernetes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -68,7 +78,7 @@ const UNSIMULATED: &str =
 
 /// A kind without an entry in [`AREAS`] is only stored.
 fn is_unsimulated(kind: Kind) -> bool {
-    AREAS.into_iter().flatten().all(|row| row.kind != kind.name())
+    AREAS.iter().flat_map(|area| area.rows).all(|row| row.kind != kind.name())
 }
 
 /// The explicit rows, plus one for each kind that is only stored.
@@ -76,22 +86,25 @@ fn is_unsimulated(kind: Kind) -> bool {
 pub fn rows() -> Vec<Row> {
     let others = Kind::all().filter(|kind| is_unsimulated(*kind));
     let others = others.map(|kind| row(kind.name(), "all fields", Level::StoredOnly, UNSIMULATED));
-    AREAS.into_iter().flatten().copied().chain(others).collect()
+    AREAS.iter().flat_map(|area| area.rows).copied().chain(others).collect()
 }
 
-/// The table as Markdown, as the docs have it.
+/// The sections of `docs/fidelity.md`.
 #[must_use]
 pub fn markdown() -> String {
-    let mut text = "| kind | part | | |\n|---|---|---|---|\n".to_owned();
-    for row in rows().iter().filter(|row| row.note != UNSIMULATED) {
-        // Writing to a `String` cannot fail.
-        let _ =
-            writeln!(text, "| {} | {} | {} | {} |", row.kind, row.part, row.level.text(), row.note);
+    let mut text = String::new();
+    for Area { title, rows } in AREAS {
+        text += &format!("## {title}\n\n| Kind | Feature | Level | Notes |\n|---|---|---|---|\n");
+        for row in rows {
+            let cells = [row.kind, row.part, row.level.text(), wording::note(row)];
+            text += &format!("| {} |\n", cells.join(" | "));
+        }
+        text.push('\n');
     }
+
     let others: Vec<&str> =
         Kind::all().filter(|kind| is_unsimulated(*kind)).map(Kind::name).collect();
-    let _ = writeln!(text, "\nStored, not simulated: {}.", others.join(", "));
-    text
+    text + &format!("## Other kinds\n\nStored, not simulated: {}.\n", others.join(", "))
 }
 
 #[cfg(test)]
