@@ -105,6 +105,10 @@ impl Run {
             && transcript.inputs.starts_with(&self.transcript.inputs)
     }
 
+    fn lacks_only_last_input_of(&self, transcript: &Transcript) -> bool {
+        self.transcript.inputs == without_last_input(transcript).inputs
+    }
+
     /// Whether a run that [is continued by](Self::is_continued_by) `transcript` leaves nothing of
     /// it to try.
     fn covers(&self, transcript: &Transcript, will_be_played: bool) -> bool {
@@ -145,16 +149,13 @@ impl Trial {
     ) -> Result<Verdict<'_>, String> {
         let mut crash = None;
         match self.take_finished() {
-            None => {}
             Some((run, Ok(()))) if run.crash.is_none() => self.passed = Some(run),
-            // Without its last input the attempt passes. That counts unless it has changed since.
-            Some((run, Ok(()))) => {
-                if will_be_played && without_last_input(transcript).inputs == run.transcript.inputs
-                {
-                    let shorter = self.passed.insert(run).transcript.clone();
-                    return Ok(Verdict::WithoutLastInput(shorter));
-                }
+            Some((run, Ok(()))) if will_be_played && run.lacks_only_last_input_of(transcript) => {
+                let shorter = self.passed.insert(run).transcript.clone();
+                return Ok(Verdict::WithoutLastInput(shorter));
             }
+            // No result yet, or that of a shortened run whose attempt has changed meanwhile.
+            None | Some((_, Ok(()))) => {}
             Some((run, Err(failure))) => {
                 self.stop();
                 crash = Some(crash_to_retry(run, failure, will_be_played)?);
