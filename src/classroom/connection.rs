@@ -22,11 +22,15 @@ pub struct Call {
     pub body: String,
 }
 
+/// The status of a [`Reply`] when the server was not reached.
+pub const NO_ANSWER: u16 = 0;
+
 #[derive(Clone, Debug, Deserialize)]
 pub struct Reply {
     pub channel: Channel,
-    /// 0 if no answer came.
+    /// The HTTP status, or [`NO_ANSWER`].
     pub status: u16,
+    /// With [`NO_ANSWER`]: why no answer came, if the transport knows.
     pub body: String,
 }
 
@@ -137,6 +141,7 @@ impl Connection {
             // Also the pages of proxies and of hotel networks.
             _ => Outcome::Failed,
         };
+
         self.failures =
             if matches!(outcome, Outcome::Failed) { self.failures.saturating_add(1) } else { 0 };
         Some((channel, outcome))

@@ -5,7 +5,6 @@ use std::io::Write;
 
 use serde_json::json;
 
-use podlab_scenario::catalog;
 use podlab_tui::widget::text::wrap;
 
 use super::args::Format;
@@ -29,11 +28,9 @@ pub struct Images {
 /// # Errors
 /// When the scenario does not load, or no image matches.
 pub fn images(args: &Images, out: &mut dyn Write) -> Result<u8, Failure> {
-    let scenario = args
-        .scenario
-        .as_deref()
-        .map_or_else(|| catalog::sandbox().map_err(Failure::input), sources::scenario)?;
+    let scenario = sources::scenario_or_sandbox(args.scenario.as_deref())?;
     let catalogue = scenario.catalogue().map_err(Failure::input)?;
+
     let word = args
         .word
         .as_deref()
@@ -50,16 +47,19 @@ pub fn images(args: &Images, out: &mut dyn Write) -> Result<u8, Failure> {
             .chain(&spec.aliases)
             .any(|text| text.to_lowercase().contains(&word))
     });
+
     if specs.is_empty() {
         return Err(Failure::NotMet(format!(
             "no image matches \"{word}\"; a scenario can describe its own under `images:`"
         )));
     }
+
     for spec in specs.into_values() {
         if args.output == Format::Json {
             writeln!(out, "{}", json!(spec))?;
             continue;
         }
+
         writeln!(out, "{}", spec.name)?;
         let ports: Vec<String> = spec.expose.iter().map(u16::to_string).collect();
         let lists = [

@@ -46,6 +46,7 @@ pub fn serve(args: &args::Serve, out: &mut dyn Write) -> Result<u8, Failure> {
     // There is no screen here on which to look back, and what old checkpoints hold grows with every
     // write.
     session.disable_history();
+
     let address = args.listen.unwrap_or_else(|| SocketAddr::from(([127, 0, 0, 1], 0)));
     let identity = Identity::new(address.ip()).map_err(Failure::input)?;
     let (sender, mut receiver) = session_channel::open();
@@ -87,6 +88,7 @@ fn scenario(args: &args::Serve) -> Result<Arc<Scenario>, Failure> {
     if let Some(name) = &args.scenario {
         return sources::scenario(name).map(starting_now);
     }
+
     let mut spec = ClusterSpec {
         control_planes: args.control_planes,
         control_plane_nodes: false,
@@ -95,6 +97,7 @@ fn scenario(args: &args::Serve) -> Result<Arc<Scenario>, Failure> {
         addons: args.addons.clone(),
         ..ClusterSpec::default()
     };
+
     if let Some(path) = &args.cluster {
         let name = path.display().to_string();
         let bytes = files::read_bytes(path)
@@ -104,11 +107,13 @@ fn scenario(args: &args::Serve) -> Result<Arc<Scenario>, Failure> {
         spec.nodes = nodes;
         spec.addons.extend(addons);
     }
+
     let is_like_kind = args.cluster.is_none()
         && args.like.map_or(args.nodes <= KIND_NODES_MAX, |like| like == Like::Kind);
     if is_like_kind {
         equip_like_kind(&mut spec);
     }
+
     spec.check().map_err(Failure::input)?;
     let mut scenario = bare::scenario(&spec).map_err(Failure::input)?;
     if is_like_kind {
@@ -122,10 +127,12 @@ fn equip_like_kind(spec: &mut ClusterSpec) {
     spec.born = Some(start_time(ADDON_SECONDS));
     spec.stand_in_images = true;
     spec.network = Some(NetworkSpec { plugin: Some(Plugin::Calico), mtu: None });
+
     // Unlike in kind, the manifest of metrics-server works as it is published.
     for pool in &mut spec.nodes {
         pool.kubelet.get_or_insert_default().server_tls_bootstrap = true;
     }
+
     let dns = if spec.addons.contains(&Addon::SkyDns) { Addon::SkyDns } else { Addon::CoreDns };
     for addon in [Addon::DefaultStorageClass, dns] {
         if !spec.addons.contains(&addon) {
@@ -208,7 +215,7 @@ fn read_faults(sender: SessionSender) {
         }
     };
     // Without that thread faults cannot be given; everything else works.
-    drop(spawn("podlab-faults", read));
+    drop(std::thread::Builder::new().name("podlab-faults".to_owned()).spawn(read));
 }
 
 #[expect(
@@ -217,14 +224,12 @@ fn read_faults(sender: SessionSender) {
 )]
 fn inject_fault(session: &mut Session, line: &str) {
     // On standard input `node-down` stops only the kubelet; `NodeDown` powers the machine off.
-    let fault = line.split_once(' ').map_or_else(
-        || line.to_owned(),
-        |(word, rest)| match word {
-            "node-down" => format!("StopComponent kubelet {rest}"),
-            "node-up" => format!("StartComponent kubelet {rest}"),
-            _ => line.to_owned(),
-        },
-    );
+    let fault = match line.split_once(' ') {
+        Some(("node-down", node)) => format!("StopComponent kubelet {node}"),
+        Some(("node-up", node)) => format!("StartComponent kubelet {node}"),
+        _ => line.to_owned(),
+    };
+
     let outcome =
         ScriptCommand::parse(&format!("fault {fault}")).and_then(|command| match command {
             ScriptCommand::Fault(fault) => session.fault(fault).map_err(|error| error.to_string()),
@@ -233,11 +238,6 @@ fn inject_fault(session: &mut Session, line: &str) {
     if let Err(error) = outcome {
         eprintln!("error: {line}: {error}");
     }
-}
-
-fn spawn(name: &str, run: impl FnOnce() + Send + 'static) -> Result<(), Failure> {
-    std::thread::Builder::new().name(name.to_owned()).spawn(run)?;
-    Ok(())
 }
 
 #[cfg(test)]

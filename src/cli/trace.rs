@@ -7,7 +7,6 @@ use serde_json::json;
 use podlab_cluster::trace::{Source, Target, Trace};
 use podlab_engine::SimDuration;
 use podlab_printers::tabwriter::TableWriter;
-use podlab_scenario::catalog;
 use podlab_session::Session;
 
 use super::args::{self, Format};
@@ -30,16 +29,15 @@ pub fn trace(args: &args::Trace, out: &mut dyn Write) -> Result<u8, Failure> {
     };
     let target = Target::parse(&args.target).ok_or_else(refused)?;
     let source = source(&args.from, &args.namespace)?;
-    let scenario = args
-        .scenario
-        .as_deref()
-        .map_or_else(|| catalog::sandbox().map_err(Failure::input), sources::scenario)?;
+
+    let scenario = sources::scenario_or_sandbox(args.scenario.as_deref())?;
     let mut session = Session::open(scenario, args.seed).map_err(Failure::input)?;
     for line in &args.after {
         let invocation = session.kubectl(line.strip_prefix("kubectl ").unwrap_or(line));
         session.run_until_done(invocation, COMMAND_TIME_MAX);
     }
     session.run_for(args.at);
+
     let trace = session.cluster().trace_url(&source, &target).map_err(Failure::input)?;
     print(&trace, args.output, out)?;
     Ok(if trace.arrives { 0 } else { NOT_MET })
@@ -55,6 +53,7 @@ fn print(trace: &Trace, format: Format, out: &mut dyn Write) -> std::io::Result<
             json!({"hops": hops, "arrives": trace.arrives, "end": trace.end})
         );
     }
+
     let header = ["HOP", "WHERE", "WHAT"].map(str::to_owned).to_vec();
     let rows =
         trace.hops.iter().map(|hop| vec![hop.hop.to_owned(), hop.place.clone(), hop.what.clone()]);

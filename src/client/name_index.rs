@@ -14,7 +14,7 @@ pub(super) struct NameIndex {
 
 #[derive(Clone, Copy, Debug)]
 struct Bucket {
-    /// The low half.
+    /// The low 32 bits of the hash.
     hash: u32,
     slot: u32,
 }
@@ -28,9 +28,12 @@ pub(super) fn hash_of(namespace: &str, name: &str) -> u64 {
         let product = u128::from(hash ^ word) * 0x9e37_79b9_7f4a_7c15;
         hash = product as u64 ^ (product >> 64) as u64;
     };
+
     for part in [namespace, name] {
         let (words, rest) = part.as_bytes().as_chunks::<8>();
-        words.iter().for_each(|word| fold(u64::from_le_bytes(*word)));
+        for word in words {
+            fold(u64::from_le_bytes(*word));
+        }
         fold(rest.iter().fold(1, |word, byte| word << 8 | u64::from(*byte)));
     }
     hash
@@ -61,6 +64,7 @@ impl NameIndex {
         let mut hole = self.position(hash, is_match)?;
         let removed = self.buckets[hole].take().expect("a position is that of a full bucket");
         self.len -= 1;
+
         let mask = self.buckets.len() - 1;
         let mut at = hole;
         loop {
@@ -99,7 +103,9 @@ impl NameIndex {
     fn grow(&mut self) {
         let larger = vec![None; (self.buckets.len() * 2).max(BUCKETS_MIN)];
         let buckets = std::mem::replace(&mut self.buckets, larger);
-        buckets.into_iter().flatten().for_each(|bucket| self.put(bucket));
+        for bucket in buckets.into_iter().flatten() {
+            self.put(bucket);
+        }
     }
 }
 

@@ -6,7 +6,6 @@ use rand_core::Rng;
 use rand_pcg::Pcg64Mcg;
 
 use super::fnv;
-
 use super::time::SimDuration;
 
 /// The alphabet of generated names: no vowels and no look-alikes. Source:
@@ -77,6 +76,8 @@ impl Stream {
     pub fn uuid_bytes(&mut self) -> [u8; 16] {
         let high = self.bits();
         let low = self.bits();
+
+        // The version is 4, and the variant bits are 10 (RFC 4122).
         let high = high & !0xf000 | 0x4000;
         let low = low & (u64::MAX >> 2) | 1 << 63;
         (u128::from(high) << 64 | u128::from(low)).to_be_bytes()
@@ -90,7 +91,8 @@ pub fn uuid_text(bytes: [u8; 16]) -> String {
     for (byte, at) in
         bytes.into_iter().zip([0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34])
     {
-        (text[at], text[at + 1]) = (HEX[usize::from(byte >> 4)], HEX[usize::from(byte & 0xf)]);
+        text[at] = HEX[usize::from(byte >> 4)];
+        text[at + 1] = HEX[usize::from(byte & 0xf)];
     }
     String::from_utf8(text).expect("digits are ASCII")
 }

@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::sync::OnceLock;
 
+use podlab_engine::fnv;
 use serde_json::Value;
 
 use super::quantity::Quantity;
@@ -20,10 +21,16 @@ const ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
 const ZERO_TIME: &str = "{Time:(time.Time){wall:(uint64)0 ext:(int64)0 loc:(*time.Location)<nil>}}";
 
 enum GoType {
-    /// For each field: Go name, JSON name (`-` if embedded), type.
-    Struct(Vec<[&'static str; 3]>),
+    Struct(Vec<GoField>),
     /// The underlying type.
     Alias(&'static str),
+}
+
+struct GoField {
+    name: &'static str,
+    /// `-` if the field is embedded.
+    json: &'static str,
+    go_type: &'static str,
 }
 
 fn table() -> &'static BTreeMap<&'static str, GoType> {
@@ -38,10 +45,11 @@ fn parse_line(line: &'static str) -> Option<(&'static str, GoType)> {
     if let Some((name, target)) = line.split_once(" = ") {
         return Some((name, GoType::Alias(target)));
     }
+
     let (name, fields) = line.split_once(": ")?;
     let field = |text: &'static str| {
         let mut words = text.split(' ');
-        Some([words.next()?, words.next()?, words.next()?])
+        Some(GoField { name: words.next()?, json: words.next()?, go_type: words.next()? })
     };
     Some((name, GoType::Struct(fields.split(", ").filter_map(field).collect())))
 }
@@ -61,6 +69,7 @@ fn write(out: &mut String, go_type: &str, value: &Value, with_type: bool) {
             out.extend(["(", go_type, ")"]);
         }
     };
+
     if let Some(target) = go_type.strip_prefix('*') {
         match value {
             Value::Null => {
@@ -75,10 +84,12 @@ fn write(out: &mut String, go_type: &str, value: &Value, with_type: bool) {
         }
         return;
     }
+
     write_type(out);
     if let Some(GoType::Struct(fields)) = table().get(go_type) {
         return write_struct(out, fields, value);
     }
+
     let underlying = match table().get(go_type) {
         Some(GoType::Alias(target)) => target,
         _ => go_type,
@@ -94,17 +105,13 @@ fn write(out: &mut String, go_type: &str, value: &Value, with_type: bool) {
     }
 }
 
-fn write_struct(out: &mut String, fields: &[[&str; 3]], value: &Value) {
+fn write_struct(out: &mut String, fields: &[GoField], value: &Value) {
     out.push('{');
-    for (index, [name, json, go_type]) in fields.iter().enumerate() {
+    for (index, field) in fields.iter().enumerate() {
         out.push_str(if index > 0 { " " } else { "" });
-        out.extend([*name, ":"]);
-        write(
-            out,
-            go_type,
-            if *json == "-" { value } else { value.get(*json).unwrap_or(&Value::Null) },
-            true,
-        );
+        out.extend([field.name, ":"]);
+        let field_value = if field.json == "-" { value } else { &value[field.json] };
+        write(out, field.go_type, field_value, true);
     }
     out.push('}');
 }
@@ -113,6 +120,7 @@ fn write_list(out: &mut String, element: &str, value: &Value) {
     let Some(items) = value.as_array().filter(|items| !items.is_empty()) else {
         return out.push_str("<nil>");
     };
+
     out.push('[');
     for (index, item) in items.iter().enumerate() {
         out.push_str(if index > 0 { " " } else { "" });
@@ -125,6 +133,7 @@ fn write_map(out: &mut String, element: &str, value: &Value) {
     let Some(entries) = value.as_object().filter(|entries| !entries.is_empty()) else {
         return out.push_str("<nil>");
     };
+
     let sorted: BTreeMap<_, _> = entries.iter().collect();
     out.push_str("map[");
     for (index, (key, item)) in sorted.into_iter().enumerate() {
@@ -165,6 +174,7 @@ fn write_quantity(out: &mut String, value: &Value) {
     let end = text.find(|ch: char| !ch.is_ascii_digit() && ch != '-').unwrap_or(text.len());
     let (digits, suffix) = text.split_at(end);
     let number: i64 = digits.parse().unwrap_or(0);
+
     let binary = ["Ki", "Mi", "Gi", "Ti", "Pi", "Ei"].iter().position(|one| *one == suffix);
     let (number, scale, is_cached, format) = match binary {
         Some(power) => {
@@ -187,6 +197,7 @@ fn write_quantity(out: &mut String, value: &Value) {
             (number, scale, digits == "0" || !digits.ends_with("000"), "DecimalSI")
         }
     };
+
     let cached_text = if is_cached { text.as_str() } else { "" };
     let _ = write!(
         out,
@@ -198,15 +209,13 @@ fn write_quantity(out: &mut String, value: &Value) {
 /// 32-bit FNV-1a.
 #[must_use]
 pub fn fnv32a(bytes: &[u8]) -> u32 {
-    bytes.iter().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193))
+    fnv::hash_32a(bytes)
 }
 
 /// 32-bit FNV-1.
 #[must_use]
 pub fn fnv32(bytes: &[u8]) -> u32 {
-    bytes
-        .iter()
-        .fold(0x811c_9dc5_u32, |hash, byte| hash.wrapping_mul(0x0100_0193) ^ u32::from(*byte))
+    fnv::hash_32(bytes)
 }
 
 /// 128-bit FNV-1a.

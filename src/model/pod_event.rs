@@ -1,6 +1,6 @@
-//! Events as a recorder knows them. Starting a Pod makes four, and in a large cluster hardly any is
-//! read. So an Event about a Pod travels and is stored in this form, and the API's type is built
-//! for each reader.
+//! Events in a compact form. Starting a Pod makes four, and in a large cluster hardly any of them
+//! is read. So an Event about a Pod is sent and stored in this form, and the API's type is built on
+//! demand.
 
 use std::fmt::Write;
 use std::sync::Arc;
@@ -90,6 +90,7 @@ impl Report {
         let name = Some(event_name(regarding.name.as_deref().unwrap_or_default(), self.nanos));
         let namespace = owned(event_namespace(regarding.namespace.as_deref().unwrap_or_default()));
         regarding.field_path = owned(self.text.field_path()).filter(|path| !path.is_empty());
+
         let mut event = Event {
             metadata: ObjectMeta { name, namespace, ..ObjectMeta::default() },
             involved_object: regarding,
@@ -99,6 +100,7 @@ impl Report {
             reporting_component: owned(&self.source),
             ..Event::default()
         };
+
         match self.api {
             Api::Core { count, first_at } => {
                 event.first_timestamp = Some(time::time(first_at));
@@ -119,6 +121,7 @@ impl Report {
                 event.reporting_instance = Some([&*self.source, "-", &self.host].concat());
             }
         }
+
         event
     }
 }
@@ -146,8 +149,7 @@ impl StoredPodEvent {
 pub fn event_name(object: &str, nanos: i64) -> String {
     let mut name = String::with_capacity(object.len() + 17);
     name.push_str(object);
-    // Writing to a String cannot fail.
-    write!(name, ".{nanos:x}").unwrap_or_default();
+    write!(name, ".{nanos:x}").expect("writing to a String cannot fail");
     name
 }
 

@@ -6,8 +6,13 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use similar::{Algorithm, DiffTag};
+
 /// Unchanged lines around a change.
 const CONTEXT: usize = 3;
+
+/// The table of [`diff_by_table`] has a cell for each pair of lines; this many take 64 MiB.
+const TABLE_CELLS_MAX: usize = 16 << 20;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Edit {
@@ -37,12 +42,14 @@ fn format_hunks(edits: &[(Edit, &str)]) -> String {
     let mut start = 0;
     while let Some(first) = (start..edits.len()).find(|at| edits[*at].0 != Edit::Unchanged) {
         let from = first.saturating_sub(CONTEXT).max(start);
+        // Changes whose contexts touch or overlap belong to one hunk.
         let mut last = first;
         while let Some(next) = (last + 1..edits.len().min(last + 2 * CONTEXT + 2))
             .rfind(|at| edits[*at].0 != Edit::Unchanged)
         {
             last = next;
         }
+
         let to = (last + CONTEXT + 1).min(edits.len());
         write_hunk(edits, from, to, &mut text);
         start = to;
@@ -58,6 +65,7 @@ fn write_hunk(edits: &[(Edit, &str)], from: usize, to: usize, text: &mut String)
     let new_before = lines(0..from, Edit::Removed);
     let old = lines(from..to, Edit::Added);
     let new = lines(from..to, Edit::Removed);
+
     text.push_str(&format!("@@ -{},{old} +{},{new} @@\n", old_before + 1, new_before + 1));
     for (edit, line) in &edits[from..to] {
         text.push(match edit {
@@ -73,24 +81,45 @@ fn write_hunk(edits: &[(Edit, &str)], from: usize, to: usize, text: &mut String)
 /// The edit script from the longest common subsequence.
 fn lcs_edits<'a>(old: &'a [String], new: &'a [String]) -> Vec<(Edit, &'a str)> {
     let prefix = old.iter().zip(new).take_while(|(one, other)| one == other).count();
-    let rest = (&old[prefix..], &new[prefix..]);
-    let suffix = rest
-        .0
-        .iter()
-        .rev()
-        .zip(rest.1.iter().rev())
-        .take_while(|(one, other)| one == other)
-        .count();
-    let old_middle = &rest.0[..rest.0.len() - suffix];
-    let new_middle = &rest.1[..rest.1.len() - suffix];
+    let old_rest = &old[prefix..];
+    let new_rest = &new[prefix..];
+    let from_end = old_rest.iter().rev().zip(new_rest.iter().rev());
+    let suffix = from_end.take_while(|(one, other)| one == other).count();
+    let old_middle = &old_rest[..old_rest.len() - suffix];
+    let new_middle = &new_rest[..new_rest.len() - suffix];
+
     let unchanged = |lines: &'a [String]| lines.iter().map(|line| (Edit::Unchanged, line.as_str()));
     let mut edits: Vec<_> = unchanged(&old[..prefix]).collect();
-    diff_middle(old_middle, new_middle, &mut edits);
+    if old_middle.len().saturating_mul(new_middle.len()) <= TABLE_CELLS_MAX {
+        diff_by_table(old_middle, new_middle, &mut edits);
+    } else {
+        diff_in_linear_space(old_middle, new_middle, &mut edits);
+    }
     edits.extend(unchanged(&old[old.len() - suffix..]));
     edits
 }
 
-fn diff_middle<'a>(old: &'a [String], new: &'a [String], edits: &mut Vec<(Edit, &'a str)>) {
+/// Myers' algorithm. Its result is minimal too, but among equally short scripts it picks another
+/// one than [`diff_by_table`].
+fn diff_in_linear_space<'a>(
+    old: &'a [String],
+    new: &'a [String],
+    edits: &mut Vec<(Edit, &'a str)>,
+) {
+    for operation in similar::capture_diff_slices(Algorithm::Myers, old, new) {
+        let (tag, old_lines, new_lines) = operation.as_tag_tuple();
+        let old_lines = old[old_lines].iter().map(String::as_str);
+        if tag == DiffTag::Equal {
+            edits.extend(old_lines.map(|line| (Edit::Unchanged, line)));
+        } else {
+            edits.extend(old_lines.map(|line| (Edit::Removed, line)));
+            edits.extend(new[new_lines].iter().map(|line| (Edit::Added, line.as_str())));
+        }
+    }
+}
+
+/// Takes the earliest match, and removes before it adds.
+fn diff_by_table<'a>(old: &'a [String], new: &'a [String], edits: &mut Vec<(Edit, &'a str)>) {
     // common[i][j]: how many lines old[i..] and new[j..] have in common.
     let mut common = vec![vec![0_u32; new.len() + 1]; old.len() + 1];
     for i in (0..old.len()).rev() {
@@ -102,12 +131,14 @@ fn diff_middle<'a>(old: &'a [String], new: &'a [String], edits: &mut Vec<(Edit, 
             };
         }
     }
+
     let mut i = 0;
     let mut j = 0;
     while i < old.len() || j < new.len() {
         if i < old.len() && j < new.len() && old[i] == new[j] {
             edits.push((Edit::Unchanged, &old[i]));
-            (i, j) = (i + 1, j + 1);
+            i += 1;
+            j += 1;
         } else if i < old.len() && (j == new.len() || common[i + 1][j] >= common[i][j + 1]) {
             edits.push((Edit::Removed, &old[i]));
             i += 1;
@@ -148,6 +179,7 @@ impl<'a> Matcher<'a> {
             edits.extend(self.new[new].iter().map(|line| (Edit::Added, line.as_str())));
             return;
         }
+
         self.compare(old.start..at_old, new.start..at_new, edits);
         edits.extend(
             self.old[at_old..at_old + length].iter().map(|line| (Edit::Unchanged, line.as_str())),
@@ -160,6 +192,7 @@ impl<'a> Matcher<'a> {
         let mut at_old = old.start;
         let mut at_new = new.start;
         let mut length = 0;
+
         // `runs[j]` is the length of the match that ends at `new[j]` and `old[i - 1]`.
         let mut runs: BTreeMap<usize, usize> = BTreeMap::new();
         for i in old.clone() {
@@ -169,17 +202,22 @@ impl<'a> Matcher<'a> {
                 let run = j.checked_sub(1).and_then(|before| runs.get(&before)).unwrap_or(&0) + 1;
                 next.insert(j, run);
                 if run > length {
-                    (at_old, at_new, length) = (i + 1 - run, j + 1 - run, run);
+                    at_old = i + 1 - run;
+                    at_new = j + 1 - run;
+                    length = run;
                 }
             }
             runs = next;
         }
+
         // Extend the match at both ends over lines too frequent to be indexed.
         while at_old > old.start
             && at_new > new.start
             && self.old[at_old - 1] == self.new[at_new - 1]
         {
-            (at_old, at_new, length) = (at_old - 1, at_new - 1, length + 1);
+            at_old -= 1;
+            at_new -= 1;
+            length += 1;
         }
         while at_old + length < old.end
             && at_new + length < new.end
@@ -187,6 +225,25 @@ impl<'a> Matcher<'a> {
         {
             length += 1;
         }
+
         (at_old, at_new, length)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn changes_at_both_ends_of_a_long_text_need_no_table() {
+        let old: Vec<String> = (0..100_000).map(|number| number.to_string()).collect();
+        let mut new = old.clone();
+        new[0] = "first".into();
+        new[99_999] = "last".into();
+        assert_eq!(
+            unified(&old, &new),
+            "@@ -1,4 +1,4 @@\n-0\n+first\n 1\n 2\n 3\n\
+             @@ -99997,4 +99997,4 @@\n 99996\n 99997\n 99998\n-99999\n+last\n"
+        );
     }
 }

@@ -14,6 +14,7 @@ use podlab_apiserver::{Body as ApiBody, Payload, Reason, Status, StreamChunk};
 use podlab_session::CallAnswer;
 
 use super::framing::Framing;
+use super::handler::session_gone;
 use super::remote_command::StatusFormat;
 use super::session_channel::Call;
 use super::{log_socket, port_forward, remote_command};
@@ -47,6 +48,7 @@ pub async fn handle(
     body: &ApiBody,
     ports: Vec<u16>,
 ) -> Result<Response<Body>, Box<Status>> {
+    // For exec and attach, an error of the kubelet is kept for the WebSocket's error channel.
     let first = match wait_for_stream(&mut call).await {
         Err(rejection)
             if matches!(body, ApiBody::PortForward | ApiBody::Log(_))
@@ -56,9 +58,11 @@ pub async fn handle(
         }
         first => first,
     };
+
     let Ok(upgrade) = WebSocketUpgrade::from_request_parts(&mut parts, &()).await else {
         return Err(first.err().unwrap_or_else(|| websocket_required(&parts.headers)));
     };
+
     if matches!(body, ApiBody::Log(_)) {
         let upgrade = upgrade.protocols(LOG_PROTOCOLS);
         let first = first?;
@@ -68,6 +72,7 @@ pub async fn handle(
             upgrade.on_upgrade(move |socket| log_socket::relay(socket, call, first, is_base64))
         );
     }
+
     if *body == ApiBody::PortForward {
         let upgrade = upgrade.protocols(PORT_FORWARD_PROTOCOLS);
         let framing = match upgrade.selected_protocol() {
@@ -85,6 +90,7 @@ pub async fn handle(
         };
         return Ok(upgrade.on_upgrade(move |socket| port_forward::relay(socket, call, framing)));
     }
+
     let upgrade = upgrade.protocols(REMOTE_COMMAND_PROTOCOLS);
     if upgrade.selected_protocol().is_none() && parts.headers.contains_key("sec-websocket-protocol")
     {
@@ -98,21 +104,14 @@ pub async fn handle(
 
 /// Waits until the kubelet has accepted the request.
 async fn wait_for_stream(call: &mut Call) -> Result<StreamChunk, Box<Status>> {
-    let gone = || {
-        Box::new(Status::new(
-            503,
-            Reason::ServiceUnavailable,
-            "the cluster that was asked is gone; ask again",
-        ))
-    };
-    match call.next().await.ok_or_else(gone)?.response {
+    match call.next().await.ok_or_else(session_gone)?.response {
         CallAnswer::Stream(chunk) => Ok(chunk),
         CallAnswer::Outcome(Ok(response)) => match response.payload {
             Payload::Stream(chunk) => Ok(chunk),
-            _ => Err(gone()),
+            _ => Err(session_gone()),
         },
         CallAnswer::Outcome(Err(rejection)) => Err(rejection),
-        _ => Err(gone()),
+        _ => Err(session_gone()),
     }
 }
 

@@ -95,6 +95,7 @@ pub fn classroom(
         Err(error) if args.site.is_some() => return Err(error.into()),
         Err(error) => writeln!(out, "Only `podlab join` will work: {error}\n").map(|()| None)?,
     };
+
     // A seat has two connections at most.
     let files_needed = 2 * u64::from(args.seats) + 100;
     if rlimit::increase_nofile_limit(u64::MAX).is_ok_and(|limit| limit < files_needed) {
@@ -104,6 +105,7 @@ pub fn classroom(
             args.seats
         )?;
     }
+
     let runtime = super::runtime()?;
     let served = runtime.block_on(serve(
         args,
@@ -131,6 +133,7 @@ fn programme(names: &[String]) -> Result<Vec<Arc<ClassLesson>>, Failure> {
             scenarios.push(scenario);
         }
     }
+
     scenarios
         .iter()
         .map(|scenario| {
@@ -150,22 +153,16 @@ async fn serve(
         format!("cannot listen at {} (--listen takes another address)", args.listen)
     })?;
     let bound = listener.local_addr()?;
+
     let scheme = if args.behind_proxy { "http" } else { "https" };
     let url = args
         .url
         .clone()
         .map_or_else(|| Address::parse(&format!("{scheme}://{}", outside_address(bound))), Ok)?;
-    let given = args
-        .tls_cert
-        .iter()
-        .chain(&args.tls_key)
-        .map(|path| Ok(files::read_text(path)? + "\n"))
-        .collect::<Result<String>>()?;
-    let given = args
-        .tls_cert
-        .as_ref()
-        .map(|path| tls::acceptor(&given).with_context(|| path.display().to_string()))
-        .transpose()?;
+
+    let given = given_certificate(args)?;
+
+    // If the class exists, it keeps its stored settings; an unchanged code shows that it is new.
     let new = new_class(args, lessons, &url)?;
     let new_code = new.settings.code.clone();
     let (replica, log) = Replica::open(location(args)?, &args.class, new).await?;
@@ -173,6 +170,7 @@ async fn serve(
     let (acceptor, fingerprint) = given.map_or_else(|| tls::acceptor(&settings.certificate), Ok)?;
     let own_fingerprint =
         (args.tls_cert.is_none() && !args.behind_proxy).then(|| fingerprint.clone());
+
     let greeting = greeting(
         args,
         &replica.class(),
@@ -180,6 +178,7 @@ async fn serve(
         own_fingerprint.as_deref(),
         settings.code == new_code,
     );
+
     let options = Options {
         url: url.to_string(),
         site,
@@ -192,33 +191,57 @@ async fn serve(
     };
     tokio::spawn(Server::run(replica, options, listener));
     writeln!(out, "{greeting}")?;
+
     if io::stdin().is_terminal() && io::stdout().is_terminal() {
         writeln!(
             out,
             "Enter opens the teacher's app. Ctrl-C stops the server; the same command goes on with the class."
         )?;
-        let mut teach = Command::new(std::env::current_exe()?);
-        teach.args([
-            "teach",
+        open_teacher_app_on_enter(
             &format!("{scheme}://{}", reachable(bound)),
-            "--fingerprint",
             &fingerprint,
-            "--lang",
-            language.tag(),
-        ]);
-        teach.env("PODLAB_TEACHER_SECRET", &settings.teacher_secret);
-        // The app replays seats. In a process of its own, nothing that a seat does can stop the
-        // server.
-        std::thread::Builder::new().spawn(move || {
-            io::stdin().lines().map_while(Result::ok).for_each(|_| drop(teach.status()))
-        })?;
+            &settings.teacher_secret,
+            language,
+        )?;
     }
     out.flush()?;
+
     tokio::select! {
         ended = log.run(|error| drop(writeln!(out, "The database fails; seats play on and try again: {error:#}"))) => ended?,
         stopped = termination_signal() => return Ok(stopped?),
     }
     Ok(writeln!(out, "The time of the class is over. Its names and inputs are deleted.")?)
+}
+
+/// The acceptor and fingerprint of `--tls-cert`, if that is given.
+fn given_certificate(args: &Classroom) -> Result<Option<(tls::TlsAcceptor, String)>> {
+    let Some(certificate) = &args.tls_cert else { return Ok(None) };
+
+    let mut pem = files::read_text(certificate)? + "\n";
+    if let Some(key) = &args.tls_key {
+        pem += &files::read_text(key)?;
+        pem.push('\n');
+    }
+    tls::acceptor(&pem).map(Some).with_context(|| certificate.display().to_string())
+}
+
+/// The app replays seats. In a process of its own, nothing that a seat does can stop the server.
+fn open_teacher_app_on_enter(
+    address: &str,
+    fingerprint: &str,
+    secret: &str,
+    language: Language,
+) -> io::Result<()> {
+    let mut teach = Command::new(std::env::current_exe()?);
+    teach.args(["teach", address, "--fingerprint", fingerprint, "--lang", language.tag()]);
+    teach.env("PODLAB_TEACHER_SECRET", secret);
+
+    std::thread::Builder::new().spawn(move || {
+        for _ in io::stdin().lines().map_while(Result::ok) {
+            drop(teach.status());
+        }
+    })?;
+    Ok(())
 }
 
 fn grade(file: &str, text: &str, language: Language) -> Grade {
@@ -284,6 +307,7 @@ fn greeting(
 ) -> String {
     let Settings { code, teacher_secret, projector_secret, results_secret, delete_at, .. } =
         &class.settings;
+
     let until = |at: u64| match at.saturating_sub(now()).div_ceil(60) {
         minutes @ ..120 => format!("{minutes} min"),
         minutes => format!("{} h", minutes / 60),
@@ -294,6 +318,7 @@ fn greeting(
         "has ended".to_owned()
     };
     let is_local = args.listen.ip().is_loopback() && !args.behind_proxy;
+
     let lines = [
         Some(format!(
             "{}\nAddress      {url}\nCode         {code}",

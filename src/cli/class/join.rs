@@ -9,6 +9,7 @@ use podlab_classroom::seat_client::{SavedSeat, SeatClient};
 use podlab_scenario::Language;
 use podlab_tui::App;
 
+use super::network_error::NetworkError;
 use super::{Connection, ask, runtime, trial_process};
 use crate::failure::Failure;
 use crate::{files, plain, play};
@@ -37,10 +38,12 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
     if !args.plain {
         play::needs_terminal()?;
     }
+
     let runtime = runtime()?;
     let code = normalized(&args.code);
     let client = args.connection.client(&runtime, out)?;
     let path = args.connection.file(&code, "json")?;
+
     let saved = if path.exists() && !args.new_seat {
         let saved = SavedSeat::parse(&files::read_text(&path)?);
         saved.map_err(|error| {
@@ -59,19 +62,22 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
         }
         seat
     };
-    let seat =
-        SeatClient::new(client.into_transport(runtime.handle().clone()), random_number(), saved)
-            .with_trials(trial_process::start);
+
+    let network_error = NetworkError::default();
+    let transport = network_error.watch(client.into_transport(runtime.handle().clone()));
+    let seat = SeatClient::new(transport, random_number(), saved).with_trials(trial_process::start);
     let save = move |text: &str| {
         files::write_atomically(&path, text.as_bytes())
             .map_err(|error| format!("{}: {error}", path.display()))
     };
     save(&seat.saved_text()).map_err(Failure::input)?;
+
     let mut app = play::app(None, play::options(1, 1.0, language))?;
     app.join_class(seat, Box::new(save));
     if args.serve {
         app.serve();
     }
+
     if args.plain {
         sync_while(&mut app, |app| app.session().is_none());
         while app.is_loading() {
@@ -81,8 +87,10 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
     } else {
         play::run_on_terminal(&mut app)?;
     }
+
     sync_while(&mut app, App::has_unsent_inputs);
     if app.has_unsent_inputs() {
+        network_error.report();
         writeln!(
             out,
             "Your last inputs have not reached the class. They are sent when you join it again."
@@ -91,11 +99,11 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
     Ok(0)
 }
 
-/// For five seconds at most.
-fn sync_while(app: &mut App, goes_on: impl Fn(&App) -> bool) {
+/// Exchanges with the class while `is_pending` holds, for five seconds at most.
+fn sync_while(app: &mut App, is_pending: impl Fn(&App) -> bool) {
     for _ in 0..500 {
         app.sync_class(0);
-        if !goes_on(app) {
+        if !is_pending(app) {
             return;
         }
         std::thread::sleep(Duration::from_millis(10));

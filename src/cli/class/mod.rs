@@ -2,6 +2,7 @@
 
 pub mod classroom;
 pub mod join;
+mod network_error;
 pub mod teach;
 pub(crate) mod trial_process;
 
@@ -47,6 +48,7 @@ impl Connection {
         if std::fs::read_to_string(&known).is_ok_and(|known| known == fingerprint) {
             return Ok(());
         }
+
         writeln!(
             out,
             "The class has a certificate of its own, with the fingerprint {fingerprint}."

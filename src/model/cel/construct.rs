@@ -22,8 +22,9 @@ const TYPE_KEY: &str = "\0type";
 const JSON_PATCH: &str = "JSONPatch";
 
 /// `Object{`, `Object.spec.template{`, `JSONPatch{`.
-static LITERALS: LazyLock<Option<Regex>> =
-    LazyLock::new(|| Regex::new(r"\b(Object(?:\.[A-Za-z_]\w*)*|JSONPatch)\s*\{").ok());
+static LITERALS: LazyLock<Regex> = LazyLock::new(|| {
+    Regex::new(r"\b(Object(?:\.[A-Za-z_]\w*)*|JSONPatch)\s*\{").expect("the pattern is valid")
+});
 
 struct LiteralType(Type);
 
@@ -50,11 +51,12 @@ impl StructType for LiteralType {
 
 /// Builds an environment with the struct types that `source` uses; `None` if it uses none.
 pub(super) fn declare(source: &str, env: impl FnOnce() -> Env) -> Option<Arc<Env>> {
-    let found = LITERALS.as_ref()?.captures_iter(source);
+    let found = LITERALS.captures_iter(source);
     let names: BTreeSet<String> = found.map(|one| one[1].to_owned()).collect();
     if names.is_empty() {
         return None;
     }
+
     let mut env = env();
     for name in names {
         // Each name is declared once.
@@ -74,6 +76,7 @@ impl Constructed {
         if self.0.get(TYPE_KEY).is_none() {
             return Err(format!("must evaluate to {type_}"));
         }
+
         let mut errors = Vec::new();
         check_type_names(&self.0, type_, &mut errors);
         if errors.is_empty() { Ok(strip_type_names(&self.0)) } else { Err(errors.join("\n")) }
@@ -87,6 +90,7 @@ impl Constructed {
         let Some(operations) = self.0.as_array() else {
             return Err("JSONPatchType.expression should evaluate to array".to_owned());
         };
+
         let mut errors = Vec::new();
         for operation in operations {
             if operation[TYPE_KEY] != JSON_PATCH {
@@ -98,6 +102,7 @@ impl Constructed {
                 check_type_names(&operation["value"], type_, &mut errors);
             }
         }
+
         if errors.is_empty() { Ok(strip_type_names(&self.0)) } else { Err(errors.join("\n")) }
     }
 }
@@ -107,20 +112,26 @@ fn check_type_names(value: &Value, expected: &str, errors: &mut Vec<String>) {
     match value {
         Value::Object(fields) => {
             let Some(type_) = fields.get(TYPE_KEY).and_then(Value::as_str) else {
-                fields.values().for_each(|value| check_type_names(value, expected, errors));
+                for value in fields.values() {
+                    check_type_names(value, expected, errors);
+                }
                 return;
             };
+
             if type_ != expected {
                 errors.push(format!(
                     "unexpected type name \"{type_}\", expected \"{expected}\", which matches field name path from root Object type"
                 ));
             }
+
             for (name, value) in fields.iter().filter(|(name, _)| *name != TYPE_KEY) {
                 check_type_names(value, &format!("{expected}.{name}"), errors);
             }
         }
         Value::Array(items) => {
-            items.iter().for_each(|item| check_type_names(item, expected, errors))
+            for item in items {
+                check_type_names(item, expected, errors);
+            }
         }
         _ => {}
     }

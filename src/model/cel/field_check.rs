@@ -56,6 +56,7 @@ pub fn undefined_fields(source: &str, kind: Kind) -> Vec<String> {
         .message_for_kind(&kind.api_version(), kind.name())
         .filter(|_| !matches!(kind, Kind::Custom(_)));
     let (Some(root), Ok(program)) = (root, ENVIRONMENT.compile(source)) else { return Vec::new() };
+
     let names = ["object", "oldObject"].map(|name| (name.to_owned(), StaticType::Message(root)));
     let mut checker =
         Checker { source, program: &program, root, names: names.into(), errors: Vec::new() };
@@ -85,9 +86,9 @@ impl Checker<'_> {
                 if select.test { StaticType::Unknown } else { field }
             }
             Expr::Call(call) => {
-                call.target.iter().for_each(|target| {
+                if let Some(target) = &call.target {
                     self.infer(target);
-                });
+                }
                 let arg_types: Vec<StaticType> =
                     call.args.iter().map(|one| self.infer(one)).collect();
                 match (call.func_name.as_str(), &arg_types[..]) {
@@ -103,6 +104,7 @@ impl Checker<'_> {
                 } else {
                     StaticType::Unknown
                 };
+
                 let before = self.names.len();
                 self.infer(&loop_.accu_init);
                 self.names.push((loop_.accu_var.clone(), StaticType::Unknown));
@@ -116,9 +118,9 @@ impl Checker<'_> {
                 StaticType::Unknown
             }
             Expr::List(list) => {
-                list.elements.iter().for_each(|one| {
-                    self.infer(one);
-                });
+                for element in &list.elements {
+                    self.infer(element);
+                }
                 StaticType::Unknown
             }
             Expr::Map(map) => {
@@ -143,6 +145,7 @@ impl Checker<'_> {
         if let Some(field) = find_field(message, name) {
             return StaticType::from_field(field);
         }
+
         self.errors.push(format_error(
             self.source,
             self.program,

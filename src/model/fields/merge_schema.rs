@@ -161,6 +161,7 @@ impl<'s> MergeSchema<'s> {
             let what = if item.is_null() { "a null element" } else { "non-map elements" };
             return Err(format!("associative list with keys may not have {what}"));
         };
+
         let mut found = Vec::new();
         for (name, default) in &keys {
             let value = map.get(*name).and_then(Scalar::from_value);
@@ -202,7 +203,9 @@ impl<'s> MergeSchema<'s> {
             }
             Value::Array(items) if self.is_associative() => {
                 let item_schema = self.elements();
-                items.iter_mut().for_each(|item| item_schema.fill_zero_values(item));
+                for item in items {
+                    item_schema.fill_zero_values(item);
+                }
             }
             _ => {}
         }
@@ -263,6 +266,7 @@ fn parse_rule(text: &'static str) -> (&'static str, Rule) {
         let empty = Value::Object(Map::new());
         if zero.is_empty() { empty } else { serde_json::from_str(zero).unwrap_or(empty) }
     });
+
     let (field, type_) = field.split_once(':').unwrap_or((field, ""));
     let (name, node) = if let Some(name) = field.strip_suffix("{}") {
         (name, Node::Map(type_))
@@ -281,5 +285,6 @@ fn parse_rule(text: &'static str) -> (&'static str, Rule) {
     } else {
         (field, Node::Struct(type_))
     };
+
     (name, Rule { node, zero })
 }

@@ -45,7 +45,9 @@ fn range_ends(parts: &[Part]) -> Vec<Option<usize>> {
         match steps.iter().rfind(|step| matches!(step, Step::Identifier(_))) {
             Some(Step::Identifier(word)) if word == "range" => open.push(at),
             Some(Step::Identifier(word)) if word == "end" => {
-                open.pop().into_iter().for_each(|it| ends[it] = Some(at))
+                if let Some(start) = open.pop() {
+                    ends[start] = Some(at);
+                }
             }
             _ => {}
         }
@@ -70,6 +72,7 @@ impl Evaluator<'_> {
         if depth > DEPTH_MAX || self.unclosed_parts > UNCLOSED_PARTS_MAX {
             return Err("podlab: too many ranges are open; close each with {end}".to_owned());
         }
+
         let parts = self.parts;
         while let Some(at) = block.next() {
             let (values, control) = match &parts[at] {
@@ -80,6 +83,7 @@ impl Evaluator<'_> {
                 self.found.push(values.into_iter().map(Cow::into_owned).collect());
                 continue;
             }
+
             let body = at + 1..self.ends[at].unwrap_or(block.end);
             match self.ends[at] {
                 Some(end) => block.start = end + 1,
@@ -88,6 +92,7 @@ impl Evaluator<'_> {
                         body.len().saturating_mul(values.len()).saturating_add(self.unclosed_parts)
                 }
             }
+
             for value in &values {
                 self.block(body.clone(), value, depth + 1)?;
             }
@@ -199,26 +204,35 @@ fn slice_array(value: Cow<'_, Value>, slice: Slice) -> Result<Values<'_>, ErrorM
         Value::Array(items) => i64::try_from(items.len()).unwrap_or(i64::MAX),
         other => return Err(format!("{} is not array or slice", go_type(other))),
     };
+
+    // Negative bounds count from the end. For `[-1]` the upper bound is 0, which means the end too.
     let from = slice.from.unwrap_or(0);
     let from = if from < 0 { from + length } else { from };
     let to = slice.to.unwrap_or(length);
     let to = if to < 0 || to == 0 && slice.is_index { to + length } else { to };
     let step = slice.step.unwrap_or(1);
+
     let out_of_bounds =
         |index: i64| Err(format!("array index out of bounds: index {index}, length {length}"));
-    match () {
-        () if from == to => Ok(Vec::new()),
-        () if !(0..length).contains(&from) => out_of_bounds(from),
-        () if !(0..=length).contains(&to) => out_of_bounds(to - 1),
-        () if from > to => Err(format!("starting index {from} is greater than ending index {to}")),
-        () if step <= 0 => Err("step must be > 0".into()),
-        () => {
-            let count = usize::try_from(to - from).unwrap_or_default();
-            let skipped = usize::try_from(from).unwrap_or_default();
-            let step = usize::try_from(step).unwrap_or(1);
-            Ok(children(value).into_iter().skip(skipped).take(count).step_by(step).collect())
-        }
+    if from == to {
+        return Ok(Vec::new());
     }
+    if !(0..length).contains(&from) {
+        return out_of_bounds(from);
+    }
+    if !(0..=length).contains(&to) {
+        return out_of_bounds(to - 1);
+    }
+    if from > to {
+        return Err(format!("starting index {from} is greater than ending index {to}"));
+    }
+    if step <= 0 {
+        return Err("step must be > 0".into());
+    }
+
+    // Both bounds are within the array by now.
+    let selected = children(value).into_iter().take(to as usize).skip(from as usize);
+    Ok(selected.step_by(usize::try_from(step).unwrap_or(usize::MAX)).collect())
 }
 
 fn filter_array(
@@ -228,6 +242,7 @@ fn filter_array(
     if !list.is_array() {
         return Err(format!("{} is not array or slice and cannot be filtered", go_print(&list)));
     }
+
     let mut kept = Vec::new();
     for value in children(list) {
         if passes(&value)? {
@@ -250,12 +265,15 @@ fn eval_comparison(
         }
         Ok(found.pop().map(Cow::into_owned))
     };
+
     let Some(left) = side(left)? else { return Ok(false) };
     let Some(right) = side(right)? else { return Ok(false) };
+
     let is_ordered = matches!(operator, "<" | ">" | "<=" | ">=");
     if !is_ordered && !matches!(operator, "==" | "!=") {
         return Err(format!("unrecognized filter operator {operator}"));
     }
+
     let order = compare(&left, &right, is_ordered)?;
     Ok(match operator {
         "==" => order.is_eq(),
@@ -269,7 +287,6 @@ fn eval_comparison(
 
 /// Go's template comparison: both sides must have the same basic type, and booleans are unordered.
 fn compare(left: &Value, right: &Value, is_ordered: bool) -> Result<Ordering, ErrorMessage> {
-    let mixed = || Err("incompatible types for comparison".to_owned());
     match (left, right) {
         (Value::String(left), Value::String(right)) => Ok(left.cmp(right)),
         (Value::Number(left), Value::Number(right)) if left.is_f64() == right.is_f64() => {
@@ -284,7 +301,7 @@ fn compare(left: &Value, right: &Value, is_ordered: bool) -> Result<Ordering, Er
         | (_, Value::Null | Value::Array(_) | Value::Object(_)) => {
             Err("invalid type for comparison".into())
         }
-        _ => mixed(),
+        _ => Err("incompatible types for comparison".into()),
     }
 }
 

@@ -22,7 +22,7 @@ const ALIASED_MAX: usize = 100_000;
 /// any object and fits on the stack.
 const DEPTH_MAX: usize = 128;
 
-/// A file that is full of tags is reported with its first ones.
+/// Only this many losses are reported, since a file may be full of tags.
 const LOSSES_MAX: usize = 20;
 
 /// A value under construction.
@@ -30,7 +30,7 @@ const LOSSES_MAX: usize = 20;
 struct Node {
     value: Value,
     spans: Spans,
-    /// Of the subtree, including its root.
+    /// The size of the subtree, including its root.
     size: Size,
     /// An unquoted `<<`.
     is_merge: bool,
@@ -67,6 +67,7 @@ impl<'t, 'r> Builder<'t, 'r> {
                 "yaml: control characters are not allowed",
             ));
         }
+
         if let Some(indented) = leading_tab(text) {
             let place = to_file_position(start, Place::at(text, indented));
             let line_prefix = if place.line == start.line {
@@ -79,25 +80,23 @@ impl<'t, 'r> Builder<'t, 'r> {
                 format!("yaml: {line_prefix}found character that cannot start any token"),
             ));
         }
+
         let options =
             granit_parser::options! { emit_comments: false, emit_unresolved_aliases: true };
         let parser = Parser::new_from_str_with_options(text, options);
-        let anchors = BTreeMap::new();
-        let duplicates = Vec::new();
-        let path = Vec::new();
-        let open = Vec::new();
         let mut builder = Self {
             reader,
             parser,
             text,
             start,
-            anchors,
-            duplicates,
+            anchors: BTreeMap::new(),
+            duplicates: Vec::new(),
             decoded: 0,
             aliased: 0,
-            path,
-            open,
+            path: Vec::new(),
+            open: Vec::new(),
         };
+
         let Some(root) = builder.root()? else { return Ok(None) };
         let is_empty = root.value.is_null();
         Ok((!is_empty).then_some(Document {
@@ -142,10 +141,7 @@ impl<'t, 'r> Builder<'t, 'r> {
         let span = Span { start: self.position(&marked.start), end: self.position(&marked.end) };
         self.decoded += 1;
         if self.open.len() > DEPTH_MAX {
-            return Err(ReadError::yaml(
-                span.start,
-                format!("yaml: exceeded max depth of {DEPTH_MAX}"),
-            ));
+            return Err(too_deep(span.start));
         }
         self.reader.budget.spend(Size::of_one_value(0), span.start)?;
 
@@ -161,14 +157,14 @@ impl<'t, 'r> Builder<'t, 'r> {
                 let scalar = resolve::scalar(&text, style, tag.as_deref());
                 let resolve::Scalar { value, loss } =
                     scalar.map_err(|message| ReadError::yaml(span.start, message))?;
-                self.note(loss, &marked);
+                self.record_loss(loss, &marked);
 
                 let is_merge = style == ScalarStyle::Plain && text == "<<";
                 let size = Size::of_one_value(text.len());
                 (Node { value, spans: Spans::new(span, Children::None), size, is_merge }, anchor)
             }
             Event::SequenceStart(style, anchor, tag) => {
-                self.note(tag.and_then(|tag| resolve::ignored_unless("seq", &tag)), &marked);
+                self.record_loss(tag.and_then(|tag| resolve::ignored_unless("seq", &tag)), &marked);
                 self.open.push(if style == StructureStyle::Flow {
                     Collection::FlowSequence
                 } else {
@@ -177,7 +173,7 @@ impl<'t, 'r> Builder<'t, 'r> {
                 (self.sequence(span)?, anchor)
             }
             Event::MappingStart(style, anchor, tag) => {
-                self.note(tag.and_then(|tag| resolve::ignored_unless("map", &tag)), &marked);
+                self.record_loss(tag.and_then(|tag| resolve::ignored_unless("map", &tag)), &marked);
                 self.open.push(if style == StructureStyle::Flow {
                     Collection::FlowMapping
                 } else {
@@ -193,6 +189,7 @@ impl<'t, 'r> Builder<'t, 'r> {
             }
         };
 
+        // The parser numbers anchors from 1; 0 means that the value has none.
         if anchor > 0 {
             self.reader.anchor_budget.spend(node.size, span.start)?;
             self.anchors.insert(anchor, node.clone());
@@ -200,7 +197,7 @@ impl<'t, 'r> Builder<'t, 'r> {
         Ok(node)
     }
 
-    fn note(&mut self, loss: Option<LossKind>, marked: &Marked) {
+    fn record_loss(&mut self, loss: Option<LossKind>, marked: &Marked) {
         if let Some(kind) = loss
             && self.reader.losses.len() < LOSSES_MAX
         {
@@ -217,6 +214,7 @@ impl<'t, 'r> Builder<'t, 'r> {
                 format!("yaml: anchor '{name}' value contains itself"),
             ));
         };
+
         self.decoded += node.size.values;
         self.aliased += node.size.values;
         // goyaml allows 99 % at this size.
@@ -224,6 +222,10 @@ impl<'t, 'r> Builder<'t, 'r> {
             self.decoded > 1000 && self.aliased > 100 && self.aliased * 100 > self.decoded * 99;
         if mostly_aliased || self.aliased > ALIASED_MAX {
             return Err(ReadError::yaml(span.start, "yaml: document contains excessive aliasing"));
+        }
+        // Each anchor is within the limit, but anchors that hold aliases would stack their depths.
+        if self.open.len() + depth(&node.value) > DEPTH_MAX {
+            return Err(too_deep(span.start));
         }
         self.reader.budget.spend(node.size, span.start)?;
 
@@ -247,9 +249,11 @@ impl<'t, 'r> Builder<'t, 'r> {
                 let spans = Spans::new(span, Children::Sequence(spans));
                 return Ok(Node { value: Value::Array(values), spans, size, is_merge: false });
             }
+
             self.path.push(values.len().to_string());
             let item = self.node(event, marked)?;
             self.path.pop();
+
             end = item.spans.value.end;
             size = size.plus(item.size);
             values.push(item.value);
@@ -273,6 +277,7 @@ impl<'t, 'r> Builder<'t, 'r> {
                 let spans = Spans::new(span, Children::Mapping(spans));
                 return Ok(Node { value: Value::Object(values), spans, size, is_merge: false });
             }
+
             let key = self.node(event, marked)?;
             let name = if key.is_merge { Ok(String::new()) } else { key_text(&key.value) };
             self.path.push(name.clone().unwrap_or_default());
@@ -281,10 +286,13 @@ impl<'t, 'r> Builder<'t, 'r> {
             self.path.pop();
             end = item.spans.value.end;
             size = size.plus(key.size).plus(item.size);
+
             if key.is_merge {
                 merge(item, &mut values, &mut spans)?;
                 continue;
             }
+
+            // A bad key is reported only now, because goyaml's message quotes the value.
             let name = name.map_err(|kind| bad_key(kind, &key, &item.value))?;
             let again = key.spans.value;
             let distinct_keys = written.len();
@@ -294,6 +302,7 @@ impl<'t, 'r> Builder<'t, 'r> {
                 self.reader.budget.spend(Size::of_bytes(pointer.len()), again.start)?;
                 self.duplicates.push(Duplicate { pointer, first, again });
             }
+
             item.spans.key = Some(again);
             values.insert(name.clone(), item.value);
             spans.push((name, item.spans));
@@ -327,6 +336,17 @@ impl<'t, 'r> Builder<'t, 'r> {
             .get(bytes.start - self.start.offset..bytes.end - self.start.offset)
             .unwrap_or_default()
     }
+}
+
+fn too_deep(place: Place) -> ReadError {
+    ReadError::yaml(place, format!("yaml: exceeded max depth of {DEPTH_MAX}"))
+}
+
+/// How many collections enclose the innermost value.
+fn depth(value: &Value) -> usize {
+    let items = value.as_array().into_iter().flatten();
+    let fields = value.as_object().into_iter().flat_map(Map::values);
+    items.chain(fields).map(|child| 1 + depth(child)).max().unwrap_or(0)
 }
 
 /// Converts a position in the part that begins at `start` to a position in the file.
@@ -418,8 +438,9 @@ fn merge(
         }
         (value, children) => vec![(value, Spans::new(node.spans.value, children))],
     };
-    for source in sources {
-        let (Value::Object(pairs), Children::Mapping(pair_spans)) = (source.0, source.1.children)
+
+    for (value, source_spans) in sources {
+        let (Value::Object(pairs), Children::Mapping(pair_spans)) = (value, source_spans.children)
         else {
             let message = "yaml: map merge requires map or sequence of maps as the value";
             return Err(ReadError::yaml(place, message));

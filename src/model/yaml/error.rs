@@ -78,6 +78,7 @@ impl ScanFailure<'_> {
     fn libyaml_message(&self) -> (&str, usize) {
         let scanner = |message| (message, if self.line == 0 { 0 } else { self.line + 1 });
         let parser = |message| (message, self.line);
+
         match self.kind {
             ErrorKind::SimpleKeyExpected | ErrorKind::InvalidSimpleKey => {
                 ("could not find expected ':'", self.next_token_line() + 1)
@@ -152,9 +153,8 @@ impl ScanFailure<'_> {
     fn next_token_line(&self) -> usize {
         let is_token =
             |line: &str| !line.trim_start().is_empty() && !line.trim_start().starts_with('#');
-        let following = self.text.lines().enumerate().skip(self.line + 1);
+        let mut following = self.text.lines().enumerate().skip(self.line + 1);
         following
-            .into_iter()
             .find(|(_, line)| is_token(line))
             .map_or_else(|| self.end_line(), |(number, _)| number)
     }

@@ -268,3 +268,65 @@ fn what_is_nested_too_deep_is_refused() {
     let error = read("f", &block).unwrap_err();
     assert_eq!(error.message, "error converting YAML to JSON: yaml: exceeded max depth of 128");
 }
+
+#[test]
+fn keys_without_a_consistent_order_are_written() {
+    for count in [30_u32, 100, 300, 1_000] {
+        let hashes =
+            (0..count).map(|n| format!("{:x}", podlab_engine::fnv::hash_32a(&n.to_be_bytes())));
+        let value: Value = hashes.map(|key| (key, 1)).collect();
+        assert_eq!(values(&write(&value)), [value]);
+    }
+}
+
+#[test]
+fn many_keys_are_in_natural_order() {
+    let value: Value = (0..100).map(|n| (format!("k{n}"), 1)).collect();
+    assert_eq!(write(&value), (0..100).map(|n| format!("k{n}: 1\n")).collect::<String>());
+}
+
+/// Compared with `kubectl label --local -o yaml` of v1.34.
+#[test]
+fn only_valid_timestamps_are_quoted() {
+    for text in
+        ["2001-1-2", "2001-01-02T03:04:05Z", "2001-01-02T03:04:05+01:00", "2001-01-02 03:04:05.5"]
+    {
+        assert_eq!(write(&json!(text)), format!("\"{text}\"\n"));
+    }
+    for text in [
+        "2001-13-45",
+        "2001-02-30",
+        "2001-01-02T03:04:05",
+        "2001-01-02 03:04",
+        "2001-01-02 03:04:05 x",
+        "2001-01-02T24:00:00Z",
+    ] {
+        assert_eq!(write(&json!(text)), format!("{text}\n"));
+    }
+}
+
+#[test]
+fn aliases_count_towards_the_depth() {
+    let nested = |inner: &str| format!("{}{inner}{}", "[".repeat(100), "]".repeat(100));
+    let anchor = format!("a: &a {}\n", nested("1"));
+    assert!(read("f", &format!("{anchor}b: [*a]\n")).is_ok());
+    let error = read("f", &format!("{anchor}b: {}\n", nested("*a"))).unwrap_err();
+    assert_eq!(error.message, "error converting YAML to JSON: yaml: exceeded max depth of 128");
+}
+
+/// Compared with `kubectl label --local` of v1.34.
+#[test]
+fn manifests_that_only_begin_like_json_are_yaml() {
+    let manifests = |text: &str| {
+        let documents =
+            Reader::default().read_manifests("f", text).map_err(|error| error.message)?;
+        Ok::<_, String>(documents.into_iter().map(|document| document.value).collect::<Value>())
+    };
+    assert_eq!(manifests("{a: 1}\n"), Ok(json!([{"a": 1}])));
+    assert_eq!(manifests("{\"a\": 1,}\n"), Ok(json!([{"a": 1}])));
+    assert_eq!(manifests("{\"a\": 1}\n---\nb: 2\n"), Ok(json!([{"a": 1}, {"b": 2}])));
+    for text in ["{\"a\": \"b\" \"c\": 1}", "{}\n{\"a\" 1}", "{}\n---\na: [\n", "{}{}\n---\na: 1\n"]
+    {
+        assert!(manifests(text).unwrap_err().starts_with("json: offset"), "{text}");
+    }
+}

@@ -109,12 +109,14 @@ pub(super) fn assemble(
     let paths = Value::Object(paths);
     let mut referenced: Vec<_> = roots.iter().map(String::as_str).collect();
     collect_references(&paths, &mut referenced);
+
     let mut wanted = BTreeSet::new();
     for name in referenced {
         collect_reachable(name, all, &mut wanted);
     }
     let schemas: Map<_, _> =
         all.iter().filter(|(name, _)| wanted.contains(*name)).map(owned).collect();
+
     let bearer = json!({
         "type": "apiKey", "description": "Bearer Token authentication", "name": "authorization", "in": "header",
     });
@@ -155,7 +157,11 @@ fn collect_references<'v>(value: &'v Value, into: &mut Vec<&'v str>) {
                 }
             }
         }
-        Value::Array(list) => list.iter().for_each(|inner| collect_references(inner, into)),
+        Value::Array(list) => {
+            for inner in list {
+                collect_references(inner, into);
+            }
+        }
         _ => {}
     }
 }

@@ -1,5 +1,10 @@
 //! Writing of YAML strings: plain, quoted or block style, chosen by libyaml's rules.
 
+use std::sync::LazyLock;
+
+use jiff::civil::Date;
+use regex::Regex;
+
 use super::Writer;
 use crate::yaml::resolve;
 
@@ -84,15 +89,19 @@ impl Writer {
 
     fn write_literal(&mut self, text: &str, indent: usize) {
         self.put("|");
+        // Leading whitespace would be taken for indentation, so the header gives the width.
         if text.starts_with([' ', '\n']) {
             self.put("2");
         }
+
+        // The chomping indicator: `-` for no final newline, `+` for more than one.
         let body = text.strip_suffix('\n');
         match body {
             None => self.put("-"),
             Some(body) if body.ends_with('\n') || body.is_empty() => self.put("+"),
             Some(_) => {}
         }
+
         for line in body.unwrap_or(text).split('\n') {
             self.new_line(if line.is_empty() { 0 } else { indent });
             self.put(line);
@@ -104,14 +113,17 @@ fn choose_style(text: &str, role: Role) -> Style {
     let is_special = text.chars().any(|ch| !is_printable(ch) && ch != '\n');
     let breaks_after_blank = text.contains(" \n");
     let is_multiline = text.contains(['\n', '\u{85}', '\u{2028}', '\u{2029}']);
+
     if text.contains('\n') {
         let block_fits =
             !is_special && !breaks_after_blank && !text.ends_with(' ') && role == Role::Value;
         return if block_fits { Style::Literal } else { Style::DoubleQuoted };
     }
+
     if is_special || !resolves_to_string(text) {
         return Style::DoubleQuoted;
     }
+
     let has_edge_blank = text.starts_with(' ') || text.ends_with(' ');
     if is_multiline || has_edge_blank || has_indicator(text) {
         Style::SingleQuoted
@@ -131,31 +143,23 @@ fn resolves_to_string(text: &str) -> bool {
     !(is_word || is_float_word || resolve::is_number(text) || is_timestamp(text) || is_base60(text))
 }
 
-/// `2001-1-2T3:4:5`, `2001-01-02 03:04:05`, `2001-01-02`: what goyaml's `parseTimestamp` takes.
+/// Whether goyaml's `parseTimestamp` accepts the text: a date that exists, alone, or with `T`, a
+/// time and a zone, or with a space and a time.
 fn is_timestamp(text: &str) -> bool {
-    let digits = |part: &str| part.bytes().take_while(u8::is_ascii_digit).count();
-    let mut parts = text.splitn(3, '-');
-    let (Some(year), Some(month), Some(rest)) = (parts.next(), parts.next(), parts.next()) else {
-        return false;
+    static TIMESTAMP: LazyLock<Regex> = LazyLock::new(|| {
+        let date = "([0-9]{4})-([0-9]{1,2})-([0-9]{1,2})";
+        let time = "(?:[01]?[0-9]|2[0-3]):[0-5]?[0-9]:[0-5]?[0-9](?:[.,][0-9]+)?";
+        let zone = "(?:Z|[+-][0-9]{2}:[0-9]{2})";
+        Regex::new(&format!("^{date}(?:[Tt]{time}{zone}| +{time})?$"))
+            .expect("the pattern is valid")
+    });
+
+    let date = || {
+        let parts = TIMESTAMP.captures(text)?;
+        Date::new(parts[1].parse().ok()?, parts[2].parse().ok()?, parts[3].parse().ok()?).ok()
     };
-    if year.len() != 4
-        || digits(year) != 4
-        || !matches!(month.len(), 1 | 2)
-        || digits(month) != month.len()
-    {
-        return false;
-    }
-    let day = digits(rest);
-    match rest.get(day..).unwrap_or_default().as_bytes() {
-        [] => day == 2 && month.len() == 2,
-        [b'T' | b't' | b' ', time @ ..] => {
-            matches!(day, 1 | 2)
-                && time.len() > 4
-                && time[0].is_ascii_digit()
-                && time.contains(&b':')
-        }
-        _ => false,
-    }
+    // Nearly every text fails the first test, which is cheap.
+    text.as_bytes().get(4) == Some(&b'-') && date().is_some()
 }
 
 /// YAML 1.1 sexagesimal numbers such as `12:30:45`:
@@ -165,6 +169,7 @@ fn is_base60(text: &str) -> bool {
     let is_digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit() || byte == b'_');
     let Some((first, rest)) = body.split_once(':') else { return false };
     let (sixties, fraction) = rest.split_once('.').unwrap_or((rest, ""));
+
     let is_sixty = |part: &str| match part.as_bytes() {
         [digit] => digit.is_ascii_digit(),
         [b'0'..=b'5', digit] => digit.is_ascii_digit(),
@@ -179,6 +184,7 @@ fn has_indicator(text: &str) -> bool {
     if text.starts_with("---") || text.starts_with("...") {
         return true;
     }
+
     let chars: Vec<char> = text.chars().collect();
     chars.iter().enumerate().any(|(at, ch)| {
         let before_blank = chars.get(at + 1).is_none_or(|next| matches!(next, ' ' | '\t' | '\n'));
