@@ -17,6 +17,8 @@ pub fn pack<'a>(files: impl IntoIterator<Item = (&'a str, &'a [u8])>) -> Option<
         archive.extend_from_slice(bytes);
         archive.resize(archive.len().next_multiple_of(BLOCK_SIZE), 0);
     }
+
+    // Two blocks of zeros end the archive.
     archive.resize(archive.len() + 2 * BLOCK_SIZE, 0);
     Some(archive)
 }
@@ -36,14 +38,18 @@ fn header(path: &str, size: usize) -> Option<[u8; BLOCK_SIZE]> {
     } else {
         put(0, path.as_bytes());
     }
+
+    // Mode, owner, group, size and time; numbers are in octal.
     put(100, b"0000644\0");
     put(108, b"0000000\0");
     put(116, b"0000000\0");
     put(124, format!("{size:011o}\0").as_bytes());
     put(136, b"00000000000\0");
+    // The checksum counts its own field as spaces.
     put(148, b"        ");
     put(156, b"0");
     put(257, b"ustar\x0000");
+
     let sum: u32 = block.iter().map(|byte| u32::from(*byte)).sum();
     block[148..156].copy_from_slice(format!("{sum:06o}\0 ").as_bytes());
     Some(block)
@@ -58,13 +64,17 @@ pub fn unpack(archive: &[u8]) -> Files {
         if block.iter().all(|byte| *byte == 0) {
             break;
         }
+
         let text = |from: usize, to: usize| {
             let field = &block[from..to];
             let end = field.iter().position(|byte| *byte == 0).unwrap_or(field.len());
             String::from_utf8_lossy(&field[..end]).trim().to_owned()
         };
+
         let size = usize::from_str_radix(&text(124, 136), 8).unwrap_or(0);
         let Some(bytes) = after.get(..size) else { break };
+
+        // Only regular files are kept. Old archives mark them with a NUL.
         if matches!(block[156], b'0' | 0) {
             let prefix = text(345, 500);
             let name = text(0, NAME_MAX);
@@ -73,8 +83,10 @@ pub fn unpack(archive: &[u8]) -> Files {
                 bytes.to_vec(),
             ));
         }
+
         rest = after.get(size.next_multiple_of(BLOCK_SIZE)..).unwrap_or_default();
     }
+
     files
 }
 

@@ -54,6 +54,7 @@ pub fn complete(line: &str, cursor: usize, namespace: &str, lister: Lister<'_>) 
     while !line.is_char_boundary(cursor) {
         cursor -= 1;
     }
+
     let typed = &line[..cursor];
     let mut words: Vec<&str> = typed.split_whitespace().collect();
     let current = if typed.ends_with(char::is_whitespace) || typed.is_empty() {
@@ -61,9 +62,11 @@ pub fn complete(line: &str, cursor: usize, namespace: &str, lister: Lister<'_>) 
     } else {
         words.pop().unwrap_or_default()
     };
+
     if words.first().is_some_and(|first| matches!(*first, "kubectl" | "k")) {
         words.remove(0);
     }
+
     let mut found = candidates(&words, current, namespace, lister);
     found.retain(|candidate| candidate.starts_with(current));
     found.sort();
@@ -75,11 +78,13 @@ fn candidates(words: &[&str], current: &str, namespace: &str, lister: Lister<'_>
     if words.contains(&"--") {
         return Vec::new();
     }
+
     let namespace = namespace_of(words).unwrap_or(namespace);
     let names = |kind: Kind| lister(kind, if kind.is_namespaced() { namespace } else { "" });
     if matches!(words.last(), Some(&("-n" | "--namespace"))) {
         return names(Kind::Namespace);
     }
+
     let path = positional_args(words, &[]);
     if path.is_empty() {
         return commands::all()
@@ -87,8 +92,10 @@ fn candidates(words: &[&str], current: &str, namespace: &str, lister: Lister<'_>
             .map(str::to_owned)
             .collect();
     }
+
     let children: Vec<String> = commands::children(&path.join(" ")).map(str::to_owned).collect();
     let Some((command, depth)) = commands::find(&path) else { return children };
+
     let flags = manual::flags(command);
     if let Some(flag) = words.last().and_then(|word| flag_with_value(&flags, word)) {
         return flag.choices().map(str::to_owned).collect();
@@ -96,6 +103,7 @@ fn candidates(words: &[&str], current: &str, namespace: &str, lister: Lister<'_>
     if current.starts_with('-') {
         return flag_candidates(&flags, current, &names);
     }
+
     let positional = positional_args(words, &flags);
     let rest = positional.get(depth..).unwrap_or_default();
     match arguments(command) {
@@ -121,6 +129,7 @@ fn flag_candidates(
             .map(|flag| format!("--{}{}", flag.name, if flag.value.is_empty() { "" } else { "=" }));
         return own.chain(["--help", "--as=", "--as-group="].map(str::to_owned)).collect();
     };
+
     let Some(flag) = flags.find(|flag| flag.is_spelled(word)) else { return Vec::new() };
     let values = match flag.name {
         "namespace" => names(Kind::Namespace),
@@ -144,14 +153,18 @@ fn object_candidates(
             Kind::from_word(word).filter(|kind| kinds.contains(kind) && command.path != "explain");
         kind.map(names).unwrap_or_default()
     };
+
     if let Some((word, _)) = current.split_once('/') {
         return names_of(word).iter().map(|name| format!("{word}/{name}")).collect();
     }
+
     match rest {
         [] => {
             let begun = kinds.iter().filter(|kind| kind.plural().starts_with(current));
             let (absent, present): (Vec<Kind>, Vec<Kind>) =
                 begun.partition(|kind| names(**kind).is_empty());
+            // Kinds that have objects are offered first; only `get` and `explain` make sense
+            // without any.
             let offered = if present.is_empty() && matches!(command.path, "get" | "explain") {
                 absent
             } else {

@@ -153,12 +153,14 @@ fn invalid_error_message(status: &Status) -> String {
             message => format!("The request is invalid: {message}"),
         };
     };
+
     let mut text = "The request is invalid".to_owned();
     if !details.kind.is_empty() || !details.name.is_empty() {
         text = format!("The {} {:?} is invalid", details.kind, details.name);
     } else if details.causes.is_empty() && !status.message.is_empty() {
         text = format!("{text}: {}", status.message);
     }
+
     let mut causes: Vec<String> = Vec::new();
     for cause in &details.causes {
         let cause = format!("{}: {}", cause.field, cause.message);
@@ -166,6 +168,7 @@ fn invalid_error_message(status: &Status) -> String {
             causes.push(cause);
         }
     }
+
     match causes.as_slice() {
         [] => text,
         [one] => format!("{text}: {one}"),

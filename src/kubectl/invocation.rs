@@ -182,6 +182,7 @@ impl Invocation {
         if self.is_done {
             return Vec::new();
         }
+
         let (id, arrival) = match reply {
             Reply::Interrupt => return self.finish(EXIT_INTERRUPTED, Vec::new()),
             Reply::Response { id, outcome } => (id, Arrival::Outcome(outcome)),
@@ -192,6 +193,7 @@ impl Invocation {
             Reply::Timer { id } => (id, Arrival::Timer),
             Reply::Edited(text) => (Journal::EDITOR_ID, Arrival::Edited(text)),
         };
+
         self.journal.enqueue(id, arrival, now);
         self.run()
     }
@@ -211,6 +213,7 @@ impl Invocation {
         let line = Arc::clone(&self.line);
         let workspace = Arc::clone(&self.workspace);
         let mut session = Session::new(&mut self.journal, &workspace, &self.defaults);
+
         let result = commands::run(&line, &mut session);
         let code = match result {
             Err(Failure::Suspended) => return session.into_steps(),
@@ -220,6 +223,7 @@ impl Invocation {
                 failure.exit_code()
             }
         };
+
         let steps = session.into_steps();
         self.finish(code, steps)
     }

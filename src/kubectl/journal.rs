@@ -93,9 +93,11 @@ impl Journal {
         if ends_stream {
             self.streams.remove(&id);
         }
+
         if matches!(arrival, Arrival::Timer) {
             self.expired_timers.insert(id);
         }
+
         self.inbox.push_back((id, Arc::new(arrival), now));
     }
 

@@ -85,6 +85,7 @@ fn documents(session: &mut Session<'_>, flags: &Flags) -> Result<Arc<[Document]>
             .map(|object| Ok((folder.to_owned(), object)))
             .collect());
     }
+
     let paths = flags.list("filename");
     let mut files = Vec::new();
     let mut all = Vec::new();
@@ -98,6 +99,7 @@ fn documents(session: &mut Session<'_>, flags: &Flags) -> Result<Arc<[Document]>
             "error reading [{paths}]: recognized file extensions are [{extensions}]"
         )));
     }
+
     let mut reader = yaml::Reader::default();
     for (source, held) in files {
         match file_content::text(&source, &held)
@@ -109,6 +111,7 @@ fn documents(session: &mut Session<'_>, flags: &Flags) -> Result<Arc<[Document]>
             Err(error) => all.push(Err(Failure::client(error))),
         }
     }
+
     warn_of_losses(session, &reader);
     Ok(all.into())
 }
@@ -181,9 +184,11 @@ fn resolve_path(
     if path.starts_with("http://") || path.starts_with("https://") {
         return Err(Failure::not_modelled("reading manifests from the network"));
     }
+
     if let Some(text) = workspace.file(path) {
         return Ok(vec![(path.to_owned(), Arc::clone(text))]);
     }
+
     let inside = workspace
         .folder(path)
         .ok_or_else(|| Failure::client(format!("the path {path:?} does not exist")))?;
@@ -210,6 +215,7 @@ fn parse_manifest(
         |field: &str| value.get(field).and_then(Value::as_str).unwrap_or_default().to_owned();
     let version = text("apiVersion");
     let kind = text("kind");
+
     let unset: Vec<&str> = [("apiVersion not set", &version), ("kind not set", &kind)]
         .into_iter()
         .filter_map(|(message, value)| value.is_empty().then_some(message))
@@ -222,16 +228,20 @@ fn parse_manifest(
              validation off with --validate=false"
         )));
     }
+
     let string_at =
         |field: &str| value.pointer(field).and_then(Value::as_str).unwrap_or_default().to_owned();
     let name = string_at("/metadata/name");
     let given_namespace = string_at("/metadata/namespace");
+
+    // An older server still serves some beta versions; podlab stores them in the current one.
     let beta =
         podlab_model::removed_api::still_served(&version, &kind, session.defaults().server_version);
     if let Some((kind, warning)) = &beta {
         value["apiVersion"] = kind.api_version().into();
         warning.iter().for_each(|warning| session.warn(warning));
     }
+
     let known = match Kind::from_gvk(&version, &kind).or(beta.map(|(kind, _)| kind)) {
         Some(known) => Some(known),
         None => session
@@ -245,6 +255,7 @@ fn parse_manifest(
              {kind:?} in version {version:?}\nensure CRDs are installed first"
         ))
     })?;
+
     if !known.is_namespaced() {
         return Ok(Manifest {
             kind: known,
@@ -254,6 +265,7 @@ fn parse_manifest(
             value,
         });
     }
+
     if flags.has("namespace")
         && !given_namespace.is_empty()
         && *given_namespace != *session.namespace()
@@ -264,6 +276,7 @@ fn parse_manifest(
              '--namespace={given_namespace}' to perform this operation."
         )));
     }
+
     let namespace: Arc<str> =
         if given_namespace.is_empty() { session.namespace() } else { given_namespace.into() };
     if let Some(fields) = value.as_object_mut() {

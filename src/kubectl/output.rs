@@ -41,6 +41,7 @@ impl Format {
         else {
             return Ok(Self::Human);
         };
+
         let (name, argument) =
             text.split_once('=').map_or((text, None), |(name, rest)| (name, Some(rest)));
         let to_failure = |error: &dyn std::fmt::Display| Failure::client(error.to_string());
@@ -51,6 +52,7 @@ impl Format {
                 .ok_or_else(|| Failure::client("template format specified but no template given"))
         };
         let template = || Template::parse(source()?).map_err(|error| to_failure(&error));
+
         Ok(match name {
             "" => Self::Human,
             "wide" => Self::Wide,
@@ -106,6 +108,7 @@ pub(crate) fn with_template_inline(
     workspace: &Workspace,
 ) -> Result<Flags, Failure> {
     let Some((format, path)) = template_file(&flags) else { return Ok(flags) };
+
     let missing = || {
         Failure::client(format!(
             "error reading --template {path}, open {path}: no such file or directory"
@@ -113,6 +116,7 @@ pub(crate) fn with_template_inline(
     };
     let mut template = crate::file_content::text(path, workspace.file(path).ok_or_else(missing)?)
         .map_err(Failure::client)?;
+
     if format == "custom-columns" {
         // A line of headers, and a line of paths.
         let (headers, paths) = template.split_once('\n').unwrap_or_default();
@@ -120,6 +124,7 @@ pub(crate) fn with_template_inline(
         template =
             columns.map(|(header, path)| format!("{header}:{path}")).collect::<Vec<_>>().join(",");
     }
+
     flags.replace("output", format!("{format}={template}"));
     Ok(flags)
 }

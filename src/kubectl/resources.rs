@@ -103,6 +103,7 @@ pub fn select(
     whole_kinds: bool,
 ) -> Result<Selection, Failure> {
     let has_selector = flags.has("selector") || flags.has("field-selector") || flags.is_true("all");
+
     if manifests::has_file_flags(flags) {
         if !args.is_empty() {
             return Err(Failure::client(
@@ -112,14 +113,17 @@ pub fn select(
         let (manifests, failures) = manifests::read(session, flags)?;
         return Ok(Selection::Files(manifests, failures));
     }
+
     if args.iter().any(|word| word.contains('/')) {
         return select_type_name_pairs(session, flags, args, has_selector);
     }
+
     let Some((types, names)) = args.split_first() else { return Err(no_resources_error()) };
     let kinds = resolve_kinds(session, types)?;
     if kinds.is_empty() {
         return Err(no_resources_error());
     }
+
     if !names.is_empty() && has_selector {
         return Err(Failure::client("name cannot be provided when a selector is specified"));
     }
@@ -129,6 +133,7 @@ pub fn select(
             false => Err(Failure::client("resource(s) were provided, but no name was specified")),
         };
     }
+
     let mut keys = Vec::new();
     for kind in &kinds {
         for name in names {
@@ -152,6 +157,7 @@ fn select_type_name_pairs(
              (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
         ));
     }
+
     let mut keys = Vec::new();
     for word in args {
         let (type_, name) = word.split_once('/').unwrap_or_default();
@@ -165,9 +171,11 @@ fn select_type_name_pairs(
                 "arguments in resource/name form must have a single resource and name",
             ));
         }
+
         let kind = resolve_kind(session, type_)?;
         keys.push(key(session, flags, kind, name)?);
     }
+
     if has_selector {
         return Err(Failure::client(
             "selectors and the all flag cannot be used when passing resource/name arguments",
@@ -251,6 +259,7 @@ pub fn fetch(
             }
         }
     }
+
     if flags.is_true("ignore-not-found") {
         all.failures.retain(|failure| !failure.is(Reason::NotFound));
     }

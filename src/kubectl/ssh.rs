@@ -33,6 +33,7 @@ pub fn is_ssh(line: &str) -> bool {
 pub(crate) fn run(words: &[String], session: &mut Session<'_>) -> Result<(), Failure> {
     let request = parse(words, session)?;
     let handle = session.ssh(request);
+
     session.restore_checkpoint::<()>();
     loop {
         let chunk = next_chunk(session, handle)?;

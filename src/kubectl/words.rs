@@ -27,6 +27,7 @@ pub fn split(line: &str) -> Result<Vec<String>, Failure> {
             _ => word.get_or_insert_default().push(ch),
         }
     }
+
     words.extend(word);
     if words.first().is_some_and(|first| first == "kubectl" || first == "k") {
         words.remove(0);
@@ -59,6 +60,7 @@ pub fn commands(text: &str) -> Vec<String> {
             }
         }
     }
+
     commands.push(command);
     commands.retain(|command| !command.trim().is_empty());
     commands

@@ -93,6 +93,7 @@ impl Reading {
         if self != Self::Kustomization || !self.includes(name) {
             return Vec::new();
         }
+
         // The command itself reports a file that is no text.
         let Ok(text) = file_content::text(file, text) else { return Vec::new() };
         kustomize::paths_in(&text).iter().map(|path| (join(folder, path), self)).collect()

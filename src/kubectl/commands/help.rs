@@ -15,6 +15,7 @@ pub(super) fn overview() -> String {
             children(group).collect::<Vec<_>>().join(", ")
         ));
     }
+
     text.push_str(
         "\nUsage:\n  kubectl [flags] [options]\n\nUse \"kubectl <command> --help\" for more about a command.\n",
     );
@@ -26,12 +27,14 @@ pub(super) fn for_path(path: &str) -> String {
     if path.is_empty() {
         return overview();
     }
+
     let words: Vec<String> = path.split(' ').map(str::to_owned).collect();
     if let Some((command, depth)) = find(&words)
         && depth == words.len()
     {
         return for_command(command);
     }
+
     let prefix = format!("{path} ");
     let mut text = "Available Commands:\n".to_owned();
     for command in all().filter(|command| command.path.starts_with(&prefix)) {
@@ -47,6 +50,7 @@ pub(super) fn for_command(command: &Command) -> String {
     for (line, purpose) in manual::examples(command) {
         text.push_str(&format!("  # {purpose}\n  kubectl {line}\n"));
     }
+
     if children(command.path).next().is_some() {
         text.push_str("\nAvailable Commands:\n");
         let prefix = format!("{} ", command.path);
@@ -54,6 +58,7 @@ pub(super) fn for_command(command: &Command) -> String {
             text.push_str(&format!("  {:<20} {}\n", &child.path[prefix.len()..], child.short));
         }
     }
+
     text.push_str("\nOptions:\n");
     let (modelled, others): (Vec<_>, Vec<_>) =
         manual::flags(command).into_iter().partition(FlagHelp::is_modelled);
@@ -63,10 +68,12 @@ pub(super) fn for_command(command: &Command) -> String {
         let equals = if value.is_empty() { "" } else { "=" };
         text.push_str(&format!("    {shorthand}--{name}{equals}{value}\n        {description}\n"));
     }
+
     if !others.is_empty() {
         let names: Vec<String> = others.iter().map(|flag| format!("--{}", flag.name)).collect();
         text.push_str(&format!("\nNot modelled by podlab: {}\n", names.join(", ")));
     }
+
     text.push_str(&format!("\nUsage:\n  kubectl {} {} [options]\n", command.path, command.usage));
     text
 }

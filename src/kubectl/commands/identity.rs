@@ -22,12 +22,14 @@ pub(super) fn select(
     };
     let missing =
         |what: &str, name: &str| Failure::client(format!("{what} {name:?} does not exist"));
+
     if flags.has("kubeconfig") {
         return Err(Failure::not_modelled("--kubeconfig"));
     }
     if let Some(cluster) = global("cluster").filter(|cluster| *cluster != CLUSTER) {
         return Err(missing("cluster", cluster));
     }
+
     let config = &session.defaults().kubeconfig;
     let name = global("context").unwrap_or(&config.current);
     let context = config.contexts.get(name).ok_or_else(|| missing("context", name))?;
@@ -35,9 +37,11 @@ pub(super) fn select(
         Some(name) => config.users.get(name).cloned().ok_or_else(|| missing("auth info", name))?,
         None => config.user(&context.user),
     };
+
     user.token = global("token").map(str::to_owned).or(user.token);
     let mut credentials = user.credentials();
     credentials.impersonate = impersonated(flags)?.or(credentials.impersonate);
+
     session.set_credentials(credentials);
     session.set_namespace(&context.namespace);
     Ok(())
@@ -48,6 +52,7 @@ fn impersonated(flags: &Flags) -> Result<Option<Arc<User>>, Failure> {
     let name = flags.text_or_empty("as");
     let uid = flags.text_or_empty("as-uid");
     let user = User { name: name.into(), groups, uid: uid.into(), ..User::default() };
+
     if name.is_empty() && user != User::default() {
         return Err(Failure::client(
             "requesting uid, groups or user-extra for  without impersonating a user",

@@ -41,6 +41,7 @@ impl FlagHelp {
 fn entries(command: &Command) -> Vec<(&'static str, &'static str)> {
     let covers =
         |path: &str| path == "*" || format!("{} ", command.path).starts_with(&format!("{path} "));
+
     let mut entries = Vec::new();
     let mut applies = false;
     for line in TEXT.lines() {
@@ -49,6 +50,7 @@ fn entries(command: &Command) -> Vec<(&'static str, &'static str)> {
             None => entries.extend(line.split_once("  ").filter(|_| applies)),
         }
     }
+
     entries
 }
 
@@ -57,6 +59,7 @@ pub(crate) fn flags(command: &Command) -> Vec<FlagHelp> {
     let help = |declaration: &&'static str| {
         let (shorthand, rest) = declaration.split_once(['!', ':', '#', '~', '+', '?'])?;
         let name = rest.split('=').next()?;
+        // A later section wins over an earlier one.
         let entry = entries.iter().rev().find_map(|&(flag, description)| {
             let (flag, value) = flag.split_once('=').unwrap_or((flag, ""));
             (flag.strip_prefix("--") == Some(name)).then_some((value, description))
@@ -70,6 +73,7 @@ pub(crate) fn flags(command: &Command) -> Vec<FlagHelp> {
             needs_value: !declaration.contains(['!', '?']),
         })
     };
+
     command.flags.iter().chain(&[NAMESPACE]).filter_map(help).collect()
 }
 

@@ -71,6 +71,7 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
     if crate::ssh::is_ssh(line) {
         return crate::ssh::run(&words, session);
     }
+
     let (path, rest) = split_command_path(&words);
     let Some(first) = path.first() else {
         session.out(&help::overview());
@@ -83,6 +84,7 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
     if NOT_MODELLED.contains(&first.as_str()) {
         return Err(Failure::not_modelled(&format!("kubectl {first}")));
     }
+
     let Some((command, depth)) = find(&path) else { return report_unknown_command(session, &path) };
     let words: Vec<String> = path[depth..].iter().cloned().chain(rest).collect();
     let flags = Flags::parse(command.path, command.flags, &words)?;
@@ -90,10 +92,12 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
         session.out(&help::for_command(command));
         return Ok(());
     }
+
     identity::select(session, command, &flags)?;
     if let Some(namespace) = flags.text("namespace") {
         session.set_namespace(namespace);
     }
+
     let flags = super::output::with_template_inline(flags, session.workspace())?;
     (command.run)(session, &flags)
 }
@@ -115,6 +119,7 @@ pub fn is_read_only(line: &str) -> bool {
     let is_harmless = |flag: &String| {
         matches!(flag.as_str(), "-h" | "--help" | "--dry-run=client" | "--dry-run=server")
     };
+
     rest.iter().take_while(|word| *word != "--").any(is_harmless)
         || matches!(
             path.iter().map(String::as_str).collect::<Vec<_>>()[..],
@@ -157,6 +162,7 @@ fn split_command_path(words: &[String]) -> (Vec<String>, Vec<String>) {
             path.push(word.clone());
         }
     }
+
     (path, flags)
 }
 
@@ -170,6 +176,7 @@ pub(crate) fn find(words: &[String]) -> Option<(&'static Command, usize)> {
                 part == word || index == last && command.aliases.contains(&word.as_str())
             })
     };
+
     let longest = all().filter(fits).max_by_key(|command| command.path.len())?;
     Some((longest, longest.path.split(' ').count()))
 }
@@ -177,6 +184,7 @@ pub(crate) fn find(words: &[String]) -> Option<(&'static Command, usize)> {
 fn report_unknown_command(session: &mut Session<'_>, path: &[String]) -> Result<(), Failure> {
     let first = &path[0];
     let group = |depth: usize| path[..depth.min(path.len())].join(" ");
+    // A group without a subcommand shows its help; the deeper one is tried first.
     for depth in [2, 1] {
         let words = group(depth);
         let is_group = all().any(|command| command.path.starts_with(&format!("{words} ")));
@@ -189,6 +197,7 @@ fn report_unknown_command(session: &mut Session<'_>, path: &[String]) -> Result<
             return Err(Failure::usage(&words, &format!("unknown command {unknown:?}")));
         }
     }
+
     let mut text = format!("error: unknown command {first:?} for \"kubectl\"");
     let near = suggestions(first);
     if !near.is_empty() {

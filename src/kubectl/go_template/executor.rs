@@ -36,6 +36,7 @@ pub(super) fn execute(template: &GoTemplate, root: &Value) -> (String, Option<Er
         allows_missing_keys,
         budget: BUDGET,
     };
+
     let error = executor.list(&template.nodes, &root).err();
     (executor.output, error)
 }
@@ -66,6 +67,7 @@ impl<'v> Executor<'v> {
                     Value::Null => "<no value>".to_owned(),
                     value => go_print(value),
                 },
+
                 Node::Control { kind, pipeline, body, otherwise } => {
                     let scope = self.variables.len();
                     let value = self.pipeline(pipeline, dot)?;
@@ -75,6 +77,7 @@ impl<'v> Executor<'v> {
                         Control::With => self.list(body, &value)?,
                         Control::Range => self.range(pipeline, body, &value).map(|()| None)?,
                     };
+
                     self.variables.truncate(scope);
                     if jump.is_some() {
                         return Ok(jump);
@@ -82,6 +85,7 @@ impl<'v> Executor<'v> {
                     continue;
                 }
             };
+
             self.spend(text.len(), &(0..0))?;
             self.output += &text;
         }
@@ -113,9 +117,11 @@ impl<'v> Executor<'v> {
                 ));
             }
         };
+
         for (key, element) in entries {
             self.spend(STEP_COST, span)?;
             self.variables.truncate(scope);
+            // A single variable takes the element; of two, the first takes the key.
             self.variables.extend(
                 pipeline
                     .variables
@@ -136,6 +142,7 @@ impl<'v> Executor<'v> {
         for command in &pipeline.commands[1..] {
             value = self.command(command, Some(value), dot)?;
         }
+
         for name in &pipeline.variables {
             if pipeline.declares {
                 self.variables.push((name, value.clone()));
@@ -166,14 +173,17 @@ impl<'v> Executor<'v> {
             }
             return self.operand(&command[0], dot);
         };
+
         let mut arguments = Vec::new();
         for operand in &command[1..] {
             let value = self.operand(operand, dot)?;
+            // `or` and `and` stop at the first argument that decides.
             if name == if is_true(&value) { "or" } else { "and" } {
                 return Ok(value);
             }
             arguments.push(value);
         }
+
         arguments.extend(piped);
         let result = functions::call(name, &arguments)
             .map_err(|why| Error::new(&span, format!("error calling {name}: {why}")))?;
@@ -189,6 +199,7 @@ impl<'v> Executor<'v> {
             Term::Function(_) => self.command(std::slice::from_ref(operand), None, dot)?,
             Term::Nested(pipeline) => self.pipeline(pipeline, dot)?,
         };
+
         self.spend(STEP_COST + value.as_str().map_or(0, str::len), &operand.span)?;
         for field in &operand.fields {
             if !value.is_object() && !value.is_null() {
@@ -205,6 +216,7 @@ impl<'v> Executor<'v> {
             }
             value = member(&value, field);
         }
+
         Ok(value)
     }
 }

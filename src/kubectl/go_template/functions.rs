@@ -154,6 +154,7 @@ fn printf(mut format: &str, values: &[Datum<'_>]) -> String {
         else {
             return output + "%!(NOVERB)";
         };
+
         format = &rest[end + verb.len_utf8()..];
         output += &match verb {
             '%' => "%".to_owned(),
@@ -163,6 +164,7 @@ fn printf(mut format: &str, values: &[Datum<'_>]) -> String {
             ),
         };
     }
+
     let extra: Vec<String> = values.map(|value| with_type(value)).collect();
     if extra.is_empty() {
         output + format
@@ -188,6 +190,7 @@ fn formatted(options: &str, verb: char, value: &Value) -> String {
     let width = number(flags).unwrap_or(0);
     let precision = number(precision);
     let inner = |value: &Value| formatted(options, verb, value);
+
     let text = match (verb, value, value.as_i64(), value.as_f64()) {
         ('T', ..) => type_name(value).to_owned(),
         (_, Value::Array(items), ..) => {
@@ -209,6 +212,7 @@ fn formatted(options: &str, verb: char, value: &Value) -> String {
         ('f', _, None, Some(fraction)) => format!("{fraction:.*}", precision.unwrap_or(6)),
         _ => return format!("%!{verb}({})", with_type(value)),
     };
+
     match flags.chars().next() {
         Some('-') => format!("{text:<width$}"),
         Some('0') => format!("{text:0>width$}"),

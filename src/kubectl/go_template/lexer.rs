@@ -23,6 +23,7 @@ pub(super) fn tokens(source: &str) -> Result<Tokens<'_>, Error> {
     let mut rest = source;
     let offset = |rest: &str| source.len() - rest.len();
     while let Some((text, action)) = rest.split_once("{{") {
+        // `{{- ` trims the space before it; `{{-3}}` is a number.
         let trimmed =
             action.strip_prefix('-').filter(|after| after.starts_with(char::is_whitespace));
         let start = offset(action)..offset(action);
@@ -31,12 +32,14 @@ pub(super) fn tokens(source: &str) -> Result<Tokens<'_>, Error> {
             start.clone(),
         ));
         rest = trimmed.unwrap_or(action).trim_start();
+
         if rest.starts_with("/*") {
             let after =
                 rest.split_once("*/").and_then(|(_, after)| after_action(after.trim_start()));
             rest = after.ok_or_else(|| Error::new(&start, "unclosed comment"))?;
             continue;
         }
+
         rest = loop {
             if let Some(after) = after_action(rest) {
                 break after;
@@ -47,6 +50,7 @@ pub(super) fn tokens(source: &str) -> Result<Tokens<'_>, Error> {
         };
         tokens.push((Token::Sign("}}"), start));
     }
+
     tokens.push((Token::Text(rest), source.len()..source.len()));
     Ok(tokens)
 }
@@ -62,6 +66,7 @@ fn token(rest: &str) -> Result<(Token<'_>, usize), String> {
     {
         return Ok((Token::Sign(sign), sign.len()));
     }
+
     let first = rest.chars().next().ok_or("unclosed action")?;
     if first == '`' {
         let (text, _) = rest[1..].split_once('`').ok_or("unterminated raw quoted string")?;
@@ -72,6 +77,7 @@ fn token(rest: &str) -> Result<(Token<'_>, usize), String> {
         let text = strings.next().and_then(Result::ok).ok_or("unterminated quoted string")?;
         return Ok((Token::Literal(text), strings.byte_offset()));
     }
+
     let length = rest
         .find(|letter: char| letter.is_whitespace() || "|(),:=}".contains(letter))
         .unwrap_or(rest.len());
@@ -79,6 +85,7 @@ fn token(rest: &str) -> Result<(Token<'_>, usize), String> {
     if let Ok(literal @ (Value::Bool(_) | Value::Number(_))) = serde_json::from_str(word) {
         return Ok((Token::Literal(literal), length));
     }
+
     match word
         .trim_start_matches('$')
         .chars()

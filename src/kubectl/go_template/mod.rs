@@ -68,12 +68,14 @@ impl GoTemplate {
         let (output, error) = executor::execute(self, value);
         session.out(&output);
         let Some(error) = error else { return Ok(()) };
+
         let source = &self.source;
         let (line, column) = error.place(&self.source);
         let error = format!(
             "template: output:{line}:{column}: executing \"output\" at <{}>: {}",
             &source[error.span], error.message
         );
+
         session
             .line(&format!("Error executing template: {error}. Printing more information for debugging the template:"));
         session.line(&format!(
@@ -81,6 +83,7 @@ impl GoTemplate {
             json_text::compact(value).trim_end()
         ));
         session.line(&format!("\tobject given to template engine was:\n\t\t{}\n", go_print(value)));
+
         Err(Failure::client(format!("error executing template {source:?}: {error}")))
     }
 }

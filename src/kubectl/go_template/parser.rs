@@ -115,6 +115,7 @@ impl<'s> Parser<'s> {
                 Token::Word("continue") => Node::Jump(Jump::Continue),
                 _ => Node::Print(self.pipeline(depth)?),
             };
+
             if matches!(node, Node::Text(_) | Node::Jump(_)) {
                 self.take();
             }
@@ -123,6 +124,7 @@ impl<'s> Parser<'s> {
             }
             nodes.push(node);
         }
+
         self.variables.truncate(scope);
         Ok(nodes)
     }
@@ -134,12 +136,15 @@ impl<'s> Parser<'s> {
             Some(Token::Word("with")) => Control::With,
             _ => Control::Range,
         };
+
         let scope = self.variables.len();
         let pipeline = self.pipeline(depth)?;
         self.close()?;
         let body = self.list(depth)?;
+
         let mut otherwise = Vec::new();
         let has_else = self.skip(Token::Word("else"));
+        // `else if` shares the `end` of the outer action, so the nested one consumes it.
         if has_else && matches!(self.peek(0), Some(Token::Word("if" | "with"))) {
             otherwise.push(self.control(depth + 1)?);
         } else {
@@ -149,6 +154,7 @@ impl<'s> Parser<'s> {
             }
             self.expect(Token::Word("end"), "unexpected EOF")?;
         }
+
         self.variables.truncate(scope);
         Ok(Node::Control { kind, pipeline, body, otherwise })
     }
@@ -157,6 +163,7 @@ impl<'s> Parser<'s> {
         if depth > DEPTH_MAX {
             return self.fail("max expression depth exceeded");
         }
+
         let mut pipeline = Pipeline::default();
         while let (Some(Token::Word(name)), Some(Token::Sign(sign @ ("," | ":=" | "=")))) =
             (self.peek(0), self.peek(1))
@@ -166,6 +173,7 @@ impl<'s> Parser<'s> {
             pipeline.variables.push(name.to_owned());
             pipeline.declares = sign == ":=";
         }
+
         while pipeline.commands.is_empty() || self.skip(Token::Sign("|")) {
             let mut command = Vec::new();
             while !matches!(self.peek(0), Some(Token::Sign("|" | ")" | "}}"))) {
@@ -176,6 +184,7 @@ impl<'s> Parser<'s> {
             }
             pipeline.commands.push(command);
         }
+
         self.variables.extend(pipeline.variables.iter().cloned());
         Ok(pipeline)
     }
@@ -205,6 +214,7 @@ impl<'s> Parser<'s> {
             Some(Token::Sign(sign)) => return self.fail(format!("unexpected {sign:?} in operand")),
             Some(Token::Text(_)) | None => unreachable!("the lexer ends every action"),
         };
+
         let fields =
             fields.split('.').filter(|field| !field.is_empty()).map(str::to_owned).collect();
         Ok(Operand { term, fields, span: start..self.span.end })

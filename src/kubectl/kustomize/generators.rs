@@ -42,6 +42,7 @@ pub(super) fn generate(
                         old.value =
                             apply_merge(&old.value, &json!({"data": null, "binaryData": null}));
                     }
+
                     for field in ["name", "namespace"] {
                         new.value["metadata"][field] = old.value["metadata"][field].clone();
                     }
@@ -126,6 +127,7 @@ fn resource(
             value["immutable"] = true.into();
         }
     }
+
     let needs_hash =
         !common.disable_name_suffix_hash && !generator.options.disable_name_suffix_hash;
     Ok(Resource { needs_hash, ..Resource::new(value)? })
@@ -151,6 +153,7 @@ pub(super) fn append_hash(resource: &mut Resource) {
             content[field] = value.clone();
         }
     }
+
     let digest = Sha256::digest(json_text::compact(&content).trim_end());
     // Hexadecimal digits without vowels and what looks like them, so that no word arises.
     let digit = |nibble: u8| char::from(b"gh2k456789mbcdtf"[usize::from(nibble)]);

@@ -131,9 +131,11 @@ impl Kustomization {
                 !value.is_null() && !matches!(name.as_str(), "apiVersion" | "kind" | "metadata")
             });
         }
+
         let mut unknown = Vec::new();
         let file = value_reader::read(value, &mut unknown)
             .map_err(|error| format!("invalid Kustomization: {error}"))?;
+
         match unknown.first().and_then(|path| path.rsplit('.').next()) {
             None => Ok(file),
             Some(field) if NOT_MODELLED.split(' ').any(|known| known == field) => {
@@ -164,6 +166,7 @@ pub(crate) fn paths_in(text: &str) -> Vec<String> {
     let documents =
         manifests::objects(&mut podlab_model::yaml::Reader::default(), FILE_NAMES[0], text);
     let file = documents.and_then(Kustomization::parse).unwrap_or_default();
+
     let mut paths =
         [file.resources, file.bases, file.components, file.patches_strategic_merge].concat();
     paths.extend(
@@ -179,5 +182,6 @@ pub(crate) fn paths_in(text: &str) -> Vec<String> {
         );
         paths.extend(generator.envs.into_iter().chain(generator.env));
     }
+
     paths
 }

@@ -165,6 +165,7 @@ impl<'w> Folder<'w> {
             .workspace
             .file(&path)
             .ok_or_else(|| format!("lstat {path}: no such file or directory"))?;
+
         if (name.starts_with('/') || clean(name).starts_with("../"))
             && !path.starts_with(&format!("{}/", self.path))
         {
@@ -191,13 +192,16 @@ impl Builder<'_> {
                 "cycle detected: candidate root '{path}' contains visited root '{path}'"
             ));
         }
+
         self.folders += 1;
         if self.folders > FOLDERS_MAX {
             return Err(format!("podlab builds {FOLDERS_MAX} kustomizations at most"));
         }
+
         let folder = Folder { workspace: self.workspace, path, reader: self.reader };
         let file = Kustomization::read(folder)?;
         self.warnings.extend(file.deprecations());
+
         self.open.push(path.to_owned());
         for name in file.resources.iter().chain(&file.bases) {
             resources.extend(
@@ -205,6 +209,7 @@ impl Builder<'_> {
                     .map_err(|why| format!("accumulating resources from '{name}': {why}"))?,
             );
         }
+
         let mut ids = BTreeSet::new();
         if let Some(twice) = resources.iter().find(|resource| !ids.insert(resource.id())) {
             return Err(format!(
@@ -212,11 +217,13 @@ impl Builder<'_> {
                 twice.id()
             ));
         }
+
         generators::generate(&file, folder, &mut resources)?;
         for component in &file.components {
             resources = self.build(&join(path, component), resources)?;
         }
         self.open.pop();
+
         transformers::transform(&file, folder, &mut resources)?;
         references::follow_renames(&mut resources);
         Ok(resources)
@@ -226,10 +233,12 @@ impl Builder<'_> {
         if name.contains("://") || name.starts_with("github.com/") {
             return Err("reading from the network is not modelled by podlab".to_owned());
         }
+
         let path = join(folder.path, name);
         if self.workspace.file(&path).is_none() && self.workspace.folder(&path).is_some() {
             return self.build(&path, Vec::new());
         }
+
         folder.objects(name, &folder.text(name)?)?.into_iter().map(Resource::new).collect()
     }
 }
@@ -245,9 +254,13 @@ pub(crate) fn build(session: &mut Session<'_>, path: &str) -> Result<Vec<Value>,
         warnings: Vec::new(),
     };
     let built = builder.build(&clean(path), Vec::new());
+
+    // Warnings are printed even if the build has failed.
     builder.warnings.iter().for_each(|warning| session.err_line(warning));
     manifests::warn_of_losses(session, &reader.borrow());
     let mut resources = built.map_err(Failure::client)?;
+
+    // Hashes come last, when no overlay can change the content any more.
     resources.iter_mut().filter(|resource| resource.needs_hash).for_each(generators::append_hash);
     references::follow_renames(&mut resources);
     resources.sort_by_cached_key(Resource::sort_key);

@@ -39,6 +39,8 @@ pub(super) fn apply(
                 ]
             }
         };
+
+        // From the back, so that a removal does not shift the other indexes.
         for index in indexes.into_iter().rev() {
             if document["$patch"] == "delete" {
                 resources.remove(index);
@@ -63,6 +65,7 @@ fn apply_to(resource: &mut Resource, mut patch: Value) -> Result<(), String> {
         }
         apply_strategic(&resource.value, &patch, Schema::for_kind(resource.kind()))
     };
+
     resource.former_names.push(resource.name().to_owned());
     resource.value = Resource::new(patched.map_err(|error| error.to_string())?)?.value;
     put_patched_first(&mut resource.value, &patch);
@@ -97,6 +100,7 @@ fn select(target: &Target, resources: &[Resource]) -> Result<Vec<usize>, String>
             .map_err(|error| error.to_string())
     };
     let selector = |text: &str| Selector::parse(text).map_err(|error| error.to_string());
+
     let group = pattern(&target.group)?;
     let version = pattern(&target.version)?;
     let kind = pattern(&target.kind)?;
@@ -104,6 +108,7 @@ fn select(target: &Target, resources: &[Resource]) -> Result<Vec<usize>, String>
     let namespace = pattern(&target.namespace)?;
     let labels = selector(&target.label_selector)?;
     let annotations = selector(&target.annotation_selector)?;
+
     let matches = |resource: &Resource| {
         let pairs = |field: &str| {
             from_value::<Pairs>(resource.value["metadata"][field].clone()).unwrap_or_default()
@@ -116,5 +121,6 @@ fn select(target: &Target, resources: &[Resource]) -> Result<Vec<usize>, String>
             && labels.matches(&pairs("labels"))
             && annotations.matches(&pairs("annotations"))
     };
+
     Ok((0..resources.len()).filter(|index| matches(&resources[*index])).collect())
 }

@@ -55,6 +55,7 @@ pub(super) fn follow_renames(resources: &mut [Resource]) {
             );
         }
     }
+
     // Kustomize does not know the fields of custom resources.
     for resource in
         resources.iter_mut().filter(|resource| crate::output::kind_of(&resource.value).is_some())
@@ -73,6 +74,7 @@ pub(super) fn follow_renames(resources: &mut [Resource]) {
                 }) else {
                     continue;
                 };
+
                 mapping[*field] = found.name.as_str().into();
                 if let Some(namespace) = &found.namespace
                     && (parent == "subjects" || mapping.get("namespace").is_some())

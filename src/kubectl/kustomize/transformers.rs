@@ -11,10 +11,12 @@ pub(super) fn transform(
     resources: &mut Vec<Resource>,
 ) -> Result<(), String> {
     for entry in &file.patches_strategic_merge {
+        // An entry is either a path or the patch itself, which has a colon.
         let path = (!entry.contains(':')).then(|| entry.clone());
         patches::apply(&Patch { path, patch: entry.clone(), target: None }, folder, resources)?;
     }
     file.patches.iter().try_for_each(|patch| patches::apply(patch, folder, resources))?;
+
     let common = Labels {
         pairs: file.common_labels.clone(),
         include_selectors: true,
@@ -36,10 +38,12 @@ pub(super) fn transform(
             );
         }
     }
+
     file.patches_json6902.iter().try_for_each(|patch| patches::apply(patch, folder, resources))?;
     for replicas in &file.replicas {
         set_replicas(resources, &replicas.name, replicas.count)?;
     }
+
     for resource in resources {
         walk(&mut resource.value, "", &mut |field, container| {
             if let ("containers" | "initContainers", Some(Value::String(image))) =
@@ -91,6 +95,7 @@ fn set_namespace(resource: &mut Resource, namespace: &str) {
         resource.former_namespaces.push(resource.namespace().to_owned());
         resource.value["metadata"]["namespace"] = namespace.into();
     }
+
     let subjects =
         resource.value.get_mut("subjects").and_then(Value::as_array_mut).into_iter().flatten();
     subjects
@@ -105,6 +110,7 @@ fn add_labels(
     let kind = resource.kind().to_owned();
     let value = &mut resource.value;
     add_pairs(value, "/metadata/labels", pairs);
+
     if *include_selectors || *include_templates {
         templates(&kind)
             .iter()
@@ -112,6 +118,7 @@ fn add_labels(
         let claims = value.pointer_mut("/spec/volumeClaimTemplates").and_then(Value::as_array_mut);
         claims.into_iter().flatten().for_each(|claim| add_pairs(claim, "/metadata/labels", pairs));
     }
+
     if !include_selectors {
         return;
     }
@@ -122,6 +129,7 @@ fn add_labels(
         }
         _ => {}
     }
+
     // These selectors are extended only where they exist.
     let optional = match kind.as_str() {
         "Deployment" | "StatefulSet" => "labelSelector",
@@ -142,12 +150,14 @@ fn set_replicas(resources: &mut [Resource], name: &str, count: i64) -> Result<()
         .iter_mut()
         .filter(|it| kinds.contains(&it.kind()) && it.names().any(|own| own == name))
         .peekable();
+
     if named.peek().is_none() {
         return Err(format!(
             "resource with name {name} does not match a config with the following GVK [{}]",
             kinds.join(" ")
         ));
     }
+
     named
         .filter_map(|resource| mapping_at(&mut resource.value, "/spec"))
         .for_each(|spec| spec["replicas"] = count.into());
@@ -158,6 +168,7 @@ fn set_image(image: &mut String, change: &Image) {
     let is_version =
         |rest: &&str| rest.is_empty() || rest.starts_with([':', '@']) && !rest.contains('/');
     let Some(old) = image.strip_prefix(&change.name).filter(is_version) else { return };
+
     let tag = change.new_tag.iter().map(|tag| format!(":{tag}"));
     let new: String = tag.chain(change.digest.iter().map(|digest| format!("@{digest}"))).collect();
     *image = format!(

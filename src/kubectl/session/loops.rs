@@ -20,6 +20,7 @@ impl Session<'_> {
         let number = self.loops;
         self.loops += 1;
         let mut results = Arc::<Vec<T>>::default();
+        // A replay jumps to the end of the last iteration that finished.
         if let Some(saved) = self.journal.progress.remove(&number) {
             Position {
                 cursor: self.cursor,
@@ -29,6 +30,7 @@ impl Session<'_> {
             } = saved.position;
             results = saved.results.downcast().expect("a replay comes to the same loops");
         }
+
         let mut position = self.position();
         let outcome = items[results.len()..].iter().try_for_each(|item| {
             let result = body(self, item)?;
@@ -36,6 +38,7 @@ impl Session<'_> {
             position = self.position();
             Ok(())
         });
+
         self.journal.progress.insert(number, Progress { position, results: results.clone() });
         outcome.map(|()| results)
     }
@@ -51,6 +54,7 @@ impl Session<'_> {
             Err(Failure::Suspended) => Err(Failure::Suspended),
             result => Ok(result),
         })?;
+
         failures.extend(results.iter().filter_map(|result| result.as_ref().err().cloned()));
         Ok(results.iter().flatten().cloned().collect())
     }

@@ -126,6 +126,7 @@ impl<'r> Session<'r> {
         if text.is_empty() {
             return;
         }
+        // A replay prints the same pieces in the same order, so counting them tells which are new.
         self.printed += 1;
         if self.printed > self.journal.printed {
             self.journal.printed = self.printed;
@@ -143,6 +144,7 @@ impl<'r> Session<'r> {
             self.cursor += 1;
             return Handle(*id);
         }
+
         self.journal.next_id += 1;
         let id = self.journal.next_id;
         self.journal.entries.push(Entry::Issued(id));
@@ -172,6 +174,7 @@ impl<'r> Session<'r> {
     pub fn send(&mut self, request: Request) -> Handle {
         let is_stream = request.verb == Verb::Watch || request.subresource.is_stream();
         let handle = self.issue(|id| Step::Request { id, request: Box::new(request) });
+
         // Only a request that has just gone out can have opened a stream.
         if is_stream
             && self
@@ -199,6 +202,8 @@ impl<'r> Session<'r> {
 
     /// Waits for the next reply to one of `handles`.
     pub fn next(&mut self, handles: &[Handle]) -> Result<(Handle, Arc<Arrival>), Failure> {
+        // At the end of the journal the replay has caught up, and the next reply comes from the
+        // inbox.
         if self.cursor == self.journal.entries.len() {
             let wanted = |id: u64| handles.contains(&Handle(id));
             let queued = self.journal.inbox.iter().position(|&(id, ..)| wanted(id));
@@ -218,6 +223,7 @@ impl<'r> Session<'r> {
             };
             self.journal.entries.push(entry);
         }
+
         match self.journal.entries.get(self.cursor) {
             Some(Entry::Received(id, arrival, at)) => {
                 let taken = (Handle(*id), Arc::clone(arrival));
@@ -306,6 +312,7 @@ impl<'r> Session<'r> {
             self.cursor += 1;
             self.emit(Step::Edit { text: text.to_owned() });
         }
+
         let (_, arrival) = self.next(&[Handle(Journal::EDITOR_ID)])?;
         match &*arrival {
             Arrival::Edited(text) => Ok(text.clone()),
@@ -347,13 +354,16 @@ impl<'r> Session<'r> {
     /// Discovers the kinds of established CRDs and of the metrics API.
     pub fn custom_kinds(&mut self) -> Result<Vec<Kind>, Failure> {
         let definitions = match self.list(Kind::CustomResourceDefinition, "", "", "") {
+            // Not every user may list definitions; the built-in kinds still have to work.
             Ok(list) => list.items,
             Err(Failure::Suspended) => return Err(Failure::Suspended),
             Err(_) => Vec::new(),
         };
+
         let definitions = definitions.iter().filter_map(CustomResourceDefinition::of);
         let declared = definitions.filter(|one| is_established(one)).flat_map(|one| kinds_of(one));
         let mut kinds: Vec<Kind> = declared.collect();
+
         if self.has_metrics()? {
             kinds.extend(metrics::kinds());
         }
@@ -380,6 +390,7 @@ impl<'r> Session<'r> {
         request.options.label_selector = (!labels.is_empty()).then(|| labels.into());
         request.options.field_selector = (!fields.is_empty()).then(|| fields.into());
         request.options.resource_version = revision;
+
         let handle = self.send(request);
         self.outcome(handle)?;
         Ok(handle)

@@ -40,6 +40,7 @@ pub fn resources(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure
             format!("unexpected -o output mode: {output}. We only support '-o name' or '-o wide'");
         return Err(Failure::client(message));
     }
+
     let mut kinds: Vec<ApiResource> = Kind::all()
         .flat_map(api_resources_of)
         .filter(|served| matches_filters(flags, served))
@@ -50,10 +51,12 @@ pub fn resources(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure
         Some("kind") => kinds.sort_by_key(|served| served.info.name),
         Some(_) => return Err(Failure::client("--sort-by accepts only name or kind")),
     }
+
     if output == "name" {
         kinds.iter().for_each(|served| session.line(&served.group_resource()));
         return Ok(());
     }
+
     let mut rows: Vec<Vec<String>> = Vec::new();
     if !flags.is_true("no-headers") {
         let wide = (output == "wide").then_some(["VERBS", "CATEGORIES"]).into_iter().flatten();
@@ -61,6 +64,7 @@ pub fn resources(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure
             ["NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND"].into_iter().chain(wide);
         rows.push(headers.map(str::to_owned).collect());
     }
+
     for served in kinds {
         let info = served.info;
         let mut row = vec![
@@ -75,6 +79,7 @@ pub fn resources(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure
         }
         rows.push(row);
     }
+
     session.out(&TableWriter::new().rows(&rows));
     Ok(())
 }
@@ -136,6 +141,7 @@ pub fn versions(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure>
     if let Some(arg) = flags.args.first() {
         return Err(Failure::usage("api-versions", &format!("unexpected arguments: [{arg}]")));
     }
+
     let versions: BTreeSet<String> = Kind::all().flat_map(versions_of).collect();
     versions.iter().for_each(|version| session.line(version));
     Ok(())

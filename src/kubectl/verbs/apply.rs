@@ -64,9 +64,11 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         return Err(Failure::not_modelled("apply --prune"));
     }
     server_side_apply::validate_flags(flags)?;
+
     if flags.is_true("server-side") {
         return server_side_apply::run(session, flags);
     }
+
     let options = ApplyOptions {
         format: Format::from_flags(flags)?,
         dry_run: DryRun::from_flags(flags)?,
@@ -81,6 +83,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if manifests.is_empty() && failures.is_empty() {
         return Err(Failure::client("no objects passed to apply"));
     }
+
     let applied = session.each(&manifests, &mut failures, |session, manifest| {
         Ok(apply_one(session, &options, manifest)?.map(|value| (manifest.kind, value)))
     })?;
@@ -125,6 +128,7 @@ fn apply_one(
             )),
         });
     }
+
     let modified = with_last_applied(&manifest.value);
     let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
     let (value, operation) = match session.get(&key) {
@@ -145,6 +149,7 @@ fn apply_one(
             return Err(failure.with_context(&format!("error when {what} {:?}", manifest.source)));
         }
     };
+
     if options.format.is_human() || matches!(options.format, Format::Name) {
         output::print_changed(
             session,
@@ -169,12 +174,14 @@ fn create(
     if options.dry_run == DryRun::Client {
         return Ok(value);
     }
+
     let mut request = session
         .request(Verb::Create, manifest.kind, &manifest.namespace)
         .body(Body::Manifest(value));
     request.options.dry_run = options.dry_run == DryRun::Server;
     request.options.field_validation = options.validation;
     request.options.field_manager = Some(options.field_manager.as_str().into());
+
     let response = session
         .call(request)
         .map_err(|failure| failure.with_source("creating", &manifest.source))?;
@@ -197,12 +204,14 @@ fn patch(
              apply. The missing annotation will be patched automatically."
         ));
     }
+
     let schema = Schema::for_kind(key.kind.name());
     for attempt in 1.. {
         let current = printed::value(&object);
         let original =
             object.annotation(LAST_APPLIED).and_then(|text| serde_json::from_str(text).ok());
         let original = original.unwrap_or_else(|| json!({}));
+        // Custom objects have no merge keys, so they get a JSON merge patch.
         let is_custom = matches!(key.kind, Kind::Custom(_));
         let computed = match is_custom {
             true => Ok(merge_three_way(&original, modified, &current)),
@@ -214,6 +223,7 @@ fn patch(
                 manifest.source
             ))
         })?;
+
         if patch == json!({}) {
             return Ok((current, "unchanged"));
         }
@@ -222,6 +232,7 @@ fn patch(
                 .map_err(|error| Failure::client(error.to_string()))?;
             return Ok((patched, "configured"));
         }
+
         let type_ = if is_custom { PatchType::Merge } else { PatchType::Strategic };
         let body = Body::Patch(type_, patch.clone());
         let mut request = session
@@ -231,6 +242,7 @@ fn patch(
         request.options.dry_run = options.dry_run == DryRun::Server;
         request.options.field_validation = options.validation;
         request.options.field_manager = Some(options.field_manager.as_str().into());
+
         match session.call(request) {
             Ok(response) => {
                 let patched = into_object(response)?;
@@ -243,6 +255,7 @@ fn patch(
                 return Ok((printed::value(&patched), "configured"));
             }
             Err(Failure::Suspended) => return Err(Failure::Suspended),
+            // Someone else has written in between: compute the patch again from the new state.
             Err(failure) if failure.is(Reason::Conflict) && attempt < MAX_PATCH_ATTEMPTS => {
                 object = session.get(key)?
             }

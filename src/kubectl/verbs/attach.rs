@@ -32,6 +32,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             return Err(Failure::client(message));
         }
     };
+
     let key = target_pods::parse_key(session, &target)?;
     let object = session.get(&key)?;
     let pods = target_pods::for_object(session, &object, "attach to")?;
@@ -44,6 +45,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             format!("cannot attach a container in a completed pod; current phase is {phase}");
         return Err(Failure::client(message));
     }
+
     let container =
         containers::choose(session, &pod, flags.text("container"), flags.is_true("quiet"))?;
     to_container(session, flags, &pod, &container)
@@ -59,6 +61,7 @@ pub(super) fn to_container(
     let takes_stdin = flags.is_true("stdin");
     let has_terminal = session.workspace().has_terminal && takes_stdin;
     let tty = has_terminal && containers::has_tty(pod, container);
+
     if flags.is_true("tty") && !has_terminal {
         session.err_line("Unable to use a TTY - input is not a terminal or the right kind of file");
     } else if flags.is_true("tty") && !tty && !flags.is_true("quiet") {
@@ -69,6 +72,7 @@ pub(super) fn to_container(
     if !flags.is_true("quiet") {
         session.err_line(RECORDING_NOTICE);
     }
+
     let options = ExecOptions {
         container: Some(container.into()),
         stdin: session.workspace().stdin.clone().filter(|_| takes_stdin),
@@ -82,6 +86,7 @@ pub(super) fn to_container(
         .named(pod.metadata.name());
     let handle = session.send(request.part(Subresource::Attach).body(Body::Attach(options)));
     exec::stream_output(session, handle)?;
+
     if tty && !flags.is_true("quiet") {
         let name = pod.metadata.name();
         let namespace = pod.metadata.namespace();

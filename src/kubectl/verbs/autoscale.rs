@@ -39,6 +39,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
              utilization or '500m' for milliCPU).",
         );
     }
+
     let min = flags.number("min").unwrap_or(-1);
     let max = flags.number("max").unwrap_or(-1);
     if max < 1 {
@@ -51,6 +52,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         );
         return Err(Failure::client(message));
     }
+
     let metrics = metrics(flags)?;
     let found = change::fetch_targets(session, flags, &flags.args)?;
     for item in &found.items {
@@ -62,6 +64,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             );
             return Err(Failure::client(message));
         }
+
         let name = flags.text("name").filter(|name| !name.is_empty()).unwrap_or(&key.name);
         let target = json!({"apiVersion": key.kind.api_version(), "kind": key.kind.name(), "name": &*key.name});
         let mut spec = json!({"scaleTargetRef": target, "maxReplicas": max});
@@ -73,8 +76,10 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         }
         let value = json!({"apiVersion": "autoscaling/v2", "kind": "HorizontalPodAutoscaler",
             "metadata": {"name": name}, "spec": spec});
+
         submit_as(session, flags, Kind::HorizontalPodAutoscaler, value, None, "autoscaled")?;
     }
+
     Failure::aggregate(found.failures.clone())
 }
 

@@ -53,12 +53,14 @@ pub fn send_diff_to(
             two_way(&old, changed, schema).map_err(|error| Failure::client(error.to_string()))?
         }
     };
+
     if patch == json!({}) {
         return Ok(None);
     }
     if dry_run == DryRun::Client {
         return Ok(Some(changed.clone()));
     }
+
     let type_ = if is_custom { PatchType::Merge } else { PatchType::Strategic };
     send_patch_to(session, &object.key(), subresource, type_, patch, dry_run).map(Some)
 }
@@ -121,6 +123,7 @@ pub fn patch_each(
     let format = Format::from_flags(flags)?;
     let dry_run = DryRun::from_flags(flags)?;
     let mut failures = found.failures.clone();
+
     session.each(&found.items, &mut failures, |session, item| {
         let mut value = printed::value(&item.object);
         change(&mut value)?;

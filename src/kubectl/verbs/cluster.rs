@@ -25,6 +25,7 @@ pub fn version(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> 
     let client_only = flags.is_true("client");
     let client = session.defaults().client_version;
     let server = session.defaults().server_version;
+
     if !format.is_human() {
         let info = |version: Version| json!({"major": "1", "minor": version.minor.to_string(), "gitVersion": version.to_string()});
         let mut value =
@@ -35,6 +36,7 @@ pub fn version(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> 
         }
         return output::print(session, &format, Kind::Node, &value);
     }
+
     session.line(&format!("Client Version: {client}"));
     session.line(&format!("Kustomize Version: {KUSTOMIZE_VERSION}"));
     if !client_only {
@@ -62,9 +64,11 @@ pub fn info(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if flags.args.first().is_some_and(|word| word == "dump") {
         return Err(Failure::not_modelled("cluster-info dump"));
     }
+
     let server = session.defaults().server.clone();
     let list =
         session.list(Kind::Service, "kube-system", "kubernetes.io/cluster-service=true", "")?;
+
     session.line(&format!("Kubernetes control plane is running at {server}"));
     for service in &list.items {
         let labels = podlab_model::Meta::label_map(service.meta());

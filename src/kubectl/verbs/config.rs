@@ -32,11 +32,13 @@ pub fn view(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         config.users.iter().filter(|(name, _)| shows_all || **name == config.current().user);
     let users = users
         .map(|(name, user)| json!({"name": name, "user": user_value(user, flags.is_true("raw"))}));
+
     let value = json!({
         "apiVersion": "v1", "kind": "Config", "current-context": config.current,
         "clusters": [{"name": CLUSTER, "cluster": {"certificate-authority-data": "DATA+OMITTED", "server": server}}],
         "contexts": contexts.collect::<Value>(), "users": users.collect::<Value>(),
     });
+
     match flags.text("output").unwrap_or("yaml") {
         "yaml" => session.out(&yaml::write(&value)),
         "json" => session.out(&json_text::pretty(&value)),
@@ -76,6 +78,7 @@ pub fn get_contexts(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fail
     if let Some(other) = flags.args.iter().find(|name| !config.contexts.contains_key(*name)) {
         return Err(Failure::client(format!("context {other} not found")));
     }
+
     let shown = config
         .contexts
         .iter()
@@ -84,6 +87,7 @@ pub fn get_contexts(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fail
         shown.for_each(|(name, _)| session.line(name));
         return Ok(());
     }
+
     let header = (!flags.is_true("no-headers")).then_some([
         "CURRENT",
         "NAME",
@@ -123,10 +127,12 @@ pub fn set_context(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failu
             }
             _ => return Err(unexpected_args("set-context", flags)),
         };
+
         let message = format!(
             "Context {name:?} {}.",
             if config.contexts.contains_key(&name) { "modified" } else { "created" }
         );
+
         let context = config
             .contexts
             .entry(name)
@@ -159,6 +165,7 @@ pub fn set_credentials(session: &mut Session<'_>, flags: &Flags) -> Result<(), F
     };
     let [token, username, password] =
         ["token", "username", "password"].map(|flag| flags.text(flag).map(str::to_owned));
+
     update(session, |config| {
         let user = config.users.entry(name.clone()).or_default();
         match (token.is_some(), username.is_some() || password.is_some()) {

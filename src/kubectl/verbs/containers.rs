@@ -55,6 +55,7 @@ pub fn choose(
             "container {wanted} is not valid for pod {name} out of: {all}"
         )));
     }
+
     if let Some(annotated) = pod
         .metadata
         .annotation(DEFAULT_CONTAINER_ANNOTATION)
@@ -68,6 +69,7 @@ pub fn choose(
             pod.metadata.name()
         ));
     }
+
     let none =
         || Failure::client(format!("pod {} does not have any containers", pod.metadata.name()));
     let first = pod.spec.containers.first().ok_or_else(none)?.name.clone();

@@ -60,6 +60,7 @@ pub fn fetch_nodes(
             Selection::Named(flags.args.iter().map(name).collect(), flags.args.len() == 1)
         }
     };
+
     session.once(|session| {
         let found = resources::fetch(session, flags, selection.clone())?;
         Failure::aggregate(found.failures)?;
@@ -82,6 +83,7 @@ pub fn set_unschedulable(
             node.get::<Node>().is_some_and(|node| node.is_unschedulable()) == is_cordon;
         let mut operation =
             if is_unchanged { format!("already {verb}ed") } else { format!("{verb}ed") };
+
         if !is_unchanged && dry_run != DryRun::Client {
             let wanted = if is_cordon { json!(true) } else { json!(null) };
             let patch = json!({"spec": {"unschedulable": wanted}});
@@ -97,6 +99,7 @@ pub fn set_unschedulable(
                 }
             }
         }
+
         operation.push_str(dry_run.suffix());
         session.line(&format!("node/{name} {operation}"));
         Ok(())

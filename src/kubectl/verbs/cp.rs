@@ -51,6 +51,7 @@ fn parse_file_spec(arg: &str) -> Result<FileSpec, Failure> {
         Some((namespace, pod)) => (Some(namespace.to_owned()), pod),
         None => (None, pod),
     };
+
     if pod.is_empty() || pod.contains('/') || path.is_empty() {
         return Err(invalid());
     }
@@ -114,6 +115,7 @@ impl RemoteContainer {
             .filter(|(name, _)| is_selected(name) && !name.ends_with('/'))
             .map(|(name, text)| (name.clone(), Arc::clone(text)))
             .collect();
+
         if files.is_empty() {
             return Err(Failure::client(format!("{local_path} doesn't exist in local filesystem")));
         }
@@ -124,6 +126,8 @@ impl RemoteContainer {
                 "copying {name}, which is not UTF-8 text,"
             )));
         }
+
+        // Like `cp`, a destination that is a directory receives the source under its own name.
         let (_, dir_test_code) = self.exec(session, &["test", "-d", path], None)?;
         let base = local_path.rsplit('/').next().unwrap_or(local_path);
         let destination = if dir_test_code == 0 {
@@ -134,6 +138,7 @@ impl RemoteContainer {
         let (parent, name) = destination
             .rsplit_once('/')
             .map_or((".", destination.as_str()), |(parent, name)| (parent, name));
+
         let packed = files.iter().map(|(file, text)| {
             let relative = file.strip_prefix(local_path).unwrap_or(file);
             (format!("{name}{relative}"), text.as_bytes())
@@ -144,6 +149,7 @@ impl RemoteContainer {
         let Some(archive) = archive else {
             return Err(Failure::client("a path is too long for an archive"));
         };
+
         let parent = if parent.is_empty() { "/" } else { parent };
         match self.exec(session, &["tar", "-xmf", "-", "-C", parent], Some(archive.into()))? {
             (_, 0) => Ok(()),
@@ -161,6 +167,7 @@ impl RemoteContainer {
         if code != 0 {
             return Err(exit_failure(session, code));
         }
+
         let prefix = path.trim_start_matches('/').trim_end_matches('/');
         let base = prefix.rsplit('/').next().unwrap_or(prefix);
         let local_path = local_path.trim_start_matches("./");
@@ -169,6 +176,7 @@ impl RemoteContainer {
             folder if folder.ends_with('/') => format!("{folder}{base}"),
             other => other.to_owned(),
         };
+
         for (name, bytes) in archive::unpack(&archive) {
             let relative =
                 name.trim_start_matches('/').strip_prefix(prefix).unwrap_or(&name).to_owned();

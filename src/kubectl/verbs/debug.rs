@@ -49,8 +49,10 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let dash = flags.dash.unwrap_or(flags.args.len());
     let (targets, command) = flags.args.split_at(dash);
     validate(flags, targets)?;
+
     let key = target_pods::parse_key(session, &targets[0])?;
     let object = session.get(&key)?;
+
     let debugger = Debugger { flags, command, suffix: name_suffix(session.now()) };
     let (pod, name) = match &object {
         Object::Node(node) => debugger.create_node_pod(session, node.metadata.name())?,
@@ -63,6 +65,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             return Err(Failure::client(message));
         }
     };
+
+    // `-i` implies `--attach`, unless that is given.
     let attaches =
         if flags.has("attach") { flags.is_true("attach") } else { flags.is_true("stdin") };
     if attaches && !name.is_empty() {
@@ -75,6 +79,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 fn validate(flags: &Flags, targets: &[String]) -> Result<(), Failure> {
     let reject = |message: &str| Err(Failure::client(message));
     let copies = !flags.text_or_empty("copy-to").is_empty();
+
     if targets.len() != 1 {
         return reject("NAME or filename is required for debug");
     }
@@ -92,6 +97,7 @@ fn validate(flags: &Flags, targets: &[String]) -> Result<(), Failure> {
     if flags.is_true("tty") && !flags.is_true("stdin") {
         return reject("-i/--stdin is required for containers with -t/--tty=true");
     }
+
     match flags.text_or_empty("profile") {
         "" | "general" | "netadmin" | "sysadmin" => Ok(()),
         other => Err(Failure::not_modelled(&format!("the profile {other} of kubectl debug"))),
@@ -148,6 +154,7 @@ impl Debugger<'_> {
             container[if self.flags.is_true("arguments-only") { "args" } else { "command" }] =
                 json!(self.command);
         }
+
         let mut variables = Vec::new();
         for pair in self.flags.all("env").iter().flat_map(|pairs| pairs.split(',')) {
             let invalid = || Failure::client(format!("{pair} must be formatted as key=value"));
@@ -181,12 +188,14 @@ impl Debugger<'_> {
                  runtime doesn't support this feature."
             ));
         }
+
         let name = self.name(session);
         let mut container = self.container(&name)?;
         container["securityContext"] = self.security_context();
         if !target.is_empty() {
             container["targetContainerName"] = target.into();
         }
+
         let patch = json!({"spec": {"ephemeralContainers": [container]}});
         let request = session
             .request(Verb::Patch, Kind::Pod, pod.metadata.namespace())
@@ -213,6 +222,7 @@ impl Debugger<'_> {
                 fields.remove("nodeName");
             }
         }
+
         self.set_images(&mut spec)?;
         let adds = !self.flags.text_or_empty("image").is_empty();
         // A container of that name is changed, otherwise one is added.
@@ -241,6 +251,7 @@ impl Debugger<'_> {
         if adds && (!self.flags.has("share-processes") || self.flags.is_true("share-processes")) {
             spec["shareProcessNamespace"] = true.into();
         }
+
         let mut meta = json!({"name": copy, "namespace": pod.metadata.namespace()});
         for (field, flag) in [("labels", "keep-labels"), ("annotations", "keep-annotations")] {
             if (!adds || self.flags.is_true(flag)) && !old["metadata"][field].is_null() {
@@ -249,6 +260,8 @@ impl Debugger<'_> {
         }
         let manifest = json!({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec});
         let created = create_pod(session, pod.metadata.namespace(), manifest)?;
+
+        // The original goes only once its copy exists.
         if self.flags.is_true("replace") {
             let options = podlab_apiserver::DeleteOptions {
                 grace_period_seconds: Some(0),
@@ -305,11 +318,13 @@ impl Debugger<'_> {
                 "Creating debugging pod {pod} with container {name} on node {node}."
             ));
         }
+
         let mut container = self.container(name)?;
         container["volumeMounts"] = json!([{"name": "host-root", "mountPath": "/host"}]);
         if matches!(self.flags.text_or_empty("profile"), "netadmin" | "sysadmin") {
             container["securityContext"] = self.security_context();
         }
+
         let namespace = session.namespace();
         let manifest = json!({
             "apiVersion": "v1", "kind": "Pod",
@@ -358,6 +373,7 @@ pub(super) fn attach_when_ready(
             Arrival::Closed(_) => return Err(Failure::client("the watch of the Pod has ended")),
             _ => continue,
         };
+
         for event in events {
             let Some(pod) = event.object.get::<Pod>() else { continue };
             match container_status(pod, name).and_then(|status| status.state.as_ref()) {

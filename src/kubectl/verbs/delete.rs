@@ -40,16 +40,20 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let propagation = propagation(flags)?;
     let dry_run = DryRun::from_flags(flags)?;
     validate(flags)?;
+
     let selection = resources::select(session, flags, &flags.args, false)?;
     let by_selector = matches!(selection, Selection::Kinds(_));
     let (targets, failures) = session.once(|session| targets(session, flags, selection.clone()))?;
+    // An object that a selector found may be gone by the time it is deleted; that is no error.
     let ignores_missing =
         flags.is_true("ignore-not-found") || by_selector && !flags.has("ignore-not-found");
+
     let warns_at = session.once(|_| {
         let cluster_scoped =
             targets.iter().map(|(key, _)| key).find(|key| !key.kind.is_namespaced());
         Ok(cluster_scoped.filter(|_| flags.has("namespace")).cloned())
     })?;
+
     let delete = |session: &mut Session<'_>, (key, source): &(ObjectKey, String)| {
         if warns_at.as_ref() == Some(key) {
             session.warn("deleting cluster-scoped resources, not scoped to the provided namespace");
@@ -74,14 +78,17 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
                 Err(failure) => return Err(failure.with_source("deleting", source)),
             }
         }
+
         session.line(&deleted_line(flags, key, grace, dry_run));
         Ok(Some((key.clone(), uid)))
     };
+
     let deleted: Arc<[_]> = session.once(|session| {
         let mut failures = failures.clone();
         let deleted = session.each(&targets, &mut failures, delete)?;
         Failure::aggregate(failures).map(|()| deleted.into_iter().flatten().collect())
     })?;
+
     if deleted.is_empty() {
         // kubectl prints nothing for named objects that are missing.
         if targets.is_empty() {
@@ -89,6 +96,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         }
         return Ok(());
     }
+
+    // The UID tells a deleted object from a new one of the same name, such as a StatefulSet's Pod.
     if flags.is_true_or_unset("wait") && dry_run == DryRun::None {
         let timeout = flags.duration("timeout").filter(|duration| *duration != SimDuration::ZERO);
         let deadline = session.deadline(timeout);
@@ -147,17 +156,20 @@ fn validate(flags: &Flags) -> Result<(), Failure> {
 fn grace_period(session: &mut Session<'_>, flags: &Flags) -> Result<Option<i64>, Failure> {
     let mut grace = flags.number("grace-period").unwrap_or(-1);
     let is_forced = flags.is_true("force");
+
     if flags.is_true("now") {
         if grace != -1 {
             return Err(Failure::client("--now and --grace-period cannot be specified together"));
         }
         grace = 1;
     }
+
     if grace == 0 && !is_forced {
         // Zero would leave the process running behind; kubectl asks for --force before it does
         // that.
         grace = 1;
     }
+
     if is_forced && grace < 0 {
         grace = 0;
     }
@@ -165,6 +177,7 @@ fn grace_period(session: &mut Session<'_>, flags: &Flags) -> Result<Option<i64>,
         let message = "--force and --grace-period greater than 0 cannot be specified together";
         return Err(Failure::client(message));
     }
+
     if is_forced {
         session.warn(
             "Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource \
@@ -216,6 +229,7 @@ pub fn wait_deleted(
             Err(failure) if failure.is(Reason::NotFound) => return Ok(()),
             Err(failure) => return Err(failure),
         };
+
         let fields = format!("metadata.name={}", key.name);
         let revision = object.revision();
         let watch = session.watch(key.kind, &key.namespace, ["", &fields], Some(revision))?;
@@ -238,6 +252,7 @@ pub fn wait_deleted(
                     return Ok(());
                 }
                 Arrival::Events(_) => {}
+                // The watch has ended: read the object again and start a new one.
                 _ => break,
             }
         }

@@ -29,12 +29,15 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         );
         return Err(Failure::usage("describe", "Required resource not specified."));
     }
+
     let selection = resources::select(session, flags, &flags.args, true)?;
     let single = match &selection {
         Selection::Named(keys, true) => keys.first().cloned(),
         _ => None,
     };
     let mut found = resources::fetch(session, flags, selection)?;
+
+    // A name that is not found is tried as a prefix.
     let mut by_prefix = false;
     if let Some(key) =
         single.filter(|_| found.failures.iter().any(|failure| failure.is(Reason::NotFound)))
@@ -46,6 +49,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             by_prefix = true;
         }
     }
+
     // By default, events are shown only for a single object that was not matched by prefix.
     let is_one = found.items.len() == 1 && !by_prefix;
     let with_events = if flags.has("show-events") { flags.is_true("show-events") } else { is_one };
@@ -57,6 +61,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             (false, _) => format!("\n\n{text}"),
         });
     }
+
     if found.items.is_empty() && found.failures.is_empty() {
         let namespace = session.namespace();
         let all_namespaces =
@@ -110,5 +115,6 @@ pub fn description(
             }
         }
     }
+
     Ok(describe(object, &Related { now: session.now(), objects: &objects, with_events }))
 }

@@ -47,15 +47,18 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if flags.is_true("show-managed-fields") {
         session.show_managed_fields();
     }
+
     let (found, failures) = manifests::read(session, flags)?;
     Failure::aggregate(failures)?;
     let pairs = session.try_each(&found, |session, manifest| {
         let (before, after) = live_and_merged(session, flags, manifest)?;
         Ok((file_name(manifest), before, after))
     })?;
+
     let mut pairs = pairs.to_vec();
     // `diff` walks a directory in name order.
     pairs.sort_by(|one, other| one.0.cmp(&other.0));
+
     let mut differ = false;
     for (name, before, after) in pairs {
         let text = format_diff(&name, before.as_ref(), &after, session.now());
@@ -78,11 +81,13 @@ fn live_and_merged(
             printed::value(object)
         }
     };
+
     let before = match session.get(&key) {
         Ok(object) => Some(to_value(&object)),
         Err(failure) if failure.is(Reason::NotFound) => None,
         Err(failure) => return Err(failure),
     };
+
     let after = if flags.is_true("server-side") {
         to_value(&server_side_apply::server_dry_run(session, flags, manifest)?)
     } else {
@@ -93,6 +98,7 @@ fn live_and_merged(
             flags.text("field-manager"),
         )?
     };
+
     let mut pair = (before, after);
     if manifest.kind == Kind::Secret {
         mask_secret(&mut pair);
@@ -115,6 +121,7 @@ fn format_diff(name: &str, before: Option<&Value>, after: &Value, now: SimTime) 
     if hunks.is_empty() {
         return hunks;
     }
+
     let mtime = |exists: bool| {
         if exists { time::file_time(now) } else { MISSING_FILE_MTIME.to_owned() }
     };
@@ -136,6 +143,7 @@ fn mask_secret((before, after): &mut (Option<Value>, Value)) {
                 *value = if differs { format!("*** ({word})") } else { "***".to_owned() }.into();
             }
         };
+
         if let Some(values) = before.as_mut().and_then(|value| value.get_mut(field)) {
             mask_values(values, &new, "before");
         }

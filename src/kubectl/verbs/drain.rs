@@ -45,6 +45,7 @@ const DAEMON_WARNING: &str = "ignoring DaemonSet-managed Pods";
 
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let nodes = cordon::fetch_nodes(session, flags, "drain")?;
+    // All nodes are cordoned first, so that no Pod moves to one that is drained next.
     cordon::set_unschedulable(session, flags, &nodes, true)?;
     let dry_run = DryRun::from_flags(flags)?;
     let failures = session.try_each(&nodes, |session, node| {
@@ -62,6 +63,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         }
         Ok(failure)
     })?;
+
     let failed = nodes
         .iter()
         .zip(failures.iter())
@@ -71,6 +73,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         session.err_line("There are pending nodes to be drained:");
         remaining.iter().for_each(|name| session.err_line(&format!(" {name}")));
     }
+
     if fatal.is_empty() {
         return Ok(());
     }
@@ -109,10 +112,12 @@ fn drain_node(
         }
         return Ok(());
     }
+
     let Err(failure) = evict_all(session, flags, &pods) else { return Ok(()) };
     if matches!(failure, Failure::Suspended) {
         return Err(failure);
     }
+
     let pending = pods_to_evict(session, flags, node, false)?;
     if !pending.is_empty() {
         let message = aggregate_message(&failure);
@@ -142,6 +147,7 @@ fn pods_to_evict(
     let fields = format!("spec.nodeName={node}");
     let labels = flags.text_or_empty("pod-selector").to_owned();
     let list = session.list(podlab_model::Kind::Pod, "", &labels, &fields)?;
+
     let mut to_evict = Vec::new();
     let mut warned = BTreeMap::new();
     let mut refused = BTreeMap::new();
@@ -161,6 +167,7 @@ fn pods_to_evict(
             to_evict.push((**pod).clone());
         }
     }
+
     let format_groups = |list: &BTreeMap<&str, Vec<String>>| {
         // In the order of the filters.
         let known = [
@@ -176,12 +183,14 @@ fn pods_to_evict(
             .filter_map(|why| list.get(why).map(|pods| format!("{why}: {}", pods.join(", "))));
         message.collect::<Vec<String>>()
     };
+
     Failure::aggregate(
         format_groups(&refused)
             .into_iter()
             .map(|message| Failure::client(format!("cannot delete {message}")))
             .collect(),
     )?;
+
     let warnings = format_groups(&warned);
     if !warnings.is_empty() && print_warnings {
         session.warn(&warnings.join("; "));
@@ -190,6 +199,7 @@ fn pods_to_evict(
 }
 
 fn drain_action(pod: &Pod, flags: &Flags) -> DrainAction {
+    // The API server cannot delete a static Pod; the kubelet would only mirror it again.
     if pod.metadata.annotation(MIRROR_ANNOTATION).is_some() {
         return DrainAction::Skip;
     }
@@ -199,6 +209,7 @@ fn drain_action(pod: &Pod, flags: &Flags) -> DrainAction {
     {
         return DrainAction::Skip;
     }
+    // A finished Pod has nothing left to lose, so no further filter applies.
     if pod.is_terminal() {
         return DrainAction::Evict;
     }
@@ -210,6 +221,7 @@ fn drain_action(pod: &Pod, flags: &Flags) -> DrainAction {
             DrainAction::Error(DAEMON_FATAL)
         };
     }
+
     let has_storage = pod.spec.volumes.iter().flatten().any(|volume| volume.empty_dir.is_some());
     if has_storage && !flags.is_true("delete-emptydir-data") {
         return DrainAction::Error(STORAGE_FATAL);
@@ -242,9 +254,11 @@ fn evict_all(session: &mut Session<'_>, flags: &Flags, pods: &[Pod]) -> Result<(
     if pods.is_empty() {
         return Ok(());
     }
+
     let timeout = flags.duration("timeout").filter(|duration| *duration != SimDuration::ZERO);
     let deadline = session.deadline(timeout);
     let mut is_timed_out = false;
+
     let mut evictions = Vec::new();
     for pod in pods {
         let key =
@@ -257,6 +271,7 @@ fn evict_all(session: &mut Session<'_>, flags: &Flags, pods: &[Pod]) -> Result<(
             handle,
         });
     }
+
     let mut failures = Vec::new();
     while !evictions.is_empty() {
         let handles: Vec<Handle> = evictions
@@ -264,7 +279,10 @@ fn evict_all(session: &mut Session<'_>, flags: &Flags, pods: &[Pod]) -> Result<(
             .map(|eviction| eviction.handle)
             .chain(deadline.filter(|_| !is_timed_out))
             .collect();
+
         let (handle, arrival) = session.next(&handles)?;
+        // The deadline ends the waits for deletion at once. An eviction that is still being refused
+        // fails at its next retry.
         if Some(handle) == deadline {
             is_timed_out = true;
             let waits = |eviction: &Eviction| {
@@ -279,6 +297,7 @@ fn evict_all(session: &mut Session<'_>, flags: &Flags, pods: &[Pod]) -> Result<(
             }
             continue;
         }
+
         let Some(index) = evictions.iter().position(|eviction| eviction.handle == handle) else {
             continue;
         };
@@ -304,6 +323,7 @@ fn evict(session: &mut Session<'_>, flags: &Flags, key: &ObjectKey) -> Handle {
     let options = DeleteOptions { grace_period_seconds, ..DeleteOptions::default() };
     let is_delete = flags.is_true("disable-eviction");
     let verb = if is_delete { Verb::Delete } else { Verb::Create };
+
     let mut request = session.request(verb, key.kind, &key.namespace).named(key.name.clone());
     if !is_delete {
         request = request.part(Subresource::Eviction);
@@ -325,6 +345,7 @@ fn advance(
         (Stage::Evicting, Arrival::Outcome(Err(status))) if status.is(Reason::NotFound) => {
             return Ok(true);
         }
+        // 429 is how the server says that a PodDisruptionBudget forbids the eviction for now.
         (Stage::Evicting, Arrival::Outcome(Err(status))) if status.is(Reason::TooManyRequests) => {
             let message = &status.message;
             session.err_line(&format!(
@@ -349,6 +370,7 @@ fn advance(
             let key = eviction.key.clone();
             (eviction.stage, eviction.handle) = (Stage::Evicting, evict(session, flags, &key));
         }
+        // A Pod with another UID is a replacement of the same name, and counts as gone.
         (Stage::Polling, Arrival::Outcome(Ok(response)))
             if response.object().is_some_and(|object| object.uid() == eviction.uid) =>
         {

@@ -32,6 +32,7 @@ const HEADER: &str = "# Please edit the object below. Lines beginning with a '#'
                       failures.\n#\n";
 
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
+    // A bad `--subresource` must fail before the editor opens.
     change::subresource(flags)?;
     let selection = crate::resources::select(session, flags, &flags.args, true)?;
     let found = crate::resources::fetch(session, flags, selection)?;
@@ -39,6 +40,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if found.items.is_empty() {
         return Err(Failure::client("edit cancelled, no objects found"));
     }
+
     // kubectl opens one file for all of them; here each has its own, one after the other.
     for item in &found.items {
         edit(session, flags, item)?;
@@ -55,6 +57,7 @@ fn edit(session: &mut Session<'_>, flags: &Flags, item: &FetchedObject) -> Resul
         let saved = session.edit(&buffer)?.unwrap_or_else(|| buffer.clone());
         let body: String =
             saved.split_inclusive('\n').filter(|line| !line.starts_with('#')).collect();
+
         if body.trim().is_empty() {
             session.err_line("Edit cancelled, saved file was empty.");
             return Ok(());
@@ -66,6 +69,7 @@ fn edit(session: &mut Session<'_>, flags: &Flags, item: &FetchedObject) -> Resul
             session.err_line("Edit cancelled, no changes made.");
             return Ok(());
         }
+
         let error = match parse(session, &body, &original) {
             Err(error) => format!("# The edited file had a syntax error: {error}\n#\n"),
             Ok(edited) if edited == original => {
@@ -110,6 +114,8 @@ fn edit(session: &mut Session<'_>, flags: &Flags, item: &FetchedObject) -> Resul
                 }
             }
         };
+
+        // The editor opens again with the user's text, and the error as a comment above it.
         is_reopened = true;
         buffer = format!("{HEADER}{error}{body}");
     }

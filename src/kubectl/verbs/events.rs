@@ -30,6 +30,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     {
         return Err(Failure::client("valid --types are Normal or Warning"));
     }
+
     let all_namespaces = flags.is_true("all-namespaces");
     let namespace = if all_namespaces { "".into() } else { session.namespace() };
     let fields = match flags.text("for") {
@@ -43,16 +44,19 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             )
         }
     };
+
     let is_wanted = |event: &Event| {
         types.is_empty()
             || types.iter().any(|given| {
                 event.type_.as_deref().is_some_and(|it| it.eq_ignore_ascii_case(given))
             })
     };
+
     let list = session.list(Kind::Event, &namespace, "", &fields)?;
     let events =
         list.items.iter().filter_map(Object::get::<Event>).filter(|event| is_wanted(event));
     let mut events: Vec<Arc<Event>> = events.cloned().collect();
+
     let is_watch = flags.is_true("watch");
     if events.is_empty() && !is_watch {
         session.err_line(&match all_namespaces {
@@ -61,12 +65,14 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         });
         return Ok(());
     }
+
     events.sort_by_key(|event| last_seen(event));
     if !format.is_human() {
         let values =
             events.iter().map(|event| printed::value(&Object::Event(Arc::clone(event)))).collect();
         return output::print(session, &format, Kind::Event, &printed::list(values));
     }
+
     let now = session.now();
     let mut rows: Vec<Vec<String>> = Vec::new();
     if !flags.is_true("no-headers") {
@@ -79,9 +85,12 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let mut table = TableWriter::new();
     let text = table.rows(&rows);
     session.out(&text);
+
     if !is_watch {
         return Ok(());
     }
+
+    // The watch starts at the list's revision, so that no event is missed or shown twice.
     let handle = session.watch(Kind::Event, &namespace, ["", &fields], Some(list.revision))?;
     let mut table = session.restore_checkpoint().unwrap_or(table);
     loop {

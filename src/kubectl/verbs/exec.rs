@@ -38,6 +38,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if command.is_empty() {
         return Err(Failure::client("you must specify at least one command for the container"));
     }
+
     let key = target_pods::parse_key(session, target)?;
     let object = session.get(&key)?;
     let pods = target_pods::for_object(session, &object, "attach to")?;
@@ -50,12 +51,14 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             format!("cannot exec into a container in a completed pod; current phase is {phase}");
         return Err(Failure::client(message));
     }
+
     let container =
         containers::choose(session, &pod, flags.text("container"), flags.is_true("quiet"))?;
     let has_terminal = flags.is_true("tty") && session.workspace().has_terminal;
     if flags.is_true("tty") && !has_terminal {
         session.err_line("Unable to use a TTY - input is not a terminal or the right kind of file");
     }
+
     let options = ExecOptions {
         container: Some(container.as_str().into()),
         command: command.iter().map(|target| Arc::from(target.as_str())).collect(),

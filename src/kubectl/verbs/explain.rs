@@ -27,12 +27,14 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         [word] => word,
         _ => return Err(Failure::client("We accept only this format: explain RESOURCE\n")),
     };
+
     let (kind, path) = split_kind_and_path(word)?;
     let info = kind.info();
     if !info.group.is_empty() {
         session.line(&format!("GROUP:      {}", info.group));
     }
     session.out(&format!("KIND:       {}\nVERSION:    {}\n\n", info.name, info.version));
+
     let root = schema::of(kind);
     let explainer = Explainer { root: &root, is_recursive: flags.is_true("recursive") };
     let mut text = String::new();
@@ -50,6 +52,7 @@ fn split_kind_and_path(word: &str) -> Result<(Kind, Vec<&str>), Failure> {
     let first = parts.remove(0);
     let unknown = || Failure::Plain(format!("the server doesn't have a resource type {first:?}"));
     let kind = Kind::from_word(first).ok_or_else(unknown)?;
+
     let info = kind.info();
     let group: Vec<&str> = info.group.split('.').filter(|part| !part.is_empty()).collect();
     let versioned: Vec<&str> = std::iter::once(info.version).chain(group.iter().copied()).collect();
@@ -81,6 +84,7 @@ impl<'s> Explainer<'s> {
             self.write(schema, text);
             return true;
         };
+
         if let Some(field) = resolved.get("properties").and_then(|properties| properties.get(first))
         {
             if rest.is_empty() {
@@ -94,6 +98,7 @@ impl<'s> Explainer<'s> {
             }
             return self.walk(field, rest, text);
         }
+
         element_schema(resolved).is_some_and(|inner| self.walk(inner, path, text))
     }
 
@@ -103,6 +108,7 @@ impl<'s> Explainer<'s> {
         let description = if description.is_empty() { "<empty>".to_owned() } else { description };
         let _ =
             writeln!(text, "DESCRIPTION:\n{}", indent(&wrap(&description, DESCRIPTION_WIDTH), 4));
+
         let mut fields = String::new();
         self.write_fields(schema, 1, &mut BTreeSet::new(), &mut fields);
         if !fields.is_empty() {
@@ -133,9 +139,11 @@ impl<'s> Explainer<'s> {
         text: &mut String,
     ) {
         let reference = schema.get("$ref").and_then(Value::as_str);
+        // A type that contains itself would recurse forever.
         if reference.is_some_and(|reference| !seen.insert(reference)) {
             return;
         }
+
         let resolved = self.resolved(schema);
         for (name, field) in
             resolved.get("properties").and_then(Value::as_object).into_iter().flatten()
@@ -145,6 +153,7 @@ impl<'s> Explainer<'s> {
                 self.write_fields(field, level + 1, seen, text);
             }
         }
+
         if let Some(inner) = element_schema(resolved) {
             self.write_fields(inner, level, seen, text);
         }
@@ -172,6 +181,7 @@ impl<'s> Explainer<'s> {
         if !allowed.is_empty() {
             let _ = writeln!(text, "{:depth$}enum: {allowed}", "");
         }
+
         if !self.is_recursive {
             let description =
                 field.get("description").and_then(Value::as_str).unwrap_or("<no description>");

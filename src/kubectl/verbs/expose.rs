@@ -93,6 +93,7 @@ fn build_service(flags: &Flags, item: &FetchedObject) -> Result<Value, Failure> 
         };
         return Err(Failure::client(format!("cannot expose a {kind}")));
     }
+
     let mut value = printed::value(object);
     let selector = match flags.text("selector").filter(|text| !text.is_empty()) {
         Some(text) => parse_labels(text)?,
@@ -102,6 +103,7 @@ fn build_service(flags: &Flags, item: &FetchedObject) -> Result<Value, Failure> 
             ))
         })?,
     };
+
     let declared_ports = ports_of(&mut value, object.kind());
     let cluster_ip = flags.text_or_empty("cluster-ip");
     let numbers: Vec<String> = match flags.text("port").filter(|text| !text.is_empty()) {
@@ -111,6 +113,7 @@ fn build_service(flags: &Flags, item: &FetchedObject) -> Result<Value, Failure> 
     if numbers.is_empty() && cluster_ip != "None" {
         return Err(Failure::client("couldn't find port via --port flag or introspection"));
     }
+
     let mut spec = Map::new();
     let ports = service_ports(flags, &numbers, &declared_ports)?;
     if !ports.is_empty() {
@@ -134,6 +137,7 @@ fn build_service(flags: &Flags, item: &FetchedObject) -> Result<Value, Failure> 
         }
         Some(other) => return Err(Failure::client(format!("unknown session affinity: {other}"))),
     }
+
     let mut meta = json!({"name": flags.text("name").filter(|name| !name.is_empty()).unwrap_or(truncated_name(object))});
     let service_labels = match flags.text("labels").filter(|text| !text.is_empty()) {
         Some(text) => parse_labels(text)?,
@@ -142,6 +146,7 @@ fn build_service(flags: &Flags, item: &FetchedObject) -> Result<Value, Failure> 
     if !service_labels.is_empty() {
         meta["labels"] = json!(service_labels);
     }
+
     let value = json!({"apiVersion": "v1", "kind": "Service", "metadata": meta, "spec": spec});
     match flags.text("overrides").filter(|text| !text.is_empty()) {
         None => Ok(value),
@@ -206,6 +211,7 @@ fn ports_of(value: &mut Value, kind: Kind) -> BTreeMap<i64, Vec<String>> {
                 .push(port["protocol"].as_str().unwrap_or("TCP").to_owned());
         }
     };
+
     if kind == Kind::Service {
         value
             .pointer("/spec/ports")
@@ -215,6 +221,7 @@ fn ports_of(value: &mut Value, kind: Kind) -> BTreeMap<i64, Vec<String>> {
             .for_each(|port| add(port, "port"));
         return ports;
     }
+
     let containers =
         change::pod_spec(value).and_then(|spec| spec.get("containers")).and_then(Value::as_array);
     for container in containers.into_iter().flatten() {
@@ -244,8 +251,10 @@ fn service_ports(
             Some(protocol) => vec![protocol.to_owned()],
             None => declared_ports.get(&number).cloned().unwrap_or_else(|| vec!["TCP".into()]),
         };
+
         for protocol in &protocols {
             let mut port = json!({"port": number, "protocol": protocol, "targetPort": target});
+            // The ports of a Service need names as soon as there are several.
             if protocols.len() > 1 {
                 port["name"] = json!(format!("port-{}-{}", index + 1, protocol.to_lowercase()));
             } else if numbers.len() > 1 {

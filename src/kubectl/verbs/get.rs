@@ -84,6 +84,7 @@ impl TableOptions {
         if self.with_namespace && kind.is_namespaced() {
             row.push(object.namespace().to_owned());
         }
+
         let name_at = row.len();
         let shown = cells(object, now)
             .into_iter()
@@ -93,6 +94,7 @@ impl TableOptions {
         if self.with_kind && columns(kind).first().is_some_and(|column| column.name == "Name") {
             row[name_at] = format!("{}/{}", kind.qualified_singular(), row[name_at]);
         }
+
         let labels = object.label_map();
         row.extend(
             self.label_columns.iter().map(|key| labels.get(key).cloned().unwrap_or_default()),
@@ -107,6 +109,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if let Some(uri) = flags.text("raw") {
         return super::get_raw::run(session, flags, uri);
     }
+
     let is_scale = flags.text("subresource") == Some("scale");
     if !is_scale {
         // The other subresources return the whole object.
@@ -119,9 +122,11 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             "--show-labels option cannot be used with {other} printer"
         )));
     }
+
     if flags.is_true("show-managed-fields") {
         session.show_managed_fields();
     }
+
     let is_watch = flags.is_true("watch") || flags.is_true("watch-only");
     if flags.is_true("output-watch-events") && !is_watch {
         let message = "--output-watch-events option can only be used with --watch or --watch-only";
@@ -136,6 +141,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
                      resource (e.g. kubectl explain pods).";
         return Err(Failure::usage("get", usage));
     }
+
     let selection = resources::select(session, flags, &flags.args, true)?;
     if is_watch && is_scale {
         return Err(Failure::not_modelled("watching --subresource=scale"));
@@ -143,6 +149,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if is_watch {
         return watch(session, flags, &format, selection);
     }
+
     let found = resources::fetch(session, flags, selection)?;
     if is_scale {
         print_scales(session, flags, &format, found)
@@ -174,6 +181,7 @@ fn print_scales(
             output::print(session, format, key.kind, &scale.to_value())?;
         }
     }
+
     if !rows.is_empty() && !flags.is_true("no-headers") {
         rows.insert(0, Scale::COLUMNS.map(str::to_uppercase).into());
     }
@@ -195,6 +203,7 @@ fn print_tables(
         }
         other => other?,
     }
+
     let mut options = TableOptions::from_flags(flags, format);
     let first = found.items.first().map(|item| item.object.kind());
     options.with_kind |=
@@ -202,6 +211,7 @@ fn print_tables(
     let is_namespaced = found.items.iter().all(|item| item.object.kind().is_namespaced())
         && found.kinds.iter().all(|kind| kind.is_namespaced())
         && !flags.is_true("all-namespaces");
+
     let now = session.now();
     for (index, group) in
         found.items.chunk_by(|one, other| one.object.kind() == other.object.kind()).enumerate()
@@ -216,6 +226,7 @@ fn print_tables(
         rows.extend(group.iter().map(|item| options.row(&item.object, now)));
         session.out(&TableWriter::new().rows(&rows));
     }
+
     if found.items.is_empty() && found.failures.is_empty() && !flags.is_true("ignore-not-found") {
         let namespace = session.namespace();
         session.err(&if is_namespaced {
@@ -238,6 +249,7 @@ fn print_objects(
     if found.is_single && found.items.is_empty() {
         return Failure::aggregate(found.failures);
     }
+
     let mut values: Vec<Value> =
         found.items.iter().map(|item| value_of(flags, &item.object)).collect();
     let kind = found.items.first().map_or(Kind::Pod, |item| item.object.kind());
@@ -283,6 +295,7 @@ fn watch(
     if !is_single_kind {
         return Err(Failure::client("you may only specify a single resource type"));
     }
+
     let found = resources::fetch(session, flags, selection)?;
     Failure::aggregate(found.failures.clone())?;
     let single = found.items.first().filter(|_| found.is_single).map(|item| item.object.clone());
@@ -291,6 +304,7 @@ fn watch(
         (None, Some(kind)) => *kind,
         (None, None) => return Ok(()),
     };
+
     let mut printer = WatchPrinter {
         options: TableOptions::from_flags(flags, format),
         table: TableWriter::new(),
@@ -301,6 +315,8 @@ fn watch(
             printer.print(session, flags, format, "ADDED", &item.object)?;
         }
     }
+
+    // The watch starts at the revision that was read, so that no change is missed or shown twice.
     let (namespace, fields, revision) = match &single {
         Some(object) => (
             object.namespace().into(),
@@ -314,6 +330,7 @@ fn watch(
     };
     let labels = flags.text_or_empty("selector");
     let handle = session.watch(kind, &namespace, [labels, &fields], Some(revision))?;
+
     let mut printer = session.restore_checkpoint().unwrap_or(printer);
     loop {
         let (_, arrival) = session.next(&[handle])?;
@@ -373,12 +390,14 @@ impl WatchPrinter {
                 }
             };
         }
+
         let mut rows = Vec::new();
         if !self.has_header {
             self.has_header = true;
             rows.push(self.options.headers(object.kind()));
         }
         rows.push(self.options.row(object, session.now()));
+
         if with_events {
             let is_header = rows.len() == 2;
             for (index, row) in rows.iter_mut().enumerate() {
@@ -388,6 +407,7 @@ impl WatchPrinter {
                 );
             }
         }
+
         let text = self.table.rows(&rows);
         session.out(&text);
         Ok(())

@@ -27,6 +27,7 @@ pub(super) fn run(session: &mut Session<'_>, flags: &Flags, uri: &str) -> Result
             "--raw must be a valid URL path: parse {uri:?}: invalid URI for request"
         )));
     }
+
     let (path, query) = uri.split_once('?').unwrap_or((uri, ""));
     let body = match path::parse(path).filter(|target| target.subresource != "proxy") {
         Some(target) => resource(session, target, Query::parse(Some(query)))?,
@@ -59,6 +60,7 @@ fn resource(
         None => session.custom_kinds()?.into_iter().find(is_meant).ok_or_else(not_found)?,
     };
     let subresource = path::subresource(&target.subresource).ok_or_else(not_found)?;
+
     let route = Route {
         credentials: session.credentials(),
         target,
@@ -69,6 +71,7 @@ fn resource(
     if verb == Verb::Watch || subresource.is_stream() {
         return Err(Failure::not_modelled("a watch or stream with --raw"));
     }
+
     let (accept, rendering) =
         route.negotiate(kind, subresource, "application/json").map_err(Failure::Server)?;
     let response = session

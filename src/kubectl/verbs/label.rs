@@ -72,6 +72,7 @@ fn run(session: &mut Session<'_>, flags: &Flags, map: MetadataMap) -> Result<(),
     if flags.is_true("local") {
         return Err(Failure::not_modelled("--local"));
     }
+
     let (resources, pairs) = change::split_resources_and_pairs(&flags.args, map.singular())?;
     let (set, removed) = parse_pairs(pairs, map)?;
     if resources.is_empty() && !manifests::has_file_flags(flags) {
@@ -80,6 +81,7 @@ fn run(session: &mut Session<'_>, flags: &Flags, map: MetadataMap) -> Result<(),
     if set.is_empty() && removed.is_empty() && !flags.is_true("list") {
         return Err(Failure::client(format!("at least one {} update is required", map.singular())));
     }
+
     let found = change::fetch_targets(session, flags, resources)?;
     let mut failures = found.failures.clone();
     session.each(&found.items, &mut failures, |session, item| {
@@ -115,6 +117,7 @@ fn parse_pairs(pairs: &[String], map: MetadataMap) -> Result<Pairs, Failure> {
             removed.push(key.to_owned());
         }
     }
+
     if removed.iter().any(|key| set.contains_key(key)) {
         let message = format!(
             "can not both modify and remove the following {}(s) in the same command",
@@ -140,6 +143,7 @@ fn update_object(
 ) -> Result<(), Failure> {
     let format = Format::from_flags(flags)?;
     let dry_run = DryRun::from_flags(flags)?;
+
     let meta = item.object.meta();
     let existing = if map == MetadataMap::Labels { &meta.labels } else { &meta.annotations }
         .clone()
@@ -147,6 +151,7 @@ fn update_object(
     if !flags.is_true("overwrite") {
         validate_no_overwrites(map, set, &existing)?;
     }
+
     let mut patch = Map::new();
     let added = set.iter().filter(|(key, value)| existing.get(*key) != Some(value)).count();
     patch.extend(
@@ -163,6 +168,7 @@ fn update_object(
             session.line(&format!("label {key:?} not found."));
         }
     }
+
     let operation = match (map, added > 0, removed_count > 0) {
         (MetadataMap::Annotations, ..) => "annotated",
         (_, true, true) => "modified",
@@ -173,6 +179,7 @@ fn update_object(
         (_, false, false) if existing.is_empty() && !removed.is_empty() => "labeled",
         (_, false, false) => "not labeled",
     };
+
     let mut value = printed::value(&item.object);
     let revision = flags.text("resource-version").filter(|revision| !revision.is_empty());
     if !patch.is_empty() || revision.is_some() {
@@ -186,6 +193,7 @@ fn update_object(
             _ => change::send_patch(session, &item.object.key(), PatchType::Merge, patch, dry_run)?,
         };
     }
+
     output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)
 }
 
@@ -207,6 +215,7 @@ fn validate_no_overwrites(
     if clashes.is_empty() {
         return Ok(());
     }
+
     let describe_clash =
         |(key, old): &(String, String)| format!("'{key}' already has a value ({old})");
     Err(match map {

@@ -24,6 +24,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         );
         return Err(Failure::usage("apply view-last-applied", &message));
     }
+
     let found = change::fetch_targets(session, flags, &flags.args)?;
     for item in &found.items {
         let applied = item.object.annotation(LAST_APPLIED);

@@ -50,6 +50,7 @@ struct LogSource {
 
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     validate(flags)?;
+
     let pods = select_pods(session, flags)?;
     let container = flags.text("container").or_else(|| flags.args.get(1).map(String::as_str));
     let mut sources = Vec::new();
@@ -63,6 +64,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             sources.push(LogSource { pod, container });
         }
     }
+
     if flags.is_true("follow") {
         let allowed = flags.number("max-log-requests").unwrap_or(FOLLOW_MAX);
         let count = i64::try_from(sources.len()).unwrap_or(i64::MAX);
@@ -74,6 +76,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         }
         return stream_logs(session, flags, &sources);
     }
+
     for source in sources {
         stream_logs(session, flags, std::slice::from_ref(&source))?;
     }
@@ -96,6 +99,7 @@ fn validate(flags: &Flags) -> Result<(), Failure> {
             "parsing time {text:?} as \"2006-01-02T15:04:05Z07:00\": cannot parse {text:?} as \"2006\""
         )));
     }
+
     match flags.args.len() {
         0 if !flags.has("selector") => return Err(Failure::usage("logs", USAGE)),
         1 if flags.has("selector") => {
@@ -107,6 +111,7 @@ fn validate(flags: &Flags) -> Result<(), Failure> {
         }
         _ => {}
     }
+
     if let Some(name) = flags.text("container").filter(|_| flags.is_true("all-containers")) {
         let message =
             format!("--all-containers=true should not be specified with container name {name}");
@@ -127,6 +132,7 @@ fn select_pods(session: &mut Session<'_>, flags: &Flags) -> Result<Vec<Arc<Pod>>
         }
         return Ok(list.items.iter().filter_map(Object::get::<Pod>).cloned().collect());
     };
+
     let key = target_pods::parse_key(session, target)?;
     let object = session.get(&key).map_err(|failure| match failure {
         failure if failure.is(Reason::NotFound) => Failure::client(format!(
@@ -136,10 +142,12 @@ fn select_pods(session: &mut Session<'_>, flags: &Flags) -> Result<Vec<Arc<Pod>>
         )),
         failure => failure,
     })?;
+
     let pods = target_pods::for_object(session, &object, "get the logs from")?;
     if flags.is_true("all-pods") || pods.len() == 1 {
         return Ok(pods);
     }
+
     let count = pods.len();
     let best = target_pods::best(pods);
     if let Some(best) = &best {
@@ -154,6 +162,7 @@ fn request(session: &Session<'_>, flags: &Flags, source: &LogSource) -> Request 
         Some(lines) => usize::try_from(lines).ok(),
         None => flags.has("selector").then_some(SELECTOR_TAIL),
     };
+
     let options = LogOptions {
         container: Some(source.container.as_str().into()),
         previous: flags.is_true("previous"),
@@ -164,6 +173,7 @@ fn request(session: &Session<'_>, flags: &Flags, source: &LogSource) -> Request 
         since_time: flags.text("since-time").map(Arc::from),
         limit_bytes: flags.number("limit-bytes").and_then(|bytes| usize::try_from(bytes).ok()),
     };
+
     let namespace = source.pod.metadata.namespace();
     let name = source.pod.metadata.name();
     session
@@ -191,6 +201,7 @@ fn stream_logs(
         };
         open.insert(handle, (prefix, String::new()));
     }
+
     let mut open = session.restore_checkpoint().unwrap_or(open);
     while !open.is_empty() {
         let handles: Vec<Handle> = open.keys().copied().collect();
@@ -210,6 +221,7 @@ fn stream_logs(
             Arrival::Chunk(chunk) => print_chunk(session, &mut open, handle, chunk),
             _ => true,
         };
+
         if is_finished {
             // Flush a last line that has no newline.
             if let Some((prefix, rest)) = open.remove(&handle).filter(|(_, rest)| !rest.is_empty())
@@ -230,6 +242,7 @@ fn print_chunk(
     chunk: &StreamChunk,
 ) -> bool {
     if let Some((prefix, rest)) = open.get_mut(&handle) {
+        // A chunk may end inside a line, whose rest is held back so that each line gets one prefix.
         rest.push_str(&chunk.stdout_text());
         let whole = rest.rfind('\n').map_or(0, |at| at + 1);
         let lines: String =

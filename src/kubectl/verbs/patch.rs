@@ -35,6 +35,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if flags.has("local") {
         return Err(Failure::not_modelled("patch --local"));
     }
+
     let subresource = change::subresource(flags)?;
     let type_ = match flags.text("type").unwrap_or("strategic") {
         "json" => PatchType::Json,
@@ -45,13 +46,16 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             return Err(Failure::client(message));
         }
     };
+
     let text = patch_text(session, flags)?;
     let patch = manifests::first_document(session, "patch", &text)
         .map_err(|error| parse_error(&text, &error.message))?;
+
     let found = change::fetch_targets(session, flags, &flags.args)?;
     if found.items.is_empty() && found.failures.is_empty() && manifests::has_file_flags(flags) {
         return Err(Failure::client("no objects passed to patch"));
     }
+
     let format = Format::from_flags(flags)?;
     let dry_run = DryRun::from_flags(flags)?;
     let mut failures = found.failures.clone();
@@ -67,6 +71,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
                 dry_run,
             )?,
         };
+
         let operation =
             if value == printed::value(&item.object) { "patched (no change)" } else { "patched" };
         output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)

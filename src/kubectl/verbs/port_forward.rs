@@ -26,6 +26,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             "TYPE/NAME and list of ports are required for port-forward",
         ));
     };
+
     let key = target_pods::parse_key(session, arg)?;
     let object = session.get(&key)?;
     let pods = target_pods::for_object(session, &object, "port-forward")?;
@@ -39,6 +40,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         );
         return Err(Failure::client(message));
     }
+
     let remote = port.rsplit(':').next().unwrap_or_default();
     let remote = target_port(&object, remote);
     Err(Failure::client(format!(

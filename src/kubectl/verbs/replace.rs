@@ -36,6 +36,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             return Err(Failure::not_modelled(&format!("replace --{unsupported}")));
         }
     }
+
     let (manifests, mut failures) = manifests::read(session, flags)?;
     session.each(&manifests, &mut failures, |session, manifest| {
         replace(session, flags, manifest)
@@ -49,11 +50,14 @@ fn replace(session: &mut Session<'_>, flags: &Flags, manifest: &Manifest) -> Res
     let dry_run = DryRun::from_flags(flags)?;
     let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
     let live = session.get(&key)?;
+
     let has_config = live.annotation(super::apply::LAST_APPLIED).is_some();
     let mut value = manifest.value.clone();
     if flags.is_true("save-config") || has_config {
         value = with_last_applied(&value);
     }
+
+    // An update needs a resourceVersion; without one in the file, it overwrites whatever is there.
     let has_revision = value
         .pointer("/metadata/resourceVersion")
         .and_then(Value::as_str)
@@ -61,6 +65,7 @@ fn replace(session: &mut Session<'_>, flags: &Flags, manifest: &Manifest) -> Res
     if !has_revision {
         value["metadata"]["resourceVersion"] = json!(live.meta().resource_version);
     }
+
     if dry_run != DryRun::Client {
         let mut request =
             session.request(Verb::Update, key.kind, &key.namespace).named(key.name.clone());

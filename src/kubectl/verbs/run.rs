@@ -68,6 +68,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             "-i/--stdin is required for containers with -t/--tty=true",
         ));
     }
+
     let attaches =
         if flags.has("attach") { flags.is_true("attach") } else { flags.is_true("stdin") };
     if flags.is_true("rm") && !attaches {
@@ -77,10 +78,12 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         let message = "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)";
         return Err(Failure::usage("run", message));
     }
+
     let mut pod = build_pod(flags, name, image)?;
     if let Some(text) = flags.text("overrides").filter(|text| !text.is_empty()) {
         pod = apply_overrides(&pod, text, flags.text("override-type").unwrap_or("merge"))?;
     }
+
     if attaches {
         return run_attached(session, flags, pod);
     }
@@ -94,6 +97,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         });
         create::submit(session, flags, Kind::Service, service, None)?;
     }
+
     output::print_changed(
         session,
         &Format::from_flags(flags)?,
@@ -114,9 +118,12 @@ fn run_attached(session: &mut Session<'_>, flags: &Flags, pod: Value) -> Result<
     if outcome.is_ok() && ends && !flags.is_true("leave-stdin-open") {
         outcome = wait_for_exit(session, &key);
     }
+
+    // With `--rm`, the Pod is deleted even if its command has failed.
     if matches!(outcome, Err(Failure::Suspended)) || !flags.is_true("rm") {
         return outcome;
     }
+
     let request = session.request(Verb::Delete, Kind::Pod, &namespace).named(key.name.clone());
     session.call(request.body(Body::Delete(DeleteOptions::default())))?;
     if !flags.is_true("quiet") {
@@ -136,12 +143,14 @@ fn wait_for_exit(session: &mut Session<'_>, key: &ObjectKey) -> Result<(), Failu
     loop {
         let (_, arrival) = session.next(&[watch])?;
         let Arrival::Events(events) = &*arrival else { return Ok(()) };
+
         let Some(pod) = events.iter().rev().find_map(|event| event.object.get::<Pod>()) else {
             continue;
         };
         if !pod.is_terminal() {
             continue;
         }
+
         let statuses = pod.status.container_statuses.iter().flatten();
         let terminated = statuses
             .filter_map(|status| status.state.as_ref()?.terminated.as_ref())
@@ -169,6 +178,7 @@ fn build_pod(flags: &Flags, name: &str, image: &str) -> Result<Value, Failure> {
     if let Some(port) = flags.text("port").filter(|port| !port.is_empty()) {
         container["ports"] = json!([{"containerPort": parse_int(port)?}]);
     }
+
     let mut variables = Vec::new();
     for pair in flags.all("env") {
         let invalid = || Failure::client(format!("invalid env: {pair}"));
@@ -179,6 +189,7 @@ fn build_pod(flags: &Flags, name: &str, image: &str) -> Result<Value, Failure> {
     if !variables.is_empty() {
         container["env"] = json!(variables);
     }
+
     match flags.text("image-pull-policy") {
         None | Some("") => {}
         Some(policy @ ("Always" | "IfNotPresent" | "Never")) => {
@@ -191,6 +202,7 @@ fn build_pod(flags: &Flags, name: &str, image: &str) -> Result<Value, Failure> {
     if flags.is_true("privileged") {
         container["securityContext"] = json!({"privileged": true});
     }
+
     let restart = match flags.text("restart") {
         None | Some("") => "Always",
         Some(policy @ ("Always" | "OnFailure" | "Never")) => policy,
@@ -198,6 +210,7 @@ fn build_pod(flags: &Flags, name: &str, image: &str) -> Result<Value, Failure> {
             return Err(Failure::usage("run", &format!("invalid restart policy: {other}")));
         }
     };
+
     let mut meta =
         json!({"name": name, "labels": parse_pairs(flags.text_or_empty("labels"), "label")?});
     if !flags.has("labels") {
@@ -207,6 +220,7 @@ fn build_pod(flags: &Flags, name: &str, image: &str) -> Result<Value, Failure> {
     if annotations != json!({}) {
         meta["annotations"] = annotations;
     }
+
     Ok(json!({
         "apiVersion": "v1", "kind": "Pod", "metadata": meta,
         "spec": {"containers": [container], "dnsPolicy": "ClusterFirst", "restartPolicy": restart},
@@ -251,6 +265,7 @@ fn is_image_reference(image: &str) -> bool {
         Some(at) => (&name[..slash + at], Some(&name[slash + at + 1..])),
         None => (name, None),
     };
+
     let is_component = |component: &str| {
         let is_allowed = |byte: u8| {
             byte.is_ascii_lowercase()
@@ -266,12 +281,14 @@ fn is_image_reference(image: &str) -> bool {
         }) && ends(component.as_bytes().first())
             && ends(component.as_bytes().last())
     };
+
     let is_tag = |tag: &str| {
         !tag.is_empty()
             && tag
                 .bytes()
                 .all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'-'))
     };
+
     path.split('/').all(is_component)
         && tag.is_none_or(is_tag)
         && digest.is_none_or(|digest| digest.contains(':'))

@@ -47,6 +47,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             "The --current-replicas must specify an integer of -1 or greater",
         ));
     }
+
     let found = change::fetch_targets(session, flags, &flags.args)?;
     if found.items.is_empty() {
         let why: Vec<String> = found.failures.iter().map(Failure::message).collect();
@@ -54,6 +55,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             format!("no objects passed to scale {}", why.join(", ")).trim_end(),
         ));
     }
+
     session.try_each(&found.items, |session, item| {
         scale_object(session, flags, item, replicas, current)
     })?;
@@ -69,6 +71,7 @@ fn scale_object(
 ) -> Result<(), Failure> {
     let format = Format::from_flags(flags)?;
     let dry_run = DryRun::from_flags(flags)?;
+
     let key = item.object.key();
     if !key.kind.info().subresources.contains(&"scale") {
         let message = "the server could not find the requested resource";
@@ -82,6 +85,7 @@ fn scale_object(
             )));
         }
     }
+
     if dry_run != DryRun::Client {
         let request = |session: &Session<'_>, verb| {
             session
@@ -99,10 +103,12 @@ fn scale_object(
                 return Err(Failure::client(message));
             }
         }
+
         let mut write = request(session, Verb::Update).body(Body::Scale(replicas));
         write.options.dry_run = dry_run == DryRun::Server;
         session.call(write)?;
     }
+
     let mut value = printed::value(&item.object);
     value["spec"]["replicas"] = json!(replicas);
     output::print_changed(session, &format, key.kind, &value, "scaled", dry_run)

@@ -66,6 +66,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         manager: flags.text("field-manager").unwrap_or(DEFAULT_MANAGER).to_owned(),
         force: flags.is_true("force-conflicts"),
     };
+
     let (manifests, mut failures) = manifests::read(session, flags)?;
     if manifests.is_empty() && failures.is_empty() {
         return Err(Failure::client("no objects passed to apply"));
@@ -112,6 +113,7 @@ fn apply_one(
             .unwrap_or_default();
         return Err(Failure::client(format!("from {prefix}: cannot use generate name with apply")));
     }
+
     let mut object = send(session, options, manifest)?;
     if object.is_terminating() {
         let name = format!("{}/{}", manifest.kind.plural(), manifest.name);
@@ -119,10 +121,12 @@ fn apply_one(
             "Detected changes to resource {name} which is currently being deleted."
         ));
     }
+
     if options.dry_run == DryRun::None && migrate_ownership(session, options, manifest, &object)? {
         // Apply again to remove fields that client-side apply had set and the manifest omits.
         object = send(session, options, manifest)?;
     }
+
     if options.format.is_human() || matches!(options.format, Format::Name) {
         let value = printed::value(&object);
         output::print_changed(
@@ -167,7 +171,9 @@ fn send(
     request.options.force = options.force;
     request.options.dry_run = options.dry_run == DryRun::Server;
     request.options.field_validation = options.validation;
+    // The migration from client-side apply reads the owners from the response.
     request.options.managed_fields = true;
+
     match session.call(request) {
         Ok(response) => into_object(response),
         Err(failure) if failure.is(Reason::Conflict) => {
@@ -192,6 +198,7 @@ fn migrate_ownership(
         let Some(upgraded) = upgrade_managed_fields(entries, &options.manager) else {
             return Ok(false);
         };
+
         let operations = json!([
             {"op": "replace", "path": "/metadata/managedFields", "value": upgraded},
             {"op": "replace", "path": "/metadata/resourceVersion", "value": value["metadata"]["resourceVersion"]},
@@ -201,6 +208,7 @@ fn migrate_ownership(
             .named(manifest.name.as_str());
         request.body = Body::Patch(PatchType::Json, operations);
         request.options.field_manager = Some(options.manager.as_str().into());
+
         match session.call(request) {
             Ok(_) => return Ok(true),
             Err(Failure::Suspended) => return Err(Failure::Suspended),
@@ -237,6 +245,7 @@ fn upgrade_managed_fields(entries: &[Value], manager: &str) -> Option<Vec<Value>
     let is_own_apply = |entry: &Value| {
         entry["operation"] == "Apply" && entry["manager"] == manager && is_main(entry)
     };
+
     let client_side: Vec<&Value> = entries.iter().filter(|entry| is_client_side(entry)).collect();
     let first = client_side.first()?;
     let mut merged = entries.iter().find(|entry| is_own_apply(entry)).map_or_else(
@@ -250,6 +259,7 @@ fn upgrade_managed_fields(entries: &[Value], manager: &str) -> Option<Vec<Value>
     );
     let all = client_side.iter().fold(set(&merged), |all, entry| all.union(&set(entry)));
     merged["fieldsV1"] = all.to_value();
+
     let others =
         entries.iter().filter(|entry| !is_client_side(entry) && !is_own_apply(entry)).cloned();
     Some(std::iter::once(merged).chain(others).collect())

@@ -27,6 +27,7 @@ pub fn by_path<T>(
 ) -> Result<(), Failure> {
     let to_failure = |error: &dyn std::fmt::Display| Failure::client(error.to_string());
     let template = Template::parse(&relaxed_json_path(path)).map_err(|error| to_failure(&error))?;
+
     let mut keyed = Vec::new();
     for item in items.drain(..) {
         let found = template.find(&value_of(&item)).map_err(|error| to_failure(&error))?;
@@ -38,6 +39,7 @@ pub fn by_path<T>(
             relaxed_json_path(path)
         )));
     }
+
     if keyed.len() <= INSERTION_SORT_MAX {
         for end in 1..keyed.len() {
             let mut index = end;
@@ -52,6 +54,7 @@ pub fn by_path<T>(
             (one, other) => one.is_some().cmp(&other.is_some()),
         });
     }
+
     items.extend(keyed.into_iter().map(|(_, item)| item));
     Ok(())
 }
@@ -97,11 +100,13 @@ fn compare_natural(one: &str, other: &str) -> Ordering {
         };
         let left = digits(one);
         let right = digits(other);
+
         if left > 0 && right > 0 {
             let number =
                 |text: &str, length: usize| text[..length].trim_start_matches('0').to_owned();
             let first = number(one, left);
             let second = number(other, right);
+            // Without leading zeros, the longer number is the larger; this cannot overflow.
             let ordering = first.len().cmp(&second.len()).then_with(|| first.cmp(&second));
             if ordering != Ordering::Equal {
                 return ordering;
@@ -109,6 +114,7 @@ fn compare_natural(one: &str, other: &str) -> Ordering {
             (one, other) = (&one[left..], &other[right..]);
             continue;
         }
+
         match (one.chars().next(), other.chars().next()) {
             (Some(first), Some(second)) if first == second => {
                 (one, other) = (&one[first.len_utf8()..], &other[second.len_utf8()..]);

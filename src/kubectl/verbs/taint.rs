@@ -41,6 +41,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if specs.is_empty() {
         return Err(Failure::client("at least one taint update is required"));
     }
+
     let (added, removed) =
         parse_taints(specs).map_err(|failure| Failure::usage("taint", &failure.message()))?;
     if resources::builtin_kind(type_)? != Kind::Node {
@@ -50,6 +51,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         );
         return Err(Failure::client(message));
     }
+
     let selects_many = flags.is_true("all") || flags.has("selector");
     if names.is_empty() && !selects_many {
         return Err(Failure::client(
@@ -64,6 +66,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             false,
         )
     };
+
     let found = resources::fetch_once(session, flags, &selection)?;
     let mut failures = found.failures.clone();
     let format = Format::from_flags(flags)?;
@@ -99,9 +102,11 @@ fn update_taints(
             known.join(",")
         )));
     }
+
     let mut taints = added.to_vec();
     taints.extend(old.iter().filter(|old| !added.iter().any(|new| same(new, old))).cloned());
     let has_added = old.len() != taints.len();
+
     let mut has_removed = false;
     let mut missing = Vec::new();
     for to_remove in removed {
@@ -121,10 +126,12 @@ fn update_taints(
         }
     }
     Failure::aggregate(missing)?;
+
     value["spec"]["taints"] = json!(taints);
     if taints.is_empty() {
         value["spec"].as_object_mut().map(|spec| spec.remove("taints"));
     }
+
     Ok(match (has_added, has_removed) {
         _ if flags.is_true("overwrite") => "modified",
         (true, true) => "modified",
@@ -140,6 +147,7 @@ fn parse_taints(specs: &[String]) -> Result<(Vec<Taint>, Vec<Taint>), Failure> {
             removed.push(parse_taint(spec)?);
             continue;
         }
+
         let taint = parse_taint(spec)?;
         if taint.effect.is_empty() {
             return Err(Failure::client(format!("invalid taint spec: {spec}")));
@@ -169,6 +177,7 @@ fn parse_taint(spec: &str) -> Result<Taint, Failure> {
             }
         });
     }
+
     // Without an effect, all of it is the key.
     let (key, value) = pair.split_once('=').filter(|_| spec.contains(':')).unwrap_or((pair, ""));
     let mut errors = names::label_key(key);
@@ -176,6 +185,7 @@ fn parse_taint(spec: &str) -> Result<Taint, Failure> {
     if !errors.is_empty() {
         return Err(invalid(&format!(", {}", errors.join("; "))));
     }
+
     let value = (!value.is_empty()).then(|| value.to_owned());
     Ok(Taint { key: key.to_owned(), effect: effect.to_owned(), value, time_added: None })
 }

@@ -61,10 +61,12 @@ pub fn for_object(
         }
         _ => None,
     };
+
     let Some(selector) = selector else {
         let kind = object.kind().name();
         return Err(Failure::client(format!("cannot {action} {kind}: no Pods are selected by it")));
     };
+
     let list = session.list(Kind::Pod, object.namespace(), &selector.to_string(), "")?;
     let pods: Vec<Arc<Pod>> = list.items.iter().filter_map(Object::get::<Pod>).cloned().collect();
     if pods.is_empty() {
@@ -86,6 +88,7 @@ pub fn best(mut pods: Vec<Arc<Pod>>) -> Option<Arc<Pod>> {
         "Pending" => 0,
         _ => 1,
     };
+
     pods.sort_by_key(|pod| {
         let rank = (!pod.node_name().is_empty(), phase(pod), pod.is_ready());
         (

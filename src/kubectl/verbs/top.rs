@@ -51,6 +51,7 @@ pub fn nodes(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if measured.is_empty() {
         return Err(Failure::client("metrics not available yet"));
     }
+
     let objects = match flags.args.first() {
         Some(name) => vec![session.get(&ObjectKey::new(Kind::Node, "", name.as_str()))?],
         None => session.list(Kind::Node, "", flags.text_or_empty("selector"), "")?.items,
@@ -65,12 +66,14 @@ pub fn nodes(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         };
         capacities.insert(node.metadata.name().to_owned(), capacity.unwrap_or_default());
     }
+
     sort(
         &mut measured,
         flags,
         |node| (String::new(), node.metadata.name().to_owned()),
         |node| node.usage,
     );
+
     let mut text = String::new();
     if !flags.is_true("no-headers") {
         text += "NAME\tCPU(cores)\tCPU(%)\tMEMORY(bytes)\tMEMORY(%)\t\n";
@@ -88,9 +91,12 @@ pub fn nodes(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         let memory_percent = share("memory", node.usage.memory);
         text += &format!("{name}\t{cpu}\t{cpu_percent}{memory}\t{memory_percent}\n");
     }
+
+    // What is left are nodes that have no metrics.
     for name in capacities.keys() {
         text += &format!("{name}\t{UNKNOWN}\t{UNKNOWN}\t{UNKNOWN}\t{UNKNOWN}\t\n");
     }
+
     session.out(&align(&text, Spacing::TABLE));
     Ok(())
 }
@@ -105,11 +111,13 @@ pub fn pods(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if measured.is_empty() {
         return report_no_metrics(session, flags);
     }
+
     let sort_key = |pod: &PodMetrics| {
         let namespace = if all_namespaces { pod.metadata.namespace() } else { "" };
         (namespace.to_owned(), pod.metadata.name().to_owned())
     };
     sort(&mut measured, flags, sort_key, PodMetrics::total);
+
     let by_container = flags.is_true("containers");
     let mut text = String::new();
     if !flags.is_true("no-headers") {
@@ -117,6 +125,7 @@ pub fn pods(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         let pod = if by_container { "POD\t" } else { "" };
         text += &format!("{namespace}{pod}NAME\tCPU(cores)\tMEMORY(bytes)\t\n");
     }
+
     for pod in &measured {
         let mut prefix =
             if all_namespaces { format!("{}\t", pod.metadata.namespace()) } else { String::new() };
@@ -136,6 +145,7 @@ pub fn pods(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             .iter()
             .for_each(|(name, usage)| text += &line(&format!("{prefix}{name}\t"), **usage));
     }
+
     if flags.is_true("sum") {
         let empty = "\t".repeat(1 + usize::from(all_namespaces) + usize::from(by_container));
         let zero = Usage { cpu: Quantity::ZERO, memory: Quantity::from_bytes(0) };
@@ -146,6 +156,7 @@ pub fn pods(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         text += &format!("{empty}________\t________\t\n");
         text += &line(&empty, measured.iter().map(PodMetrics::total).fold(zero, add));
     }
+
     session.out(&align(&text, Spacing::TABLE));
     Ok(())
 }
@@ -192,6 +203,7 @@ fn report_no_metrics(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fai
     let labels = flags.text_or_empty("selector");
     let fields = flags.text_or_empty("field-selector");
     let found = session.list(Kind::Pod, &namespace, labels, fields)?.items;
+
     for pod in &found {
         let created = podlab_model::Meta::creation_time(pod);
         let age = created.map(|at| session.now().since(time::sim_time(at.0))).unwrap_or_default();
@@ -202,6 +214,7 @@ fn report_no_metrics(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fai
             )));
         }
     }
+
     if !found.is_empty() {
         return Err(Failure::client("metrics not available yet"));
     }

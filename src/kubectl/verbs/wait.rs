@@ -54,11 +54,13 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if conditions.is_empty() {
         return Err(Failure::client("unrecognized condition: []"));
     }
+
     let timeout = match flags.text("timeout") {
         None => DEFAULT_TIMEOUT,
         Some(text) if text.starts_with('-') => WEEK,
         Some(_) => flags.duration("timeout").unwrap_or(DEFAULT_TIMEOUT),
     };
+    // One deadline holds for all objects together.
     let deadline = session.timer(timeout);
     let found = if conditions.iter().any(|condition| matches!(condition, WaitFor::Create)) {
         wait_created(session, flags, deadline)?
@@ -66,6 +68,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         let selection = resources::select(session, flags, &flags.args, false)?;
         resources::fetch(session, flags, selection)?
     };
+
     let mut failures = found.failures;
     let waits_for_deletion =
         conditions.iter().all(|condition| matches!(condition, WaitFor::Delete));
@@ -79,6 +82,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             Err(Failure::client("no matching resources found"))
         };
     }
+
     session.each(&found.items, &mut failures, |session, item| {
         wait_for_all(session, &item.object, &conditions, timeout, deadline)?;
         let format = Format::from_flags(flags)?;
@@ -127,6 +131,7 @@ fn parse_json_path(input: &str) -> Result<WaitFor, Failure> {
         }
         at += 1;
     }
+
     let (path, value) = match cuts.as_slice() {
         [] => (input, None),
         [cut] => (&input[..*cut], Some(input[cut + 1..].trim_matches(['\'', '"']))),
@@ -137,6 +142,7 @@ fn parse_json_path(input: &str) -> Result<WaitFor, Failure> {
             "jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3",
         ));
     }
+
     let template = Template::parse(&relaxed_json_path(path))
         .map_err(|error| Failure::client(error.to_string()))?;
     Ok(WaitFor::JsonPath { template, value: value.unwrap_or_default().to_owned() })
@@ -155,6 +161,7 @@ fn wait_created(
         if !found.items.is_empty() || !found.failures.is_empty() && !is_missing {
             return Ok(found);
         }
+
         let pause = session.timer(CREATE_POLL_INTERVAL);
         let (handle, _) = session.next(&[deadline, pause])?;
         if handle == deadline {
@@ -174,6 +181,7 @@ fn wait_for_all(
         match condition {
             WaitFor::Create => {}
             WaitFor::Delete => wait_deleted(session, &object.key(), object.uid(), Some(deadline))?,
+            // A timeout of zero means: check once, and do not wait.
             other if timeout == SimDuration::ZERO => {
                 if !is_met(other, object) {
                     let kind = object.kind().plural();
@@ -198,6 +206,7 @@ fn wait_for_condition(
         if is_met(condition, &object) {
             return Ok(());
         }
+
         let fields = format!("metadata.name={}", key.name);
         let watch =
             session.watch(key.kind, &key.namespace, ["", &fields], Some(object.revision()))?;
@@ -219,6 +228,7 @@ fn wait_for_condition(
                     return Ok(());
                 }
                 Arrival::Events(_) => {}
+                // The watch has ended: read the object again and start a new one.
                 _ => break,
             }
         }
@@ -238,6 +248,7 @@ fn is_met(condition: &WaitFor, object: &Object) -> bool {
                 .into_iter()
                 .flatten()
                 .find(|one| text(one, "type") == name.to_lowercase());
+            // A condition from before the last change of the spec does not count.
             let observed = |one: &Value| {
                 let at = |pointer: &str| value.pointer(pointer).and_then(Value::as_i64);
                 let observed =

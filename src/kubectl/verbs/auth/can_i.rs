@@ -45,11 +45,13 @@ pub fn can_i(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if flags.is_true("list") {
         return list_rules(session, flags);
     }
+
     let [verb, target] = flags.args.as_slice() else {
         let message = "you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'kubectl auth can-i -h' \
                        for help and examples.";
         return Err(Failure::client(message));
     };
+
     let subresource = flags.text_or_empty("subresource");
     let text = |text: &str| Some(text.to_owned()).filter(|text| !text.is_empty());
     let spec = if target.starts_with('/') {
@@ -82,6 +84,7 @@ pub fn can_i(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             non_resource_attributes: None,
         }
     };
+
     if flags.is_true("no-headers") {
         return Err(Failure::client("--no-headers cannot be set without --list specified"));
     }
@@ -98,6 +101,7 @@ fn check_access(
     let status = SelfSubjectAccessReview::of(&response)
         .and_then(|review| review.status.clone())
         .unwrap_or_default();
+
     if !flags.is_true("quiet") {
         let dash = |text: &Option<String>| {
             text.as_ref().map(|text| format!(" - {text}")).unwrap_or_default()
@@ -109,6 +113,7 @@ fn check_access(
         };
         session.line(&line);
     }
+
     if status.allowed { Ok(()) } else { Err(Failure::Exit(1)) }
 }
 
@@ -120,12 +125,14 @@ fn list_rules(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         let message = "list option can't be specified with neither quiet, all-namespaces nor subresource options";
         return Err(Failure::client(message));
     }
+
     let spec = SelfSubjectRulesReviewSpec { namespace: Some(session.namespace().to_string()) };
     let review = SelfSubjectRulesReview { spec, ..SelfSubjectRulesReview::default() };
     let response = create_review(session, review.into())?;
     let status = SelfSubjectRulesReview::of(&response)
         .and_then(|review| review.status.clone())
         .unwrap_or_default();
+
     if status.incomplete {
         let why = status.evaluation_error.as_deref().unwrap_or_default();
         session.warn(&format!("the list may be incomplete: {why}"));
@@ -150,6 +157,7 @@ fn resource_of(session: &mut Session<'_>, flags: &Flags, word: &str) -> (String,
     if word == "*" {
         return (String::new(), word.to_owned());
     }
+
     let Some(kind) = Kind::from_word(word) else {
         if !VIRTUAL_RESOURCES.contains(&word) {
             let (resource, group) = word.split_once('.').unwrap_or((word, ""));
@@ -160,6 +168,7 @@ fn resource_of(session: &mut Session<'_>, flags: &Flags, word: &str) -> (String,
         }
         return (String::new(), word.to_owned());
     };
+
     let info = kind.info();
     if !kind.is_namespaced() && !flags.is_true("all-namespaces") {
         let group = if info.group.is_empty() {

@@ -23,9 +23,11 @@ pub(super) fn table(status: &SubjectRulesReviewStatus, with_header: bool) -> Str
         non_resource_urls: rule.non_resource_urls.clone(),
         ..PolicyRule::default()
     });
+
     let rules: Vec<PolicyRule> = resources.chain(paths).collect();
     let mut rules = compact(rules.iter().flat_map(break_down_rule).collect());
     rules.sort_by_key(sort_key);
+
     let header = HEADER.map(str::to_owned).to_vec();
     let rows: Vec<Vec<String>> =
         with_header.then_some(header).into_iter().chain(rules.iter().map(row)).collect();
@@ -51,6 +53,7 @@ fn resource(rule: &PolicyRule) -> String {
     let (name, subresource) = resource
         .split_once('/')
         .map_or((resource.as_str(), None), |(name, subresource)| (name, Some(subresource)));
+
     let dot = if group.is_empty() { "" } else { "." };
     let subresource = subresource.map(|subresource| format!("/{subresource}")).unwrap_or_default();
     format!("{name}{dot}{group}{subresource}")

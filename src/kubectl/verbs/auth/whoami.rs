@@ -21,6 +21,7 @@ pub fn whoami(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         Err(failure) if failure.is(Reason::Forbidden) => return Err(Failure::client(FORBIDDEN)),
         response => response?,
     };
+
     if !format.is_human() {
         return output::print(
             session,
@@ -29,6 +30,7 @@ pub fn whoami(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             &manifest::value(&response),
         );
     }
+
     let status = SelfSubjectReview::of(&response)
         .and_then(|review| review.status.clone())
         .unwrap_or_default();
@@ -48,6 +50,7 @@ pub fn whoami(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             .flatten()
             .map(|(key, values)| (format!("Extra: {key}"), texts(&values))),
     );
+
     let rows: Vec<Vec<String>> = rows.into_iter().map(|(key, value)| vec![key, value]).collect();
     session.out(&TableWriter::new().rows(&rows));
     Ok(())

@@ -16,6 +16,7 @@ pub fn config_map(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failur
     if flags.is_true("append-hash") {
         return Err(Failure::not_modelled("--append-hash"));
     }
+
     let data = data::read(session, flags, "ConfigMap", name)?;
     let mut value = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name}});
     for (key, bytes) in data {
@@ -26,5 +27,6 @@ pub fn config_map(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failur
             }
         }
     }
+
     submit(session, flags, Kind::ConfigMap, value, Some("failed to create configmap"))
 }

@@ -55,6 +55,7 @@ pub(super) fn read(
         }
         Ok(())
     };
+
     for source in flags.list("from-file") {
         for (key, held) in read_file_source(session, source)? {
             add(&key, file_content::bytes(&held).into_owned())?;
@@ -75,6 +76,7 @@ pub(super) fn read(
             add(key, value.into())?;
         }
     }
+
     Ok(data)
 }
 
@@ -92,11 +94,13 @@ fn read_file_source(
         Some((key, path)) => (Some(key), path),
         None => (None, source),
     };
+
     let base = |path: &str| path.rsplit('/').next().unwrap_or_default().to_owned();
     let Some(inside) = session.workspace().folder(path) else {
         let text = read_file(session, path)?;
         return Ok(vec![(key.map_or_else(|| base(path), str::to_owned), text)]);
     };
+
     if key.is_some() {
         return Err(Failure::client("cannot give a key name for a directory path"));
     }

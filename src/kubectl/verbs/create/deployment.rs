@@ -30,17 +30,20 @@ pub fn deployment(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failur
     if images.len() > 1 && !command.is_empty() {
         return Err(Failure::client("cannot specify multiple --image options and command"));
     }
+
     let mut containers: Vec<Value> = Vec::new();
     for image in images {
         let mut container = json!({"name": container_name(image), "image": image});
         if !command.is_empty() {
             container["command"] = json!(command);
         }
+        // With several images, only the first container gets the port.
         if let (Some(port), true) = (flags.number("port"), containers.is_empty()) {
             container["ports"] = json!([{"containerPort": port}]);
         }
         containers.push(container);
     }
+
     let labels = json!({"app": name});
     let value = json!({
         "apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name, "labels": labels},

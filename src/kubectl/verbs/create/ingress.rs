@@ -36,6 +36,7 @@ pub fn ingress(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> 
              or a list of rules (which catch specific paths)",
         ));
     }
+
     let mut spec = json!({});
     if let Some(class) = flags.text("class").filter(|class| !class.is_empty()) {
         spec["ingressClassName"] = json!(class);
@@ -44,6 +45,7 @@ pub fn ingress(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> 
         let message = "default-backend should be in format servicename:serviceport";
         spec["defaultBackend"] = parse_backend(default).ok_or_else(|| Failure::client(message))?;
     }
+
     let (mut hosts, mut tls): (Vec<(String, Vec<Value>)>, Vec<Value>) = (Vec::new(), Vec::new());
     for rule in &rules {
         let (host, path, secret) = parse_rule(rule).ok_or_else(|| {
@@ -60,6 +62,7 @@ pub fn ingress(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> 
             secret => json!({"hosts": [host], "secretName": secret}),
         }));
     }
+
     let rule = |(host, paths): (String, Vec<Value>)| match host.as_str() {
         "" => json!({"http": {"paths": paths}}),
         host => json!({"host": host, "http": {"paths": paths}}),
@@ -70,6 +73,7 @@ pub fn ingress(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> 
     if !tls.is_empty() {
         spec["tls"] = json!(tls);
     }
+
     let mut metadata = json!({"name": name});
     for (key, value) in flags.list("annotation").iter().filter_map(|pair| pair.split_once('=')) {
         metadata["annotations"][key] = json!(value);
@@ -98,17 +102,20 @@ fn parse_rule(rule: &str) -> Option<(String, Value, Option<String>)> {
         Some((service, tls)) => (service, Some(tls)),
         None => (rest, None),
     };
+
     let (host, path) = host_and_path.split_once('/')?;
     let path = format!("/{path}");
     let (path, type_) = match path.strip_suffix('*') {
         Some(prefix) => (prefix.to_owned(), "Prefix"),
         None => (path, "Exact"),
     };
+
     let secret = match tls {
         None => None,
         Some("tls") => Some(String::new()),
         Some(other) => Some(other.strip_prefix("tls=")?.to_owned()),
     };
+
     Some((
         host.to_owned(),
         json!({"path": path, "pathType": type_, "backend": parse_backend(service)?}),

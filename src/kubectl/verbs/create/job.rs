@@ -49,6 +49,7 @@ pub fn job(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if !command.is_empty() && !from.is_empty() {
         return Err(Failure::client("cannot specify --from and command"));
     }
+
     let value = if from.is_empty() {
         json!({"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": name},
             "spec": {"template": {"spec": pod_spec(name, image, command, "Never")}}})
@@ -76,6 +77,7 @@ fn job_from_cron_job(name: &str, parent: &CronJob) -> Value {
     for (key, value) in meta.annotations.unwrap_or_default() {
         annotations[key] = json!(value);
     }
+
     let owner = json!({"apiVersion": "batch/v1", "kind": "CronJob", "name": parent.metadata.name(),
         "uid": parent.metadata.uid(), "controller": true});
     let mut metadata =
@@ -104,6 +106,7 @@ pub fn cron_job(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure>
     if !missing.is_empty() {
         return Err(Failure::client(format!("required flag(s) {} not set", missing.join(", "))));
     }
+
     let name = name_arg(flags, "create cronjob")?;
     let restart = flags.text("restart").unwrap_or("OnFailure");
     let command = flags.args.get(1..).unwrap_or_default();

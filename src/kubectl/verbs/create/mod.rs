@@ -88,6 +88,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             return Err(Failure::not_modelled(&format!("create --{unsupported}")));
         }
     }
+
     let format = Format::from_flags(flags)?;
     let dry_run = DryRun::from_flags(flags)?;
     let validation = manifests::field_validation(flags)?;
@@ -95,6 +96,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if manifests.is_empty() && failures.is_empty() {
         return Err(Failure::client("no objects passed to create"));
     }
+
     session.each(&manifests, &mut failures, |session, manifest| {
         let mut value = manifest.value.clone();
         if flags.is_true("save-config") {
@@ -110,6 +112,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
                 response.map_err(|failure| failure.with_source("creating", &manifest.source))?,
             )?);
         }
+
         output::print_changed(session, &format, manifest.kind, &value, "created", dry_run)
     })?;
     Failure::aggregate(failures)
@@ -167,22 +170,27 @@ pub fn create_object(
     error_prefix: Option<&str>,
 ) -> Result<Value, Failure> {
     let dry_run = DryRun::from_flags(flags)?;
+    // A bad `-o` must fail before anything is created.
     Format::from_flags(flags)?;
+
     if kind.is_namespaced() && flags.has("namespace") {
         value["metadata"]["namespace"] = json!(&*session.namespace());
     }
     if flags.is_true("save-config") {
         value = with_last_applied(&value);
     }
+
     if dry_run == DryRun::Client {
         printed::complete(kind, &mut value);
         return Ok(value);
     }
+
     let namespace = if kind.is_namespaced() { session.namespace() } else { "".into() };
     let mut request = session.request(Verb::Create, kind, &namespace);
     request.options.dry_run = dry_run == DryRun::Server;
     request.options.field_validation = manifests::field_validation(flags)?;
     request.options.field_manager = Some("kubectl-create".into());
+
     let response = match (session.call(request.body(Body::Manifest(value))), error_prefix) {
         (Ok(response), _) => response,
         (Err(Failure::Server(status)), Some(error_prefix)) => {

@@ -31,6 +31,7 @@ pub fn budget(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if selector.is_empty() {
         return Err(Failure::client("a selector must be specified"));
     }
+
     let min = flags.text_or_empty("min-available");
     let max = flags.text_or_empty("max-unavailable");
     let int_or_string =
@@ -49,8 +50,10 @@ pub fn budget(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             ));
         }
     };
+
     let parsed = Selector::parse(selector).map_err(|error| Failure::client(error.to_string()))?;
     spec["selector"] = to_label_selector(&parsed);
+
     let value = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": name}, "spec": spec});
     submit(
         session,
@@ -82,6 +85,7 @@ fn to_label_selector(selector: &Selector) -> Value {
         }
         expressions.push(expression);
     }
+
     let mut typed = json!({});
     if !labels.is_empty() {
         typed["matchLabels"] = Value::Object(labels);

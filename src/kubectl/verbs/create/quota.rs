@@ -25,6 +25,7 @@ pub fn quota(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if !hard.is_empty() {
         spec.insert("hard".into(), Value::Object(hard));
     }
+
     let scopes: Vec<&str> =
         flags.text("scopes").map(|scopes| scopes.split(',').collect()).unwrap_or_default();
     if scopes.contains(&"") {
@@ -33,6 +34,7 @@ pub fn quota(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if !scopes.is_empty() {
         spec.insert("scopes".into(), json!(scopes));
     }
+
     let value = json!({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": name}, "spec": spec});
     submit(session, flags, Kind::ResourceQuota, value, Some("failed to create quota"))
 }

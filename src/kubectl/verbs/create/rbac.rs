@@ -65,6 +65,7 @@ pub fn role(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if flags.list("resource").is_empty() {
         return Err(Failure::client("at least one resource must be specified"));
     }
+
     let rules = rules(session, flags, &verbs)?;
     let value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "Role", "metadata": {"name": name}, "rules": rules});
     submit(session, flags, Kind::Role, value, Some("failed to create role"))
@@ -76,6 +77,7 @@ pub fn cluster_role(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fail
     let mut value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "ClusterRole", "metadata": {"name": name}});
     let urls = flags.list("non-resource-url");
     let aggregation = flags.list("aggregation-rule");
+
     if !aggregation.is_empty() {
         if !flags.list("verb").is_empty() || !urls.is_empty() || !flags.list("resource").is_empty()
         {
@@ -94,6 +96,7 @@ pub fn cluster_role(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fail
             Some("failed to create clusterrole"),
         );
     }
+
     let verbs = verbs(flags)?;
     if flags.list("resource").is_empty() && urls.is_empty() {
         return Err(Failure::client("one of resource or nonResourceURL must be specified"));
@@ -102,6 +105,7 @@ pub fn cluster_role(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fail
     if !urls.is_empty() {
         rules.push(json!({"verbs": verbs, "nonResourceURLs": urls}));
     }
+
     value["rules"] = json!(rules);
     submit(session, flags, Kind::ClusterRole, value, Some("failed to create clusterrole"))
 }
@@ -117,6 +121,7 @@ fn verbs(flags: &Flags) -> Result<Vec<&str>, Failure> {
             verbs.push(verb);
         }
     }
+
     if verbs.is_empty() {
         Err(Failure::client("at least one verb must be specified"))
     } else {
@@ -133,6 +138,7 @@ fn rules(session: &mut Session<'_>, flags: &Flags, verbs: &[&str]) -> Result<Vec
             groups.entry("*").or_default().push(arg.to_owned());
             continue;
         }
+
         let info = resources::resolve_kind(session, resource)?.info();
         let name = if subresource.is_empty() {
             info.plural.to_owned()
@@ -144,6 +150,7 @@ fn rules(session: &mut Session<'_>, flags: &Flags, verbs: &[&str]) -> Result<Vec
             known.push(name);
         }
     }
+
     let names = flags.list("resource-name");
     let rule = |(group, resources): (&str, Vec<String>)| {
         let mut rule = json!({"apiGroups": [group], "resources": resources, "verbs": verbs});
@@ -165,6 +172,7 @@ pub fn role_binding(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fail
         }
         _ => return Err(Failure::client("exactly one of clusterrole or role must be specified")),
     };
+
     let value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "RoleBinding", "metadata": {"name": name},
         "roleRef": role, "subjects": subjects(flags)?});
     submit(session, flags, Kind::RoleBinding, value, Some("failed to create rolebinding"))
@@ -177,6 +185,7 @@ pub fn cluster_role_binding(session: &mut Session<'_>, flags: &Flags) -> Result<
     if role.is_empty() {
         return Err(Failure::client("clusterrole must be specified"));
     }
+
     let value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "ClusterRoleBinding", "metadata": {"name": name},
         "roleRef": {"apiGroup": GROUP, "kind": "ClusterRole", "name": role}, "subjects": subjects(flags)?});
     submit(
@@ -198,6 +207,7 @@ fn subjects(flags: &Flags) -> Result<Vec<Value>, Failure> {
     };
     let mut subjects = subjects_of("User", "user");
     subjects.extend(subjects_of("Group", "group"));
+
     for arg in flags.list("serviceaccount") {
         match arg.split_once(':') {
             Some((namespace, name))

@@ -62,6 +62,7 @@ pub fn tls(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         })?;
         entries.insert(key.to_owned(), file_content::bytes(&held).into_owned());
     }
+
     submit_secret(session, flags, name, Some("kubernetes.io/tls"), &entries)
 }
 
@@ -79,14 +80,17 @@ pub fn docker_registry(session: &mut Session<'_>, flags: &Flags) -> Result<(), F
             return Err(Failure::client(message));
         }
     }
+
     let mut login = format!("{{\"username\":{},\"password\":{}", json!(user), json!(password));
     if let Some(email) = flags.text("docker-email") {
         login.push_str(&format!(",\"email\":{}", json!(email)));
     }
     login.push_str(&format!(",\"auth\":\"{}\"}}", STANDARD.encode(format!("{user}:{password}"))));
+
     let server = flags.text("docker-server").unwrap_or(DOCKER_HUB);
     // Built by hand to keep the field order of the Go struct.
     let config = format!("{{\"auths\":{{{}:{login}}}}}", json!(server));
+
     let entries = BTreeMap::from([(".dockerconfigjson".to_owned(), config.into_bytes())]);
     submit_secret(session, flags, name, Some("kubernetes.io/dockerconfigjson"), &entries)
 }

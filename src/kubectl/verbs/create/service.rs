@@ -51,15 +51,18 @@ fn submit_service(
     let ports = flags.list("tcp");
     let cluster_ip = flags.text_or_empty("clusterip");
     let external = flags.text_or_empty("external-name");
+    // A headless Service and an ExternalName need no ports.
     if ports.is_empty() && cluster_ip != "None" && type_ != "ExternalName" {
         return Err(Failure::client("at least one tcp port specifier must be provided"));
     }
     if type_ == "ExternalName" && !names::dns1123_subdomain(external).is_empty() {
         return Err(Failure::client(format!("invalid service external name {external}")));
     }
+
     let node_port = flags.number("node-port").filter(|&port| port != 0);
     let ports =
         ports.into_iter().map(|spec| port(spec, node_port)).collect::<Result<Vec<_>, _>>()?;
+
     let labels = json!({"app": name});
     let mut spec = json!({"type": type_, "selector": labels});
     if !ports.is_empty() {
@@ -70,6 +73,7 @@ fn submit_service(
             spec[field] = json!(text);
         }
     }
+
     let value = json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": name, "labels": labels}, "spec": spec});
     submit(session, flags, Kind::Service, value, Some(&format!("failed to create {type_} service")))
 }
@@ -85,10 +89,12 @@ fn port(spec: &str, node_port: Option<i64>) -> Result<Value, Failure> {
     if !errors.is_empty() {
         return Err(Failure::client(errors.join(",")));
     }
+
     let target = match target.parse::<i64>() {
         Ok(number) => json!(number),
         Err(_) => json!(target),
     };
+
     let name = spec.replace(':', "-");
     let mut value = json!({"name": name, "port": number, "protocol": "TCP", "targetPort": target});
     if let Some(node_port) = node_port {

@@ -25,6 +25,7 @@ pub fn token(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let name = name_arg(flags, "create token")?.to_owned();
     let format = Format::from_flags(flags)?;
     let spec = spec(flags)?;
+
     let request =
         session.request(Verb::Create, Kind::ServiceAccount, &session.namespace()).named(name);
     let body = json!({"apiVersion": "authentication.k8s.io/v1", "kind": "TokenRequest", "metadata": {}, "spec": spec});
@@ -35,6 +36,7 @@ pub fn token(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         }
         response => response?,
     };
+
     let Payload::Token(token) = response.payload else {
         return Err(Failure::client("failed to create token: no token in server response"));
     };
@@ -58,6 +60,7 @@ fn spec(flags: &Flags) -> Result<Value, Failure> {
             spec["expirationSeconds"] = json!(duration.as_secs());
         }
     }
+
     let text = |name: &str| flags.text_or_empty(&format!("bound-object-{name}"));
     let kind = text("kind");
     let name = text("name");
@@ -73,6 +76,7 @@ fn spec(flags: &Flags) -> Result<Value, Failure> {
         }
         return Ok(spec);
     }
+
     if !matches!(kind, "Node" | "Pod" | "Secret") {
         return Err(Failure::client("supported --bound-object-kind values are Node, Pod, Secret"));
     }
@@ -81,6 +85,7 @@ fn spec(flags: &Flags) -> Result<Value, Failure> {
             "--bound-object-name is required if --bound-object-kind is provided",
         ));
     }
+
     spec["boundObjectRef"] = json!({"kind": kind, "apiVersion": "v1", "name": name});
     if !uid.is_empty() {
         spec["boundObjectRef"]["uid"] = json!(uid);

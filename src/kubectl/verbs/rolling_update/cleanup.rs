@@ -30,6 +30,7 @@ pub(super) fn finish(
     let new = new.refetch(session)?.update_with_retries(session, |new| {
         new.remove_annotations(&[SOURCE_ID_ANNOTATION, DESIRED_REPLICAS_ANNOTATION])
     })?;
+
     let deadline = session.now() + timing.timeout;
     let new = loop {
         session.sleep(timing.poll_interval)?;
@@ -40,10 +41,12 @@ pub(super) fn finish(
             return Err(Failure::client(TIMED_OUT));
         }
     };
+
     if cleanup == Cleanup::Delete {
         session.line(&format!("Update succeeded. Deleting {}", old.name()));
         return Controller::delete(old.name(), session, None);
     }
+
     session.line(&format!("Update succeeded. Deleting old controller: {}", old.name()));
     Controller::delete(old.name(), session, None)?;
     session.line(&format!("Renaming {} to {}", new.name(), old.name()));
@@ -60,6 +63,8 @@ pub(super) fn rename(
         Err(failure) if !failure.is(Reason::NotFound) => return Err(failure),
         _ => {}
     }
+
+    // The new controller cannot adopt the Pods until the old one has released them and is gone.
     let deadline = session.now() + RENAME_TIMEOUT;
     loop {
         session.sleep(RENAME_POLL_INTERVAL)?;
@@ -70,6 +75,7 @@ pub(super) fn rename(
             Ok(_) => {}
         }
     }
+
     let mut renamed = controller.clone();
     renamed.rename(name);
     renamed.create(session).map(|_| ())
@@ -101,9 +107,11 @@ pub(super) fn swap_for_rollback(
     let missing =
         || Failure::client(format!("couldn't find original replica count of {:?}", new.name()));
     let original = new.annotation(ORIGINAL_REPLICAS_ANNOTATION).ok_or_else(missing)?.to_owned();
+
     session.line(&format!("Setting {:?} replicas to {original}", new.name()));
     new.annotate(SOURCE_ID_ANNOTATION, &old.source_id());
     new.annotate(DESIRED_REPLICAS_ANNOTATION, &original);
+
     // kubectl ignores an error here; the next step notices it.
     let new = match new.update(session) {
         Err(Failure::Suspended) => return Err(Failure::Suspended),

@@ -158,6 +158,7 @@ impl Controller {
         if let Some(all) = value.as_object_mut() {
             all.remove("status");
         }
+
         let namespace = session.namespace();
         let request = session.request(Verb::Create, Kind::ReplicationController, &namespace);
         let response = session.call(request.named(self.name()).body(Body::Manifest(value)))?;
@@ -186,6 +187,7 @@ impl Controller {
             }
             current = Self::get(session, &name)?;
         }
+
         change(&mut current);
         current.update(session)
     }

@@ -83,6 +83,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     session.err_line(DEPRECATION_NOTICE);
     session.err_line(REMOVAL_NOTICE);
     validate(flags)?;
+
     let old_name = flags.args[0].as_str();
     let keeps_name = flags.args.len() == 1;
     let old = match Controller::get(session, old_name) {
@@ -93,13 +94,16 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         }
         found => found?,
     };
+
     let (old, new) = target::find(session, flags, old)?;
     validate_pair(flags, &old, &new)?;
+
     let dry_run = DryRun::from_flags(flags)?;
     if dry_run != DryRun::None {
         session.out(&format!("Rolling from:\n{}\nTo:\n{}\n", old.name(), new.name()));
         return Ok(());
     }
+
     let cleanup =
         if keeps_name && !flags.is_true("rollback") { Cleanup::Rename } else { Cleanup::Delete };
     let (old, new) = if flags.is_true("rollback") {
@@ -107,8 +111,10 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     } else {
         (old, new)
     };
+
     let (old, new) = updater::update(session, &Timing::from_flags(flags), old, new)?;
     cleanup::finish(session, &Timing::from_flags(flags), &old, &new, cleanup)?;
+
     let (name, operation) = match keeps_name {
         true => (old_name, "rolling updated".to_owned()),
         false => (new.name(), format!("rolling updated to {:?}", new.name())),
@@ -130,6 +136,7 @@ fn validate(flags: &Flags) -> Result<(), Failure> {
     let mut reject = |text: &str| errors.push(Failure::usage("rolling-update", text));
     let files = flags.list("filename");
     let image = flags.text_or_empty("image");
+
     if flags.text("deployment-label-key") == Some("") {
         reject("--deployment-label-key can not be empty");
     }
@@ -163,6 +170,7 @@ fn validate_pair(flags: &Flags, old: &Controller, new: &Controller) -> Result<()
             old.name()
         )));
     }
+
     let selector = new.selector();
     let differs =
         |(key, value): (&String, &String)| selector.get(key).is_some_and(|other| other != value);
@@ -198,6 +206,7 @@ fn from_file(session: &mut Session<'_>, flags: &Flags) -> Result<(Controller, bo
         1 => found.remove(0),
         _ => return Err(Failure::client(format!("{file} specifies multiple items"))),
     };
+
     if manifest.kind != Kind::ReplicationController {
         let kind = manifest.kind.info();
         let what = if kind.group.is_empty() {
@@ -210,6 +219,7 @@ fn from_file(session: &mut Session<'_>, flags: &Flags) -> Result<(Controller, bo
             "{file} contains a {what} not a ReplicationController"
         )));
     }
+
     let new = Controller::from_value(manifest.value);
     let replicas_unset = new.is_replicas_unset();
     Ok((new, replicas_unset))

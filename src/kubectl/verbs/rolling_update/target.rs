@@ -29,6 +29,7 @@ pub(super) fn find(
         let missing = || Failure::client(format!("Could not find {name} to rollback.\n"));
         return Ok((old, new.ok_or_else(missing)?));
     }
+
     if flags.has("filename") {
         let (mut new, replicas_unset) = from_file(session, flags)?;
         if replicas_unset {
@@ -36,6 +37,7 @@ pub(super) fn find(
         }
         return Ok((old, new));
     }
+
     let image = flags.text_or_empty("image");
     let name = next_name(flags, &old).to_owned();
     let new = match get_if_exists(session, &name)? {
@@ -55,6 +57,7 @@ pub(super) fn find(
         }
         None => derive_from_old(session, flags, &old, &name)?,
     };
+
     // If the image is the same the hash may be, too.
     let label_value = format!("{}-orig", fingerprint(&old));
     let old = prepare_old_controller(session, old, new.name(), label_key(flags), &label_value)?;
@@ -91,6 +94,7 @@ fn derive_from_old(
              container image",
         ));
     }
+
     let mut new = old.refetch(session)?;
     let wanted = flags.text_or_empty("container");
     let index = new.containers().iter().position(|one| one["name"].as_str() == Some(wanted));
@@ -102,12 +106,14 @@ fn derive_from_old(
             "must specify container to update when updating a multi-container pod",
         ));
     }
+
     if let Some(container) = new.containers().get_mut(index.unwrap_or(0)) {
         container["image"] = json!(image);
         if is_same {
             container["imagePullPolicy"] = json!(policy);
         }
     }
+
     let hash = fingerprint(&new);
     let name = if name.is_empty() { format!("{}-{hash}", new.name()) } else { name.to_owned() };
     new.rename(&name);
@@ -137,9 +143,11 @@ fn prepare_old_controller(
         return old
             .update_with_retries(session, |old| old.annotate(NEXT_CONTROLLER_ANNOTATION, next));
     }
+
     old.annotate(NEXT_CONTROLLER_ANNOTATION, next);
     // Label the template first, so that new Pods carry the label.
     let old = old.update_with_retries(session, |old| old.set_template_label(key, label_value))?;
+
     let labels =
         before.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(",");
     for (pod, _) in list_pods(session, &labels, key)? {
@@ -147,6 +155,8 @@ fn prepare_old_controller(
             Body::Patch(PatchType::Merge, json!({"metadata": {"labels": {key: label_value}}}));
         session.write(Verb::Patch, &pod, patch, false)?;
     }
+
+    // The selector narrows only after the Pods have the label, or it would lose them.
     let old = old.update_with_retries(session, |old| old.set_selector_label(key, label_value))?;
     // Pods created in the meantime without the label are orphans.
     for (pod, value) in list_pods(session, &labels, key)? {

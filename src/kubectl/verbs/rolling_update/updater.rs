@@ -30,6 +30,7 @@ pub(super) fn update(
             new.name()
         ))
     })?;
+
     let mut old = record_original_replicas(session, old)?;
     let min_available = desired.max(0);
     let max_pods = desired + MAX_SURGE;
@@ -40,6 +41,7 @@ pub(super) fn update(
         old.name(),
         old.replicas()
     ));
+
     let mut progress_at = session.now();
     while new.replicas() != desired || old.replicas() != 0 {
         let before = (new.replicas(), old.replicas());
@@ -83,6 +85,7 @@ fn get_or_create(
                     new.name()
                 )));
             }
+
             new.annotate(DESIRED_REPLICAS_ANNOTATION, &replicas.to_string());
             new.annotate(SOURCE_ID_ANNOTATION, &source);
             new.set_replicas(0);
@@ -119,6 +122,7 @@ fn scale_up(
     if new.replicas() == desired {
         return Ok(new);
     }
+
     let increment = match old.replicas() {
         0 => desired - new.replicas(),
         old_replicas => desired + MAX_SURGE - (old_replicas + new.replicas()),
@@ -126,6 +130,7 @@ fn scale_up(
     if increment <= 0 {
         return Ok(new);
     }
+
     let wanted = (new.replicas() + increment).min(desired);
     session.line(&format!("Scaling {} up to {wanted}", new.name()));
     scale_and_wait(session, timing, &new, wanted)
@@ -142,6 +147,7 @@ fn scale_down(
     if old.replicas() == 0 {
         return Ok(old);
     }
+
     let available = count_available(session, new)?;
     // With zero desired replicas, all old Pods may go at once.
     let floor = desired.max(0);
@@ -149,6 +155,7 @@ fn scale_down(
     if surplus <= 0 {
         return Ok(old);
     }
+
     let is_done = new.replicas() == desired && available == desired;
     let wanted = if is_done { 0 } else { (old.replicas() - surplus).max(0) };
     session.line(&format!("Scaling {} down to {wanted}", old.name()));
@@ -163,6 +170,7 @@ fn count_available(session: &mut Session<'_>, controller: &Controller) -> Result
         .map(|(key, value)| format!("{key}={value}"))
         .collect::<Vec<_>>()
         .join(",");
+
     let namespace = session.namespace();
     let list = session.list(Kind::Pod, &namespace, &labels, "")?;
     let is_ready =

@@ -79,16 +79,19 @@ pub(super) fn roll_back(
     if wanted < 0 {
         return Err(unknown());
     }
+
     let revisions = revisions(session, set)?;
     let target = if wanted > 0 {
         revisions.get(&wanted).ok_or_else(unknown)?
     } else {
+        // Without `--to-revision`, the target is the revision before the newest.
         revisions
             .values()
             .rev()
             .nth(1)
             .ok_or_else(|| Failure::client("no last revision to roll back to"))?
     };
+
     let dry_run = DryRun::from_flags(flags)?;
     if dry_run == DryRun::Client {
         return Ok(pod_template(&template_of(target)?));
@@ -98,6 +101,7 @@ pub(super) fn roll_back(
             "skipped rollback (current template already matches revision {wanted})"
         ));
     }
+
     let patch = target.data.as_ref().map(|data| data.0.clone()).unwrap_or_default();
     change::send_patch(session, &set.key(), PatchType::Strategic, patch, dry_run).map_err(
         |failure| match failure {

@@ -35,6 +35,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if wanted < 0 {
         return Err(Failure::client(format!("revision must be a positive integer: {wanted}")));
     }
+
     let format = Format::from_flags(flags)?;
     for item in &found.items {
         let history = history(session, &item.object)?;
@@ -47,6 +48,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             }
             continue;
         }
+
         let name = format!("{}/{}", item.object.kind().qualified_singular(), item.object.name());
         let text = if history.is_empty() {
             "\nNo rollout history found.".to_owned()
@@ -89,6 +91,7 @@ fn history(session: &mut Session<'_>, object: &Object) -> Result<BTreeMap<i64, R
             .map(|(number, set)| (number, to_revision(set)))
             .collect());
     }
+
     let to_revision = |(number, revision): (i64, Arc<ControllerRevision>)| {
         let cause = change_cause(&revision.metadata).to_owned();
         let template = controller_revision::template_of(&revision)?;

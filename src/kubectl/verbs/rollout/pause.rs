@@ -30,6 +30,7 @@ fn set_paused(session: &mut Session<'_>, flags: &Flags, is_pause: bool) -> Resul
     } else {
         ("resumed", "is not paused", "resuming is not supported")
     };
+
     let found = fetch_targets(session, flags)?;
     let mut failures = found.failures.clone();
     let format = Format::from_flags(flags)?;
@@ -42,12 +43,14 @@ fn set_paused(session: &mut Session<'_>, flags: &Flags, is_pause: bool) -> Resul
         if (deployment.spec.as_ref().and_then(|spec| spec.paused) == Some(true)) == is_pause {
             return Err(Failure::client(format!("{name} {already}")));
         }
+
         let mut value = printed::value(&item.object);
         if is_pause {
             value["spec"]["paused"] = json!(true);
         } else {
             value["spec"].as_object_mut().map(|spec| spec.remove("paused"));
         }
+
         match change::send_diff(session, &item.object, &value, dry_run) {
             Ok(patched) => {
                 let value = patched.unwrap_or(value);

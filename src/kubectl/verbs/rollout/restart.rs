@@ -34,9 +34,11 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let format = Format::from_flags(flags)?;
     let dry_run = DryRun::from_flags(flags)?;
     let now = time(session.now()).0.to_string();
+
     session.each(&found.items, &mut failures, |session, item| {
         let name = format!("{} {:?}", item.object.kind().group_resource(), item.object.name());
         check_restartable(&item.object).map_err(|failure| Failure::client(format!("{name} {}", failure.message())))?;
+
         let mut value = printed::value(&item.object);
         value["spec"]["template"]["metadata"]["annotations"][RESTARTED_AT] = json!(now);
         match change::send_diff(session, &item.object, &value, dry_run) {

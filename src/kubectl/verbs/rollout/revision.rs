@@ -63,6 +63,7 @@ pub(super) fn revisions(
     let selector = Selector::from_typed(deployment.spec.as_ref().map(|spec| &spec.selector));
     let selector = selector.map_err(|error| Failure::client(error.to_string()))?.to_string();
     let list = session.list(Kind::ReplicaSet, deployment.metadata.namespace(), &selector, "")?;
+
     let uid = deployment.metadata.uid();
     let owned = list.items.iter().filter_map(Object::get::<ReplicaSet>);
     let owned = owned.filter(|set| set.metadata.controller().is_some_and(|owner| owner.uid == uid));

@@ -26,6 +26,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         let namespace = session.namespace();
         session.err_line(&format!("No resources found in {namespace} namespace."));
     }
+
     for item in &found.items {
         Workload::from_object(&item.object, UNSUPPORTED_KIND)?;
         watch_rollout(session, flags, &item.object)?;
@@ -36,6 +37,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 fn watch_rollout(session: &mut Session<'_>, flags: &Flags, object: &Object) -> Result<(), Failure> {
     let timeout = flags.duration("timeout").filter(|duration| *duration != SimDuration::ZERO);
     let deadline = session.deadline(timeout);
+
     let fields = format!("metadata.name={}", object.name());
     let mut list = session.list(object.kind(), object.namespace(), "", &fields)?;
     loop {
@@ -44,6 +46,7 @@ fn watch_rollout(session: &mut Session<'_>, flags: &Flags, object: &Object) -> R
                 return Ok(());
             }
         }
+
         let watch =
             session.watch(object.kind(), object.namespace(), ["", &fields], Some(list.revision))?;
         let handles: Vec<Handle> = deadline.into_iter().chain([watch]).collect();
@@ -70,6 +73,8 @@ fn watch_rollout(session: &mut Session<'_>, flags: &Flags, object: &Object) -> R
                 _ => break,
             }
         }
+
+        // The watch has ended before the rollout: list again and start a new one.
         list = session.list(object.kind(), object.namespace(), "", &fields)?;
     }
 }
@@ -119,10 +124,13 @@ fn deployment_status(
             return Err(Failure::client(message));
         }
     }
+
+    // Until the controller has seen the new spec, the status describes the old one.
     let status = deployment.status.clone().unwrap_or_default();
     if deployment.metadata.generation > status.observed_generation {
         return Ok(("Waiting for deployment spec update to be observed...".into(), false));
     }
+
     let conditions = status.conditions.unwrap_or_default();
     let progressing = conditions.iter().find(|condition| condition.type_ == "Progressing");
     if progressing
@@ -130,6 +138,7 @@ fn deployment_status(
     {
         return Err(Failure::client(format!("deployment {name:?} exceeded its progress deadline")));
     }
+
     let count = |value: Option<i32>| value.unwrap_or(0);
     let updated = count(status.updated_replicas);
     let available = count(status.available_replicas);
@@ -138,6 +147,7 @@ fn deployment_status(
     let waiting = |rest: String| {
         (format!("Waiting for deployment {name:?} rollout to finish: {rest}"), false)
     };
+
     Ok(if updated < desired {
         waiting(format!("{updated} out of {desired} new replicas have been updated..."))
     } else if all > updated {
@@ -160,16 +170,19 @@ fn daemon_set_status(set: &DaemonSet) -> Result<(String, bool), Failure> {
     if strategy != Some(ROLLING_UPDATE) {
         return Err(unsupported_strategy_error());
     }
+
     let status = set.status.clone().unwrap_or_default();
     if set.metadata.generation > status.observed_generation {
         return Ok(("Waiting for daemon set spec update to be observed...".into(), false));
     }
+
     let waiting = |rest: String| {
         (format!("Waiting for daemon set {name:?} rollout to finish: {rest}"), false)
     };
     let desired = status.desired_number_scheduled;
     let updated = status.updated_number_scheduled.unwrap_or(0);
     let available = status.number_available.unwrap_or(0);
+
     Ok(if updated < desired {
         waiting(format!("{updated} out of {desired} new pods have been updated..."))
     } else if available < desired {
@@ -185,16 +198,19 @@ fn stateful_set_status(set: &StatefulSet) -> Result<(String, bool), Failure> {
     if strategy.type_.as_deref() != Some(ROLLING_UPDATE) {
         return Err(unsupported_strategy_error());
     }
+
     let status = set.status.clone().unwrap_or_default();
     if status.observed_generation.unwrap_or(0) == 0
         || set.metadata.generation > status.observed_generation
     {
         return Ok(("Waiting for statefulset spec update to be observed...".into(), false));
     }
+
     let replicas = spec.replicas.unwrap_or(1);
     let ready = status.ready_replicas.unwrap_or(0);
     let updated = status.updated_replicas.unwrap_or(0);
     let revision = |name: &Option<String>| name.clone().unwrap_or_default();
+
     Ok(if ready < replicas {
         (format!("Waiting for {} pods to be ready...", replicas - ready), false)
     } else if let Some(rolling) = strategy.rolling_update {

@@ -55,6 +55,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
                  apply' with your previous configuration file instead."
             ));
         }
+
         let rolled = match Workload::from_object(&item.object, "no rollbacker has been implemented for \"{}\"") {
             Ok(Workload::Deployment(deployment)) => roll_back(session, flags, deployment),
             Ok(Workload::DaemonSet(_) | Workload::StatefulSet(_)) => {
@@ -63,6 +64,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             Err(failure) => Err(failure),
         };
         let operation = rolled?;
+
         let format = Format::from_flags(flags)?;
         let value = printed::value(&item.object);
         output::print_changed(session, &format, kind, &value, &operation, DryRun::from_flags(flags)?)
@@ -81,6 +83,7 @@ fn roll_back(
     if wanted < 0 {
         return Err(unknown());
     }
+
     let revisions = revisions(session, deployment)?;
     let name = deployment.metadata.name();
     let target = if wanted > 0 {
@@ -89,6 +92,7 @@ fn roll_back(
         let none = || Failure::client(format!("no rollout history found for deployment {name:?}"));
         revisions.values().rev().nth(1).ok_or_else(none)?
     };
+
     let template = template_of(target);
     let dry_run = DryRun::from_flags(flags)?;
     if dry_run == DryRun::Client {
@@ -96,6 +100,7 @@ fn roll_back(
             target.spec.as_ref().and_then(|spec| spec.template.as_ref()).unwrap_or(&template),
         ));
     }
+
     let spec = deployment.spec.clone().unwrap_or_default();
     if spec.paused == Some(true) {
         return Err(Failure::client(
@@ -107,6 +112,7 @@ fn roll_back(
             "skipped rollback (current template already matches revision {wanted})"
         ));
     }
+
     let patch = json!([
         {"op": "replace", "path": "/spec/template", "value": template},
         {"op": "replace", "path": "/metadata/annotations", "value": annotations(deployment, target)},

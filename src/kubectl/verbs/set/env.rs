@@ -37,6 +37,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if resources.is_empty() && !manifests::has_file_flags(flags) {
         return Err(change::no_resources_error());
     }
+
     let mut set = Vec::new();
     let mut removed = Vec::new();
     for pair in pairs.iter().chain(flags.all("env")) {
@@ -50,12 +51,14 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             "can not both modify and remove the same environment variable in the same command";
         return Err(Failure::client(message));
     }
+
     if let Some(source) = flags.text("from") {
         set.extend(env_from_source(session, flags, source)?);
     }
     if !flags.is_true("list") && set.is_empty() && removed.is_empty() {
         return Err(Failure::client("at least one environment variable must be provided"));
     }
+
     let found = change::fetch_targets(session, flags, resources)?;
     let wanted = flags.text("containers").unwrap_or("*");
     if flags.is_true("list") {
@@ -64,6 +67,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         }
         return Failure::aggregate(found.failures.clone());
     }
+
     change::patch_each(session, flags, &found, "env updated", |value| {
         update(value, wanted, &set, &removed, flags)
     })
@@ -86,12 +90,14 @@ fn env_from_source(
             )));
         }
     };
+
     let namespace = session.namespace();
     let object = printed::value(&session.get(&ObjectKey::new(kind, namespace, name))?);
     let wanted = flags.list("keys");
     let keys =
         object.get(field).and_then(Value::as_object).into_iter().flatten().map(|(key, _)| key);
     let prefix = flags.text_or_empty("prefix");
+
     let variable = |key: &String| {
         // Variable names are upper case, with `_` for `.` and `-`.
         let plain = key.to_uppercase().replace(['.', '-'], "_");
@@ -112,6 +118,7 @@ fn update(
 ) -> Result<(), Failure> {
     let copy = value.clone();
     let spec = change::pod_spec(value).ok_or_else(|| change::no_pod_spec_error(&copy))?;
+
     let mut found = false;
     for container in spec.get_mut("containers").and_then(Value::as_array_mut).into_iter().flatten()
     {
@@ -119,6 +126,7 @@ fn update(
             continue;
         }
         found = true;
+
         let mut variables: Vec<Value> = container["env"].as_array().cloned().unwrap_or_default();
         for variable in set {
             match variables.iter_mut().find(|known| known["name"] == variable["name"]) {
@@ -133,6 +141,7 @@ fn update(
                 None => variables.push(variable.clone()),
             }
         }
+
         variables.retain(|known| !removed.iter().any(|name| known["name"] == **name));
         if variables.is_empty() {
             container.as_object_mut().map(|fields| fields.remove("env"));
@@ -140,6 +149,7 @@ fn update(
             container["env"] = json!(variables);
         }
     }
+
     if found {
         Ok(())
     } else {
@@ -156,6 +166,7 @@ fn print_env(session: &mut Session<'_>, object: &Object, wanted: &str) {
         if wanted != "*" && name != wanted {
             continue;
         }
+
         session.line(&format!("# {title}, container {name}"));
         for variable in container["env"].as_array().into_iter().flatten() {
             let key = variable["name"].as_str().unwrap_or_default();

@@ -35,21 +35,25 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         }
         images.push((name, image));
     }
+
     if resources.is_empty() && !manifests::has_file_flags(flags) {
         return Err(change::no_resources_error());
     }
     if images.is_empty() {
         return Err(Failure::client("at least one image update is required"));
     }
+
     let found = change::fetch_targets(session, flags, resources)?;
     let format = Format::from_flags(flags)?;
     let dry_run = DryRun::from_flags(flags)?;
     Failure::aggregate(found.failures.clone())?;
+
     let failures = session.try_each(&found.items, |session, item| {
         let mut value = printed::value(&item.object);
         let mut failures = Vec::new();
         // A container that is not there does not keep the others from being changed.
         set_images(&mut value, &images, &mut failures);
+
         match change::send_diff(session, &item.object, &value, dry_run) {
             Ok(None) => {}
             Ok(Some(value)) => {
@@ -89,6 +93,7 @@ fn set_images(value: &mut Value, images: &[(&str, &str)], failures: &mut Vec<Fai
                 }
             }
         }
+
         if !found {
             failures
                 .push(Failure::client(format!("error: unable to find container named {name:?}")));

@@ -32,6 +32,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             "you must specify an update to requests or limits (in the form of --requests/--limits)";
         return Err(Failure::client(message));
     }
+
     let found = change::fetch_targets(session, flags, &flags.args)?;
     let wanted = flags.text("containers").unwrap_or("*");
     change::patch_each(session, flags, &found, "resource requirements updated", |value| {
@@ -47,6 +48,7 @@ fn set_resources(
 ) -> Result<(), Failure> {
     let copy = value.clone();
     let spec = change::pod_spec(value).ok_or_else(|| change::no_pod_spec_error(&copy))?;
+
     let mut found = false;
     for list in ["containers", "initContainers"] {
         for container in spec.get_mut(list).and_then(Value::as_array_mut).into_iter().flatten() {
@@ -62,6 +64,7 @@ fn set_resources(
             }
         }
     }
+
     if found {
         Ok(())
     } else {

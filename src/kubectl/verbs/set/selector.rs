@@ -27,6 +27,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if flags.text("resource-version").is_some() {
         return Err(Failure::not_modelled("--resource-version"));
     }
+
     let (text, resources) = flags
         .args
         .split_last()
@@ -34,6 +35,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let selector =
         Selector::parse(text).map_err(|error| Failure::client(format!("error: {error}")))?;
     let labels = as_map(&selector)?;
+
     let found = change::fetch_targets(session, flags, resources)?;
     change::patch_each(session, flags, &found, "selector updated", |value| {
         set_selector(value, &labels)
