@@ -207,6 +207,7 @@ fn complete_template(value: &mut Value) {
 fn complete_pod_spec(spec: &mut Value) {
     ensure_field(spec, "containers", Value::Null);
     for list in ["containers", "initContainers", "ephemeralContainers"] {
+        // Indexing a missing key would create it.
         if spec.get(list).is_some() {
             for_each_item(&mut spec[list], |container| {
                 ensure_field(container, "resources", json!({}))
@@ -222,6 +223,7 @@ fn complete_pod_status(status: &mut Value) {
             ensure_field(condition, "lastTransitionTime", Value::Null);
         });
     }
+
     for list in ["containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses"] {
         if status.get(list).is_some() {
             for_each_item(&mut status[list], |container| {

@@ -83,6 +83,7 @@ impl TableWriter {
             .iter()
             .map(|row| row.as_ref().iter().map(|cell| first_line(cell)).collect())
             .collect();
+
         for row in &rows {
             // The last cell of a row is in no column.
             for (column, cell) in row.iter().take(row.len().saturating_sub(1)).enumerate() {
@@ -93,6 +94,7 @@ impl TableWriter {
                 }
             }
         }
+
         let padded = |row: &Vec<String>| {
             pad(row, &self.widths[..row.len().saturating_sub(1).min(self.widths.len())])
         };

@@ -17,6 +17,7 @@ pub(super) fn describe_job(text: &mut DescribeWriter, job: &Job) {
     let meta = &job.metadata;
     let spec = job.spec.clone().unwrap_or_default();
     let status = job.status.clone().unwrap_or_default();
+
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
     if let Some(selector) = &spec.selector {
@@ -25,6 +26,7 @@ pub(super) fn describe_job(text: &mut DescribeWriter, job: &Job) {
     text.labels("Labels", meta.labels.as_ref());
     text.annotations("Annotations", meta.annotations.as_ref());
     write_controlled_by(text, meta);
+
     if let Some(parallelism) = spec.parallelism {
         text.field(0, "Parallelism", parallelism);
     }
@@ -38,9 +40,11 @@ pub(super) fn describe_job(text: &mut DescribeWriter, job: &Job) {
     text.optional(0, "Backoff Limit", spec.backoff_limit.map(|limit| limit.to_string()).as_deref());
     let ttl = spec.ttl_seconds_after_finished.map(|seconds| seconds.to_string());
     text.optional(0, "TTL Seconds After Finished", ttl.as_deref());
+
     write_times(text, &status);
     let deadline = spec.active_deadline_seconds.map(|seconds| format!("{seconds}s"));
     text.optional(0, "Active Deadline Seconds", deadline.as_deref());
+
     let ready = status.ready.map_or_else(String::new, |ready| format!(" ({ready} Ready)"));
     let active = status.active.unwrap_or(0);
     let succeeded = status.succeeded.unwrap_or(0);
@@ -50,8 +54,10 @@ pub(super) fn describe_job(text: &mut DescribeWriter, job: &Job) {
         "Pods Statuses",
         format_args!("{active} Active{ready} / {succeeded} Succeeded / {failed} Failed"),
     );
+
     if spec.completion_mode.as_deref() == Some("Indexed") {
         let indexes = status.completed_indexes.unwrap_or_default();
+        // The list is cut at a comma, so that no index is cut in two.
         let capped = match indexes.get(..INDEXES_MAX) {
             Some(start) if indexes.len() > INDEXES_MAX => {
                 format!("{}...", start.rsplit_once(',').map_or(start, |(whole, _)| whole))
@@ -60,6 +66,7 @@ pub(super) fn describe_job(text: &mut DescribeWriter, job: &Job) {
         };
         text.field(0, "Completed Indexes", capped);
     }
+
     pod_template::describe(text, &spec.template);
 }
 
@@ -80,6 +87,7 @@ pub(super) fn describe_cron_job(text: &mut DescribeWriter, job: &CronJob) {
     let spec = &job.spec;
     let number =
         |number: Option<i32>| number.map_or_else(|| UNSET.to_owned(), |number| number.to_string());
+
     text.header(meta);
     text.field(0, "Schedule", &spec.schedule);
     text.field(0, "Concurrency Policy", spec.concurrency_policy.as_deref().unwrap_or_default());
@@ -96,6 +104,7 @@ pub(super) fn describe_cron_job(text: &mut DescribeWriter, job: &CronJob) {
         .starting_deadline_seconds
         .map_or_else(|| UNSET.into(), |seconds| format!("{seconds}s"));
     text.field(0, "Starting Deadline Seconds", deadline);
+
     let template = spec.job_template.spec.clone().unwrap_or_default();
     let selector = template
         .selector
@@ -107,6 +116,7 @@ pub(super) fn describe_cron_job(text: &mut DescribeWriter, job: &CronJob) {
     let deadline = template.active_deadline_seconds.map(|seconds| format!("{seconds}s"));
     text.optional(0, "Active Deadline Seconds", deadline.as_deref());
     pod_template::describe(text, &template.template);
+
     let status = job.status.clone().unwrap_or_default();
     let last =
         status.last_schedule_time.as_ref().map_or_else(|| UNSET.into(), |at| rfc1123(Some(at)));

@@ -9,6 +9,7 @@ pub(super) fn describe(text: &mut DescribeWriter, map: &ConfigMap) {
     for (key, value) in map.data.iter().flatten() {
         text.line(0, format_args!("{key}:\n----\n{value}\n"));
     }
+
     text.line(0, "\nBinaryData\n====");
     for (key, value) in map.binary_data.iter().flatten() {
         text.line(0, format_args!("{key}: {} bytes", value.0.len()));

@@ -22,13 +22,16 @@ pub(super) fn describe(
         0,
         format_args!("{indent}{title}:{}", if containers.is_empty() { " <none>" } else { "" }),
     );
+
     for container in containers {
         let status = statuses.into_iter().flatten().find(|status| status.name == container.name);
         text.line(1, format_args!("{}{}:", if pod.is_none() { " " } else { "" }, container.name));
         write_basic_info(text, container, status);
         write_command(text, container);
+
         if let Some(status) = status {
             write_state(text, "State", &status.state.clone().unwrap_or_default());
+            // A last state is only of interest if the container has ended before.
             if let Some(last) = status.last_state.as_ref().filter(|last| last.terminated.is_some())
             {
                 write_state(text, "Last State", last);
@@ -36,9 +39,11 @@ pub(super) fn describe(
             text.field(2, "Ready", title_bool(status.ready));
             text.field(2, "Restart Count", status.restart_count);
         }
+
         if let Some(requirements) = &container.resources {
             write_resources(text, requirements, 2);
         }
+
         let probes = [
             ("Liveness", &container.liveness_probe),
             ("Readiness", &container.readiness_probe),
@@ -49,6 +54,7 @@ pub(super) fn describe(
                 text.field(2, name, probe_text(probe));
             }
         }
+
         environment::describe(text, container, pod);
         write_mounts(text, container);
     }
@@ -66,9 +72,11 @@ fn write_basic_info(
     if let Some(status) = status {
         text.field(2, "Image ID", &status.image_id);
     }
+
     let ports = container.ports.as_deref().unwrap_or_default();
     write_ports(text, "Port", &port_list(ports, |port| port.container_port));
     write_ports(text, "Host Port", &port_list(ports, |port| port.host_port.unwrap_or(0)));
+
     let profile =
         container.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
     if let Some(profile) = profile {
@@ -153,6 +161,7 @@ fn probe_text(probe: &Probe) -> String {
         number(probe.success_threshold),
         number(probe.failure_threshold)
     );
+
     if let Some(exec) = &probe.exec {
         return format!("exec [{}] {timing}", exec.command.clone().unwrap_or_default().join(" "));
     }
@@ -177,6 +186,7 @@ fn probe_text(probe: &Probe) -> String {
             grpc.service.as_deref().unwrap_or_default()
         );
     }
+
     format!("unknown {timing}")
 }
 
@@ -197,6 +207,7 @@ fn write_mounts(text: &mut DescribeWriter, container: &Container) {
         let path = path.map_or_else(String::new, |path| format!(",path={path:?}"));
         text.line(3, format_args!("{} from {} ({mode}{path})", mount.mount_path, mount.name));
     }
+
     let devices = container.volume_devices.as_deref().unwrap_or_default();
     if !devices.is_empty() {
         text.line(2, "Devices:");

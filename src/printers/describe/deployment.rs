@@ -18,6 +18,7 @@ const TEMPLATE_HASH: &str = "pod-template-hash";
 pub(super) fn describe(text: &mut DescribeWriter, deployment: &Deployment, related: &Related<'_>) {
     let meta = &deployment.metadata;
     let spec = deployment.spec.clone().unwrap_or_default();
+
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
     text.field(0, "CreationTimestamp", rfc1123(meta.creation_timestamp.as_ref()));
@@ -25,6 +26,7 @@ pub(super) fn describe(text: &mut DescribeWriter, deployment: &Deployment, relat
     text.annotations("Annotations", meta.annotations.as_ref());
     text.field(0, "Selector", format_typed(Some(&spec.selector)));
     write_replicas(text, deployment);
+
     let strategy = spec.strategy.clone().unwrap_or_default();
     text.field(0, "StrategyType", strategy.type_.unwrap_or_default());
     text.field(0, "MinReadySeconds", spec.min_ready_seconds.unwrap_or(0));
@@ -40,7 +42,9 @@ pub(super) fn describe(text: &mut DescribeWriter, deployment: &Deployment, relat
             format_args!("{unavailable} max unavailable, {surge} max surge"),
         );
     }
+
     pod_template::describe(text, &spec.template);
+
     let conditions =
         deployment.status.as_ref().and_then(|status| status.conditions.clone()).unwrap_or_default();
     if !conditions.is_empty() {
@@ -63,6 +67,7 @@ fn write_replicas(text: &mut DescribeWriter, deployment: &Deployment) {
     let total = count(status.replicas);
     let available = count(status.available_replicas);
     let unavailable = count(status.unavailable_replicas);
+
     let counts = format!(
         "{desired} desired | {updated} updated | {total} total | {available} available | {unavailable} unavailable"
     );
@@ -77,6 +82,7 @@ fn write_replica_sets(text: &mut DescribeWriter, deployment: &Deployment, relate
     if sets.is_empty() {
         return;
     }
+
     let template = deployment.spec.as_ref().map(|spec| without_hash(&spec.template));
     // The oldest ReplicaSet with a matching template is the new one (`FindNewReplicaSet`).
     sets.sort_by_key(|set| set.metadata.created_at());
@@ -85,6 +91,7 @@ fn write_replica_sets(text: &mut DescribeWriter, deployment: &Deployment, relate
         own == template
     };
     let new = sets.iter().position(is_new).map(|index| sets.remove(index));
+
     sets.sort_by(|one, other| one.metadata.name().cmp(other.metadata.name()));
     let line = |set: &Arc<ReplicaSet>| {
         let desired = set.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(0);

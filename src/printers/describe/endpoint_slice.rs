@@ -8,6 +8,7 @@ const UNSET: &str = "<unset>";
 pub(super) fn describe(text: &mut DescribeWriter, slice: &EndpointSlice) {
     text.header(&slice.metadata);
     text.field(0, "AddressType", &slice.address_type);
+
     match slice.ports.as_deref().filter(|ports| !ports.is_empty()) {
         None => text.line(0, "Ports: <unset>"),
         Some(ports) => {
@@ -24,6 +25,7 @@ pub(super) fn describe(text: &mut DescribeWriter, slice: &EndpointSlice) {
             }
         }
     }
+
     match slice.endpoints.as_deref().filter(|endpoints| !endpoints.is_empty()) {
         None => text.line(0, "Endpoints: <none>"),
         Some(endpoints) => {
@@ -39,6 +41,7 @@ fn describe_endpoint(text: &mut DescribeWriter, endpoint: &Endpoint) {
     let ready = endpoint.conditions.as_ref().and_then(|conditions| conditions.ready);
     text.field(3, "Ready", ready.map_or_else(|| UNSET.into(), |ready| ready.to_string()));
     text.field(2, "Hostname", endpoint.hostname.as_deref().unwrap_or(UNSET));
+
     if let Some(target) = &endpoint.target_ref {
         let kind = target.kind.as_deref().unwrap_or_default();
         let name = target.name.as_deref().unwrap_or_default();

@@ -10,6 +10,7 @@ pub(super) fn describe(text: &mut DescribeWriter, container: &Container, pod: Op
         text.line(2, "Environment Variables from:");
         sources.iter().for_each(|source| text.line(3, env_from_line(source)));
     }
+
     let variables = container.env.as_deref().unwrap_or_default();
     text.line(2, if variables.is_empty() { "Environment:\t<none>" } else { "Environment:" });
     for variable in variables {
@@ -108,18 +109,23 @@ fn resource_field(container: &Container, field: &ResourceFieldSelector) -> Strin
     let amount = amounts
         .and_then(|amounts| Quantity::try_from(amounts.get(resource)?).ok())
         .unwrap_or_default();
+
     let divisor = field
         .divisor
         .as_ref()
         .and_then(|divisor| Quantity::try_from(divisor).ok())
         .unwrap_or_default();
     let divisor = if divisor.is_zero() { Quantity::from_value(1) } else { divisor };
+
     let (amount, divisor) = match resource {
         "cpu" => (amount.milli_value(), divisor.milli_value()),
         _ => (amount.value(), divisor.value()),
     };
+    // Rounded up, as the kubelet does.
     let units = amount.div_euclid(divisor) + i64::from(amount.rem_euclid(divisor) > 0);
     match field.resource.as_str() {
+        // Without a limit, the container gets the node's allocatable amount, which kubectl does not
+        // know.
         "limits.cpu" | "limits.memory" if units == 0 => "node allocatable".into(),
         _ => units.to_string(),
     }

@@ -30,15 +30,18 @@ pub fn event_age(event: &Event, now: SimTime) -> String {
 pub fn event_line(event: &Event, now: SimTime) -> String {
     let age = event_age(event, now);
     let text = |text: &Option<String>| text.clone().unwrap_or_default();
+
     let source = event.source.as_ref().and_then(|source| source.component.clone());
     let source = source
         .filter(|source| !source.is_empty())
         .unwrap_or_else(|| text(&event.reporting_component));
+
     let message = event.message.as_deref().unwrap_or_default().trim();
     let message = match event.involved_object.field_path.as_deref() {
         Some(path) if !path.is_empty() => format!("{path}: {message}"),
         _ => message.to_owned(),
     };
+
     format!("{}\t{}\t{age}\t{source}\t{message}", text(&event.type_), text(&event.reason))
 }
 
@@ -55,6 +58,7 @@ pub(super) fn describe(text: &mut DescribeWriter, event: &Event) {
         "First Timestamp",
         event.first_timestamp.as_ref().map_or_else(|| "<nil>".into(), |at| rfc1123(Some(at))),
     );
+
     text.line(0, "Involved Object:");
     let involved = &event.involved_object;
     let parts = [
@@ -69,6 +73,7 @@ pub(super) fn describe(text: &mut DescribeWriter, event: &Event) {
     for (name, value) in parts {
         text.optional(1, name, value.as_deref());
     }
+
     text.field(0, "Kind", "Event");
     text.field(
         0,
@@ -79,6 +84,7 @@ pub(super) fn describe(text: &mut DescribeWriter, event: &Event) {
     text.optional(0, "Reason", event.reason.as_deref());
     text.optional(0, "Reporting Component", event.reporting_component.as_deref());
     text.optional(0, "Reporting Instance", event.reporting_instance.as_deref());
+
     text.line(0, "Source:");
     let source = event.source.clone().unwrap_or_default();
     text.optional(1, "Component", source.component.as_deref());

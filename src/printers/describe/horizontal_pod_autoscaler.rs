@@ -15,6 +15,7 @@ pub(super) fn describe(text: &mut DescribeWriter, scaler: &HorizontalPodAutoscal
     let meta = &scaler.metadata;
     let spec = &scaler.spec;
     let status = scaler.status.clone().unwrap_or_default();
+
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
     text.labels("Labels", meta.labels.as_ref());
@@ -22,11 +23,14 @@ pub(super) fn describe(text: &mut DescribeWriter, scaler: &HorizontalPodAutoscal
     text.field(0, "CreationTimestamp", rfc1123(meta.creation_timestamp.as_ref()));
     let target = &spec.scale_target_ref;
     text.field(0, "Reference", format_args!("{}/{}", target.kind, target.name));
+
     text.field(0, "Metrics", "( current / target )");
     let current = status.current_metrics.unwrap_or_default();
+    // The controller reports the metrics in the order of the spec.
     for (index, metric) in spec.metrics.iter().flatten().enumerate() {
         text.line(1, format_metric(metric, current.get(index)));
     }
+
     let min = spec.min_replicas.map_or_else(|| "<unset>".into(), |min| min.to_string());
     text.field(0, "Min replicas", min);
     text.field(0, "Max replicas", spec.max_replicas);
@@ -35,9 +39,11 @@ pub(super) fn describe(text: &mut DescribeWriter, scaler: &HorizontalPodAutoscal
         write_scaling_rules(text, "Scale Up", behavior.scale_up.as_ref());
         write_scaling_rules(text, "Scale Down", behavior.scale_down.as_ref());
     }
+
     let current = status.current_replicas.unwrap_or(0);
     let desired = status.desired_replicas;
     text.line(0, format_args!("{} pods:\t{current} current / {desired} desired", target.kind));
+
     let conditions = status.conditions.unwrap_or_default();
     if !conditions.is_empty() {
         text.line(0, "Conditions:");
@@ -62,6 +68,7 @@ fn format_metric(spec: &MetricSpec, current_metric: Option<&MetricStatus>) -> St
             current_metric,
         );
     }
+
     if let Some(source) = &spec.container_resource {
         let current_metric = current_metric
             .and_then(|current_metric| current_metric.container_resource.as_ref())
@@ -70,6 +77,7 @@ fn format_metric(spec: &MetricSpec, current_metric: Option<&MetricStatus>) -> St
             format!("resource {} of container \"{}\" on pods", source.name, source.container);
         return format_resource_metric(&label, &source.target, current_metric);
     }
+
     if let Some(source) = &spec.pods {
         let current_metric = current_metric
             .and_then(|current_metric| current_metric.pods.as_ref())
@@ -80,6 +88,7 @@ fn format_metric(spec: &MetricSpec, current_metric: Option<&MetricStatus>) -> St
             format_average(&source.target, current_metric)
         );
     }
+
     if let Some(source) = &spec.object {
         let current_metric = current_metric
             .and_then(|current_metric| current_metric.object.as_ref())
@@ -93,6 +102,7 @@ fn format_metric(spec: &MetricSpec, current_metric: Option<&MetricStatus>) -> St
             format_value_or_average(&source.target, current_metric)
         );
     }
+
     if let Some(source) = &spec.external {
         let current_metric = current_metric
             .and_then(|current_metric| current_metric.external.as_ref())
@@ -103,6 +113,7 @@ fn format_metric(spec: &MetricSpec, current_metric: Option<&MetricStatus>) -> St
             format_value_or_average(&source.target, current_metric)
         );
     }
+
     format!("<unknown metric type {:?}>", spec.type_)
 }
 
@@ -114,6 +125,7 @@ fn format_resource_metric(
     if target.average_value.is_some() {
         return format!("{label}:\t{}", format_average(target, current_metric));
     }
+
     let actual = match current_metric
         .map(|current_metric| (current_metric.average_utilization, &current_metric.average_value))
     {
@@ -155,10 +167,12 @@ fn write_scaling_rules(text: &mut DescribeWriter, name: &str, rules: Option<&HPA
     if let Some(seconds) = rules.stabilization_window_seconds {
         text.line(2, format_args!("Stabilization Window: {seconds} seconds"));
     }
+
     let policies = rules.policies.as_deref().unwrap_or_default();
     if policies.is_empty() {
         return;
     }
+
     text.line(
         2,
         format_args!("Select Policy: {}", rules.select_policy.as_deref().unwrap_or("Max")),

@@ -16,17 +16,20 @@ pub(super) fn describe(text: &mut DescribeWriter, ingress: &Ingress, related: &R
     text.field(0, "Name", meta.name());
     text.labels("Labels", meta.labels.as_ref());
     text.field(0, "Namespace", meta.namespace());
+
     let balancer = ingress.status.as_ref().and_then(|status| status.load_balancer.as_ref());
     let points = balancer.and_then(|balancer| balancer.ingress.as_deref()).unwrap_or_default();
     let addresses: Vec<&str> =
         points.iter().filter_map(|one| one.ip.as_deref().or(one.hostname.as_deref())).collect();
     text.field(0, "Address", addresses.join(","));
     text.field(0, "Ingress Class", spec.ingress_class_name.as_deref().unwrap_or("<none>"));
+
     let namespace = meta.namespace();
     let default = spec.default_backend.as_ref();
     let default = default
         .map_or_else(|| "<default>".into(), |backend| backend_line(backend, namespace, related));
     text.field(0, "Default backend", &default);
+
     let tls = spec.tls.unwrap_or_default();
     if !tls.is_empty() {
         text.line(0, "TLS:");
@@ -38,6 +41,7 @@ pub(super) fn describe(text: &mut DescribeWriter, ingress: &Ingress, related: &R
             secret => text.line(1, format_args!("{secret} terminates {hosts}")),
         }
     }
+
     text.line(0, "Rules:");
     text.line(1, "Host\tPath\tBackends");
     text.line(1, "----\t----\t--------");
@@ -54,9 +58,11 @@ pub(super) fn describe(text: &mut DescribeWriter, ingress: &Ingress, related: &R
             );
         }
     }
+    // Without HTTP rules, everything goes to the default backend.
     if rules.iter().all(|rule| rule.http.is_none()) {
         text.line(1, format_args!("*\t*\t{default}"));
     }
+
     text.annotations("Annotations", meta.annotations.as_ref());
 }
 
@@ -66,6 +72,7 @@ fn backend_line(backend: &IngressBackend, namespace: &str, related: &Related<'_>
         let group = resource.api_group.as_deref().unwrap_or_default();
         return format!("APIGroup: {group}, Kind: {}, Name: {}", resource.kind, resource.name);
     };
+
     let port = service_ref.port.clone().unwrap_or_default();
     let number = port.number.unwrap_or(0);
     let name = port.name.unwrap_or_default();
@@ -74,12 +81,15 @@ fn backend_line(backend: &IngressBackend, namespace: &str, related: &Related<'_>
     } else {
         format!("{}:{number}", service_ref.name)
     };
+
     let is_backend = |service: &&Arc<Service>| {
         service.metadata.namespace() == namespace && service.metadata.name() == service_ref.name
     };
     let Some(service) = related.of_kind::<Service>().find(is_backend) else {
         return format!("{label} (<error: services \"{}\" not found>)", service_ref.name);
     };
+
+    // EndpointSlices know a port by the name that the Service gives it, not by its number.
     let ports = service.spec.iter().flat_map(|spec| spec.ports.iter().flatten());
     let mut matching = ports.filter(|port| {
         if number != 0 { port.port == number } else { port.name.as_deref() == Some(name.as_str()) }
@@ -99,6 +109,7 @@ pub(super) fn describe_class(text: &mut DescribeWriter, class: &IngressClass) {
     text.labels("Labels", class.metadata.labels.as_ref());
     text.annotations("Annotations", class.metadata.annotations.as_ref());
     text.field(0, "Controller", spec.controller.as_deref().unwrap_or_default());
+
     let Some(parameters) = spec.parameters else { return };
     text.line(0, "Parameters:");
     text.optional(1, "APIGroup", parameters.api_group.as_deref());
@@ -117,6 +128,7 @@ pub(super) fn describe_endpoints(text: &mut DescribeWriter, endpoints: &Endpoint
                 list.iter().flatten().map(|address| address.ip.as_str()).collect();
             text.field(1, title, or_none(&addresses.join(",")));
         }
+
         let ports = subset.ports.as_deref().unwrap_or_default();
         if !ports.is_empty() {
             text.line(1, "Ports:");
@@ -134,6 +146,7 @@ pub(super) fn describe_endpoints(text: &mut DescribeWriter, endpoints: &Endpoint
                 ),
             );
         }
+
         text.line(0, "");
     }
 }

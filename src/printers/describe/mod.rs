@@ -109,6 +109,7 @@ pub fn describe(object: &Object, related: &Related<'_>) -> String {
         Object::Endpoints(object) => ingress::describe_endpoints(&mut text, object),
         other => unstructured::describe(&mut text, other),
     }
+
     if has_events(object.kind()) {
         text.events(object, related);
     }

@@ -14,6 +14,7 @@ pub(super) fn describe(text: &mut DescribeWriter, namespace: &Namespace, related
     text.labels("Labels", namespace.metadata.labels.as_ref());
     text.annotations("Annotations", namespace.metadata.annotations.as_ref());
     text.field(0, "Status", status.phase.unwrap_or_default());
+
     if let Some(conditions) = status.conditions.filter(|conditions| !conditions.is_empty()) {
         text.line(0, "Conditions:");
         text.line(1, "Type\tStatus\tLastTransitionTime\tReason\tMessage");
@@ -31,6 +32,7 @@ pub(super) fn describe(text: &mut DescribeWriter, namespace: &Namespace, related
             );
         }
     }
+
     text.line(0, "");
     let in_namespace = |quota: &&std::sync::Arc<ResourceQuota>| {
         quota.metadata.namespace() == namespace.metadata.name()
@@ -42,6 +44,7 @@ pub(super) fn describe(text: &mut DescribeWriter, namespace: &Namespace, related
         text.field(1, "Name", quota.metadata.name());
         write_usage(text, quota, 1, "---");
     }
+
     text.line(0, "");
     let in_namespace = |range: &&std::sync::Arc<LimitRange>| {
         range.metadata.namespace() == namespace.metadata.name()

@@ -19,6 +19,7 @@ pub(super) fn describe(text: &mut DescribeWriter, node: &Node, related: &Related
     text.field(0, "CreationTimestamp", rfc1123(meta.creation_timestamp.as_ref()));
     text.taints(node.taints());
     text.field(0, "Unschedulable", node.is_unschedulable());
+
     let own_lease = |lease: &&std::sync::Arc<Lease>| {
         lease.metadata.namespace() == NODE_LEASE_NAMESPACE && lease.metadata.name() == meta.name()
     };
@@ -29,12 +30,14 @@ pub(super) fn describe(text: &mut DescribeWriter, node: &Node, related: &Related
             text.field(0, "Lease", format_args!("Failed to get lease: {missing}"));
         }
     }
+
     let status = node.status.clone().unwrap_or_default();
     write_conditions(text, &status);
     text.line(0, "Addresses:");
     for address in status.addresses.iter().flatten() {
         text.field(1, &address.type_, &address.address);
     }
+
     for (title, resources) in [("Capacity", &status.capacity), ("Allocatable", &status.allocatable)]
     {
         if let Some(resources) = resources.as_ref().filter(|resources| !resources.is_empty()) {
@@ -44,11 +47,13 @@ pub(super) fn describe(text: &mut DescribeWriter, node: &Node, related: &Related
             }
         }
     }
+
     write_system_info(text, &status);
     let spec = node.spec.clone().unwrap_or_default();
     text.optional(0, "PodCIDR", spec.pod_cidr.as_deref());
     text.optional(0, "PodCIDRs", spec.pod_cidrs.map(|all| all.join(",")).as_deref());
     text.optional(0, "ProviderID", spec.provider_id.as_deref());
+
     let is_active_on_node =
         |pod: &&std::sync::Arc<Pod>| pod.node_name() == meta.name() && !pod.is_terminal();
     let pods: Vec<_> = related.of_kind::<Pod>().filter(is_active_on_node).collect();
@@ -69,6 +74,7 @@ fn write_conditions(text: &mut DescribeWriter, status: &NodeStatus) {
     else {
         return;
     };
+
     text.line(0, "Conditions:");
     text.line(1, "Type\tStatus\tLastHeartbeatTime\tLastTransitionTime\tReason\tMessage");
     text.line(1, "----\t------\t-----------------\t------------------\t------\t-------");

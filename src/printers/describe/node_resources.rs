@@ -17,9 +17,11 @@ const REQUESTS: ResourceGetter = |resources| resources.requests.as_ref();
 const LIMITS: ResourceGetter = |resources| resources.limits.as_ref();
 
 pub(super) fn describe(text: &mut DescribeWriter, status: &NodeStatus, pods: &[&Arc<Pod>]) {
+    // A node that reports nothing as allocatable is measured against its capacity.
     let allocatable =
         status.allocatable.as_ref().filter(|all| !all.is_empty()).or(status.capacity.as_ref());
     let allocatable = parse_resources(allocatable);
+
     text.field(0, "Non-terminated Pods", format_args!("({} in total)", pods.len()));
     text.line(
         1,
@@ -29,6 +31,7 @@ pub(super) fn describe(text: &mut DescribeWriter, status: &NodeStatus, pods: &[&
         1,
         "---------\t----\t\t------------\t----------\t---------------\t-------------\t---",
     );
+
     let mut requested = ResourceList::new();
     let mut limited = ResourceList::new();
     for pod in pods {
@@ -48,10 +51,12 @@ pub(super) fn describe(text: &mut DescribeWriter, status: &NodeStatus, pods: &[&
         add(&mut requested, &requests);
         add(&mut limited, &limits);
     }
+
     text.line(0, "Allocated resources:");
     text.line(1, "(Total limits may be over 100 percent, i.e., overcommitted.)");
     text.line(1, "Resource\tRequests\tLimits");
     text.line(1, "--------\t--------\t------");
+
     let huge = allocatable
         .keys()
         .map(String::as_str)
@@ -61,6 +66,8 @@ pub(super) fn describe(text: &mut DescribeWriter, status: &NodeStatus, pods: &[&
         let limits = format_with_percent(&limited, &allocatable, resource);
         text.line(1, format_args!("{resource}\t{requests}\t{limits}"));
     }
+
+    // Extended resources are shown without a percentage.
     for resource in allocatable.keys().filter(|resource| resource.contains('/')) {
         let amount = |amounts: &ResourceList| amounts.get(resource).copied().unwrap_or_default();
         text.line(1, format_args!("{resource}\t{}\t{}", amount(&requested), amount(&limited)));
@@ -89,6 +96,8 @@ fn pod_resources(spec: &PodSpec, getter: ResourceGetter) -> ResourceList {
     for container in &spec.containers {
         add(&mut total, &container_resources(container, getter));
     }
+
+    // Init containers run one at a time, each beside the sidecars that were started before it.
     let mut sidecars = ResourceList::new();
     let mut largest = ResourceList::new();
     for container in spec.init_containers.iter().flatten() {
@@ -103,6 +112,7 @@ fn pod_resources(spec: &PodSpec, getter: ResourceGetter) -> ResourceList {
         merge_max(&mut largest, amounts);
     }
     merge_max(&mut total, largest);
+
     total.extend(parse_resources(spec.resources.as_ref().and_then(getter)));
     if !total.is_empty() {
         add(&mut total, &parse_resources(spec.overhead.as_ref()));

@@ -9,12 +9,14 @@ use podlab_model::core::{PersistentVolume, PersistentVolumeSpec};
 pub(super) fn describe(text: &mut DescribeWriter, pv: &PersistentVolume) {
     let spec = pv.spec.clone().unwrap_or_default();
     let status = pv.status.clone().unwrap_or_default();
+
     text.field(0, "Name", pv.metadata.name());
     text.labels("Labels", pv.metadata.labels.as_ref());
     text.annotations("Annotations", pv.metadata.annotations.as_ref());
     text.finalizers(&pv.metadata);
     text.field(0, "StorageClass", spec.storage_class_name.as_deref().unwrap_or_default());
     text.status(&pv.metadata, status.phase.as_deref().unwrap_or_default());
+
     let part = |text: &Option<String>| text.clone().unwrap_or_default();
     let claim = spec
         .claim_ref
@@ -26,6 +28,7 @@ pub(super) fn describe(text: &mut DescribeWriter, pv: &PersistentVolume) {
     text.optional(0, "VolumeMode", spec.volume_mode.as_deref());
     let size = spec.capacity.as_ref().and_then(|capacity| capacity.get("storage"));
     text.field(0, "Capacity", size.map_or("0", |size| size.0.as_str()));
+
     write_node_affinity(text, &spec);
     text.field(0, "Message", part(&status.message));
     text.line(0, "Source:");
@@ -39,6 +42,7 @@ fn write_node_affinity(text: &mut DescribeWriter, spec: &PersistentVolumeSpec) {
     if required.node_selector_terms.is_empty() {
         return text.field(1, "Required Terms", "<none>");
     }
+
     text.field(1, "Required Terms", "");
     for (index, term) in required.node_selector_terms.iter().enumerate() {
         let mut title = format!("Term {index}:");

@@ -16,6 +16,7 @@ pub(super) fn describe(
 ) {
     let spec = claim.spec.clone().unwrap_or_default();
     let status = claim.status.clone().unwrap_or_default();
+
     text.field(0, "Name", claim.metadata.name());
     text.field(0, "Namespace", claim.metadata.namespace());
     text.field(0, "StorageClass", spec.storage_class_name.as_deref().unwrap_or_default());
@@ -25,6 +26,8 @@ pub(super) fn describe(
     text.labels("Labels", claim.metadata.labels.as_ref());
     text.annotations("Annotations", claim.metadata.annotations.as_ref());
     text.finalizers(&claim.metadata);
+
+    // A claim has a capacity and access modes only once it is bound.
     let size = status.capacity.as_ref().and_then(|capacity| capacity.get("storage"));
     let (size, modes) = match volume {
         "" => ("", String::new()),
@@ -35,12 +38,14 @@ pub(super) fn describe(
     text.field(0, "Capacity", size);
     text.field(0, "Access Modes", modes);
     text.optional(0, "VolumeMode", spec.volume_mode.as_deref());
+
     if let Some(source) = &spec.data_source {
         text.line(0, "DataSource:");
         text.optional(1, "APIGroup", source.api_group.as_deref());
         text.field(1, "Kind", &source.kind);
         text.field(1, "Name", &source.name);
     }
+
     text.multiline(
         "Used By",
         related.pods_using(claim).into_iter().map(|pod| pod.metadata.name().to_owned()),
@@ -53,6 +58,7 @@ fn write_conditions(text: &mut DescribeWriter, status: &PersistentVolumeClaimSta
     if conditions.is_empty() {
         return;
     }
+
     text.line(0, "Conditions:");
     text.line(1, "Type\tStatus\tLastProbeTime\tLastTransitionTime\tReason\tMessage");
     text.line(1, "----\t------\t-----------------\t------------------\t------\t-------");

@@ -10,11 +10,13 @@ use podlab_model::{Meta, Pod, metav1};
 pub(super) fn describe(text: &mut DescribeWriter, pod: &Pod) {
     write_header(text, pod);
     write_status(text, pod);
+
     let spec = pod.full_spec();
     if let Some(resources) = &spec.resources {
         text.line(0, "Resources:");
         container::write_resources(text, resources, 1);
     }
+
     let status = &pod.status;
     if let Some(containers) =
         spec.init_containers.as_deref().filter(|containers| !containers.is_empty())
@@ -41,6 +43,7 @@ pub(super) fn describe(text: &mut DescribeWriter, pod: &Pod) {
         let statuses = status.ephemeral_container_statuses.as_deref();
         container::describe(text, "Ephemeral Containers", &containers, statuses, Some(pod));
     }
+
     write_conditions(text, pod);
     volume::describe(text, spec.volumes.as_deref(), "");
     text.field(0, "QoS Class", status.qos_class.as_deref().unwrap_or_default());
@@ -53,12 +56,14 @@ fn write_header(text: &mut DescribeWriter, pod: &Pod) {
     let spec = &pod.spec;
     text.field(0, "Name", pod.metadata.name());
     text.field(0, "Namespace", pod.metadata.namespace());
+
     if let Some(priority) = spec.priority {
         text.field(0, "Priority", priority);
     }
     text.optional(0, "Priority Class Name", spec.priority_class_name.as_deref());
     text.optional(0, "Runtime Class Name", spec.runtime_class_name.as_deref());
     text.optional(0, "Service Account", spec.service_account_name.as_deref());
+
     match pod.node_name() {
         "" => text.field(0, "Node", "<none>"),
         node => text.field(
@@ -67,6 +72,7 @@ fn write_header(text: &mut DescribeWriter, pod: &Pod) {
             format_args!("{node}/{}", pod.status.host_ip.as_deref().unwrap_or_default()),
         ),
     }
+
     if let Some(at) = &pod.status.start_time {
         text.field(0, "Start Time", rfc1123(Some(at)));
     }
@@ -75,6 +81,7 @@ fn write_header(text: &mut DescribeWriter, pod: &Pod) {
 }
 
 fn write_status(text: &mut DescribeWriter, pod: &Pod) {
+    // A finished Pod shows its phase even while it is being deleted.
     if pod.is_terminal() {
         text.field(0, "Status", pod.phase());
     } else {
@@ -86,12 +93,14 @@ fn write_status(text: &mut DescribeWriter, pod: &Pod) {
     }
     text.optional(0, "Reason", pod.status.reason.as_deref());
     text.optional(0, "Message", pod.status.message.as_deref());
+
     let profile =
         pod.spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
     if let Some(profile) = profile {
         text.field(0, "SeccompProfile", &profile.type_);
         text.optional(0, "LocalhostProfile", profile.localhost_profile.as_deref());
     }
+
     text.field(0, "IP", pod.ip());
     match pod.status.pod_ips.as_deref().filter(|ips| !ips.is_empty()) {
         None => text.field(0, "IPs", "<none>"),
@@ -100,6 +109,7 @@ fn write_status(text: &mut DescribeWriter, pod: &Pod) {
             ips.iter().for_each(|ip| text.field(1, "IP", &ip.ip));
         }
     }
+
     write_controlled_by(text, &pod.metadata);
     text.optional(0, "NominatedNodeName", pod.status.nominated_node_name.as_deref());
 }
@@ -122,6 +132,7 @@ fn write_conditions(text: &mut DescribeWriter, pod: &Pod) {
             text.line(1, format_args!("{} \t{} ", gate.condition_type, or_none(status)));
         }
     }
+
     let conditions = pod.status.conditions.as_deref().unwrap_or_default();
     if !conditions.is_empty() {
         text.line(0, "Conditions:");
@@ -137,6 +148,7 @@ pub(super) fn write_topology_spread(text: &mut DescribeWriter, spec: &PodSpec, i
     if constraints.is_empty() {
         return;
     }
+
     constraints.sort_by_key(|constraint| &constraint.topology_key);
     let line = |constraint: &podlab_model::core::TopologySpreadConstraint| {
         let key = &constraint.topology_key;

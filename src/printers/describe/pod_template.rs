@@ -8,18 +8,21 @@ use podlab_model::core::PodTemplateSpec;
 pub(super) fn describe(text: &mut DescribeWriter, template: &PodTemplateSpec) {
     let meta = template.metadata.clone().unwrap_or_default();
     let spec = template.spec.clone().unwrap_or_default();
+
     text.line(0, "Pod Template:");
     text.labels("  Labels", meta.labels.as_ref());
     if meta.annotations.as_ref().is_some_and(|annotations| !annotations.is_empty()) {
         text.annotations("  Annotations", meta.annotations.as_ref());
     }
     text.optional(1, "Service Account", spec.service_account_name.as_deref());
+
     if let Some(containers) =
         spec.init_containers.as_deref().filter(|containers| !containers.is_empty())
     {
         container::describe(text, "Init Containers", containers, None, None);
     }
     container::describe(text, "Containers", &spec.containers, None, None);
+
     volume::describe(text, spec.volumes.as_deref(), "  ");
     pod::write_topology_spread(text, &spec, "  ");
     text.optional(1, "Priority Class Name", spec.priority_class_name.as_deref());

@@ -14,6 +14,7 @@ use podlab_model::selector::format_typed;
 pub(super) fn describe_disruption_budget(text: &mut DescribeWriter, budget: &PodDisruptionBudget) {
     let spec = budget.spec.clone().unwrap_or_default();
     let status = budget.status.clone().unwrap_or_default();
+
     text.field(0, "Name", budget.metadata.name());
     text.field(0, "Namespace", budget.metadata.namespace());
     match (&spec.min_available, &spec.max_unavailable) {
@@ -26,6 +27,7 @@ pub(super) fn describe_disruption_budget(text: &mut DescribeWriter, budget: &Pod
         .as_ref()
         .map_or_else(|| "<unset>".into(), |selector| format_typed(Some(selector)));
     text.field(0, "Selector", selector);
+
     text.line(0, "Status:");
     text.field(2, "Allowed disruptions", status.disruptions_allowed.unwrap_or(0));
     text.field(2, "Current", status.current_healthy.unwrap_or(0));
@@ -72,6 +74,7 @@ fn write_item_rows(text: &mut DescribeWriter, item: &LimitRangeItem, indent: &st
 pub(super) fn describe_network_policy(text: &mut DescribeWriter, policy: &NetworkPolicy) {
     let meta = &policy.metadata;
     let spec = policy.spec.clone().unwrap_or_default();
+
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
     let created = meta
@@ -81,11 +84,13 @@ pub(super) fn describe_network_policy(text: &mut DescribeWriter, policy: &Networ
     text.field(0, "Created on", created.unwrap_or_default());
     text.labels("Labels", meta.labels.as_ref());
     text.annotations("Annotations", meta.annotations.as_ref());
+
     text.line(0, "Spec:");
     let all = "<none> (Allowing the specific traffic to all pods in this namespace)";
     let selector = spec.pod_selector.as_ref().filter(|selector| !selects_all(selector));
     let selector = selector.map_or_else(|| all.to_owned(), |selector| format_typed(Some(selector)));
     text.line(1, format_args!("PodSelector:     {selector}"));
+
     let types = spec.policy_types.clone().unwrap_or_default();
     let has = |type_: &str| types.iter().any(|one| one == type_);
     if has("Ingress") {
@@ -96,6 +101,7 @@ pub(super) fn describe_network_policy(text: &mut DescribeWriter, policy: &Networ
     } else {
         text.line(1, "Not affecting ingress traffic");
     }
+
     if has("Egress") {
         text.line(1, "Allowing egress traffic:");
         let rules =
@@ -104,6 +110,7 @@ pub(super) fn describe_network_policy(text: &mut DescribeWriter, policy: &Networ
     } else {
         text.line(1, "Not affecting egress traffic");
     }
+
     text.line(1, format_args!("Policy Types: {}", types.join(", ")));
 }
 
@@ -135,6 +142,7 @@ fn write_rules(text: &mut DescribeWriter, rules: &[Rule<'_>], direction: &Direct
         if index > 0 {
             text.line(2, "----------");
         }
+
         let ports = ports.unwrap_or_default();
         if ports.is_empty() {
             text.line(2, "To Port: <any> (traffic allowed to all ports)");
@@ -147,6 +155,7 @@ fn write_rules(text: &mut DescribeWriter, rules: &[Rule<'_>], direction: &Direct
                 None => text.line(2, format_args!("To Port: {number}/{protocol}")),
             }
         }
+
         let peers = peers.unwrap_or_default();
         if peers.is_empty() {
             text.line(

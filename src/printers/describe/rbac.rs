@@ -15,6 +15,7 @@ pub(super) fn describe_role(
     text.line(0, "PolicyRule:");
     text.line(1, "Resources\tNon-Resource URLs\tResource Names\tVerbs");
     text.line(1, "---------\t-----------------\t--------------\t-----");
+
     let mut rules: Vec<PolicyRule> =
         compact(rules.unwrap_or_default().iter().flat_map(break_down_rule).collect());
     rules.sort_by_key(sort_key);
@@ -43,6 +44,7 @@ pub(super) fn describe_binding(
     text.line(0, "Role:");
     text.field(1, "Kind", &role.kind);
     text.field(1, "Name", &role.name);
+
     text.line(0, "Subjects:");
     text.line(1, "Kind\tName\tNamespace");
     text.line(1, "----\t----\t---------");
@@ -78,6 +80,7 @@ fn break_down_rule(rule: &PolicyRule) -> Vec<PolicyRule> {
             simple.extend(names.into_iter().map(|name| one(Some(vec![name]))));
         }
     }
+
     simple.extend(list(&rule.non_resource_urls).into_iter().map(|url| PolicyRule {
         non_resource_urls: Some(vec![url]),
         verbs: rule.verbs.clone(),

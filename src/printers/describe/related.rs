@@ -67,8 +67,11 @@ impl<'o> Related<'o> {
                     .as_ref()
                     .is_some_and(|source| source.claim_name == name)
             });
+            // The claim of a generic ephemeral volume is not named in its Pod, which owns it
+            // instead.
             mounted || claim.metadata.owners().iter().any(|owner| owner.uid == pod.metadata.uid())
         };
+
         let in_namespace = |pod: &&Arc<Pod>| pod.metadata.namespace() == claim.metadata.namespace();
         let mut pods: Vec<_> = self.of_kind::<Pod>().filter(in_namespace).filter(uses).collect();
         pods.sort_by(|one, other| one.metadata.name().cmp(other.metadata.name()));
@@ -102,6 +105,7 @@ pub fn related_queries(object: &Object) -> Vec<RelatedQuery> {
     };
     let matching =
         |selector: Option<&_>| Selector::from_typed(selector).map(|found| found.to_string());
+
     let mut queries = match object {
         Object::Namespace(_) => vec![
             list(Kind::ResourceQuota, object.name(), String::new(), String::new()),
@@ -157,6 +161,7 @@ pub fn related_queries(object: &Object) -> Vec<RelatedQuery> {
         }
         _ => Vec::new(),
     };
+
     if super::has_events(object.kind()) {
         let kind = object.kind().name();
         let name = object.name();

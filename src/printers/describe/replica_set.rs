@@ -12,12 +12,14 @@ use podlab_model::selector::format_typed;
 pub(super) fn describe(text: &mut DescribeWriter, set: &ReplicaSet, related: &Related<'_>) {
     let spec = set.spec.clone().unwrap_or_default();
     let status = set.status.clone().unwrap_or_default();
+
     text.field(0, "Name", set.metadata.name());
     text.field(0, "Namespace", set.metadata.namespace());
     text.field(0, "Selector", format_typed(Some(&spec.selector)));
     text.labels("Labels", set.metadata.labels.as_ref());
     text.annotations("Annotations", set.metadata.annotations.as_ref());
     write_controlled_by(text, &set.metadata);
+
     text.field(
         0,
         "Replicas",
@@ -32,6 +34,7 @@ pub(super) fn describe(text: &mut DescribeWriter, set: &ReplicaSet, related: &Re
     let pods =
         format!("{running} Running / {waiting} Waiting / {succeeded} Succeeded / {failed} Failed");
     text.field(0, "Pods Status", pods);
+
     pod_template::describe(text, spec.template.as_ref().unwrap_or(&PodTemplateSpec::default()));
     let conditions = status.conditions.unwrap_or_default();
     if !conditions.is_empty() {

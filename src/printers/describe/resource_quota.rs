@@ -22,6 +22,7 @@ pub(super) fn write_usage(
     write_scopes(text, quota, level);
     text.line(level, "Resource\tUsed\tHard");
     text.line(level, format_args!("--------\t{ruler}\t{ruler}"));
+
     let status = quota.status.clone().unwrap_or_default();
     let used = status.used.unwrap_or_default();
     for (resource, hard) in status.hard.iter().flatten() {
@@ -46,6 +47,7 @@ fn write_scopes(text: &mut DescribeWriter, quota: &ResourceQuota, level: usize) 
     if scopes.is_empty() {
         return;
     }
+
     scopes.sort();
     text.field(level, "Scopes", scopes.join(", "));
     let bullet = if level == 0 { " * " } else { "* " };

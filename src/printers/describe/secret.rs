@@ -7,6 +7,7 @@ pub(super) fn describe(text: &mut DescribeWriter, secret: &Secret) {
     text.header(&secret.metadata);
     let type_ = secret.type_.as_deref().unwrap_or_default();
     text.line(0, format_args!("\nType:\t{type_}"));
+
     text.line(0, "\nData\n====");
     for (key, value) in secret.data.iter().flatten() {
         if key == "token" && type_ == "kubernetes.io/service-account-token" {

@@ -20,6 +20,7 @@ pub(super) fn describe(text: &mut DescribeWriter, service: &Service, related: &R
     text.field(0, "Type", spec.type_.as_deref().unwrap_or_default());
     text.optional(0, "IP Family Policy", spec.ip_family_policy.as_deref());
     write_addresses(text, service, &spec);
+
     let belongs_to_service = |slice: &&Arc<EndpointSlice>| {
         let meta = &slice.metadata;
         meta.namespace() == service.metadata.namespace()
@@ -29,6 +30,7 @@ pub(super) fn describe(text: &mut DescribeWriter, service: &Service, related: &R
     for port in spec.ports.iter().flatten() {
         describe_port(text, port, &slices);
     }
+
     text.field(0, "Session Affinity", spec.session_affinity.as_deref().unwrap_or_default());
     text.optional(0, "External Traffic Policy", spec.external_traffic_policy.as_deref());
     text.optional(0, "Internal Traffic Policy", spec.internal_traffic_policy.as_deref());
@@ -48,6 +50,7 @@ fn write_addresses(text: &mut DescribeWriter, service: &Service, spec: &ServiceS
     text.optional(0, "External IPs", Some(&joined(&spec.external_ips)));
     text.optional(0, "Desired LoadBalancer IP", spec.load_balancer_ip.as_deref());
     text.optional(0, "External Name", spec.external_name.as_deref());
+
     let balancer = service.status.as_ref().and_then(|status| status.load_balancer.as_ref());
     let ingress = balancer.and_then(|balancer| balancer.ingress.as_deref()).unwrap_or_default();
     let address =
@@ -79,9 +82,11 @@ pub(super) fn endpoints(slices: &[&Arc<EndpointSlice>], port: &str) -> String {
     if slices.is_empty() {
         return "<none>".into();
     }
+
     let mut list = Vec::new();
     for slice in slices {
         let is_ready = |endpoint: &&podlab_model::discovery::Endpoint| {
+            // An endpoint without a `ready` condition counts as ready.
             endpoint.conditions.as_ref().and_then(|conditions| conditions.ready).unwrap_or(true)
         };
         let ready = slice.endpoints.iter().flatten().filter(is_ready);
@@ -98,6 +103,7 @@ pub(super) fn endpoints(slices: &[&Arc<EndpointSlice>], port: &str) -> String {
             }
         }
     }
+
     let shown = list[..list.len().min(ENDPOINTS_MAX)].join(",");
     let more = list.len().saturating_sub(ENDPOINTS_MAX);
     if more > 0 { format!("{shown} + {more} more...") } else { shown }

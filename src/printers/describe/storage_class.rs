@@ -20,6 +20,7 @@ pub(super) fn describe(text: &mut DescribeWriter, class: &StorageClass) {
         "AllowVolumeExpansion",
         class.allow_volume_expansion.map_or("<unset>", title_bool),
     );
+
     match class.mount_options.as_deref().filter(|options| !options.is_empty()) {
         None => text.field(0, "MountOptions", "<none>"),
         Some(options) => {
@@ -27,8 +28,10 @@ pub(super) fn describe(text: &mut DescribeWriter, class: &StorageClass) {
             options.iter().for_each(|option| text.line(1, option));
         }
     }
+
     text.optional(0, "ReclaimPolicy", class.reclaim_policy.as_deref());
     text.optional(0, "VolumeBindingMode", class.volume_binding_mode.as_deref());
+
     let Some(topologies) = &class.allowed_topologies else { return };
     text.field(0, "AllowedTopologies", if topologies.is_empty() { "<none>" } else { "" });
     for (index, term) in topologies.iter().enumerate() {

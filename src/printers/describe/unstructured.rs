@@ -35,6 +35,7 @@ fn write_fields(text: &mut DescribeWriter, level: usize, fields: &Map<String, Va
         let Some(value) = fields.get(name).filter(|_| !SKIPPED.contains(&path.as_str())) else {
             continue;
         };
+
         match value {
             Value::Object(inner) => {
                 text.line(level, format_args!("{}:", label(name)));
@@ -85,6 +86,7 @@ fn split_camel_case(field: &str) -> Vec<String> {
         letter if letter.is_uppercase() => Class::Upper,
         _ => Class::Other,
     };
+
     let mut runs: Vec<(Class, String)> = Vec::new();
     for letter in field.chars() {
         match runs.last_mut() {
@@ -92,6 +94,8 @@ fn split_camel_case(field: &str) -> Vec<String> {
             _ => runs.push((class(letter), letter.to_string())),
         }
     }
+
+    // The last capital of a run begins the word that follows it.
     for index in 1..runs.len() {
         if let [(Class::Upper, before), (Class::Lower, run)] = &mut runs[index - 1..=index]
             && let Some(last) = before.pop()
@@ -99,6 +103,7 @@ fn split_camel_case(field: &str) -> Vec<String> {
             run.insert(0, last);
         }
     }
+
     runs.into_iter().map(|(_, run)| run).filter(|run| !run.is_empty()).collect()
 }
 

@@ -14,6 +14,7 @@ pub(super) fn describe(text: &mut DescribeWriter, volumes: Option<&[Volume]>, in
     if volumes.is_empty() {
         return text.field(0, &format!("{indent}Volumes"), "<none>");
     }
+
     text.line(0, format_args!("{indent}Volumes:"));
     for volume in volumes {
         text.line(1, format_args!("{}{}:", if indent.is_empty() { "" } else { " " }, volume.name));

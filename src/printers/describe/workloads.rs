@@ -19,17 +19,20 @@ pub(super) fn describe_replication_controller(
     let meta = &object.metadata;
     let spec = object.spec.clone().unwrap_or_default();
     let status = object.status.clone().unwrap_or_default();
+
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
     text.field(0, "Selector", format_labels(&spec.selector.unwrap_or_default()));
     text.labels("Labels", meta.labels.as_ref());
     text.annotations("Annotations", meta.annotations.as_ref());
+
     text.field(
         0,
         "Replicas",
         format_args!("{} current / {} desired", status.replicas, spec.replicas.unwrap_or(0)),
     );
     write_pods_status(text, meta, related);
+
     pod_template::describe(text, &spec.template.unwrap_or_default());
     let conditions = status.conditions.unwrap_or_default();
     if !conditions.is_empty() {
@@ -50,6 +53,7 @@ pub(super) fn describe_stateful_set(
 ) {
     let meta = &set.metadata;
     let spec = set.spec.clone().unwrap_or_default();
+
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
     text.field(0, "CreationTimestamp", rfc1123(meta.creation_timestamp.as_ref()));
@@ -57,17 +61,20 @@ pub(super) fn describe_stateful_set(
     text.labels("Labels", meta.labels.as_ref());
     text.annotations("Annotations", meta.annotations.as_ref());
     write_controlled_by(text, meta);
+
     let total = set.status.as_ref().map_or(0, |status| status.replicas);
     text.field(
         0,
         "Replicas",
         format_args!("{} desired | {total} total", spec.replicas.unwrap_or(0)),
     );
+
     let strategy = spec.update_strategy.unwrap_or_default();
     text.field(0, "Update Strategy", strategy.type_.as_deref().unwrap_or_default());
     if let Some(partition) = strategy.rolling_update.and_then(|rolling| rolling.partition) {
         text.field(1, "Partition", partition);
     }
+
     write_pods_status(text, meta, related);
     pod_template::describe(text, &spec.template);
     write_claim_templates(text, spec.volume_claim_templates.as_deref().unwrap_or_default());
@@ -77,6 +84,7 @@ fn write_claim_templates(text: &mut DescribeWriter, claims: &[PersistentVolumeCl
     if claims.is_empty() {
         return text.field(0, "Volume Claims", "<none>");
     }
+
     text.line(0, "Volume Claims:");
     for claim in claims {
         let spec = claim.spec.clone().unwrap_or_default();
@@ -105,6 +113,7 @@ pub(super) fn describe_daemon_set(
     let status = set.status.clone().unwrap_or_default();
     let nodes =
         spec.template.spec.as_ref().and_then(|spec| spec.node_selector.clone()).unwrap_or_default();
+
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
     text.field(0, "Selector", format_typed(Some(&spec.selector)));
@@ -112,6 +121,7 @@ pub(super) fn describe_daemon_set(
     text.labels("Labels", meta.labels.as_ref());
     text.annotations("Annotations", meta.annotations.as_ref());
     write_controlled_by(text, meta);
+
     // These lines have no tab upstream, and so end the columns.
     let mut count = |what: &str, count: i32| text.line(0, format_args!("{what}: {count}"));
     count("Desired Number of Nodes Scheduled", status.desired_number_scheduled);
@@ -122,6 +132,7 @@ pub(super) fn describe_daemon_set(
     );
     count("Number of Nodes Scheduled with Available Pods", status.number_available.unwrap_or(0));
     count("Number of Nodes Misscheduled", status.number_misscheduled);
+
     write_pods_status(text, meta, related);
     pod_template::describe(text, &spec.template);
 }

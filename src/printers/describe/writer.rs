@@ -94,6 +94,7 @@ impl DescribeWriter {
                 lines.push(format!("{key}: {value}"));
             }
         }
+
         self.multiline(title, lines);
     }
 
@@ -145,6 +146,7 @@ impl DescribeWriter {
         if events.is_empty() {
             return self.field(0, "Events", "<none>");
         }
+
         self.line(0, "Events:");
         self.line(1, "Type\tReason\tAge\tFrom\tMessage");
         self.line(1, "----\t------\t----\t----\t-------");
@@ -159,6 +161,7 @@ fn toleration_line(toleration: &Toleration) -> String {
     let key = text(&toleration.key);
     let value = text(&toleration.value);
     let effect = text(&toleration.effect);
+
     let mut line = key;
     if !value.is_empty() {
         line = format!("{line}={value}");

@@ -37,6 +37,7 @@ impl PodSummary {
             .status
             .compact()
             .filter(|compact| compact.extras.is_none() && pod.status.has_no_exits())?;
+
         let runs = |one: &CompactContainer| {
             one.list == ContainerList::App && matches!(one.state, State::Running { .. })
         };
@@ -56,12 +57,15 @@ impl PodSummary {
         let containers = pod.spec.containers.len() + sidecars;
         let status = base_status(pod);
         let mut summary = Self { status, ready: 0, containers, restarts: 0, last_restart: None };
+
         let is_initializing = summary.read_init_containers(pod);
+        // A sidecar may restart in a Pod that is already initialized.
         if !is_initializing
             || pod.condition("Initialized").is_some_and(|condition| condition.status == "True")
         {
             summary.read_containers(pod);
         }
+
         if pod.metadata.is_terminating() {
             if pod.status.reason.as_deref() == Some("NodeLost") {
                 summary.status = "Unknown".into();
@@ -89,18 +93,22 @@ impl PodSummary {
         let statuses = pod.status.init_container_statuses.as_deref().unwrap_or_default();
         for (index, status) in statuses.iter().enumerate() {
             self.count_restarts(status);
+
             let sidecar = specs
                 .iter()
                 .any(|container| container.name == status.name && is_sidecar(container));
             let state = status.state.as_ref();
             let terminated = state.and_then(|state| state.terminated.as_ref());
+
             if terminated.is_some_and(|terminated| terminated.exit_code == 0) {
                 continue;
             }
+            // A sidecar that has started does not hold up the next init container.
             if sidecar && status.started == Some(true) {
                 self.ready += usize::from(status.ready);
                 continue;
             }
+
             let waiting = state.and_then(|state| state.waiting.as_ref()?.reason.as_deref());
             self.status = match (terminated, waiting) {
                 (Some(terminated), _) => format!("Init:{}", termination_reason(terminated)),
@@ -124,8 +132,10 @@ impl PodSummary {
                 self.count_restarts(status);
             }
         }
+
         let mut has_running = false;
         let mut failed = None;
+        // In reverse, so that the first container with a reason has the last word.
         for status in pod.container_statuses().iter().rev() {
             self.count_restarts(status);
             let state = status.state.clone().unwrap_or_default();
@@ -148,6 +158,8 @@ impl PodSummary {
                 _ => {}
             }
         }
+
+        // One container that has completed does not make the whole Pod complete.
         if self.status == "Completed" {
             match failed {
                 _ if has_running && pod.is_ready() => self.status = "Running".into(),

@@ -44,6 +44,7 @@ fn format_targets(specs: &[MetricSpec], now: &[MetricStatus]) -> String {
     if specs.is_empty() {
         return NONE.into();
     }
+
     let all: Vec<String> =
         specs.iter().enumerate().map(|(index, spec)| format_target(spec, now.get(index))).collect();
     let shown = all[..all.len().min(TARGETS_MAX)].join(", ");
@@ -69,6 +70,7 @@ fn format_target(spec: &MetricSpec, now: Option<&MetricStatus>) -> String {
                 format!("{name}: {actual}/{desired}")
             }
         };
+
     if let Some(source) = &spec.resource {
         let now = now.and_then(|now| now.resource.as_ref()).map(|now| &now.current);
         return resource(&source.name, &source.target, now);
@@ -85,6 +87,7 @@ fn format_target(spec: &MetricSpec, now: Option<&MetricStatus>) -> String {
             quantity_or_zero(source.target.average_value.as_ref())
         );
     }
+
     let of_external = now.and_then(|now| now.external.as_ref()).map(|now| &now.current);
     let of_object = now.and_then(|now| now.object.as_ref()).map(|now| &now.current);
     let (target, now) = match (&spec.external, &spec.object) {
@@ -92,6 +95,7 @@ fn format_target(spec: &MetricSpec, now: Option<&MetricStatus>) -> String {
         (_, Some(source)) => (&source.target, of_object),
         _ => return "<unknown type>".into(),
     };
+
     match &target.average_value {
         Some(desired) => format!("{}/{} (avg)", average_value(now), desired.0),
         None => {

@@ -91,6 +91,7 @@ pub(super) fn cron_job_cells(job: &CronJob, now: SimTime) -> Vec<String> {
         None => UNSET,
     };
     let last = status.last_schedule_time.as_ref().map(|at| date::since(Some(at), now));
+
     vec![
         name(&job.metadata),
         job.spec.schedule.clone(),

@@ -20,6 +20,7 @@ pub(super) fn cells(object: &CustomObject, now: SimTime) -> Vec<String> {
         let memory = usage.memory.to_string();
         return vec![name(&object.metadata), cpu, memory, pod.sample_window.window.to_string()];
     }
+
     let value = object.to_value();
     let sources = &object.kind.definition().cells;
     std::iter::once(name(&object.metadata))
@@ -32,6 +33,7 @@ fn cell(source: &CellSource, object: &Value, now: SimTime) -> String {
     let found = source.path.as_ref().and_then(|path| path.find(object).ok());
     let found = found.and_then(|results| results.into_iter().next()?.into_iter().next());
     let Some(value) = found.filter(|value| !value.is_null()) else { return String::new() };
+
     match (source.type_.as_str(), &value) {
         ("string", _) => format_value(&value),
         ("integer", Value::Number(number)) => number.as_i64().map_or_else(

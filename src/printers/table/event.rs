@@ -19,6 +19,7 @@ pub(super) const COLUMNS: &[Column] = &[
 ];
 
 pub(super) fn cells(event: &Event, now: SimTime) -> Vec<String> {
+    // Events of the newer API have an `eventTime` and a series instead of timestamps and a count.
     let first = match &event.first_timestamp {
         Some(at) => since(Some(at), now),
         None => since_micro(event.event_time.as_ref(), now),
@@ -32,12 +33,14 @@ pub(super) fn cells(event: &Event, now: SimTime) -> Vec<String> {
         // The newer API does not count a single occurrence.
         None => (last, event.count.filter(|&count| count != 0).unwrap_or(1)),
     };
+
     let involved = &event.involved_object;
     let kind = involved.kind.as_deref().unwrap_or_default().to_lowercase();
     let object = match involved.name.as_deref() {
         Some(name) if !name.is_empty() => format!("{kind}/{name}"),
         _ => kind,
     };
+
     vec![
         last,
         event.type_.clone().unwrap_or_default(),

@@ -121,6 +121,7 @@ pub(super) fn api_service_cells(service: &APIService, now: SimTime) -> Vec<Strin
             )
         },
     );
+
     let conditions =
         service.status.as_ref().and_then(|status| status.conditions.as_deref()).unwrap_or_default();
     let available = conditions.iter().find(|one| one.type_ == "Available");
@@ -131,6 +132,7 @@ pub(super) fn api_service_cells(service: &APIService, now: SimTime) -> Vec<Strin
             status => format!("{status} ({})", one.reason.clone().unwrap_or_default()),
         },
     );
+
     vec![name(&service.metadata), backend, available, age(&service.metadata, now)]
 }
 

@@ -24,6 +24,7 @@ pub(super) fn ingress_cells(ingress: &Ingress, now: SimTime) -> Vec<String> {
         .filter_map(|rule| rule.host.clone().filter(|host| !host.is_empty()))
         .collect();
     let has_tls = spec.tls.as_ref().is_some_and(|tls| !tls.is_empty());
+
     vec![
         name(&ingress.metadata),
         text_or(spec.ingress_class_name.as_deref(), NONE),
@@ -86,6 +87,7 @@ pub(super) fn endpoints_cells(endpoints: &Endpoints, now: SimTime) -> Vec<String
             }
         }
     }
+
     vec![name(&endpoints.metadata), join_truncated(&list, NONE), age(&endpoints.metadata, now)]
 }
 

@@ -39,6 +39,7 @@ pub(super) fn cells(node: &Node, now: SimTime) -> Vec<String> {
         }
         (kernel, _) => text_or(kernel, UNKNOWN),
     };
+
     vec![
         name(&node.metadata),
         status(node),

@@ -27,6 +27,7 @@ pub(super) fn cells(volume: &PersistentVolume, now: SimTime) -> Vec<String> {
         if volume.metadata.is_terminating() { "Terminating".into() } else { text(status.phase) };
     let claim =
         spec.claim_ref.map(|claim| format!("{}/{}", text(claim.namespace), text(claim.name)));
+
     vec![
         name(&volume.metadata),
         spec.capacity

@@ -25,6 +25,8 @@ pub(super) fn cells(claim: &PersistentVolumeClaim, now: SimTime) -> Vec<String> 
     } else {
         status.phase.unwrap_or_default()
     };
+
+    // A claim has a capacity and access modes only once it is bound.
     let volume = spec.volume_name.unwrap_or_default();
     let (capacity, modes) = if volume.is_empty() {
         (String::new(), String::new())
@@ -33,6 +35,7 @@ pub(super) fn cells(claim: &PersistentVolumeClaim, now: SimTime) -> Vec<String> 
             status.capacity.and_then(|capacity| capacity.get("storage").map(|size| size.0.clone()));
         (size.unwrap_or_else(|| "0".into()), access_modes(status.access_modes.as_deref()))
     };
+
     vec![
         name(&claim.metadata),
         phase,

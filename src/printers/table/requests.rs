@@ -37,6 +37,7 @@ pub fn certificate_state(request: &CertificateSigningRequest) -> String {
     let status = request.status.clone().unwrap_or_default();
     let conditions = status.conditions.unwrap_or_default();
     let has = |type_: &str| conditions.iter().any(|one| one.type_ == type_);
+
     let mut state = match () {
         () if has("Denied") => "Denied",
         () if has("Approved") => "Approved",
@@ -111,6 +112,7 @@ pub(super) const CLAIM_COLUMNS: &[Column] = &[column("Name"), column("State"), c
 
 pub(super) fn resource_claim_cells(claim: &ResourceClaim, now: SimTime) -> Vec<String> {
     let status = claim.status.clone().unwrap_or_default();
+
     let mut states = Vec::new();
     if claim.metadata.is_terminating() {
         states.push("deleted");
@@ -122,6 +124,7 @@ pub(super) fn resource_claim_cells(claim: &ResourceClaim, now: SimTime) -> Vec<S
         (Some(_), false) => states.push("allocated"),
         (Some(_), true) => states.extend(["allocated", "reserved"]),
     }
+
     vec![name(&claim.metadata), states.join(","), age(&claim.metadata, now)]
 }
 

@@ -10,6 +10,7 @@ pub(super) const COLUMNS: &[Column] =
 pub(super) fn cells(quota: &ResourceQuota, now: SimTime) -> Vec<String> {
     let status = quota.status.clone().unwrap_or_default();
     let used = status.used.unwrap_or_default();
+
     let mut requests = Vec::new();
     let mut limits = Vec::new();
     for (resource, hard) in status.hard.iter().flatten() {
@@ -17,5 +18,6 @@ pub(super) fn cells(quota: &ResourceQuota, now: SimTime) -> Vec<String> {
         let column = if resource.starts_with("limits.") { &mut limits } else { &mut requests };
         column.push(format!("{resource}: {used}/{}", hard.0));
     }
+
     vec![name(&quota.metadata), requests.join(", "), limits.join(", "), age(&quota.metadata, now)]
 }
