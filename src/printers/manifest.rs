@@ -193,7 +193,9 @@ fn complete_other_kinds(kind: Kind, value: &mut Value) {
 /// Numbers of the status that are written even when they are zero.
 fn ensure_status_counts(value: &mut Value, names: &[&str]) {
     ensure_field(value, "status", json!({}));
-    names.iter().for_each(|name| ensure_field(&mut value["status"], name, json!(0)));
+    for name in names {
+        ensure_field(&mut value["status"], name, json!(0));
+    }
 }
 
 fn complete_template(value: &mut Value) {
@@ -244,7 +246,9 @@ fn ensure_field(value: &mut Value, field: &str, empty: Value) {
 }
 
 fn for_each_item(list: &mut Value, change: impl Fn(&mut Value)) {
-    list.as_array_mut().into_iter().flatten().for_each(change);
+    for item in list.as_array_mut().into_iter().flatten() {
+        change(item);
+    }
 }
 
 fn omit_zeros(value: &mut Value, fields: &[&str]) {

@@ -41,7 +41,9 @@ fn measure(lines: &[Vec<&str>], widths: &mut [Vec<usize>], column: usize, spacin
             let widest =
                 lines[block.clone()].iter().map(|line| length(line[column])).max().unwrap_or(0);
             let width = (widest + spacing.padding).max(spacing.width_min);
-            widths[block.clone()].iter_mut().for_each(|widths| widths.push(width));
+            for line_widths in &mut widths[block.clone()] {
+                line_widths.push(width);
+            }
             measure(&lines[block.clone()], &mut widths[block], column + 1, spacing);
         }
         start += height.max(1);

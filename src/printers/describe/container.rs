@@ -107,7 +107,9 @@ fn write_command(text: &mut DescribeWriter, container: &Container) {
     for (title, args) in [("Command", &container.command), ("Args", &container.args)] {
         if let Some(args) = args.as_ref().filter(|args| !args.is_empty()) {
             text.line(2, format_args!("{title}:"));
-            args.iter().flat_map(|arg| arg.split('\n')).for_each(|line| text.line(3, line));
+            for line in args.iter().flat_map(|arg| arg.split('\n')) {
+                text.line(3, line);
+            }
         }
     }
 }
@@ -144,9 +146,9 @@ pub(super) fn write_resources(
     for (title, amounts) in [("Limits", &resources.limits), ("Requests", &resources.requests)] {
         if let Some(amounts) = amounts.as_ref().filter(|amounts| !amounts.is_empty()) {
             text.line(level, format_args!("{title}:"));
-            amounts
-                .iter()
-                .for_each(|(resource, amount)| text.field(level + 1, resource, &amount.0));
+            for (resource, amount) in amounts {
+                text.field(level + 1, resource, &amount.0);
+            }
         }
     }
 }
@@ -211,8 +213,8 @@ fn write_mounts(text: &mut DescribeWriter, container: &Container) {
     let devices = container.volume_devices.as_deref().unwrap_or_default();
     if !devices.is_empty() {
         text.line(2, "Devices:");
-        devices.iter().for_each(|device| {
-            text.line(3, format_args!("{} from {}", device.device_path, device.name))
-        });
+        for device in devices {
+            text.line(3, format_args!("{} from {}", device.device_path, device.name));
+        }
     }
 }

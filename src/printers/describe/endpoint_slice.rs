@@ -30,7 +30,9 @@ pub(super) fn describe(text: &mut DescribeWriter, slice: &EndpointSlice) {
         None => text.line(0, "Endpoints: <none>"),
         Some(endpoints) => {
             text.line(0, "Endpoints:");
-            endpoints.iter().for_each(|endpoint| describe_endpoint(text, endpoint));
+            for endpoint in endpoints {
+                describe_endpoint(text, endpoint);
+            }
         }
     }
 }

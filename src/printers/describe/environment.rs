@@ -8,7 +8,9 @@ use podlab_model::{Meta, Pod, Quantity};
 pub(super) fn describe(text: &mut DescribeWriter, container: &Container, pod: Option<&Pod>) {
     if let Some(sources) = container.env_from.as_ref().filter(|sources| !sources.is_empty()) {
         text.line(2, "Environment Variables from:");
-        sources.iter().for_each(|source| text.line(3, env_from_line(source)));
+        for source in sources {
+            text.line(3, env_from_line(source));
+        }
     }
 
     let variables = container.env.as_deref().unwrap_or_default();
@@ -19,7 +21,9 @@ pub(super) fn describe(text: &mut DescribeWriter, container: &Container, pod: Op
             None => {
                 let mut lines = variable.value.as_deref().unwrap_or_default().split('\n');
                 text.field(3, &variable.name, lines.next().unwrap_or_default());
-                lines.for_each(|line| text.line(3, format_args!("\t{line}")));
+                for line in lines {
+                    text.line(3, format_args!("\t{line}"));
+                }
             }
         }
     }

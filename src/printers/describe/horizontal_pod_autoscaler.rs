@@ -57,60 +57,50 @@ pub(super) fn describe(text: &mut DescribeWriter, scaler: &HorizontalPodAutoscal
     }
 }
 
-fn format_metric(spec: &MetricSpec, current_metric: Option<&MetricStatus>) -> String {
+fn format_metric(spec: &MetricSpec, current: Option<&MetricStatus>) -> String {
     if let Some(source) = &spec.resource {
-        let current_metric = current_metric
-            .and_then(|current_metric| current_metric.resource.as_ref())
-            .map(|current_metric| &current_metric.current);
+        let current = current.and_then(|it| it.resource.as_ref()).map(|it| &it.current);
         return format_resource_metric(
             &format!("resource {} on pods", source.name),
             &source.target,
-            current_metric,
+            current,
         );
     }
 
     if let Some(source) = &spec.container_resource {
-        let current_metric = current_metric
-            .and_then(|current_metric| current_metric.container_resource.as_ref())
-            .map(|current_metric| &current_metric.current);
+        let current = current.and_then(|it| it.container_resource.as_ref()).map(|it| &it.current);
         let label =
             format!("resource {} of container \"{}\" on pods", source.name, source.container);
-        return format_resource_metric(&label, &source.target, current_metric);
+        return format_resource_metric(&label, &source.target, current);
     }
 
     if let Some(source) = &spec.pods {
-        let current_metric = current_metric
-            .and_then(|current_metric| current_metric.pods.as_ref())
-            .map(|current_metric| &current_metric.current);
+        let current = current.and_then(|it| it.pods.as_ref()).map(|it| &it.current);
         return format!(
             "{:?} on pods:\t{}",
             source.metric.name,
-            format_average(&source.target, current_metric)
+            format_average(&source.target, current)
         );
     }
 
     if let Some(source) = &spec.object {
-        let current_metric = current_metric
-            .and_then(|current_metric| current_metric.object.as_ref())
-            .map(|current_metric| &current_metric.current);
+        let current = current.and_then(|it| it.object.as_ref()).map(|it| &it.current);
         let object = &source.described_object;
         return format!(
             "{:?} on {}/{} {}",
             source.metric.name,
             object.kind,
             object.name,
-            format_value_or_average(&source.target, current_metric)
+            format_value_or_average(&source.target, current)
         );
     }
 
     if let Some(source) = &spec.external {
-        let current_metric = current_metric
-            .and_then(|current_metric| current_metric.external.as_ref())
-            .map(|current_metric| &current_metric.current);
+        let current = current.and_then(|it| it.external.as_ref()).map(|it| &it.current);
         return format!(
             "{:?} {}",
             source.metric.name,
-            format_value_or_average(&source.target, current_metric)
+            format_value_or_average(&source.target, current)
         );
     }
 
@@ -120,15 +110,13 @@ fn format_metric(spec: &MetricSpec, current_metric: Option<&MetricStatus>) -> St
 fn format_resource_metric(
     label: &str,
     target: &MetricTarget,
-    current_metric: Option<&MetricValueStatus>,
+    current: Option<&MetricValueStatus>,
 ) -> String {
     if target.average_value.is_some() {
-        return format!("{label}:\t{}", format_average(target, current_metric));
+        return format!("{label}:\t{}", format_average(target, current));
     }
 
-    let actual = match current_metric
-        .map(|current_metric| (current_metric.average_utilization, &current_metric.average_value))
-    {
+    let actual = match current.map(|it| (it.average_utilization, &it.average_value)) {
         Some((Some(percent), Some(value))) => format!("{percent}% ({})", value.0),
         _ => UNKNOWN.into(),
     };
@@ -137,23 +125,17 @@ fn format_resource_metric(
     format!("{label}  (as a percentage of request):\t{actual} / {desired}")
 }
 
-fn format_average(target: &MetricTarget, current_metric: Option<&MetricValueStatus>) -> String {
-    let actual = current_metric
-        .and_then(|current_metric| current_metric.average_value.as_ref())
-        .map_or(UNKNOWN, |value| value.0.as_str());
+fn format_average(target: &MetricTarget, current: Option<&MetricValueStatus>) -> String {
+    let actual =
+        current.and_then(|it| it.average_value.as_ref()).map_or(UNKNOWN, |value| value.0.as_str());
     format!("{actual} / {}", quantity_or_zero(target.average_value.as_ref()))
 }
 
-fn format_value_or_average(
-    target: &MetricTarget,
-    current_metric: Option<&MetricValueStatus>,
-) -> String {
+fn format_value_or_average(target: &MetricTarget, current: Option<&MetricValueStatus>) -> String {
     if target.average_value.is_some() {
-        return format!("(target average value):\t{}", format_average(target, current_metric));
+        return format!("(target average value):\t{}", format_average(target, current));
     }
-    let actual = current_metric
-        .and_then(|current_metric| current_metric.value.as_ref())
-        .map_or(UNKNOWN, |value| value.0.as_str());
+    let actual = current.and_then(|it| it.value.as_ref()).map_or(UNKNOWN, |value| value.0.as_str());
     format!("(target value):\t{actual} / {}", quantity_or_zero(target.value.as_ref()))
 }
 

@@ -56,7 +56,9 @@ pub(super) fn describe(text: &mut DescribeWriter, namespace: &Namespace, related
         Some((first, others)) => {
             text.line(0, "Resource Limits");
             write_limits(text, first, " ");
-            others.iter().for_each(|range| write_limit_rows(text, range, " "));
+            for range in others {
+                write_limit_rows(text, range, " ");
+            }
         }
     }
 }

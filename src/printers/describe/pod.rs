@@ -3,7 +3,7 @@
 use super::writer::{DescribeWriter, or_none};
 use super::{container, volume};
 use crate::date::rfc1123;
-use podlab_model::core::{Container, PodSpec};
+use podlab_model::core::{Container, PodSpec, TopologySpreadConstraint};
 use podlab_model::selector::format_typed;
 use podlab_model::{Meta, Pod, metav1};
 
@@ -106,7 +106,9 @@ fn write_status(text: &mut DescribeWriter, pod: &Pod) {
         None => text.field(0, "IPs", "<none>"),
         Some(ips) => {
             text.line(0, "IPs:");
-            ips.iter().for_each(|ip| text.field(1, "IP", &ip.ip));
+            for ip in ips {
+                text.field(1, "IP", &ip.ip);
+            }
         }
     }
 
@@ -150,19 +152,20 @@ pub(super) fn write_topology_spread(text: &mut DescribeWriter, spec: &PodSpec, i
     }
 
     constraints.sort_by_key(|constraint| &constraint.topology_key);
-    let line = |constraint: &podlab_model::core::TopologySpreadConstraint| {
-        let key = &constraint.topology_key;
-        let action = &constraint.when_unsatisfiable;
-        let skew = constraint.max_skew;
-        let selector = constraint.label_selector.as_ref();
-        let selector = selector
-            .map_or_else(String::new, |it| format!(" for selector {}", format_typed(Some(it))));
-        format!("{key}:{action} when max skew {skew} is exceeded{selector}")
-    };
     text.multiline(
         &format!("{indent}Topology Spread Constraints"),
-        constraints.into_iter().map(line),
+        constraints.into_iter().map(constraint_line),
     );
+}
+
+fn constraint_line(constraint: &TopologySpreadConstraint) -> String {
+    let key = &constraint.topology_key;
+    let action = &constraint.when_unsatisfiable;
+    let skew = constraint.max_skew;
+    let selector = constraint.label_selector.as_ref();
+    let selector =
+        selector.map_or_else(String::new, |it| format!(" for selector {}", format_typed(Some(it))));
+    format!("{key}:{action} when max skew {skew} is exceeded{selector}")
 }
 
 /// An ephemeral container has the fields of an ordinary one and is described like one.

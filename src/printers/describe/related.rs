@@ -31,6 +31,26 @@ pub struct RelatedQuery {
     pub field_selector: String,
 }
 
+impl RelatedQuery {
+    fn list(kind: Kind, namespace: &str) -> Self {
+        Self {
+            kind,
+            namespace: namespace.to_owned(),
+            name: String::new(),
+            label_selector: String::new(),
+            field_selector: String::new(),
+        }
+    }
+
+    fn with_labels(self, label_selector: String) -> Self {
+        Self { label_selector, ..self }
+    }
+
+    fn with_fields(self, field_selector: String) -> Self {
+        Self { field_selector, ..self }
+    }
+}
+
 impl<'o> Related<'o> {
     /// All objects of one kind, in the order given.
     pub fn of_kind<R: Resource>(&self) -> impl Iterator<Item = &'o Arc<R>> + use<'o, R> {
@@ -96,69 +116,46 @@ fn is_about(event: &Event, object: &Object) -> bool {
 #[must_use]
 pub fn related_queries(object: &Object) -> Vec<RelatedQuery> {
     let namespace = object.namespace().to_owned();
-    let list = |kind, namespace: &str, labels: String, fields: String| RelatedQuery {
-        kind,
-        namespace: namespace.to_owned(),
-        name: String::new(),
-        label_selector: labels,
-        field_selector: fields,
+    let pods = |labels: String| RelatedQuery::list(Kind::Pod, &namespace).with_labels(labels);
+    // The API server stores no invalid selector.
+    let matching = |selector: Option<&_>| {
+        Selector::from_typed(selector).map(|found| found.to_string()).unwrap_or_default()
     };
-    let matching =
-        |selector: Option<&_>| Selector::from_typed(selector).map(|found| found.to_string());
 
     let mut queries = match object {
         Object::Namespace(_) => vec![
-            list(Kind::ResourceQuota, object.name(), String::new(), String::new()),
-            list(Kind::LimitRange, object.name(), String::new(), String::new()),
+            RelatedQuery::list(Kind::ResourceQuota, object.name()),
+            RelatedQuery::list(Kind::LimitRange, object.name()),
         ],
         Object::Node(_) => {
             let name = object.name().to_owned();
             let running =
                 format!("spec.nodeName={name},status.phase!=Failed,status.phase!=Succeeded");
-            let lease = RelatedQuery {
-                name,
-                ..list(Kind::Lease, NODE_LEASE_NAMESPACE, String::new(), String::new())
-            };
-            vec![list(Kind::Pod, "", String::new(), running), lease]
-        }
-        Object::ReplicaSet(set) => {
-            let labels = matching(set.spec.as_ref().map(|spec| &spec.selector)).unwrap_or_default();
-            vec![list(Kind::Pod, &namespace, labels, String::new())]
+            let lease =
+                RelatedQuery { name, ..RelatedQuery::list(Kind::Lease, NODE_LEASE_NAMESPACE) };
+            vec![RelatedQuery::list(Kind::Pod, "").with_fields(running), lease]
         }
         Object::Deployment(deployment) => {
-            let labels =
-                matching(deployment.spec.as_ref().map(|spec| &spec.selector)).unwrap_or_default();
-            vec![list(Kind::ReplicaSet, &namespace, labels, String::new())]
+            let labels = matching(deployment.spec.as_ref().map(|spec| &spec.selector));
+            vec![RelatedQuery::list(Kind::ReplicaSet, &namespace).with_labels(labels)]
         }
-        Object::Service(_) => {
-            let labels = format!("{SERVICE_NAME_LABEL}={}", object.name());
-            vec![list(Kind::EndpointSlice, &namespace, labels, String::new())]
-        }
-        Object::StatefulSet(set) => {
-            let labels = matching(set.spec.as_ref().map(|spec| &spec.selector)).unwrap_or_default();
-            vec![list(Kind::Pod, &namespace, labels, String::new())]
-        }
-        Object::DaemonSet(set) => {
-            let labels = matching(set.spec.as_ref().map(|spec| &spec.selector)).unwrap_or_default();
-            vec![list(Kind::Pod, &namespace, labels, String::new())]
-        }
+        Object::ReplicaSet(set) => vec![pods(matching(set.spec.as_ref().map(|it| &it.selector)))],
+        Object::StatefulSet(set) => vec![pods(matching(set.spec.as_ref().map(|it| &it.selector)))],
+        Object::DaemonSet(set) => vec![pods(matching(set.spec.as_ref().map(|it| &it.selector)))],
         Object::ReplicationController(controller) => {
             let labels =
                 controller.spec.as_ref().and_then(|spec| spec.selector.clone()).unwrap_or_default();
-            vec![list(
-                Kind::Pod,
-                &namespace,
-                Selector::from_labels(&labels).to_string(),
-                String::new(),
-            )]
+            vec![pods(Selector::from_labels(&labels).to_string())]
+        }
+        Object::Service(_) => {
+            let labels = format!("{SERVICE_NAME_LABEL}={}", object.name());
+            vec![RelatedQuery::list(Kind::EndpointSlice, &namespace).with_labels(labels)]
         }
         Object::Ingress(_) => vec![
-            list(Kind::Service, &namespace, String::new(), String::new()),
-            list(Kind::EndpointSlice, &namespace, String::new(), String::new()),
+            RelatedQuery::list(Kind::Service, &namespace),
+            RelatedQuery::list(Kind::EndpointSlice, &namespace),
         ],
-        Object::PersistentVolumeClaim(_) => {
-            vec![list(Kind::Pod, &namespace, String::new(), String::new())]
-        }
+        Object::PersistentVolumeClaim(_) => vec![RelatedQuery::list(Kind::Pod, &namespace)],
         _ => Vec::new(),
     };
 
@@ -166,7 +163,7 @@ pub fn related_queries(object: &Object) -> Vec<RelatedQuery> {
         let kind = object.kind().name();
         let name = object.name();
         let fields = format!("involvedObject.kind={kind},involvedObject.name={name}");
-        queries.push(list(Kind::Event, &namespace, String::new(), fields));
+        queries.push(RelatedQuery::list(Kind::Event, &namespace).with_fields(fields));
     }
     queries
 }

@@ -3,6 +3,7 @@
 use super::pod::write_controlled_by;
 use super::pod_template;
 use super::related::Related;
+use super::workloads::write_pods_status;
 use super::writer::DescribeWriter;
 use podlab_model::Meta;
 use podlab_model::apps::ReplicaSet;
@@ -25,15 +26,7 @@ pub(super) fn describe(text: &mut DescribeWriter, set: &ReplicaSet, related: &Re
         "Replicas",
         format_args!("{} current / {} desired", status.replicas, spec.replicas.unwrap_or(0)),
     );
-    let count =
-        |phase: &str| related.pods_of(&set.metadata).filter(|pod| pod.phase() == phase).count();
-    let running = count("Running");
-    let waiting = count("Pending");
-    let succeeded = count("Succeeded");
-    let failed = count("Failed");
-    let pods =
-        format!("{running} Running / {waiting} Waiting / {succeeded} Succeeded / {failed} Failed");
-    text.field(0, "Pods Status", pods);
+    write_pods_status(text, &set.metadata, related);
 
     pod_template::describe(text, spec.template.as_ref().unwrap_or(&PodTemplateSpec::default()));
     let conditions = status.conditions.unwrap_or_default();

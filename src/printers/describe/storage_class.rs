@@ -25,7 +25,9 @@ pub(super) fn describe(text: &mut DescribeWriter, class: &StorageClass) {
         None => text.field(0, "MountOptions", "<none>"),
         Some(options) => {
             text.line(0, "MountOptions:");
-            options.iter().for_each(|option| text.line(1, option));
+            for option in options {
+                text.line(1, option);
+            }
         }
     }
 

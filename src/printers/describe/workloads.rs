@@ -138,7 +138,11 @@ pub(super) fn describe_daemon_set(
 }
 
 /// How many Pods of `owner` are in which phase.
-fn write_pods_status(text: &mut DescribeWriter, owner: &ObjectMeta, related: &Related<'_>) {
+pub(super) fn write_pods_status(
+    text: &mut DescribeWriter,
+    owner: &ObjectMeta,
+    related: &Related<'_>,
+) {
     let count = |phase: &str| related.pods_of(owner).filter(|pod| pod.phase() == phase).count();
     let running = count("Running");
     let waiting = count("Pending");

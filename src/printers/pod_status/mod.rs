@@ -124,7 +124,8 @@ impl PodSummary {
 
     /// Restarts are recounted here without those of finished init containers.
     fn read_containers(&mut self, pod: &Pod) {
-        (self.restarts, self.last_restart) = (0, None);
+        self.restarts = 0;
+        self.last_restart = None;
         let specs = pod.spec.init_containers.as_deref().unwrap_or_default();
         for status in pod.status.init_container_statuses.iter().flatten() {
             if specs.iter().any(|container| container.name == status.name && is_sidecar(container))

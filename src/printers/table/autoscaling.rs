@@ -40,13 +40,16 @@ pub(super) fn autoscaler_cells(scaler: &HorizontalPodAutoscaler, now: SimTime) -
 }
 
 /// Source: `formatHPAMetrics`.
-fn format_targets(specs: &[MetricSpec], now: &[MetricStatus]) -> String {
+fn format_targets(specs: &[MetricSpec], current: &[MetricStatus]) -> String {
     if specs.is_empty() {
         return NONE.into();
     }
 
-    let all: Vec<String> =
-        specs.iter().enumerate().map(|(index, spec)| format_target(spec, now.get(index))).collect();
+    let all: Vec<String> = specs
+        .iter()
+        .enumerate()
+        .map(|(index, spec)| format_target(spec, current.get(index)))
+        .collect();
     let shown = all[..all.len().min(TARGETS_MAX)].join(", ");
     match all.len().saturating_sub(TARGETS_MAX) {
         0 => shown,
@@ -54,60 +57,71 @@ fn format_targets(specs: &[MetricSpec], now: &[MetricStatus]) -> String {
     }
 }
 
-fn format_target(spec: &MetricSpec, now: Option<&MetricStatus>) -> String {
-    let resource =
-        |name: &str, target: &MetricTarget, now: Option<&MetricValueStatus>| match &target
-            .average_value
-        {
-            Some(desired) => format!("{name}: {}/{}", average_value(now), desired.0),
-            None => {
-                let actual = now
-                    .and_then(|now| now.average_utilization)
-                    .map_or_else(|| UNKNOWN.into(), |actual| format!("{actual}%"));
-                let desired = target
-                    .average_utilization
-                    .map_or_else(|| "<auto>".into(), |desired| format!("{desired}%"));
-                format!("{name}: {actual}/{desired}")
-            }
-        };
-
+fn format_target(spec: &MetricSpec, current: Option<&MetricStatus>) -> String {
     if let Some(source) = &spec.resource {
-        let now = now.and_then(|now| now.resource.as_ref()).map(|now| &now.current);
-        return resource(&source.name, &source.target, now);
+        let current =
+            current.and_then(|current| current.resource.as_ref()).map(|current| &current.current);
+        return format_resource_target(&source.name, &source.target, current);
     }
     if let Some(source) = &spec.container_resource {
-        let now = now.and_then(|now| now.container_resource.as_ref()).map(|now| &now.current);
-        return resource(&source.name, &source.target, now);
+        let current = current
+            .and_then(|current| current.container_resource.as_ref())
+            .map(|current| &current.current);
+        return format_resource_target(&source.name, &source.target, current);
     }
     if let Some(source) = &spec.pods {
-        let now = now.and_then(|now| now.pods.as_ref()).map(|now| &now.current);
+        let current =
+            current.and_then(|current| current.pods.as_ref()).map(|current| &current.current);
         return format!(
             "{}/{}",
-            average_value(now),
+            average_value(current),
             quantity_or_zero(source.target.average_value.as_ref())
         );
     }
 
-    let of_external = now.and_then(|now| now.external.as_ref()).map(|now| &now.current);
-    let of_object = now.and_then(|now| now.object.as_ref()).map(|now| &now.current);
-    let (target, now) = match (&spec.external, &spec.object) {
+    let of_external =
+        current.and_then(|current| current.external.as_ref()).map(|current| &current.current);
+    let of_object =
+        current.and_then(|current| current.object.as_ref()).map(|current| &current.current);
+    let (target, current) = match (&spec.external, &spec.object) {
         (Some(source), _) => (&source.target, of_external),
         (_, Some(source)) => (&source.target, of_object),
         _ => return "<unknown type>".into(),
     };
 
     match &target.average_value {
-        Some(desired) => format!("{}/{} (avg)", average_value(now), desired.0),
+        Some(desired) => format!("{}/{} (avg)", average_value(current), desired.0),
         None => {
-            let actual =
-                now.and_then(|now| now.value.as_ref()).map_or(UNKNOWN, |value| value.0.as_str());
+            let actual = current
+                .and_then(|current| current.value.as_ref())
+                .map_or(UNKNOWN, |value| value.0.as_str());
             format!("{actual}/{}", quantity_or_zero(target.value.as_ref()))
         }
     }
 }
 
-fn average_value(now: Option<&MetricValueStatus>) -> String {
-    now.and_then(|now| now.average_value.as_ref())
+fn format_resource_target(
+    name: &str,
+    target: &MetricTarget,
+    current: Option<&MetricValueStatus>,
+) -> String {
+    match &target.average_value {
+        Some(desired) => format!("{name}: {}/{}", average_value(current), desired.0),
+        None => {
+            let actual = current
+                .and_then(|current| current.average_utilization)
+                .map_or_else(|| UNKNOWN.into(), |actual| format!("{actual}%"));
+            let desired = target
+                .average_utilization
+                .map_or_else(|| "<auto>".into(), |desired| format!("{desired}%"));
+            format!("{name}: {actual}/{desired}")
+        }
+    }
+}
+
+fn average_value(current: Option<&MetricValueStatus>) -> String {
+    current
+        .and_then(|current| current.average_value.as_ref())
         .map_or_else(|| UNKNOWN.into(), |value| value.0.clone())
 }
 

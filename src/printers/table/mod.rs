@@ -77,7 +77,7 @@ pub fn columns(kind: Kind) -> &'static [Column] {
         Kind::PersistentVolumeClaim => persistent_volume_claim::COLUMNS,
         Kind::StorageClass => storage_class::COLUMNS,
         Kind::PriorityClass => priority_class::COLUMNS,
-        Kind::Role | Kind::ClusterRole => rbac::ROLE_COLUMNS,
+        Kind::Role | Kind::ClusterRole => extension::CREATED_COLUMNS,
         Kind::RoleBinding | Kind::ClusterRoleBinding => rbac::BINDING_COLUMNS,
         Kind::ReplicationController => workloads::REPLICATION_CONTROLLER_COLUMNS,
         Kind::StatefulSet => workloads::STATEFUL_SET_COLUMNS,
@@ -139,8 +139,8 @@ pub fn cells(object: &Object, now: SimTime) -> Vec<String> {
         Object::PersistentVolumeClaim(object) => persistent_volume_claim::cells(object, now),
         Object::StorageClass(object) => storage_class::cells(object, now),
         Object::PriorityClass(object) => priority_class::cells(object, now),
-        Object::Role(object) => rbac::role_cells(&object.metadata),
-        Object::ClusterRole(object) => rbac::role_cells(&object.metadata),
+        Object::Role(object) => extension::created_at_cells(&object.metadata),
+        Object::ClusterRole(object) => extension::created_at_cells(&object.metadata),
         Object::RoleBinding(object) => {
             rbac::binding_cells(&object.metadata, &object.role_ref, object.subjects.as_deref(), now)
         }

@@ -1,11 +1,9 @@
-//! Rows of roles and their bindings.
+//! Rows of RoleBindings and ClusterRoleBindings.
 
 use super::{Column, age, column, name, wide};
 use podlab_engine::SimTime;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::rbac::{RoleRef, Subject};
-
-pub(super) const ROLE_COLUMNS: &[Column] = &[column("Name"), column("Created At")];
 
 pub(super) const BINDING_COLUMNS: &[Column] = &[
     column("Name"),
@@ -15,11 +13,6 @@ pub(super) const BINDING_COLUMNS: &[Column] = &[
     wide("Groups"),
     wide("ServiceAccounts"),
 ];
-
-pub(super) fn role_cells(meta: &ObjectMeta) -> Vec<String> {
-    let created = meta.creation_timestamp.as_ref().map(|at| at.0.to_string()).unwrap_or_default();
-    vec![name(meta), created]
-}
 
 pub(super) fn binding_cells(
     meta: &ObjectMeta,
