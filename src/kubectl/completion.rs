@@ -3,7 +3,7 @@
 use podlab_model::Kind;
 
 use super::commands::manual::{self, FlagHelp};
-use super::commands::{self, Command};
+use super::commands::{self, CommandSpec};
 
 /// Lists the names of the objects of a kind in a namespace.
 pub type Lister<'l> = &'l dyn Fn(Kind, &str) -> Vec<String>;
@@ -21,7 +21,7 @@ enum Arguments {
     Other,
 }
 
-fn arguments(command: &Command) -> Arguments {
+fn arguments(command: &CommandSpec) -> Arguments {
     Arguments::Objects(match command.path {
         "logs" | "exec" | "attach" | "debug" | "top pod" => return Arguments::Name(Kind::Pod),
         "cordon" | "uncordon" | "drain" | "top node" => return Arguments::Name(Kind::Node),
@@ -87,7 +87,7 @@ fn candidates(words: &[&str], current: &str, namespace: &str, lister: Lister<'_>
 
     let path = positional_args(words, &[]);
     if path.is_empty() {
-        return commands::all()
+        return commands::all_commands()
             .filter_map(|command| command.path.split(' ').next())
             .map(str::to_owned)
             .collect();
@@ -114,7 +114,7 @@ fn candidates(words: &[&str], current: &str, namespace: &str, lister: Lister<'_>
 }
 
 fn flag_with_value<'f>(flags: &'f [FlagHelp], word: &str) -> Option<&'f FlagHelp> {
-    flags.iter().find(|flag| flag.needs_value && flag.is_spelled(word))
+    flags.iter().find(|flag| flag.spec.takes_word_after(word))
 }
 
 /// Completes `--flag` or `--flag=value`.
@@ -125,13 +125,14 @@ fn flag_candidates(
 ) -> Vec<String> {
     let mut flags = flags.iter().filter(|flag| flag.is_modelled());
     let Some((word, _)) = current.split_once('=') else {
-        let own = flags
-            .map(|flag| format!("--{}{}", flag.name, if flag.value.is_empty() { "" } else { "=" }));
+        let own = flags.map(|flag| {
+            format!("--{}{}", flag.spec.name, if flag.value.is_empty() { "" } else { "=" })
+        });
         return own.chain(["--help", "--as=", "--as-group="].map(str::to_owned)).collect();
     };
 
-    let Some(flag) = flags.find(|flag| flag.is_spelled(word)) else { return Vec::new() };
-    let values = match flag.name {
+    let Some(flag) = flags.find(|flag| flag.spec.is_spelled(word)) else { return Vec::new() };
+    let values = match flag.spec.name.to_string().as_str() {
         "namespace" => names(Kind::Namespace),
         "role" => names(Kind::Role),
         "clusterrole" => names(Kind::ClusterRole),
@@ -142,7 +143,7 @@ fn flag_candidates(
 
 /// Completes `KIND NAME...` or `KIND/NAME`, behind the arguments `rest`.
 fn object_candidates(
-    command: &Command,
+    command: &CommandSpec,
     kinds: &[Kind],
     rest: &[String],
     current: &str,

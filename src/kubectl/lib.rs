@@ -10,14 +10,16 @@
 //! and its journal, which is `Clone` and deterministic.
 //!
 //! Behaviour and texts are those of kubectl v1.36. **Not modelled:** plugins, proxy, port-forward,
-//! certificates, more than one context; each says so.
+//! certificates, a kubeconfig with more than one cluster; each says so.
 //!
 //! Reading order: [`invocation`], [`session`], [`journal`], [`failure`], [`words`], [`flags`],
 //! [`commands`], [`manifests`], [`workspace`], [`file_content`], `kustomize`, [`resources`],
-//! [`output`], [`go_template`], [`verbs`], [`completion`].
+//! [`output`], [`go_template`], `cmd` (the verbs), [`completion`].
 
 pub mod archive;
+mod cmd;
 pub mod commands;
+mod compat;
 pub mod completion;
 pub mod failure;
 pub mod file_content;
@@ -32,10 +34,10 @@ pub mod output;
 pub mod resources;
 pub mod session;
 pub mod ssh;
-pub mod verbs;
 pub mod words;
 pub mod workspace;
 
+pub use compat::verbs;
 pub use completion::{Lister, complete};
 pub use failure::Failure;
 pub use invocation::{Defaults, Invocation, Reply, Step, StreamName, Workspace};

@@ -11,17 +11,16 @@ use podlab_model::{Kind, ObjectKey, Selector, yaml};
 
 use super::failure::Failure;
 use super::file_content;
-use super::flags::Flags;
+use super::flags::{List, Text, flags};
 use super::session::Session;
 use super::workspace::{Reading, join};
+
+pub use crate::compat::manifests::*;
 
 /// The name of standard input in error messages.
 const STDIN: &str = "STDIN";
 /// The extensions of the files that are read from a directory.
 pub(crate) const EXTENSIONS: [&str; 3] = [".json", ".yaml", ".yml"];
-
-/// Flags of every verb that reads manifests.
-pub const FLAGS: [&str; 3] = ["f+filename", "k:kustomize", "R!recursive"];
 
 /// An object as a file describes it.
 #[derive(Clone, Debug)]
@@ -44,40 +43,56 @@ impl Manifest {
     }
 }
 
-#[must_use]
-pub fn has_file_flags(flags: &Flags) -> bool {
-    flags.has("filename") || flags.has("kustomize")
+flags! {
+    /// The flags of every verb that reads manifests.
+    pub(crate) struct FileFlags {
+        pub(crate) filename: List as 'f',
+        pub(crate) kustomize: Text as 'k',
+        pub(crate) recursive: bool as 'R',
+    }
 }
 
-/// Reads the objects that `-f` and `-l` select. Errors in single documents are returned next to the
-/// valid objects.
-///
-/// # Errors
-/// When a file does not exist or cannot be read.
-pub fn read(
-    session: &mut Session<'_>,
-    flags: &Flags,
-) -> Result<(Arc<[Manifest]>, Vec<Failure>), Failure> {
-    session.once(|session| {
-        let documents = session.once(|session| documents(session, flags))?;
-        let mut failures = Vec::new();
-        let manifests = session.each(&documents, &mut failures, |session, document| {
-            let (source, value) = document.clone()?;
-            parse_manifest(session, flags, &source, value)
-        })?;
-        Ok((select(manifests, flags)?.into(), failures))
-    })
+impl FileFlags {
+    /// For a verb that has `-f`, but not `-k`.
+    pub(crate) fn from_filename(filename: &List, recursive: bool) -> Self {
+        Self { filename: filename.clone(), kustomize: Text::default(), recursive }
+    }
+
+    pub(crate) fn are_given(&self) -> bool {
+        self.filename.is_given() || self.kustomize.is_given()
+    }
+
+    /// Reads the objects that match the label selector. Errors in single documents are returned
+    /// next to the valid objects.
+    ///
+    /// # Errors
+    /// When a file does not exist or cannot be read.
+    pub(crate) fn manifests(
+        &self,
+        session: &mut Session<'_>,
+        selector: Option<&str>,
+    ) -> Result<(Arc<[Manifest]>, Vec<Failure>), Failure> {
+        session.once(|session| {
+            let documents = session.once(|session| documents(session, self))?;
+            let mut failures = Vec::new();
+            let manifests = session.each(&documents, &mut failures, |session, document| {
+                let (source, value) = document.clone()?;
+                parse_manifest(session, &source, value)
+            })?;
+            Ok((select(manifests, selector)?.into(), failures))
+        })
+    }
 }
 
 /// An object with the name of its file, or the syntax error of a file.
 type Document = Result<(String, Value), Failure>;
 
-fn documents(session: &mut Session<'_>, flags: &Flags) -> Result<Arc<[Document]>, Failure> {
-    if let Some(folder) = flags.text("kustomize") {
-        if flags.has("filename") {
+fn documents(session: &mut Session<'_>, flags: &FileFlags) -> Result<Arc<[Document]>, Failure> {
+    if let Some(folder) = flags.kustomize.get() {
+        if flags.filename.is_given() {
             return Err(Failure::client("only one of -f or -k can be specified"));
         }
-        if flags.is_true("recursive") {
+        if flags.recursive {
             return Err(Failure::client("the -k flag can't be used with -f or -R"));
         }
         return Ok(super::kustomize::build(session, folder)?
@@ -86,11 +101,11 @@ fn documents(session: &mut Session<'_>, flags: &Flags) -> Result<Arc<[Document]>
             .collect());
     }
 
-    let paths = flags.list("filename");
+    let paths = flags.filename.split();
     let mut files = Vec::new();
     let mut all = Vec::new();
     for path in &paths {
-        files.extend(resolve_path(session, path, flags.is_true("recursive"))?);
+        files.extend(resolve_path(session, path, flags.recursive)?);
     }
     if files.is_empty() {
         let paths = paths.join(" ");
@@ -149,8 +164,8 @@ pub(crate) fn objects(
     Ok(documents.into_iter().flat_map(|document| flatten(document.value)).collect())
 }
 
-fn select(mut manifests: Vec<Manifest>, flags: &Flags) -> Result<Vec<Manifest>, Failure> {
-    if let Some(text) = flags.text("selector") {
+fn select(mut manifests: Vec<Manifest>, selector: Option<&str>) -> Result<Vec<Manifest>, Failure> {
+    if let Some(text) = selector {
         let selector = Selector::parse(text).map_err(|error| {
             Failure::client(format!("the provided selector {text:?} is not valid: {error}"))
         })?;
@@ -207,7 +222,6 @@ fn flatten(mut value: Value) -> Vec<Value> {
 
 fn parse_manifest(
     session: &mut Session<'_>,
-    flags: &Flags,
     source: &str,
     mut value: Value,
 ) -> Result<Manifest, Failure> {
@@ -247,7 +261,7 @@ fn parse_manifest(
         None => session
             .custom_kinds()?
             .into_iter()
-            .find(|parse_manifest| parse_manifest.info().matches_gvk(&version, &kind)),
+            .find(|custom| custom.info().matches_gvk(&version, &kind)),
     };
     let known = known.ok_or_else(|| {
         Failure::client(format!(
@@ -266,7 +280,7 @@ fn parse_manifest(
         });
     }
 
-    if flags.has("namespace")
+    if session.is_namespace_explicit()
         && !given_namespace.is_empty()
         && *given_namespace != *session.namespace()
     {
@@ -288,14 +302,21 @@ fn parse_manifest(
     Ok(Manifest { kind: known, namespace, name, source: source.to_owned(), value })
 }
 
-/// Parses `--validate`.
-pub fn field_validation(flags: &Flags) -> Result<FieldValidation, Failure> {
-    match flags.text("validate").unwrap_or("strict") {
-        "strict" | "true" => Ok(FieldValidation::Strict),
-        "warn" => Ok(FieldValidation::Warn),
-        "ignore" | "false" => Ok(FieldValidation::Ignore),
-        other => Err(Failure::client(format!(
-            "invalid - validate option {other:?}; must be one of: strict (or true), warn, ignore (or false)"
-        ))),
+flags! {
+    pub(crate) struct ValidateFlag {
+        validate: Text => "strict",
+    }
+}
+
+impl ValidateFlag {
+    pub(crate) fn parse(&self) -> Result<FieldValidation, Failure> {
+        match self.validate.get().unwrap_or("strict") {
+            "strict" | "true" => Ok(FieldValidation::Strict),
+            "warn" => Ok(FieldValidation::Warn),
+            "ignore" | "false" => Ok(FieldValidation::Ignore),
+            other => Err(Failure::client(format!(
+                "invalid - validate option {other:?}; must be one of: strict (or true), warn, ignore (or false)"
+            ))),
+        }
     }
 }

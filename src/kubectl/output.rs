@@ -10,10 +10,31 @@ use podlab_model::{Kind, json_text, yaml};
 use podlab_printers::tabwriter::TableWriter;
 
 use super::failure::Failure;
-use super::flags::Flags;
+use super::flags::{FlagSet, Flags, Text, flags};
 use super::go_template::GoTemplate;
 use super::session::Session;
 use super::workspace::Workspace;
+
+flags! {
+    pub(crate) struct OutputFlag {
+        output: Text as 'o',
+    }
+}
+
+impl OutputFlag {
+    pub(crate) fn get(&self) -> Option<&str> {
+        self.output.get()
+    }
+
+    /// For a verb that has no `--template`.
+    pub(crate) fn format(&self) -> Result<Format, Failure> {
+        Format::parse(self.get(), None, true)
+    }
+
+    pub(crate) fn format_with(&self, template: &Text) -> Result<Format, Failure> {
+        Format::parse(self.get(), template.get(), true)
+    }
+}
 
 /// The value of `-o`.
 #[derive(Clone, Debug)]
@@ -32,13 +53,17 @@ pub enum Format {
 }
 
 impl Format {
-    /// Reads `-o`.
+    /// Reads the values of `-o` and `--template`.
     ///
     /// # Errors
     /// For unknown or unsupported formats and invalid templates.
-    pub fn from_flags(flags: &Flags) -> Result<Self, Failure> {
-        let Some(text) = flags.text("output").or(flags.has("template").then_some("go-template"))
-        else {
+    pub(crate) fn parse(
+        output: Option<&str>,
+        template: Option<&str>,
+        allows_missing_keys: bool,
+    ) -> Result<Self, Failure> {
+        // `--template` alone means a Go template.
+        let Some(text) = output.or(template.map(|_| "go-template")) else {
             return Ok(Self::Human);
         };
 
@@ -46,8 +71,7 @@ impl Format {
             text.split_once('=').map_or((text, None), |(name, rest)| (name, Some(rest)));
         let to_failure = |error: &dyn std::fmt::Display| Failure::client(error.to_string());
         let source = || {
-            let argument =
-                argument.or_else(|| flags.text("template")).filter(|text| !text.is_empty());
+            let argument = argument.or(template).filter(|text| !text.is_empty());
             argument
                 .ok_or_else(|| Failure::client("template format specified but no template given"))
         };
@@ -68,10 +92,9 @@ impl Format {
                 let spec = argument.filter(|spec| !spec.is_empty()).ok_or_else(missing)?;
                 Self::CustomColumns(CustomColumns::parse(spec).map_err(|error| to_failure(&error))?)
             }
-            "go-template" | "template" => Self::GoTemplate(GoTemplate::parse(
-                source()?,
-                flags.is_true_or_unset("allow-missing-template-keys"),
-            )?),
+            "go-template" | "template" => {
+                Self::GoTemplate(GoTemplate::parse(source()?, allows_missing_keys)?)
+            }
             "kyaml" => {
                 return Err(Failure::not_modelled(&format!("-o {name}")));
             }
@@ -91,11 +114,19 @@ impl Format {
     }
 }
 
+flags! {
+    /// The flags that can name a file with a template, whichever verb has them.
+    pub(crate) struct TemplateFileFlags {
+        output: OutputFlag,
+        template: Text,
+    }
+}
+
 /// For `-o jsonpath-file=PATH` and its like: the format that takes the template itself, and the
 /// path.
-pub(crate) fn template_file(flags: &Flags) -> Option<(&str, &str)> {
-    let output = flags.text("output")?;
-    let (name, path) = output.split_once('=').unwrap_or((output, flags.text_or_empty("template")));
+pub(crate) fn template_file(flags: &TemplateFileFlags) -> Option<(&str, &str)> {
+    let output = flags.output.get()?;
+    let (name, path) = output.split_once('=').unwrap_or((output, flags.template.or_empty()));
     let is_file = matches!(
         name,
         "go-template-file" | "templatefile" | "jsonpath-file" | "custom-columns-file"
@@ -103,11 +134,13 @@ pub(crate) fn template_file(flags: &Flags) -> Option<(&str, &str)> {
     is_file.then(|| (name.trim_end_matches("file").trim_end_matches('-'), path))
 }
 
+/// Turns `-o jsonpath-file=PATH` into `-o jsonpath=TEMPLATE`, so that no verb has to read the file.
 pub(crate) fn with_template_inline(
     mut flags: Flags,
     workspace: &Workspace,
 ) -> Result<Flags, Failure> {
-    let Some((format, path)) = template_file(&flags) else { return Ok(flags) };
+    let named = TemplateFileFlags::from_parsed(&flags);
+    let Some((format, path)) = template_file(&named) else { return Ok(flags) };
 
     let missing = || {
         Failure::client(format!(
@@ -125,7 +158,10 @@ pub(crate) fn with_template_inline(
             columns.map(|(header, path)| format!("{header}:{path}")).collect::<Vec<_>>().join(",");
     }
 
-    flags.replace("output", format!("{format}={template}"));
+    let inline = format!("{format}={template}");
+    for output in OutputFlag::specs() {
+        flags.append(&output, &inline);
+    }
     Ok(flags)
 }
 
@@ -139,18 +175,30 @@ pub enum DryRun {
     Server,
 }
 
-impl DryRun {
-    pub fn from_flags(flags: &Flags) -> Result<Self, Failure> {
-        match flags.text("dry-run").unwrap_or("none") {
-            "none" | "false" => Ok(Self::None),
-            "client" | "unchanged" | "true" => Ok(Self::Client),
-            "server" => Ok(Self::Server),
+flags! {
+    pub(crate) struct DryRunFlag {
+        dry_run: Text => "unchanged",
+    }
+}
+
+impl DryRunFlag {
+    pub(crate) fn get(&self) -> Option<&str> {
+        self.dry_run.get()
+    }
+
+    pub(crate) fn parse(&self) -> Result<DryRun, Failure> {
+        match self.get().unwrap_or("none") {
+            "none" | "false" => Ok(DryRun::None),
+            "client" | "unchanged" | "true" => Ok(DryRun::Client),
+            "server" => Ok(DryRun::Server),
             other => Err(Failure::client(format!(
                 "Invalid dry-run value ({other}). Must be \"none\", \"server\", or \"client\"."
             ))),
         }
     }
+}
 
+impl DryRun {
     /// The suffix of a line such as `pod/web created`.
     #[must_use]
     pub fn suffix(self) -> &'static str {

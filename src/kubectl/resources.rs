@@ -9,9 +9,11 @@ use podlab_apiserver::Reason;
 use podlab_model::{Kind, Object, ObjectKey};
 
 use super::failure::Failure;
-use super::flags::Flags;
-use super::manifests::{self, Manifest};
+use super::flags::{Text, flags};
+use super::manifests::{FileFlags, Manifest};
 use super::session::Session;
+
+pub use crate::compat::resources::*;
 
 /// Kubernetes kinds that podlab lacks, so that the error can tell them from kinds that do not
 /// exist.
@@ -94,191 +96,226 @@ fn category_all() -> Vec<Kind> {
     kinds
 }
 
-/// Parses `args` and the flags into a selection. With `whole_kinds`, a kind without names or
-/// selectors selects all its objects.
-pub fn select(
-    session: &mut Session<'_>,
-    flags: &Flags,
-    args: &[String],
-    whole_kinds: bool,
-) -> Result<Selection, Failure> {
-    let has_selector = flags.has("selector") || flags.has("field-selector") || flags.is_true("all");
-
-    if manifests::has_file_flags(flags) {
-        if !args.is_empty() {
-            return Err(Failure::client(
-                "when paths, URLs, or stdin is provided as input, you may not specify a resource by arguments as well",
-            ));
-        }
-        let (manifests, failures) = manifests::read(session, flags)?;
-        return Ok(Selection::Files(manifests, failures));
+flags! {
+    /// The flags with which most verbs that change objects select them.
+    pub(crate) struct TargetFlags {
+        pub(crate) files: FileFlags,
+        all: bool,
+        selector: Text as 'l',
     }
-
-    if args.iter().any(|word| word.contains('/')) {
-        return select_type_name_pairs(session, flags, args, has_selector);
-    }
-
-    let Some((types, names)) = args.split_first() else { return Err(no_resources_error()) };
-    let kinds = resolve_kinds(session, types)?;
-    if kinds.is_empty() {
-        return Err(no_resources_error());
-    }
-
-    if !names.is_empty() && has_selector {
-        return Err(Failure::client("name cannot be provided when a selector is specified"));
-    }
-    if names.is_empty() {
-        return match has_selector || whole_kinds {
-            true => Ok(Selection::Kinds(kinds)),
-            false => Err(Failure::client("resource(s) were provided, but no name was specified")),
-        };
-    }
-
-    let mut keys = Vec::new();
-    for kind in &kinds {
-        for name in names {
-            keys.push(key(session, flags, *kind, name)?);
-        }
-    }
-    let is_single = keys.len() == 1;
-    Ok(Selection::Named(keys, is_single))
 }
 
-/// `deploy/web svc/web`.
-fn select_type_name_pairs(
-    session: &mut Session<'_>,
-    flags: &Flags,
-    args: &[String],
-    has_selector: bool,
-) -> Result<Selection, Failure> {
-    if !args.iter().all(|word| word.contains('/')) {
-        return Err(Failure::client(
-            "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form \
+impl TargetFlags {
+    pub(crate) fn query(&self) -> Query<'_> {
+        Query { all: self.all, selector: self.selector.get(), ..Query::files(&self.files) }
+    }
+}
+
+/// What selects objects besides the arguments. A verb fills in those flags that it has.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Query<'f> {
+    pub(crate) files: Option<&'f FileFlags>,
+    pub(crate) all: bool,
+    pub(crate) all_namespaces: bool,
+    pub(crate) selector: Option<&'f str>,
+    pub(crate) field_selector: Option<&'f str>,
+    pub(crate) ignore_not_found: bool,
+}
+
+impl<'f> Query<'f> {
+    pub(crate) fn files(files: &'f FileFlags) -> Self {
+        Self { files: Some(files), ..Self::default() }
+    }
+
+    /// Fetches the objects that a verb is to change; a bare kind does not select all of them.
+    pub(crate) fn fetch_targets(
+        self,
+        session: &mut Session<'_>,
+        args: &[String],
+    ) -> Result<Arc<FetchResult>, Failure> {
+        let selection = self.select(session, args, false)?;
+        self.fetch_once(session, &selection)
+    }
+
+    /// Parses `args` into a selection. With `whole_kinds`, a kind without names or
+    /// selectors selects all its objects.
+    pub(crate) fn select(
+        self,
+        session: &mut Session<'_>,
+        args: &[String],
+        whole_kinds: bool,
+    ) -> Result<Selection, Failure> {
+        let has_selector = self.selector.is_some() || self.field_selector.is_some() || self.all;
+
+        if let Some(files) = self.files.filter(|files| files.are_given()) {
+            if !args.is_empty() {
+                return Err(Failure::client(
+                    "when paths, URLs, or stdin is provided as input, you may not specify a resource by arguments as well",
+                ));
+            }
+            let (manifests, failures) = files.manifests(session, self.selector)?;
+            return Ok(Selection::Files(manifests, failures));
+        }
+
+        if args.iter().any(|word| word.contains('/')) {
+            return self.select_type_name_pairs(session, args, has_selector);
+        }
+
+        let Some((types, names)) = args.split_first() else { return Err(no_resources_error()) };
+        let kinds = resolve_kinds(session, types)?;
+        if kinds.is_empty() {
+            return Err(no_resources_error());
+        }
+
+        if !names.is_empty() && has_selector {
+            return Err(Failure::client("name cannot be provided when a selector is specified"));
+        }
+        if names.is_empty() {
+            return match has_selector || whole_kinds {
+                true => Ok(Selection::Kinds(kinds)),
+                false => {
+                    Err(Failure::client("resource(s) were provided, but no name was specified"))
+                }
+            };
+        }
+
+        let mut keys = Vec::new();
+        for kind in &kinds {
+            for name in names {
+                keys.push(self.key(session, *kind, name)?);
+            }
+        }
+        let is_single = keys.len() == 1;
+        Ok(Selection::Named(keys, is_single))
+    }
+
+    /// `deploy/web svc/web`.
+    fn select_type_name_pairs(
+        self,
+        session: &mut Session<'_>,
+        args: &[String],
+        has_selector: bool,
+    ) -> Result<Selection, Failure> {
+        if !args.iter().all(|word| word.contains('/')) {
+            return Err(Failure::client(
+                "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form \
              (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
-        ));
-    }
-
-    let mut keys = Vec::new();
-    for word in args {
-        let (type_, name) = word.split_once('/').unwrap_or_default();
-        if name.contains('/') {
-            return Err(Failure::client(
-                "arguments in resource/name form may not have more than one slash",
-            ));
-        }
-        if type_.is_empty() || name.is_empty() || type_.contains(',') {
-            return Err(Failure::client(
-                "arguments in resource/name form must have a single resource and name",
             ));
         }
 
-        let kind = resolve_kind(session, type_)?;
-        keys.push(key(session, flags, kind, name)?);
-    }
+        let mut keys = Vec::new();
+        for word in args {
+            let (type_, name) = word.split_once('/').unwrap_or_default();
+            if name.contains('/') {
+                return Err(Failure::client(
+                    "arguments in resource/name form may not have more than one slash",
+                ));
+            }
+            if type_.is_empty() || name.is_empty() || type_.contains(',') {
+                return Err(Failure::client(
+                    "arguments in resource/name form must have a single resource and name",
+                ));
+            }
 
-    if has_selector {
-        return Err(Failure::client(
-            "selectors and the all flag cannot be used when passing resource/name arguments",
-        ));
-    }
-    let is_single = keys.len() == 1;
-    Ok(Selection::Named(keys, is_single))
-}
-
-fn key(session: &Session<'_>, flags: &Flags, kind: Kind, name: &str) -> Result<ObjectKey, Failure> {
-    if !kind.is_namespaced() {
-        return Ok(ObjectKey::new(kind, "", name));
-    }
-    if flags.is_true("all-namespaces") {
-        return Err(Failure::client(
-            "a resource cannot be retrieved by name across all namespaces",
-        ));
-    }
-    Ok(ObjectKey::new(kind, session.namespace(), name))
-}
-
-fn no_resources_error() -> Failure {
-    Failure::client(
-        "You must provide one or more resources by argument or filename.\nExample resource specifications include:\n   \
-         '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'",
-    )
-}
-
-/// The namespace in which lists of `kind` are read.
-#[must_use]
-pub fn list_namespace(session: &Session<'_>, flags: &Flags, kind: Kind) -> Arc<str> {
-    let everywhere = flags.is_true("all-namespaces") || !kind.is_namespaced();
-    if everywhere { "".into() } else { session.namespace() }
-}
-
-/// Like [`fetch`], for a verb that waits for each object: its replays do not copy the objects.
-pub fn fetch_once(
-    session: &mut Session<'_>,
-    flags: &Flags,
-    selection: &Selection,
-) -> Result<Arc<FetchResult>, Failure> {
-    session.once(|session| fetch(session, flags, selection.clone()).map(Arc::new))
-}
-
-/// Fetches the selected objects, continuing after errors.
-pub fn fetch(
-    session: &mut Session<'_>,
-    flags: &Flags,
-    selection: Selection,
-) -> Result<FetchResult, Failure> {
-    let mut all = FetchResult::default();
-    match selection {
-        Selection::Named(keys, is_single) => {
-            all.is_single = is_single;
-            all.items = session.each(&keys, &mut all.failures, |session, key| {
-                Ok(FetchedObject { object: session.get(key)?, source: String::new() })
-            })?;
+            let kind = resolve_kind(session, type_)?;
+            keys.push(self.key(session, kind, name)?);
         }
-        Selection::Files(manifests, failures) => {
-            all.is_single = manifests.len() == 1;
-            all.items = session.each(&manifests, &mut all.failures, |session, manifest| {
-                Ok(FetchedObject {
-                    object: session.get(&manifest.key())?,
-                    source: manifest.source.clone(),
-                })
-            })?;
-            all.failures.extend(failures);
+
+        if has_selector {
+            return Err(Failure::client(
+                "selectors and the all flag cannot be used when passing resource/name arguments",
+            ));
         }
-        Selection::Kinds(kinds) => {
-            for kind in kinds {
-                all.kinds.push(kind);
-                match list(session, flags, kind) {
-                    Ok(list) => {
-                        all.revision = list.revision;
-                        let found = |object| FetchedObject { object, source: String::new() };
-                        all.items.extend(list.items.into_iter().map(found));
+        let is_single = keys.len() == 1;
+        Ok(Selection::Named(keys, is_single))
+    }
+
+    fn key(self, session: &Session<'_>, kind: Kind, name: &str) -> Result<ObjectKey, Failure> {
+        if !kind.is_namespaced() {
+            return Ok(ObjectKey::new(kind, "", name));
+        }
+        if self.all_namespaces {
+            return Err(Failure::client(
+                "a resource cannot be retrieved by name across all namespaces",
+            ));
+        }
+        Ok(ObjectKey::new(kind, session.namespace(), name))
+    }
+
+    /// The namespace in which lists of `kind` are read.
+    pub(crate) fn list_namespace(self, session: &Session<'_>, kind: Kind) -> Arc<str> {
+        let everywhere = self.all_namespaces || !kind.is_namespaced();
+        if everywhere { "".into() } else { session.namespace() }
+    }
+
+    /// Like [`Self::fetch`], for a verb that waits for each object: its replays do not copy the objects.
+    pub(crate) fn fetch_once(
+        self,
+        session: &mut Session<'_>,
+        selection: &Selection,
+    ) -> Result<Arc<FetchResult>, Failure> {
+        session.once(|session| self.fetch(session, selection.clone()).map(Arc::new))
+    }
+
+    /// Fetches the selected objects, continuing after errors.
+    pub(crate) fn fetch(
+        self,
+        session: &mut Session<'_>,
+        selection: Selection,
+    ) -> Result<FetchResult, Failure> {
+        let mut all = FetchResult::default();
+        match selection {
+            Selection::Named(keys, is_single) => {
+                all.is_single = is_single;
+                all.items = session.each(&keys, &mut all.failures, |session, key| {
+                    Ok(FetchedObject { object: session.get(key)?, source: String::new() })
+                })?;
+            }
+            Selection::Files(manifests, failures) => {
+                all.is_single = manifests.len() == 1;
+                all.items = session.each(&manifests, &mut all.failures, |session, manifest| {
+                    Ok(FetchedObject {
+                        object: session.get(&manifest.key())?,
+                        source: manifest.source.clone(),
+                    })
+                })?;
+                all.failures.extend(failures);
+            }
+            Selection::Kinds(kinds) => {
+                for kind in kinds {
+                    all.kinds.push(kind);
+                    match self.list(session, kind) {
+                        Ok(list) => {
+                            all.revision = list.revision;
+                            let found = |object| FetchedObject { object, source: String::new() };
+                            all.items.extend(list.items.into_iter().map(found));
+                        }
+                        Err(Failure::Suspended) => return Err(Failure::Suspended),
+                        Err(failure) => all.failures.push(failure),
                     }
-                    Err(Failure::Suspended) => return Err(Failure::Suspended),
-                    Err(failure) => all.failures.push(failure),
                 }
             }
         }
+
+        if self.ignore_not_found {
+            all.failures.retain(|failure| !failure.is(Reason::NotFound));
+        }
+        Ok(all)
     }
 
-    if flags.is_true("ignore-not-found") {
-        all.failures.retain(|failure| !failure.is(Reason::NotFound));
-    }
-    Ok(all)
-}
-
-/// Lists the objects of one kind that match the selectors.
-///
-/// # Errors
-/// The server's error; `BadRequest` and `NotFound` are prefixed with the selectors.
-pub fn list(
-    session: &mut Session<'_>,
-    flags: &Flags,
-    kind: Kind,
-) -> Result<podlab_apiserver::List, Failure> {
-    let namespace = list_namespace(session, flags, kind);
-    let labels = flags.text_or_empty("selector");
-    let fields = flags.text_or_empty("field-selector");
-    session.list(kind, &namespace, labels, fields).map_err(|failure| {
+    /// Lists the objects of one kind that match the selectors.
+    ///
+    /// # Errors
+    /// The server's error; `BadRequest` and `NotFound` are prefixed with the selectors.
+    pub(crate) fn list(
+        self,
+        session: &mut Session<'_>,
+        kind: Kind,
+    ) -> Result<podlab_apiserver::List, Failure> {
+        let namespace = self.list_namespace(session, kind);
+        let labels = self.selector.unwrap_or("");
+        let fields = self.field_selector.unwrap_or("");
+        session.list(kind, &namespace, labels, fields).map_err(|failure| {
         if !(failure.is(Reason::BadRequest) || failure.is(Reason::NotFound)) {
             return failure;
         }
@@ -288,4 +325,12 @@ pub fn list(
             "Unable to find {resource:?} that match label selector {labels:?}, field selector {fields:?}"
         ))
     })
+    }
+}
+
+fn no_resources_error() -> Failure {
+    Failure::client(
+        "You must provide one or more resources by argument or filename.\nExample resource specifications include:\n   \
+         '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'",
+    )
 }

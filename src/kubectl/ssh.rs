@@ -3,9 +3,9 @@
 
 use std::sync::Arc;
 
+use crate::cmd::exec::next_chunk;
 use crate::failure::Failure;
 use crate::session::Session;
-use crate::verbs::exec::next_chunk;
 
 #[derive(Clone, Debug)]
 pub enum SshRequest {

@@ -4,7 +4,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 pub use super::file_content::hold;
-use super::{commands, file_content, kustomize, manifests, output};
+use super::flags::{FlagSet, List, flags};
+use super::manifests::{self, FileFlags};
+use super::output::{self, TemplateFileFlags};
+use super::{commands, file_content, kustomize};
 
 /// The user's files, and what standard input holds.
 #[derive(Clone, Debug, Default)]
@@ -113,34 +116,46 @@ impl Reading {
     }
 }
 
+flags! {
+    /// The flags that name files, whichever verb has them.
+    struct PathFlags {
+        files: FileFlags,
+        from_file: List,
+        from_env_file: List,
+        patch_file: List,
+        cert: List,
+        key: List,
+        template: TemplateFileFlags,
+    }
+}
+
 /// The paths that a command line reads, for a host that fills the workspace from a disk. `-` is
 /// standard input.
 #[must_use]
 pub fn named_paths(line: &str) -> Vec<(String, Reading)> {
-    let Some((command, flags)) = commands::parse(line) else { return Vec::new() };
-    let manifests = Reading::Manifests { is_recursive: flags.is_true("recursive") };
+    let Some((command, parsed)) = commands::parse(line) else { return Vec::new() };
+    let flags = PathFlags::from_parsed(&parsed);
+
+    let manifests = Reading::Manifests { is_recursive: flags.files.recursive };
     let mut paths: Vec<_> =
-        flags.list("filename").into_iter().map(|path| (path, manifests)).collect();
+        flags.files.filename.split().into_iter().map(|path| (path, manifests)).collect();
+
+    // `--from-file` may have a key before the path.
     let sources =
-        flags.list("from-file").into_iter().filter_map(|source| source.rsplit('=').next());
-    let others = ["from-env-file", "patch-file", "cert", "key"]
-        .into_iter()
-        .flat_map(|flag| flags.list(flag));
-    let template = output::template_file(&flags).map(|(_, path)| path);
-    paths.extend(
-        sources
-            .chain(others)
-            .chain(template)
-            .map(|path| (path, Reading::Files { is_recursive: false })),
-    );
-    let first = flags.args.first().map(String::as_str);
-    paths.extend(
-        first
-            .filter(|_| command.path == "cp")
-            .map(|path| (path, Reading::Files { is_recursive: true })),
-    );
+        flags.from_file.split().into_iter().filter_map(|source| source.rsplit('=').next());
+    let others = [&flags.from_env_file, &flags.patch_file, &flags.cert, &flags.key];
+    let template = output::template_file(&flags.template).map(|(_, path)| path);
+    let files = sources.chain(others.into_iter().flat_map(List::split)).chain(template);
+    paths.extend(files.map(|path| (path, Reading::Files { is_recursive: false })));
+
+    // Two commands take a path as their first argument.
+    let first = parsed.args.first().map(String::as_str);
+    if command.path == "cp" {
+        paths.extend(first.map(|path| (path, Reading::Files { is_recursive: true })));
+    }
     let kustomization =
-        if command.path == "kustomize" { first.or(Some(".")) } else { flags.text("kustomize") };
+        if command.path == "kustomize" { first.or(Some(".")) } else { flags.files.kustomize.get() };
     paths.extend(kustomization.map(|path| (path, Reading::Kustomization)));
+
     paths.into_iter().map(|(path, reading)| (clean(path), reading)).collect()
 }

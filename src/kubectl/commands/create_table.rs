@@ -1,16 +1,17 @@
 //! The command table of `kubectl create` and its subcommands.
 
-use super::{Command, command};
-use crate::verbs::create;
+use super::{CommandSpec, command};
+use crate::cmd::create;
+use crate::flags::FlagSet;
 
 /// In the order of `kubectl create --help`.
-pub(super) static COMMANDS: &[Command] = &[
+pub(super) static COMMANDS: &[CommandSpec] = &[
     command!(
         "create",
         [],
         "Create a resource from a file or from stdin",
         "-f FILENAME",
-        create::FLAGS,
+        create::FromFileFlags,
         create::run
     ),
     command!(
@@ -18,7 +19,7 @@ pub(super) static COMMANDS: &[Command] = &[
         ["cm"],
         "Create a config map from a local file, directory or literal value",
         "NAME [--from-file=[key=]source] [--from-literal=key1=value1]",
-        create::DATA_FLAGS,
+        create::ConfigMapFlags,
         create::config_map
     ),
     command!(
@@ -26,7 +27,7 @@ pub(super) static COMMANDS: &[Command] = &[
         ["deploy"],
         "Create a deployment with the specified name",
         "NAME --image=image -- [COMMAND] [args...]",
-        create::DEPLOYMENT_FLAGS,
+        create::DeploymentFlags,
         create::deployment
     ),
     command!(
@@ -34,7 +35,7 @@ pub(super) static COMMANDS: &[Command] = &[
         ["ns"],
         "Create a namespace with the specified name",
         "NAME",
-        create::NAMED_FLAGS,
+        create::NamedFlags,
         create::namespace
     ),
     command!(
@@ -42,7 +43,7 @@ pub(super) static COMMANDS: &[Command] = &[
         ["pc"],
         "Create a priority class with the specified name",
         "NAME --value=VALUE",
-        create::PRIORITY_CLASS_FLAGS,
+        create::PriorityClassFlags,
         create::priority_class
     ),
     command!(
@@ -50,7 +51,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Create a job with the specified name",
         "NAME --image=image [--from=cronjob/name] -- [COMMAND] [args...]",
-        create::JOB_FLAGS,
+        create::JobFlags,
         create::job
     ),
     command!(
@@ -58,7 +59,7 @@ pub(super) static COMMANDS: &[Command] = &[
         ["cj"],
         "Create a cron job with the specified name",
         "NAME --image=image --schedule='0/5 * * * ?' -- [COMMAND] [args...]",
-        create::CRON_JOB_FLAGS,
+        create::CronJobFlags,
         create::cron_job
     ),
     command!(
@@ -66,7 +67,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Create a role with single rule",
         "NAME --verb=verb --resource=resource.group/subresource [--resource-name=resourcename]",
-        create::ROLE_FLAGS,
+        create::RoleFlags,
         create::role
     ),
     command!(
@@ -74,7 +75,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Create a cluster role",
         "NAME --verb=verb --resource=resource.group [--resource-name=resourcename]",
-        create::CLUSTER_ROLE_FLAGS,
+        create::ClusterRoleFlags,
         create::cluster_role
     ),
     command!(
@@ -82,7 +83,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Create a role binding for a particular role or cluster role",
         "NAME --clusterrole=NAME|--role=NAME [--user=username] [--group=groupname] [--serviceaccount=namespace:name]",
-        create::BINDING_FLAGS,
+        create::RoleBindingFlags,
         create::role_binding
     ),
     command!(
@@ -90,7 +91,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Create a cluster role binding for a particular cluster role",
         "NAME --clusterrole=NAME [--user=user] [--group=group] [--serviceaccount=namespace:serviceaccountname]",
-        create::BINDING_FLAGS,
+        create::ClusterRoleBindingFlags,
         create::cluster_role_binding
     ),
     command!(
@@ -98,7 +99,7 @@ pub(super) static COMMANDS: &[Command] = &[
         ["ing"],
         "Create an ingress with the specified name",
         "NAME --rule=host/path=service:port[,tls[=secret]]",
-        create::INGRESS_FLAGS,
+        create::IngressFlags,
         create::ingress
     ),
     command!(
@@ -106,7 +107,7 @@ pub(super) static COMMANDS: &[Command] = &[
         ["pdb"],
         "Create a pod disruption budget with the specified name",
         "NAME --selector=SELECTOR --min-available=N",
-        create::BUDGET_FLAGS,
+        create::BudgetFlags,
         create::budget
     ),
     command!(
@@ -114,7 +115,7 @@ pub(super) static COMMANDS: &[Command] = &[
         ["resourcequota"],
         "Create a quota with the specified name",
         "NAME [--hard=key1=value1,key2=value2] [--scopes=Scope1,Scope2]",
-        create::QUOTA_FLAGS,
+        create::QuotaFlags,
         create::quota
     ),
     command!(
@@ -122,7 +123,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Create a secret for use with a Docker registry",
         "NAME --docker-username=user --docker-password=password",
-        create::DOCKER_FLAGS,
+        create::DockerFlags,
         create::docker_registry
     ),
     command!(
@@ -130,7 +131,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Create a secret from a local file, directory, or literal value",
         "NAME [--type=string] [--from-file=[key=]source] [--from-literal=key1=value1]",
-        create::DATA_FLAGS,
+        create::GenericFlags,
         create::generic
     ),
     command!(
@@ -138,7 +139,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Create a TLS secret",
         "NAME --cert=path/to/cert/file --key=path/to/key/file",
-        create::TLS_FLAGS,
+        create::TlsFlags,
         create::tls
     ),
     command!(
@@ -146,7 +147,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Create a ClusterIP service",
         "NAME [--tcp=<port>:<targetPort>]",
-        create::SERVICE_FLAGS,
+        create::ServiceFlags,
         create::cluster_ip
     ),
     command!(
@@ -154,7 +155,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Create an ExternalName service",
         "NAME --external-name external.name",
-        create::SERVICE_FLAGS,
+        create::ServiceFlags,
         create::external_name
     ),
     command!(
@@ -162,7 +163,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Create a LoadBalancer service",
         "NAME [--tcp=port:targetPort]",
-        create::SERVICE_FLAGS,
+        create::ServiceFlags,
         create::load_balancer
     ),
     command!(
@@ -170,7 +171,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Create a NodePort service",
         "NAME [--tcp=port:targetPort]",
-        create::SERVICE_FLAGS,
+        create::ServiceFlags,
         create::node_port
     ),
     command!(
@@ -178,7 +179,7 @@ pub(super) static COMMANDS: &[Command] = &[
         ["sa"],
         "Create a service account with the specified name",
         "NAME",
-        create::NAMED_FLAGS,
+        create::NamedFlags,
         create::service_account
     ),
     command!(
@@ -186,7 +187,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Request a service account token",
         "SERVICE_ACCOUNT_NAME",
-        create::TOKEN_FLAGS,
+        create::TokenFlags,
         create::token
     ),
 ];

@@ -1,12 +1,12 @@
 //! Abridged `--help` output.
 
 use super::manual::{self, FlagHelp};
-use super::{Command, all, children, find, groups};
+use super::{CommandSpec, all_commands, children, find, groups};
 
 /// The output of `kubectl` without arguments.
 pub(super) fn overview() -> String {
     let mut text = "kubectl controls the Kubernetes cluster manager.\n\nCommands:\n".to_owned();
-    for command in all().filter(|command| !command.path.contains(' ')) {
+    for command in all_commands().filter(|command| !command.path.contains(' ')) {
         text.push_str(&format!("  {:<15} {}\n", command.path, command.short));
     }
     for group in groups() {
@@ -37,14 +37,14 @@ pub(super) fn for_path(path: &str) -> String {
 
     let prefix = format!("{path} ");
     let mut text = "Available Commands:\n".to_owned();
-    for command in all().filter(|command| command.path.starts_with(&prefix)) {
+    for command in all_commands().filter(|command| command.path.starts_with(&prefix)) {
         text.push_str(&format!("  {:<15} {}\n", &command.path[prefix.len()..], command.short));
     }
     text.push_str(&format!("\nUsage:\n  kubectl {path} [flags] [options]\n"));
     text
 }
 
-pub(super) fn for_command(command: &Command) -> String {
+pub(super) fn for_command(command: &CommandSpec) -> String {
     let mut text = format!("{}.\n", command.short);
     text.push_str("\nExamples:\n");
     for (line, purpose) in manual::examples(command) {
@@ -54,7 +54,7 @@ pub(super) fn for_command(command: &Command) -> String {
     if children(command.path).next().is_some() {
         text.push_str("\nAvailable Commands:\n");
         let prefix = format!("{} ", command.path);
-        for child in all().filter(|child| child.path.starts_with(&prefix)) {
+        for child in all_commands().filter(|child| child.path.starts_with(&prefix)) {
             text.push_str(&format!("  {:<20} {}\n", &child.path[prefix.len()..], child.short));
         }
     }
@@ -62,15 +62,16 @@ pub(super) fn for_command(command: &Command) -> String {
     text.push_str("\nOptions:\n");
     let (modelled, others): (Vec<_>, Vec<_>) =
         manual::flags(command).into_iter().partition(FlagHelp::is_modelled);
-    for FlagHelp { shorthand, name, value, description, .. } in modelled {
-        let shorthand =
-            if shorthand.is_empty() { String::new() } else { format!("-{shorthand}, ") };
+    for FlagHelp { spec, value, description } in modelled {
+        let name = spec.name;
+        let shorthand = spec.shorthand.map_or_else(String::new, |letter| format!("-{letter}, "));
         let equals = if value.is_empty() { "" } else { "=" };
         text.push_str(&format!("    {shorthand}--{name}{equals}{value}\n        {description}\n"));
     }
 
     if !others.is_empty() {
-        let names: Vec<String> = others.iter().map(|flag| format!("--{}", flag.name)).collect();
+        let names: Vec<String> =
+            others.iter().map(|flag| format!("--{}", flag.spec.name)).collect();
         text.push_str(&format!("\nNot modelled by podlab: {}\n", names.join(", ")));
     }
 

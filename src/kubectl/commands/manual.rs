@@ -1,31 +1,21 @@
 //! The examples of commands and the meaning of their flags, from `assets/kubectl-help.txt`.
 
-use super::{Command, find};
+use super::global::NamespaceFlag;
+use super::{CommandSpec, find};
+use crate::flags::{FlagSet, FlagSpec};
 
 const TEXT: &str = include_str!("../../../assets/kubectl-help.txt");
-/// The one global flag that every command lists.
-const NAMESPACE: &str = "n:namespace";
 
 pub(crate) struct FlagHelp {
-    /// Empty if there is none.
-    pub(crate) shorthand: &'static str,
-    pub(crate) name: &'static str,
+    pub(crate) spec: FlagSpec,
     /// `DURATION` or `cpu|memory`; empty for a switch.
     pub(crate) value: &'static str,
     pub(crate) description: &'static str,
-    /// Whether the next word is its value.
-    pub(crate) needs_value: bool,
 }
 
 impl FlagHelp {
     pub(crate) fn is_modelled(&self) -> bool {
         self.description != "-"
-    }
-
-    /// Whether `word` is this flag, in its long or short form.
-    pub(crate) fn is_spelled(&self, word: &str) -> bool {
-        word.strip_prefix("--") == Some(self.name)
-            || word.len() == 2 && word.strip_prefix('-') == Some(self.shorthand)
     }
 
     /// The values to choose from, each up to the part that the user has to supply.
@@ -38,7 +28,7 @@ impl FlagHelp {
 }
 
 /// Both columns of the lines in the sections of a command.
-fn entries(command: &Command) -> Vec<(&'static str, &'static str)> {
+fn entries(command: &CommandSpec) -> Vec<(&'static str, &'static str)> {
     let covers =
         |path: &str| path == "*" || format!("{} ", command.path).starts_with(&format!("{path} "));
 
@@ -54,31 +44,26 @@ fn entries(command: &Command) -> Vec<(&'static str, &'static str)> {
     entries
 }
 
-pub(crate) fn flags(command: &Command) -> Vec<FlagHelp> {
+pub(crate) fn flags(command: &CommandSpec) -> Vec<FlagHelp> {
     let entries = entries(command);
-    let help = |declaration: &&'static str| {
-        let (shorthand, rest) = declaration.split_once(['!', ':', '#', '~', '+', '?'])?;
-        let name = rest.split('=').next()?;
+    let mut specs = (command.flags)();
+    NamespaceFlag::declare_all(&mut specs);
+
+    let help = |spec: FlagSpec| {
         // A later section wins over an earlier one.
         let entry = entries.iter().rev().find_map(|&(flag, description)| {
             let (flag, value) = flag.split_once('=').unwrap_or((flag, ""));
-            (flag.strip_prefix("--") == Some(name)).then_some((value, description))
+            spec.is_spelled(flag).then_some((value, description))
         });
+        // A test sees to it that every flag has an entry.
         let (value, description) = entry.unwrap_or_default();
-        Some(FlagHelp {
-            shorthand,
-            name,
-            value,
-            description,
-            needs_value: !declaration.contains(['!', '?']),
-        })
+        FlagHelp { spec, value, description }
     };
-
-    command.flags.iter().chain(&[NAMESPACE]).filter_map(help).collect()
+    specs.into_iter().map(help).collect()
 }
 
-/// Command lines without `kubectl`, and what they do.
-pub(super) fn examples(command: &Command) -> Vec<(&'static str, &'static str)> {
+/// CommandSpec lines without `kubectl`, and what they do.
+pub(super) fn examples(command: &CommandSpec) -> Vec<(&'static str, &'static str)> {
     let example = |(line, purpose): (&'static str, &'static str)| {
         let line = line.strip_prefix("$ ")?;
         let (found, _) = find(&line.split(' ').map(str::to_owned).collect::<Vec<_>>())?;
@@ -90,34 +75,29 @@ pub(super) fn examples(command: &Command) -> Vec<(&'static str, &'static str)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::commands::all;
-    use crate::flags::Flags;
+    use crate::commands::all_commands;
 
     #[test]
     fn every_command_has_an_example_and_every_flag_a_description() {
         let mut missing = Vec::new();
-        for command in all() {
+        for command in all_commands() {
             missing.extend(
                 examples(command).is_empty().then(|| format!("{}: an example", command.path)),
             );
             let lacks = |flag: &FlagHelp| {
-                flag.description.is_empty() || flag.needs_value && flag.value.is_empty()
+                flag.description.is_empty() || flag.spec.implied.is_none() && flag.value.is_empty()
             };
             let flags = flags(command).into_iter().filter(FlagHelp::is_modelled).filter(lacks);
-            missing.extend(flags.map(|flag| format!("{} --{}", command.path, flag.name)));
+            missing.extend(flags.map(|flag| format!("{} --{}", command.path, flag.spec.name)));
         }
         assert_eq!(missing, [""; 0], "add these to assets/kubectl-help.txt");
     }
 
     #[test]
     fn examples_use_only_flags_that_their_command_has() {
-        for command in all() {
+        for command in all_commands() {
             for (line, _) in examples(command) {
-                assert!(
-                    Flags::parse(command.path, command.flags, &crate::words::split(line).unwrap())
-                        .is_ok(),
-                    "{line}"
-                );
+                assert!(command.parse_flags(&crate::words::split(line).unwrap()).is_ok(), "{line}");
             }
         }
     }

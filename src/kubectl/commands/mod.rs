@@ -5,65 +5,67 @@
 use podlab_model::suggest::edit_distance;
 
 use super::failure::Failure;
-use super::flags::Flags;
+use super::flags::{FlagSet, FlagSpec, Flags};
 use super::session::Session;
 use super::words;
 
 mod create_table;
+pub(crate) mod global;
 mod help;
-mod identity;
 pub(crate) mod manual;
 mod table;
 
-pub struct Command {
+pub use crate::compat::commands::*;
+use global::GlobalFlags;
+
+/// A row of the command table.
+pub(crate) struct CommandSpec {
     /// For example `get` or `rollout status`.
-    pub path: &'static str,
+    pub(crate) path: &'static str,
     /// Aliases of the last word of the path.
-    pub aliases: &'static [&'static str],
+    pub(crate) aliases: &'static [&'static str],
     /// One-line description.
-    pub short: &'static str,
+    pub(crate) short: &'static str,
     /// Synopsis of the arguments.
-    pub usage: &'static str,
-    /// Flag declarations, in the syntax of [`Flags`].
-    pub flags: &'static [&'static str],
-    pub run: fn(&mut Session<'_>, &Flags) -> Result<(), Failure>,
+    pub(crate) usage: &'static str,
+    /// Its own flags, without the global ones.
+    pub(crate) flags: fn() -> Vec<FlagSpec>,
+    pub(crate) run: fn(&mut Session<'_>, &Flags) -> Result<(), Failure>,
 }
 
-/// A row of the table.
+impl CommandSpec {
+    /// Its own flags come first, and so hide global ones of the same name.
+    fn parse_flags(&self, words: &[String]) -> Result<Flags, Failure> {
+        let mut declared = (self.flags)();
+        GlobalFlags::declare_all(&mut declared);
+        Flags::from_words(self.path, &declared, words)
+    }
+}
+
+/// A row of the table: path, aliases, description, usage, the struct of the flags, the function.
 macro_rules! command {
-    ($path:literal, [$($alias:literal),*], $short:literal, $usage:literal, $flags:expr, $run:expr) => {
-        Command { path: $path, aliases: &[$($alias),*], short: $short, usage: $usage, flags: $flags, run: $run }
+    ($path:literal, $aliases:expr, $short:literal, $usage:literal, $flags:ty, $run:path) => {
+        CommandSpec {
+            path: $path,
+            aliases: &$aliases,
+            short: $short,
+            usage: $usage,
+            flags: <$flags>::specs,
+            run: |session, parsed| $run(session, &<$flags>::from_parsed(parsed)),
+        }
     };
 }
 
 use command;
 
 /// All runnable commands, in the order of `kubectl --help`.
-pub fn all() -> impl Iterator<Item = &'static Command> {
+pub(crate) fn all_commands() -> impl Iterator<Item = &'static CommandSpec> {
     create_table::COMMANDS.iter().chain(table::COMMANDS)
 }
 
 /// Commands of kubectl that podlab does not have.
 const NOT_MODELLED: &[&str] =
     &["alpha", "certificate", "completion", "kuberc", "options", "plugin", "proxy"];
-
-/// Flags that take a value and may precede the command.
-const LEADING_VALUE_FLAGS: [&str; 14] = [
-    "-n",
-    "--namespace",
-    "-s",
-    "--server",
-    "--context",
-    "--cluster",
-    "--user",
-    "--kubeconfig",
-    "--request-timeout",
-    "--as",
-    "--as-group",
-    "--as-uid",
-    "--token",
-    "-v",
-];
 
 /// Runs the command that `line` names.
 pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
@@ -87,29 +89,27 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
 
     let Some((command, depth)) = find(&path) else { return report_unknown_command(session, &path) };
     let words: Vec<String> = path[depth..].iter().cloned().chain(rest).collect();
-    let flags = Flags::parse(command.path, command.flags, &words)?;
-    if flags.is_true("help") {
+    let flags = command.parse_flags(&words)?;
+
+    // A command may have a flag with the name of a global one, such as `create rolebinding --user`.
+    let global = GlobalFlags::from_parsed(&flags.without(&(command.flags)()));
+    if global.help {
         session.out(&help::for_command(command));
         return Ok(());
     }
 
-    identity::select(session, command, &flags)?;
-    if let Some(namespace) = flags.text("namespace") {
-        session.set_namespace(namespace);
-    }
+    global::apply(session, &global)?;
 
     let flags = super::output::with_template_inline(flags, session.workspace())?;
     (command.run)(session, &flags)
 }
 
 /// The command and the flags of a valid line.
-pub(crate) fn parse(line: &str) -> Option<(&'static Command, Flags)> {
+pub(crate) fn parse(line: &str) -> Option<(&'static CommandSpec, Flags)> {
     let (path, rest) = split_command_path(&words::split(line).ok()?);
     let (command, depth) = find(&path)?;
-    Some((
-        command,
-        Flags::parse(command.path, command.flags, &[&path[depth..], &rest].concat()).ok()?,
-    ))
+    let flags = command.parse_flags(&[&path[depth..], &rest].concat()).ok()?;
+    Some((command, flags))
 }
 
 /// Whether the line only looks at the cluster.
@@ -151,7 +151,7 @@ fn split_command_path(words: &[String]) -> (Vec<String>, Vec<String>) {
     while let Some(word) = words.next() {
         if word.starts_with('-') && path.is_empty() {
             flags.push(word.clone());
-            if LEADING_VALUE_FLAGS.contains(&word.as_str()) {
+            if GlobalFlags::specs().iter().any(|flag| flag.takes_word_after(word)) {
                 flags.extend(words.next().cloned());
             }
         } else if word.starts_with('-') {
@@ -167,8 +167,8 @@ fn split_command_path(words: &[String]) -> (Vec<String>, Vec<String>) {
 }
 
 /// The command with the longest path that `words` begin with, and how many words that takes.
-pub(crate) fn find(words: &[String]) -> Option<(&'static Command, usize)> {
-    let fits = |command: &&Command| {
+pub(crate) fn find(words: &[String]) -> Option<(&'static CommandSpec, usize)> {
+    let fits = |command: &&CommandSpec| {
         let parts: Vec<&str> = command.path.split(' ').collect();
         let last = parts.len() - 1;
         words.len() >= parts.len()
@@ -177,7 +177,7 @@ pub(crate) fn find(words: &[String]) -> Option<(&'static Command, usize)> {
             })
     };
 
-    let longest = all().filter(fits).max_by_key(|command| command.path.len())?;
+    let longest = all_commands().filter(fits).max_by_key(|command| command.path.len())?;
     Some((longest, longest.path.split(' ').count()))
 }
 
@@ -187,7 +187,7 @@ fn report_unknown_command(session: &mut Session<'_>, path: &[String]) -> Result<
     // A group without a subcommand shows its help; the deeper one is tried first.
     for depth in [2, 1] {
         let words = group(depth);
-        let is_group = all().any(|command| command.path.starts_with(&format!("{words} ")));
+        let is_group = all_commands().any(|command| command.path.starts_with(&format!("{words} ")));
         if is_group && path.len() == depth {
             session.out(&help::for_path(&words));
             return Err(Failure::Exit(1));
@@ -202,7 +202,9 @@ fn report_unknown_command(session: &mut Session<'_>, path: &[String]) -> Result<
     let near = suggestions(first);
     if !near.is_empty() {
         text.push_str("\n\nDid you mean this?\n");
-        near.iter().for_each(|name| text.push_str(&format!("\t{name}\n")));
+        for name in near {
+            text.push_str(&format!("\t{name}\n"));
+        }
     }
     Err(Failure::Plain(text))
 }
@@ -221,7 +223,7 @@ fn suggestions(typed: &str) -> Vec<&'static str> {
 
 /// The first words of all commands, those that podlab does not have included.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    let first = all().filter_map(|command| command.path.split(' ').next());
+    let first = all_commands().filter_map(|command| command.path.split(' ').next());
     let mut names: Vec<&'static str> = first.chain(NOT_MODELLED.iter().copied()).collect();
     names.sort_unstable();
     names.dedup();
@@ -230,17 +232,18 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 
 /// Top-level commands that only group subcommands.
 fn groups() -> impl Iterator<Item = &'static str> {
-    names()
-        .filter(|name| !NOT_MODELLED.contains(name) && !all().any(|command| command.path == *name))
+    names().filter(|name| {
+        !NOT_MODELLED.contains(name) && !all_commands().any(|command| command.path == *name)
+    })
 }
 
 /// The subcommands of `group`.
 pub fn children(group: &str) -> impl Iterator<Item = &'static str> {
     let prefix = format!("{group} ");
-    let next = |command: &'static Command| {
+    let next = |command: &'static CommandSpec| {
         command.path.strip_prefix(&prefix).and_then(|rest| rest.split(' ').next())
     };
-    let mut next: Vec<&'static str> = all().filter_map(next).collect();
+    let mut next: Vec<&'static str> = all_commands().filter_map(next).collect();
     next.dedup();
     next.into_iter()
 }

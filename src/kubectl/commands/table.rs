@@ -1,20 +1,21 @@
 //! The command table, except for `kubectl create`.
 
-use super::{Command, command};
-use crate::verbs::{
+use super::{CommandSpec, command};
+use crate::cmd::{
     api_resources, apply, attach, auth, autoscale, cluster, config, cordon, cp, debug, delete,
     describe, diff, drain, edit, events, exec, explain, expose, get, label, last_applied, logs,
     patch, port_forward, replace, rolling_update, rollout, run, scale, set, taint, top, wait,
 };
+use crate::flags::{Args, FlagSet};
 
 /// Roughly in the order of `kubectl --help`.
-pub(super) static COMMANDS: &[Command] = &[
+pub(super) static COMMANDS: &[CommandSpec] = &[
     command!(
         "get",
         [],
         "Display one or many resources",
         "(TYPE[.VERSION][.GROUP] [NAME | -l label] | TYPE/NAME ...)",
-        get::FLAGS,
+        get::GetFlags,
         get::run
     ),
     command!(
@@ -22,7 +23,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Delete resources by file names, stdin, resources and names, or by resources and label selector",
         "([-f FILENAME] | TYPE [(NAME | -l label | --all)])",
-        delete::FLAGS,
+        delete::DeleteFlags,
         delete::run
     ),
     command!(
@@ -30,7 +31,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Show details of a specific resource or group of resources",
         "(-f FILENAME | TYPE [NAME_PREFIX | -l label] | TYPE/NAME)",
-        describe::FLAGS,
+        describe::DescribeFlags,
         describe::run
     ),
     command!(
@@ -38,7 +39,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Apply a configuration to a resource by file name or stdin",
         "-f FILENAME",
-        apply::FLAGS,
+        apply::ApplyFlags,
         apply::run
     ),
     command!(
@@ -46,7 +47,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "View the latest last-applied-configuration annotations of a resource/object",
         "(TYPE [NAME | -l label] | TYPE/NAME | -f FILENAME)",
-        last_applied::FLAGS,
+        last_applied::LastAppliedFlags,
         last_applied::run
     ),
     command!(
@@ -54,7 +55,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Diff the live version against a would-be applied version",
         "-f FILENAME",
-        diff::FLAGS,
+        diff::DiffFlags,
         diff::run
     ),
     command!(
@@ -62,7 +63,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Build a kustomization target from a directory",
         "DIR",
-        &[],
+        Args,
         crate::kustomize::run
     ),
     command!(
@@ -70,7 +71,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Replace a resource by file name or stdin",
         "-f FILENAME",
-        replace::FLAGS,
+        replace::ReplaceFlags,
         replace::run
     ),
     command!(
@@ -78,7 +79,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Run a particular image on the cluster",
         "NAME --image=image [--env=\"key=value\"] [--port=port] [-- COMMAND] [args...]",
-        run::FLAGS,
+        run::RunFlags,
         run::run
     ),
     command!(
@@ -86,7 +87,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Auto-scale a deployment, replica set, stateful set, or replication controller",
         "(-f FILENAME | TYPE NAME | TYPE/NAME) [--min=MINPODS] --max=MAXPODS [--cpu=CPU]",
-        autoscale::FLAGS,
+        autoscale::AutoscaleFlags,
         autoscale::run
     ),
     command!(
@@ -94,7 +95,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Take a replication controller, service, deployment or pod and expose it as a new Kubernetes service",
         "(-f FILENAME | TYPE NAME) [--port=port] [--target-port=number-or-name] [--name=name] [--type=type]",
-        expose::FLAGS,
+        expose::ExposeFlags,
         expose::run
     ),
     command!(
@@ -102,7 +103,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Update environment variables on a pod template",
         "RESOURCE/NAME KEY_1=VAL_1 ... KEY_N=VAL_N",
-        set::ENV_FLAGS,
+        set::EnvFlags,
         set::env
     ),
     command!(
@@ -110,7 +111,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Update the image of a pod template",
         "(-f FILENAME | TYPE NAME) CONTAINER_NAME_1=CONTAINER_IMAGE_1 ...",
-        set::IMAGE_FLAGS,
+        set::ImageFlags,
         set::image
     ),
     command!(
@@ -118,7 +119,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Update resource requests/limits on objects with pod templates",
         "(-f FILENAME | TYPE NAME) ([--limits=LIMITS & --requests=REQUESTS])",
-        set::RESOURCES_FLAGS,
+        set::ResourcesFlags,
         set::resources
     ),
     command!(
@@ -126,7 +127,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Set the selector on a resource",
         "(-f FILENAME | TYPE NAME) EXPRESSIONS [--resource-version=version]",
-        set::SELECTOR_FLAGS,
+        set::SelectorFlags,
         set::selector
     ),
     command!(
@@ -134,7 +135,7 @@ pub(super) static COMMANDS: &[Command] = &[
         ["sa"],
         "Update the service account of a resource",
         "(-f FILENAME | TYPE NAME) SERVICE_ACCOUNT",
-        set::SERVICE_ACCOUNT_FLAGS,
+        set::ServiceAccountFlags,
         set::service_account
     ),
     command!(
@@ -142,7 +143,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Get documentation for a resource",
         "TYPE [--recursive=FALSE|TRUE]",
-        explain::FLAGS,
+        explain::ExplainFlags,
         explain::run
     ),
     command!(
@@ -150,7 +151,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Edit a resource on the server",
         "(RESOURCE/NAME | -f FILENAME)",
-        edit::FLAGS,
+        edit::EditFlags,
         edit::run
     ),
     command!(
@@ -158,7 +159,7 @@ pub(super) static COMMANDS: &[Command] = &[
         ["rollingupdate"],
         "Perform a rolling update. This command is deprecated, use rollout instead (history: gone since kubectl 1.18)",
         "OLD_CONTROLLER_NAME ([NEW_CONTROLLER_NAME] --image=NEW_CONTAINER_IMAGE | -f NEW_CONTROLLER_SPEC)",
-        rolling_update::FLAGS,
+        rolling_update::RollingUpdateFlags,
         rolling_update::run
     ),
     command!(
@@ -166,7 +167,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "View rollout history",
         "(TYPE NAME | TYPE/NAME)",
-        rollout::HISTORY_FLAGS,
+        rollout::HistoryFlags,
         rollout::history
     ),
     command!(
@@ -174,7 +175,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Mark the provided resource as paused",
         "RESOURCE",
-        rollout::FLAGS,
+        rollout::RestartFlags,
         rollout::pause
     ),
     command!(
@@ -182,7 +183,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Restart a resource",
         "RESOURCE",
-        rollout::FLAGS,
+        rollout::RestartFlags,
         rollout::restart
     ),
     command!(
@@ -190,7 +191,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Resume a paused resource",
         "RESOURCE",
-        rollout::FLAGS,
+        rollout::RestartFlags,
         rollout::resume
     ),
     command!(
@@ -198,7 +199,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Show the status of the rollout",
         "(TYPE NAME | TYPE/NAME)",
-        rollout::STATUS_FLAGS,
+        rollout::StatusFlags,
         rollout::status
     ),
     command!(
@@ -206,7 +207,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Undo a previous rollout",
         "(TYPE NAME | TYPE/NAME)",
-        rollout::UNDO_FLAGS,
+        rollout::UndoFlags,
         rollout::undo
     ),
     command!(
@@ -214,23 +215,16 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Set a new size for a deployment, replica set, or replication controller",
         "[--current-replicas=count] --replicas=COUNT (-f FILENAME | TYPE NAME)",
-        scale::FLAGS,
+        scale::ScaleFlags,
         scale::run
     ),
-    command!(
-        "cluster-info",
-        [],
-        "Display cluster information",
-        "",
-        cluster::INFO_FLAGS,
-        cluster::info
-    ),
+    command!("cluster-info", [], "Display cluster information", "", Args, cluster::info),
     command!(
         "top node",
         ["nodes", "no"],
         "Display resource (CPU/memory) usage of nodes",
         "[NAME | -l label]",
-        top::NODE_FLAGS,
+        top::NodeFlags,
         top::nodes
     ),
     command!(
@@ -238,17 +232,31 @@ pub(super) static COMMANDS: &[Command] = &[
         ["pods", "po"],
         "Display resource (CPU/memory) usage of pods",
         "[NAME | -l label]",
-        top::POD_FLAGS,
+        top::PodFlags,
         top::pods
     ),
-    command!("cordon", [], "Mark node as unschedulable", "NODE", cordon::FLAGS, cordon::cordon),
-    command!("uncordon", [], "Mark node as schedulable", "NODE", cordon::FLAGS, cordon::uncordon),
+    command!(
+        "cordon",
+        [],
+        "Mark node as unschedulable",
+        "NODE",
+        cordon::CordonFlags,
+        cordon::cordon
+    ),
+    command!(
+        "uncordon",
+        [],
+        "Mark node as schedulable",
+        "NODE",
+        cordon::CordonFlags,
+        cordon::uncordon
+    ),
     command!(
         "drain",
         [],
         "Drain node in preparation for maintenance",
         "NODE",
-        drain::FLAGS,
+        drain::DrainFlags,
         drain::run
     ),
     command!(
@@ -256,7 +264,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Update the taints on one or more nodes",
         "NODE NAME KEY_1=VAL_1:TAINT_EFFECT_1 ... KEY_N=VAL_N:TAINT_EFFECT_N",
-        taint::FLAGS,
+        taint::TaintFlags,
         taint::run
     ),
     command!(
@@ -264,7 +272,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Print the logs for a container in a pod",
         "[-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]",
-        logs::FLAGS,
+        logs::LogsFlags,
         logs::run
     ),
     command!(
@@ -272,7 +280,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Execute a command in a container",
         "(POD | TYPE/NAME) [-c CONTAINER] -- COMMAND [args...]",
-        exec::FLAGS,
+        exec::ExecFlags,
         exec::run
     ),
     command!(
@@ -280,7 +288,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Attach to a running container",
         "(POD | TYPE/NAME) [-c CONTAINER] [-i]",
-        attach::FLAGS,
+        attach::AttachFlags,
         attach::run
     ),
     command!(
@@ -288,7 +296,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Copy files and directories to and from containers",
         "<file-spec-src> <file-spec-dest>",
-        cp::FLAGS,
+        cp::CpFlags,
         cp::run
     ),
     command!(
@@ -296,7 +304,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Create debugging sessions for troubleshooting workloads and nodes",
         "(POD | TYPE[[.VERSION].GROUP]/NAME) --image=image [ -- COMMAND [args...] ]",
-        debug::FLAGS,
+        debug::DebugFlags,
         debug::run
     ),
     command!(
@@ -304,7 +312,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Forward one or more local ports to a pod",
         "TYPE/NAME [LOCAL_PORT:]REMOTE_PORT",
-        port_forward::FLAGS,
+        port_forward::PortForwardFlags,
         port_forward::run
     ),
     command!(
@@ -312,7 +320,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "List events",
         "[--for TYPE/NAME] [--watch] [--types=Normal,Warning]",
-        events::FLAGS,
+        events::EventsFlags,
         events::run
     ),
     command!(
@@ -320,7 +328,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Check whether an action is allowed",
         "VERB [TYPE | TYPE/NAME | NONRESOURCEURL]",
-        auth::CAN_I_FLAGS,
+        auth::CanIFlags,
         auth::can_i
     ),
     command!(
@@ -328,7 +336,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Experimental: Check self subject attributes",
         "[-o json|yaml]",
-        auth::WHOAMI_FLAGS,
+        auth::WhoamiFlags,
         auth::whoami
     ),
     command!(
@@ -336,7 +344,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Update fields of a resource",
         "(-f FILENAME | TYPE NAME) [-p PATCH|--patch-file FILE]",
-        patch::FLAGS,
+        patch::PatchFlags,
         patch::run
     ),
     command!(
@@ -344,7 +352,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Wait for a specific condition on one or many resources",
         "([-f FILENAME] | resource/name) --for=condition=available|delete|create|jsonpath='{}'[=value]",
-        wait::FLAGS,
+        wait::WaitFlags,
         wait::run
     ),
     command!(
@@ -352,7 +360,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Update the labels on a resource",
         "(-f FILENAME | TYPE NAME) KEY_1=VAL_1 ... KEY_N=VAL_N",
-        label::FLAGS,
+        label::LabelFlags,
         label::label
     ),
     command!(
@@ -360,7 +368,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Update the annotations on a resource",
         "(-f FILENAME | TYPE NAME) KEY_1=VAL_1 ... KEY_N=VAL_N",
-        label::FLAGS,
+        label::LabelFlags,
         label::annotate
     ),
     command!(
@@ -368,7 +376,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Print the supported API resources on the server",
         "",
-        api_resources::FLAGS,
+        api_resources::ApiResourcesFlags,
         api_resources::resources
     ),
     command!(
@@ -376,7 +384,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Print the supported API versions on the server, in the form of \"group/version\"",
         "",
-        api_resources::VERSION_FLAGS,
+        Args,
         api_resources::versions
     ),
     command!(
@@ -384,7 +392,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Display the current-context",
         "",
-        config::FLAGS,
+        Args,
         config::current_context
     ),
     command!(
@@ -392,7 +400,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Display clusters defined in the kubeconfig",
         "",
-        config::FLAGS,
+        Args,
         config::get_clusters
     ),
     command!(
@@ -400,7 +408,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Describe one or many contexts",
         "[NAME]",
-        config::FLAGS,
+        config::GetContextsFlags,
         config::get_contexts
     ),
     command!(
@@ -408,7 +416,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Display users defined in the kubeconfig",
         "",
-        config::FLAGS,
+        Args,
         config::get_users
     ),
     command!(
@@ -416,7 +424,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Set an individual value in a kubeconfig file",
         "PROPERTY_NAME PROPERTY_VALUE",
-        config::FLAGS,
+        Args,
         config::set
     ),
     command!(
@@ -424,7 +432,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Set a context entry in kubeconfig",
         "[NAME | --current] [--user=user_nickname] [--namespace=namespace]",
-        config::SET_CONTEXT_FLAGS,
+        config::SetContextFlags,
         config::set_context
     ),
     command!(
@@ -432,7 +440,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Set a user entry in kubeconfig",
         "NAME [--token=bearer_token] [--username=basic_user] [--password=basic_password]",
-        config::SET_CREDENTIALS_FLAGS,
+        config::SetCredentialsFlags,
         config::set_credentials
     ),
     command!(
@@ -440,7 +448,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Unset an individual value in a kubeconfig file",
         "PROPERTY_NAME",
-        config::FLAGS,
+        Args,
         config::unset
     ),
     command!(
@@ -448,7 +456,7 @@ pub(super) static COMMANDS: &[Command] = &[
         ["use"],
         "Set the current-context in a kubeconfig file",
         "CONTEXT_NAME",
-        config::FLAGS,
+        Args,
         config::use_context
     ),
     command!(
@@ -456,7 +464,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Display merged kubeconfig settings or a specified kubeconfig file",
         "",
-        config::FLAGS,
+        config::ViewFlags,
         config::view
     ),
     command!(
@@ -464,7 +472,7 @@ pub(super) static COMMANDS: &[Command] = &[
         [],
         "Print the client and server version information",
         "",
-        cluster::VERSION_FLAGS,
+        cluster::VersionFlags,
         cluster::version
     ),
 ];

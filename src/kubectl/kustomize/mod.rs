@@ -21,7 +21,7 @@ use podlab_model::{Kind, yaml};
 
 use crate::failure::Failure;
 use crate::file_content;
-use crate::flags::Flags;
+use crate::flags::Args;
 use crate::manifests;
 use crate::session::Session;
 use crate::workspace::{Workspace, clean, join};
@@ -268,11 +268,11 @@ pub(crate) fn build(session: &mut Session<'_>, path: &str) -> Result<Vec<Value>,
 }
 
 /// `kubectl kustomize`.
-pub(crate) fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    if flags.args.len() > 1 {
+pub(crate) fn run(session: &mut Session<'_>, args: &Args) -> Result<(), Failure> {
+    if args.len() > 1 {
         return Err(Failure::client("specify one path to kustomization.yaml"));
     }
-    let objects = build(session, flags.args.first().map_or(".", String::as_str))?;
+    let objects = build(session, args.first().map_or(".", String::as_str))?;
     session.out(&objects.iter().map(yaml::write).collect::<Vec<_>>().join("---\n"));
     Ok(())
 }

@@ -29,6 +29,8 @@ pub struct Session<'r> {
     printed: usize,
     now: SimTime,
     namespace: Arc<str>,
+    /// Whether `-n` chose the namespace, and not the context.
+    is_namespace_explicit: bool,
     credentials: Credentials,
     steps: Vec<Step>,
     loop_start: usize,
@@ -54,6 +56,7 @@ impl<'r> Session<'r> {
             printed: 0,
             now,
             namespace,
+            is_namespace_explicit: false,
             credentials: defaults.kubeconfig.credentials(),
             steps: Vec::new(),
             loop_start: 0,
@@ -88,9 +91,20 @@ impl<'r> Session<'r> {
         Arc::clone(&self.namespace)
     }
 
-    /// Overrides the namespace (`-n`).
+    /// Sets the namespace that the command works in.
     pub fn set_namespace(&mut self, namespace: &str) {
         self.namespace = namespace.into();
+    }
+
+    /// Sets the namespace from `-n`.
+    pub(crate) fn override_namespace(&mut self, namespace: &str) {
+        self.set_namespace(namespace);
+        self.is_namespace_explicit = true;
+    }
+
+    /// Whether `-n` was given.
+    pub(crate) fn is_namespace_explicit(&self) -> bool {
+        self.is_namespace_explicit
     }
 
     pub fn set_credentials(&mut self, credentials: Credentials) {

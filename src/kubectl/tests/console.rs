@@ -96,7 +96,7 @@ impl Console {
             Step::Kubeconfig(kubeconfig) => self.defaults.kubeconfig = kubeconfig,
             Step::Write { file, text } => drop(self.files.insert(file, text.into())),
             Step::Document { id, .. } => replies
-                .push_back(Reply::Document { id, body: Err(crate::verbs::get_raw::not_found()) }),
+                .push_back(Reply::Document { id, body: Err(crate::cmd::get_raw::not_found()) }),
             Step::Cancel { .. } | Step::Ssh { .. } => {}
             Step::Edit { text } => {
                 let edited = self.editor.pop_front().map(|edit| edit(&text));

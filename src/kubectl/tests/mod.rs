@@ -3,6 +3,7 @@
 mod auth;
 mod changes;
 mod console;
+mod flags;
 mod kinds;
 mod random;
 mod transcripts;

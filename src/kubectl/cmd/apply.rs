@@ -1,0 +1,349 @@
+//! Client-side `kubectl apply`: a three-way merge of the manifest, the live object and the
+//! last-applied configuration.
+//!
+//! Source: `kubectl/pkg/cmd/apply/{apply,patcher}.go`, `kubectl/pkg/util/apply.go`.
+
+use serde_json::{Value, json};
+
+use podlab_apiserver::{Body, FieldValidation, PatchType, Reason, Verb};
+use podlab_engine::SimDuration;
+use podlab_model::patch::{Schema, apply_strategic, merge_three_way, three_way};
+use podlab_model::{Kind, Meta, Object, ObjectKey, json_text};
+use podlab_printers::manifest as printed;
+
+use super::server_side_apply::{self, ServerSideFlags};
+use crate::failure::Failure;
+use crate::flags::{Args, Ignored, Text, flags};
+use crate::manifests::{FileFlags, Manifest, ValidateFlag};
+use crate::output::{self, DryRun, DryRunFlag, Format, OutputFlag};
+use crate::session::{Session, into_object};
+
+pub const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+/// A patch is retried only after a conflict.
+const MAX_PATCH_ATTEMPTS: usize = 5;
+
+flags! {
+    pub(crate) struct ApplyFlags {
+        args: Args,
+        pub(super) files: FileFlags,
+        pub(super) output: OutputFlag,
+        pub(super) dry_run: DryRunFlag,
+        pub(super) validate: ValidateFlag,
+        pub(super) server: ServerSideFlags,
+        pub(super) force: bool,
+        _overwrite: Ignored<bool>,
+        prune: bool,
+        pub(super) selector: Text as 'l',
+        _all: Ignored<bool>,
+        pub(super) field_manager: Text,
+        pub(super) show_managed_fields: bool,
+        pub(super) template: Text,
+        _wait: Ignored<bool>,
+        _timeout: Ignored<Option<SimDuration>>,
+        _cascade: Ignored<Text> => "background",
+        _grace_period: Ignored<Option<i64>>,
+    }
+}
+
+struct ApplyOptions {
+    format: Format,
+    dry_run: DryRun,
+    validation: FieldValidation,
+    field_manager: String,
+    /// Whether to warn when the last-applied annotation is missing.
+    warn_if_never_applied: bool,
+}
+
+pub(crate) fn run(session: &mut Session<'_>, flags: &ApplyFlags) -> Result<(), Failure> {
+    if let Some(arg) = flags.args.first() {
+        return Err(Failure::usage("apply", &format!("Unexpected args: [{arg}]")));
+    }
+    if !flags.files.are_given() {
+        return Err(Failure::client("must specify one of -f and -k"));
+    }
+    if flags.prune {
+        return Err(Failure::not_modelled("apply --prune"));
+    }
+    server_side_apply::validate_flags(flags)?;
+
+    if flags.server.server_side {
+        return server_side_apply::run(session, flags);
+    }
+
+    let options = ApplyOptions {
+        format: flags.output.format_with(&flags.template)?,
+        dry_run: flags.dry_run.parse()?,
+        validation: flags.validate.parse()?,
+        field_manager: flags.field_manager.get().unwrap_or("kubectl-client-side-apply").to_owned(),
+        warn_if_never_applied: true,
+    };
+    let (manifests, mut failures) = flags.files.manifests(session, flags.selector.get())?;
+    if manifests.is_empty() && failures.is_empty() {
+        return Err(Failure::client("no objects passed to apply"));
+    }
+
+    let applied = session.each(&manifests, &mut failures, |session, manifest| {
+        Ok(apply_one(session, &options, manifest)?.map(|value| (manifest.kind, value)))
+    })?;
+    print_all(session, &options, applied.into_iter().flatten().collect())?;
+    Failure::aggregate(failures)
+}
+
+/// With `-o`, all objects are printed at the end: one as it is, several as a list.
+fn print_all(
+    session: &mut Session<'_>,
+    options: &ApplyOptions,
+    mut applied: Vec<(podlab_model::Kind, Value)>,
+) -> Result<(), Failure> {
+    let Some((kind, _)) = applied.first().cloned() else { return Ok(()) };
+    if applied.len() == 1 {
+        let (kind, value) = applied.remove(0);
+        return output::print(session, &options.format, kind, &value);
+    }
+    let values = applied.into_iter().map(|(_, value)| value).collect();
+    output::print(session, &options.format, kind, &printed::list(values))
+}
+
+/// Applies one object. Returns its new state if printing is deferred to `print_all`.
+fn apply_one(
+    session: &mut Session<'_>,
+    options: &ApplyOptions,
+    manifest: &Manifest,
+) -> Result<Option<Value>, Failure> {
+    if manifest.name.is_empty() {
+        let prefix = manifest.value.pointer("/metadata/generateName").and_then(Value::as_str);
+        return Err(match prefix {
+            Some(prefix) => {
+                Failure::client(format!("from {prefix}: cannot use generate name with apply"))
+            }
+            None => Failure::client(format!(
+                "error when retrieving current configuration of:\nResource: {:?}, GroupVersionKind: {:?}\nName: \"\", Namespace: \
+                 {:?}\nfrom server for: {:?}: resource name may not be empty",
+                resource(manifest),
+                format!("{}, Kind={}", group_version(manifest), manifest.kind.name()),
+                manifest.namespace,
+                manifest.source
+            )),
+        });
+    }
+
+    let modified = with_last_applied(&manifest.value);
+    let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
+    let (value, operation) = match session.get(&key) {
+        Ok(object) => patch(session, options, manifest, &key, object, &modified)?,
+        Err(failure) if failure.is(Reason::NotFound) => {
+            (create(session, options, manifest, modified)?, "created")
+        }
+        Err(Failure::Suspended) => return Err(Failure::Suspended),
+        Err(failure) => {
+            let what = format!(
+                "retrieving current configuration of:\nResource: {:?}, GroupVersionKind: {:?}\nName: {:?}, Namespace: {:?}\nfrom \
+                 server for:",
+                resource(manifest),
+                format!("{}, Kind={}", group_version(manifest), manifest.kind.name()),
+                manifest.name,
+                manifest.namespace
+            );
+            return Err(failure.with_context(&format!("error when {what} {:?}", manifest.source)));
+        }
+    };
+
+    if options.format.is_human() || matches!(options.format, Format::Name) {
+        output::print_changed(
+            session,
+            &options.format,
+            manifest.kind,
+            &value,
+            operation,
+            options.dry_run,
+        )?;
+        return Ok(None);
+    }
+    Ok(Some(value))
+}
+
+fn create(
+    session: &mut Session<'_>,
+    options: &ApplyOptions,
+    manifest: &Manifest,
+    mut value: Value,
+) -> Result<Value, Failure> {
+    prune_nulls(&mut value);
+    if options.dry_run == DryRun::Client {
+        return Ok(value);
+    }
+
+    let mut request = session
+        .request(Verb::Create, manifest.kind, &manifest.namespace)
+        .body(Body::Manifest(value));
+    request.options.dry_run = options.dry_run == DryRun::Server;
+    request.options.field_validation = options.validation;
+    request.options.field_manager = Some(options.field_manager.as_str().into());
+
+    let response = session
+        .call(request)
+        .map_err(|failure| failure.with_source("creating", &manifest.source))?;
+    into_object(response).map(|object| printed::value(&object))
+}
+
+fn patch(
+    session: &mut Session<'_>,
+    options: &ApplyOptions,
+    manifest: &Manifest,
+    key: &ObjectKey,
+    mut object: Object,
+    modified: &Value,
+) -> Result<(Value, &'static str), Failure> {
+    if options.warn_if_never_applied && object.annotation(LAST_APPLIED).is_none() {
+        let name = format!("{}/{}", key.kind.plural(), key.name);
+        session.warn(&format!(
+            "resource {name} is missing the {LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply \
+             should only be used on resources created declaratively by either kubectl create --save-config or kubectl \
+             apply. The missing annotation will be patched automatically."
+        ));
+    }
+
+    let schema = Schema::for_kind(key.kind.name());
+    for attempt in 1.. {
+        let current = printed::value(&object);
+        let original =
+            object.annotation(LAST_APPLIED).and_then(|text| serde_json::from_str(text).ok());
+        let original = original.unwrap_or_else(|| json!({}));
+        // Custom objects have no merge keys, so they get a JSON merge patch.
+        let is_custom = matches!(key.kind, Kind::Custom(_));
+        let computed = match is_custom {
+            true => Ok(merge_three_way(&original, modified, &current)),
+            false => three_way(&original, modified, &current, schema),
+        };
+        let patch = computed.map_err(|error| {
+            Failure::client(format!(
+                "error when creating patch for: {:?}: {error}",
+                manifest.source
+            ))
+        })?;
+
+        if patch == json!({}) {
+            return Ok((current, "unchanged"));
+        }
+        if options.dry_run == DryRun::Client {
+            let patched = apply_strategic(&current, &patch, schema)
+                .map_err(|error| Failure::client(error.to_string()))?;
+            return Ok((patched, "configured"));
+        }
+
+        let type_ = if is_custom { PatchType::Merge } else { PatchType::Strategic };
+        let body = Body::Patch(type_, patch.clone());
+        let mut request = session
+            .request(Verb::Patch, key.kind, &key.namespace)
+            .named(key.name.clone())
+            .body(body);
+        request.options.dry_run = options.dry_run == DryRun::Server;
+        request.options.field_validation = options.validation;
+        request.options.field_manager = Some(options.field_manager.as_str().into());
+
+        match session.call(request) {
+            Ok(response) => {
+                let patched = into_object(response)?;
+                if patched.is_terminating() {
+                    let name = format!("{}/{}", key.kind.plural(), key.name);
+                    session.warn(&format!(
+                        "Detected changes to resource {name} which is currently being deleted."
+                    ));
+                }
+                return Ok((printed::value(&patched), "configured"));
+            }
+            Err(Failure::Suspended) => return Err(Failure::Suspended),
+            // Someone else has written in between: compute the patch again from the new state.
+            Err(failure) if failure.is(Reason::Conflict) && attempt < MAX_PATCH_ATTEMPTS => {
+                object = session.get(key)?
+            }
+            Err(failure) => {
+                let what = format!(
+                    "error when applying patch:\n{}\nto:\nResource: {:?}, GroupVersionKind: {:?}\nName: {:?}, Namespace: \
+                     {:?}\nfor: {:?}: error when patching {:?}",
+                    json_text::compact(&patch),
+                    resource(manifest),
+                    format!("{}, Kind={}", group_version(manifest), manifest.kind.name()),
+                    manifest.name,
+                    manifest.namespace,
+                    manifest.source,
+                    manifest.source
+                );
+                return Err(failure.with_context(&what));
+            }
+        }
+    }
+    Err(Failure::client("too many conflicts"))
+}
+
+/// The object as apply would leave it, computed by a server-side dry run.
+pub fn server_dry_run(
+    session: &mut Session<'_>,
+    manifest: &Manifest,
+    validation: FieldValidation,
+    manager: Option<&str>,
+) -> Result<Value, Failure> {
+    let options = ApplyOptions {
+        format: Format::Human,
+        dry_run: DryRun::Server,
+        validation,
+        field_manager: manager.unwrap_or("kubectl-client-side-apply").to_owned(),
+        warn_if_never_applied: false,
+    };
+    // The last-applied annotation is not updated.
+    let modified = &manifest.value;
+    let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
+    match session.get(&key) {
+        Ok(object) => {
+            patch(session, &options, manifest, &key, object, modified).map(|(value, _)| value)
+        }
+        Err(failure) if failure.is(Reason::NotFound) => {
+            create(session, &options, manifest, modified.clone())
+        }
+        Err(failure) => Err(failure),
+    }
+}
+
+fn group_version(manifest: &Manifest) -> String {
+    let info = manifest.kind.info();
+    format!("{}/{}", info.group, info.version)
+}
+
+fn resource(manifest: &Manifest) -> String {
+    format!("{}, Resource={}", group_version(manifest), manifest.kind.plural())
+}
+
+/// The manifest with itself as an annotation (`GetModifiedConfiguration`).
+#[must_use]
+pub fn with_last_applied(manifest: &Value) -> Value {
+    let mut value = manifest.clone();
+    let annotations = annotations_of(&mut value);
+    annotations.remove(LAST_APPLIED);
+    let applied = json_text::compact(&value).trim_end().to_owned() + "\n";
+    annotations_of(&mut value).insert(LAST_APPLIED.into(), json!(applied));
+    value
+}
+
+fn annotations_of(value: &mut Value) -> &mut serde_json::Map<String, Value> {
+    let meta = &mut value["metadata"];
+    if !meta.get("annotations").is_some_and(Value::is_object) {
+        meta["annotations"] = json!({});
+    }
+    match &mut meta["annotations"] {
+        Value::Object(annotations) => annotations,
+        // It was made an object just above.
+        _ => unreachable!("annotations are an object"),
+    }
+}
+
+/// A null field is omitted on create, just as a patch would remove it.
+fn prune_nulls(value: &mut Value) {
+    match value {
+        Value::Object(fields) => {
+            fields.retain(|_, field| !field.is_null());
+            fields.values_mut().for_each(prune_nulls);
+        }
+        Value::Array(items) => items.iter_mut().for_each(prune_nulls),
+        _ => {}
+    }
+}

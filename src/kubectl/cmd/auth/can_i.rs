@@ -1,0 +1,189 @@
+//! `kubectl auth can-i`. Source: `kubectl/pkg/cmd/auth/cani.go`.
+
+use std::sync::Arc;
+
+use podlab_apiserver::{Body, Verb};
+use podlab_model::authorization::{
+    NonResourceAttributes, ResourceAttributes, SelfSubjectAccessReview,
+    SelfSubjectAccessReviewSpec, SelfSubjectRulesReview, SelfSubjectRulesReviewSpec,
+};
+use podlab_model::{Kind, Object, Resource};
+
+use super::rules;
+use crate::failure::Failure;
+use crate::flags::{Args, Text, flags};
+use crate::session::{Session, into_object};
+
+const VERBS: [&str; 16] = [
+    "get",
+    "list",
+    "watch",
+    "create",
+    "update",
+    "patch",
+    "delete",
+    "deletecollection",
+    "use",
+    "bind",
+    "impersonate",
+    "*",
+    "approve",
+    "sign",
+    "escalate",
+    "attest",
+];
+const NON_RESOURCE_VERBS: [&str; 8] =
+    ["get", "put", "post", "head", "options", "delete", "patch", "*"];
+/// Resources that exist only in authorization checks.
+const VIRTUAL_RESOURCES: [&str; 2] = ["users", "groups"];
+
+flags! {
+    pub(crate) struct CanIFlags {
+        args: Args,
+        all_namespaces: bool as 'A',
+        quiet: bool as 'q',
+        list: bool,
+        subresource: Text,
+        no_headers: bool,
+    }
+}
+
+/// Exits with code 1 if access is denied.
+pub(crate) fn can_i(session: &mut Session<'_>, flags: &CanIFlags) -> Result<(), Failure> {
+    if flags.list {
+        return list_rules(session, flags);
+    }
+
+    let [verb, target] = &flags.args[..] else {
+        let message = "you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'kubectl auth can-i -h' \
+                       for help and examples.";
+        return Err(Failure::client(message));
+    };
+
+    let subresource = flags.subresource.or_empty();
+    let text = |text: &str| Some(text.to_owned()).filter(|text| !text.is_empty());
+    let spec = if target.starts_with('/') {
+        if !subresource.is_empty() {
+            return Err(Failure::client("--subresource can not be used with NonResourceURL"));
+        }
+        check_verb(session, verb, &NON_RESOURCE_VERBS);
+        let attributes = NonResourceAttributes { verb: text(verb), path: text(target) };
+        SelfSubjectAccessReviewSpec {
+            non_resource_attributes: Some(attributes),
+            resource_attributes: None,
+        }
+    } else {
+        let (word, name) = target.split_once('/').unwrap_or((target, ""));
+        let (group, resource) = resource_of(session, flags, word);
+        check_verb(session, verb, &VERBS);
+        let namespace = if flags.all_namespaces { Arc::default() } else { session.namespace() };
+        let attributes = ResourceAttributes {
+            namespace: text(&namespace),
+            verb: text(verb),
+            group: text(&group),
+            resource: text(&resource),
+            subresource: text(subresource),
+            name: text(name),
+            ..ResourceAttributes::default()
+        };
+        SelfSubjectAccessReviewSpec {
+            resource_attributes: Some(attributes),
+            non_resource_attributes: None,
+        }
+    };
+
+    if flags.no_headers {
+        return Err(Failure::client("--no-headers cannot be set without --list specified"));
+    }
+    check_access(session, flags, spec)
+}
+
+fn check_access(
+    session: &mut Session<'_>,
+    flags: &CanIFlags,
+    spec: SelfSubjectAccessReviewSpec,
+) -> Result<(), Failure> {
+    let review = SelfSubjectAccessReview { spec, ..SelfSubjectAccessReview::default() };
+    let response = create_review(session, review.into())?;
+    let status = SelfSubjectAccessReview::of(&response)
+        .and_then(|review| review.status.clone())
+        .unwrap_or_default();
+
+    if !flags.quiet {
+        let dash = |text: &Option<String>| {
+            text.as_ref().map(|text| format!(" - {text}")).unwrap_or_default()
+        };
+        let line = if status.allowed {
+            "yes".to_owned()
+        } else {
+            format!("no{}{}", dash(&status.reason), dash(&status.evaluation_error))
+        };
+        session.line(&line);
+    }
+
+    if status.allowed { Ok(()) } else { Err(Failure::Exit(1)) }
+}
+
+fn list_rules(session: &mut Session<'_>, flags: &CanIFlags) -> Result<(), Failure> {
+    if !flags.args.is_empty() {
+        return Err(Failure::client("list option must be specified with no arguments"));
+    }
+    if flags.quiet || flags.all_namespaces || flags.subresource.is_given() {
+        let message = "list option can't be specified with neither quiet, all-namespaces nor subresource options";
+        return Err(Failure::client(message));
+    }
+
+    let spec = SelfSubjectRulesReviewSpec { namespace: Some(session.namespace().to_string()) };
+    let review = SelfSubjectRulesReview { spec, ..SelfSubjectRulesReview::default() };
+    let response = create_review(session, review.into())?;
+    let status = SelfSubjectRulesReview::of(&response)
+        .and_then(|review| review.status.clone())
+        .unwrap_or_default();
+
+    if status.incomplete {
+        let why = status.evaluation_error.as_deref().unwrap_or_default();
+        session.warn(&format!("the list may be incomplete: {why}"));
+    }
+    session.out(&rules::table(&status, !flags.no_headers));
+    Ok(())
+}
+
+pub(super) fn create_review(session: &mut Session<'_>, review: Object) -> Result<Object, Failure> {
+    let request = session.request(Verb::Create, review.kind(), "").body(Body::Object(review));
+    into_object(session.call(request)?)
+}
+
+fn check_verb(session: &mut Session<'_>, verb: &str, known: &[&str]) {
+    if !known.contains(&verb) {
+        session.warn(&format!("verb '{verb}' is not a known verb\n"));
+    }
+}
+
+/// Resolves `word` to an API group and plural name. An unknown resource is passed through.
+fn resource_of(session: &mut Session<'_>, flags: &CanIFlags, word: &str) -> (String, String) {
+    if word == "*" {
+        return (String::new(), word.to_owned());
+    }
+
+    let Some(kind) = Kind::from_word(word) else {
+        if !VIRTUAL_RESOURCES.contains(&word) {
+            let (resource, group) = word.split_once('.').unwrap_or((word, ""));
+            let in_group =
+                if group.is_empty() { String::new() } else { format!(" in group '{group}'") };
+            session
+                .warn(&format!("the server doesn't have a resource type '{resource}'{in_group}\n"));
+        }
+        return (String::new(), word.to_owned());
+    };
+
+    let info = kind.info();
+    if !kind.is_namespaced() && !flags.all_namespaces {
+        let group = if info.group.is_empty() {
+            String::new()
+        } else {
+            format!(" in group '{}'", info.group)
+        };
+        session.warn(&format!("resource '{}' is not namespace scoped{group}\n", info.plural));
+    }
+    (info.group.to_owned(), info.plural.to_owned())
+}

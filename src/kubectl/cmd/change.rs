@@ -1,0 +1,192 @@
+//! Shared helpers of commands that fetch an object, modify it and send the difference as a patch.
+
+use serde_json::{Value, json};
+
+use podlab_apiserver::{Body, FieldValidation, PatchType, Subresource, Verb};
+use podlab_model::patch::{Schema, merge_two_way, two_way};
+use podlab_model::{Kind, Object, ObjectKey};
+use podlab_printers::manifest as printed;
+
+use crate::failure::Failure;
+use crate::flags::{Ignored, Text, flags};
+use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
+use crate::resources::FetchResult;
+use crate::session::{Session, into_object};
+
+flags! {
+    /// The flags of every verb that patches what it has fetched.
+    pub(crate) struct ChangeFlags {
+        pub(super) output: OutputFlag,
+        pub(super) dry_run: DryRunFlag,
+        _field_manager: Ignored<Text>,
+    }
+}
+
+/// Sends the difference between `object` and `changed` as a strategic merge patch; `None` when
+/// there is none.
+pub fn send_diff(
+    session: &mut Session<'_>,
+    object: &Object,
+    changed: &Value,
+    dry_run: DryRun,
+) -> Result<Option<Value>, Failure> {
+    send_diff_to(session, object, Subresource::None, changed, dry_run)
+}
+
+/// Like [`send_diff`], to a subresource.
+pub fn send_diff_to(
+    session: &mut Session<'_>,
+    object: &Object,
+    subresource: Subresource,
+    changed: &Value,
+    dry_run: DryRun,
+) -> Result<Option<Value>, Failure> {
+    let old = printed::value(object);
+    let schema = Schema::for_kind(object.kind().name());
+    let is_custom = matches!(object.kind(), Kind::Custom(_));
+    let patch = match is_custom {
+        // Custom objects have no merge keys.
+        true => merge_two_way(&old, changed),
+        false => {
+            two_way(&old, changed, schema).map_err(|error| Failure::client(error.to_string()))?
+        }
+    };
+
+    if patch == json!({}) {
+        return Ok(None);
+    }
+    if dry_run == DryRun::Client {
+        return Ok(Some(changed.clone()));
+    }
+
+    let type_ = if is_custom { PatchType::Merge } else { PatchType::Strategic };
+    send_patch_to(session, &object.key(), subresource, type_, patch, dry_run).map(Some)
+}
+
+/// Parses `--subresource`.
+///
+/// # Errors
+/// For subresources that kubectl cannot change.
+pub(crate) fn subresource(value: Option<&str>) -> Result<Subresource, Failure> {
+    match value {
+        None => Ok(Subresource::None),
+        Some("status") => Ok(Subresource::Status),
+        Some("resize") => Ok(Subresource::Resize),
+        Some("scale") => Err(Failure::not_modelled("--subresource=scale")),
+        Some(other) => Err(Failure::client(format!(
+            "invalid subresource value: {other:?}. Must be one of [status scale resize]"
+        ))),
+    }
+}
+
+pub fn send_patch(
+    session: &mut Session<'_>,
+    key: &ObjectKey,
+    type_: PatchType,
+    patch: Value,
+    dry_run: DryRun,
+) -> Result<Value, Failure> {
+    send_patch_to(session, key, Subresource::None, type_, patch, dry_run)
+}
+
+/// Like [`send_patch`], to a subresource.
+pub fn send_patch_to(
+    session: &mut Session<'_>,
+    key: &ObjectKey,
+    subresource: Subresource,
+    type_: PatchType,
+    patch: Value,
+    dry_run: DryRun,
+) -> Result<Value, Failure> {
+    let mut request =
+        session.request(Verb::Patch, key.kind, &key.namespace).named(key.name.clone());
+    request.options.dry_run = dry_run == DryRun::Server;
+    // The server's default for unknown fields.
+    request.options.field_validation = FieldValidation::Warn;
+    let response = session.call(request.part(subresource).body(Body::Patch(type_, patch)))?;
+    into_object(response).map(|object| printed::value(&object))
+}
+
+/// Applies `change` to each object and prints the result. Unchanged objects print nothing.
+///
+/// # Errors
+/// The errors of `change` and of the server, aggregated.
+pub(crate) fn patch_each(
+    session: &mut Session<'_>,
+    flags: &ChangeFlags,
+    found: &FetchResult,
+    operation: &str,
+    change: impl Fn(&mut Value) -> Result<(), Failure>,
+) -> Result<(), Failure> {
+    let format = flags.output.format()?;
+    let dry_run = flags.dry_run.parse()?;
+    let mut failures = found.failures.clone();
+
+    session.each(&found.items, &mut failures, |session, item| {
+        let mut value = printed::value(&item.object);
+        change(&mut value)?;
+        let Some(value) = send_diff(session, &item.object, &value, dry_run)? else { return Ok(()) };
+        output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)
+    })?;
+    Failure::aggregate(failures)
+}
+
+/// The Pod spec inside a Pod or the template of a workload.
+/// Source: `kubectl/pkg/polymorphichelpers/updatepodspecforobject.go`.
+#[must_use]
+pub fn pod_spec(value: &mut Value) -> Option<&mut Value> {
+    let pointer = match value.get("kind").and_then(Value::as_str)? {
+        "Pod" => "/spec",
+        "Deployment"
+        | "ReplicaSet"
+        | "DaemonSet"
+        | "StatefulSet"
+        | "Job"
+        | "ReplicationController" => "/spec/template/spec",
+        "CronJob" => "/spec/jobTemplate/spec/template/spec",
+        _ => return None,
+    };
+    value.pointer_mut(pointer)
+}
+
+#[must_use]
+pub fn no_pod_spec_error(value: &Value) -> Failure {
+    let text = |pointer: &str| {
+        value.pointer(pointer).and_then(Value::as_str).unwrap_or_default().to_owned()
+    };
+    let kind = text("/kind").to_lowercase();
+    let name = text("/metadata/name");
+    Failure::client(format!(
+        "error: {kind}s/{name} the object is not a pod or does not have a pod template: {}",
+        text("/kind")
+    ))
+}
+
+/// Splits arguments such as `deploy web a=b c-` into resources and pairs; `what` names the pairs in
+/// errors.
+///
+/// # Errors
+/// When a resource follows a pair.
+pub fn split_resources_and_pairs<'a>(
+    args: &'a [String],
+    what: &str,
+) -> Result<(&'a [String], &'a [String]), Failure> {
+    let is_pair = |arg: &String| {
+        arg.find('=').is_some_and(|at| at > 0) || arg.len() > 1 && arg.ends_with('-')
+    };
+    let cut = args.iter().position(is_pair).unwrap_or(args.len());
+    let (resources, pairs) = args.split_at(cut);
+    match pairs.iter().find(|arg| !is_pair(arg)) {
+        Some(arg) => Err(Failure::client(format!(
+            "all resources must be specified before {what} changes: {arg}"
+        ))),
+        None => Ok((resources, pairs)),
+    }
+}
+
+#[must_use]
+pub fn no_resources_error() -> Failure {
+    Failure::client(
+        "one or more resources must be specified as <resource> <name> or <resource>/<name>",
+    )
+}

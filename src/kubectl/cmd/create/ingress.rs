@@ -1,0 +1,131 @@
+//! `kubectl create ingress`.
+//!
+//! Source: `kubectl/pkg/cmd/create/create_ingress.go`.
+
+use serde_json::{Value, json};
+
+use podlab_model::Kind;
+
+use super::{CreateFlags, name_arg, submit};
+use crate::failure::Failure;
+use crate::flags::{Args, List, Text, flags};
+use crate::session::Session;
+
+flags! {
+    pub(crate) struct IngressFlags {
+        args: Args,
+        class: Text,
+        rule: List,
+        annotation: List,
+        default_backend: Text,
+        create: CreateFlags,
+    }
+}
+
+/// `kubectl create ingress`.
+pub(crate) fn ingress(session: &mut Session<'_>, flags: &IngressFlags) -> Result<(), Failure> {
+    let name = name_arg(&flags.args, "create ingress")?;
+    // A comma is part of a rule, so the list that was split at commas is put together again.
+    let rules = rules_of(flags);
+    let default = flags.default_backend.or_empty();
+    if rules.is_empty() && default.is_empty() {
+        return Err(Failure::client(
+            "not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) \
+             or a list of rules (which catch specific paths)",
+        ));
+    }
+
+    let mut spec = json!({});
+    if let Some(class) = flags.class.non_empty() {
+        spec["ingressClassName"] = json!(class);
+    }
+    if !default.is_empty() {
+        let message = "default-backend should be in format servicename:serviceport";
+        spec["defaultBackend"] = parse_backend(default).ok_or_else(|| Failure::client(message))?;
+    }
+
+    let (mut hosts, mut tls): (Vec<(String, Vec<Value>)>, Vec<Value>) = (Vec::new(), Vec::new());
+    for rule in &rules {
+        let (host, path, secret) = parse_rule(rule).ok_or_else(|| {
+            Failure::client(format!(
+                "rule {rule} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]"
+            ))
+        })?;
+        match hosts.iter_mut().find(|(known, _)| *known == host) {
+            Some((_, paths)) => paths.push(path),
+            None => hosts.push((host.clone(), vec![path])),
+        }
+        tls.extend(secret.map(|secret| match secret.as_str() {
+            "" => json!({"hosts": [host]}),
+            secret => json!({"hosts": [host], "secretName": secret}),
+        }));
+    }
+
+    let rule = |(host, paths): (String, Vec<Value>)| match host.as_str() {
+        "" => json!({"http": {"paths": paths}}),
+        host => json!({"host": host, "http": {"paths": paths}}),
+    };
+    if !hosts.is_empty() {
+        spec["rules"] = hosts.into_iter().map(rule).collect();
+    }
+    if !tls.is_empty() {
+        spec["tls"] = json!(tls);
+    }
+
+    let mut metadata = json!({"name": name});
+    for (key, value) in flags.annotation.split().iter().filter_map(|pair| pair.split_once('=')) {
+        metadata["annotations"][key] = json!(value);
+    }
+    let value = json!({"apiVersion": "networking.k8s.io/v1", "kind": "Ingress", "metadata": metadata, "spec": spec});
+    submit(session, &flags.create, Kind::Ingress, value, Some("failed to create ingress"))
+}
+
+fn rules_of(flags: &IngressFlags) -> Vec<String> {
+    let mut rules: Vec<String> = Vec::new();
+    for part in flags.rule.split() {
+        match rules.last_mut() {
+            Some(last) if part == "tls" || part.starts_with("tls=") => {
+                *last = format!("{last},{part}")
+            }
+            _ => rules.push(part.to_owned()),
+        }
+    }
+    rules
+}
+
+/// Host, path with its backend, and the name of the TLS secret if there is one.
+fn parse_rule(rule: &str) -> Option<(String, Value, Option<String>)> {
+    let (host_and_path, rest) = rule.split_once('=')?;
+    let (service, tls) = match rest.split_once(',') {
+        Some((service, tls)) => (service, Some(tls)),
+        None => (rest, None),
+    };
+
+    let (host, path) = host_and_path.split_once('/')?;
+    let path = format!("/{path}");
+    let (path, type_) = match path.strip_suffix('*') {
+        Some(prefix) => (prefix.to_owned(), "Prefix"),
+        None => (path, "Exact"),
+    };
+
+    let secret = match tls {
+        None => None,
+        Some("tls") => Some(String::new()),
+        Some(other) => Some(other.strip_prefix("tls=")?.to_owned()),
+    };
+
+    Some((
+        host.to_owned(),
+        json!({"path": path, "pathType": type_, "backend": parse_backend(service)?}),
+        secret,
+    ))
+}
+
+fn parse_backend(text: &str) -> Option<Value> {
+    let (name, port) = text.split_once(':')?;
+    let port = match port.parse::<i32>() {
+        Ok(number) => json!({"number": number}),
+        Err(_) => json!({"name": port}),
+    };
+    Some(json!({"service": {"name": name, "port": port}}))
+}

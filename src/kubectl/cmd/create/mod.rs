@@ -1,0 +1,240 @@
+//! `kubectl create`: from files, or with a generator subcommand for common kinds.
+//!
+//! Source: `kubectl/pkg/cmd/create/`.
+
+use std::ops::Deref;
+
+use serde_json::{Value, json};
+
+use podlab_apiserver::{Body, Verb};
+use podlab_model::Kind;
+use podlab_printers::manifest as printed;
+
+use super::apply::with_last_applied;
+use crate::failure::Failure;
+use crate::flags::{Args, FlagSet, FlagSpec, Flags, Ignored, Text, flags};
+use crate::manifests::{FileFlags, ValidateFlag};
+use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
+use crate::session::{Session, into_object};
+
+mod config_map;
+mod data;
+mod deployment;
+mod ingress;
+mod job;
+mod namespace;
+mod pod_disruption_budget;
+mod priority_class;
+mod quota;
+mod rbac;
+mod secret;
+mod service;
+mod service_account;
+mod token;
+
+pub(crate) use config_map::{ConfigMapFlags, config_map};
+pub(crate) use deployment::{DeploymentFlags, deployment};
+pub(crate) use ingress::{IngressFlags, ingress};
+pub(crate) use job::{CronJobFlags, JobFlags, cron_job, job};
+pub(crate) use namespace::namespace;
+pub(crate) use pod_disruption_budget::{BudgetFlags, budget};
+pub(crate) use priority_class::{PriorityClassFlags, priority_class};
+pub use quota::parse_resource_list;
+pub(crate) use quota::{QuotaFlags, quota};
+pub(crate) use rbac::{
+    ClusterRoleBindingFlags, ClusterRoleFlags, RoleBindingFlags, RoleFlags, cluster_role,
+    cluster_role_binding, role, role_binding,
+};
+pub(crate) use secret::{DockerFlags, GenericFlags, TlsFlags, docker_registry, generic, tls};
+pub(crate) use service::{ServiceFlags, cluster_ip, external_name, load_balancer, node_port};
+pub(crate) use service_account::service_account;
+pub(crate) use token::{TokenFlags, token};
+
+flags! {
+    /// The flags of `create -f`.
+    pub(crate) struct FromFileFlags {
+        args: Args,
+        files: FileFlags,
+        output: OutputFlag,
+        dry_run: DryRunFlag,
+        validate: ValidateFlag,
+        save_config: bool,
+        edit: bool,
+        raw: Text,
+        selector: Text as 'l',
+        _field_manager: Ignored<Text>,
+        template: Text,
+    }
+}
+
+flags! {
+    /// The flags of every verb that generates an object.
+    pub(crate) struct CreateFlags {
+        pub(super) output: OutputFlag,
+        pub(super) dry_run: DryRunFlag,
+        validate: ValidateFlag,
+        save_config: bool,
+        _field_manager: Ignored<Text>,
+        pub(super) template: Text,
+    }
+}
+
+/// [`CreateFlags`] for the generators that have no `--template`.
+struct WithoutTemplate(CreateFlags);
+
+impl FlagSet for WithoutTemplate {
+    fn declare_all(specs: &mut Vec<FlagSpec>) {
+        CreateFlags::declare_all(specs);
+        // `--template` is the last of them.
+        specs.pop();
+    }
+
+    fn from_parsed(parsed: &Flags) -> Self {
+        Self(CreateFlags::from_parsed(parsed))
+    }
+}
+
+impl Deref for WithoutTemplate {
+    type Target = CreateFlags;
+
+    fn deref(&self) -> &CreateFlags {
+        &self.0
+    }
+}
+
+flags! {
+    /// The flags of a kind that needs nothing but a name.
+    pub(crate) struct NamedFlags {
+        args: Args,
+        create: CreateFlags,
+    }
+}
+
+/// `kubectl create -f`.
+pub(crate) fn run(session: &mut Session<'_>, flags: &FromFileFlags) -> Result<(), Failure> {
+    if let Some(arg) = flags.args.first() {
+        return Err(Failure::usage("create", &format!("Unexpected args: [{arg}]")));
+    }
+    if !flags.files.are_given() {
+        return Err(Failure::client("must specify one of -f and -k"));
+    }
+    if flags.edit {
+        return Err(Failure::not_modelled("create --edit"));
+    }
+    if flags.raw.is_given() {
+        return Err(Failure::not_modelled("create --raw"));
+    }
+
+    let format = flags.output.format_with(&flags.template)?;
+    let dry_run = flags.dry_run.parse()?;
+    let validation = flags.validate.parse()?;
+    let (manifests, mut failures) = flags.files.manifests(session, flags.selector.get())?;
+    if manifests.is_empty() && failures.is_empty() {
+        return Err(Failure::client("no objects passed to create"));
+    }
+
+    session.each(&manifests, &mut failures, |session, manifest| {
+        let mut value = manifest.value.clone();
+        if flags.save_config {
+            value = with_last_applied(&value);
+        }
+        if dry_run != DryRun::Client {
+            let mut request = session.request(Verb::Create, manifest.kind, &manifest.namespace);
+            request.options.dry_run = dry_run == DryRun::Server;
+            request.options.field_validation = validation;
+            request.options.field_manager = Some("kubectl-create".into());
+            let response = session.call(request.body(Body::Manifest(value)));
+            value = printed::value(&into_object(
+                response.map_err(|failure| failure.with_source("creating", &manifest.source))?,
+            )?);
+        }
+
+        output::print_changed(session, &format, manifest.kind, &value, "created", dry_run)
+    })?;
+    Failure::aggregate(failures)
+}
+
+/// The one name that a generator takes.
+fn name_arg<'a>(args: &'a Args, command: &str) -> Result<&'a str, Failure> {
+    match args.split_at_dash().0 {
+        [name] => Ok(name),
+        names => {
+            let message = format!("exactly one NAME is required, got {}", names.len());
+            Err(Failure::usage(command, &message))
+        }
+    }
+}
+
+/// Creates a generated object and prints the result.
+///
+/// # Errors
+/// The server's error, after `error_prefix` (such as `failed to create quota`) if there is one.
+pub(crate) fn submit(
+    session: &mut Session<'_>,
+    flags: &CreateFlags,
+    kind: Kind,
+    value: Value,
+    error_prefix: Option<&str>,
+) -> Result<(), Failure> {
+    submit_as(session, flags, kind, value, error_prefix, "created")
+}
+
+/// Like [`submit`], but prints `operation` instead of `created`.
+pub(crate) fn submit_as(
+    session: &mut Session<'_>,
+    flags: &CreateFlags,
+    kind: Kind,
+    value: Value,
+    error_prefix: Option<&str>,
+    operation: &str,
+) -> Result<(), Failure> {
+    let value = create_object(session, flags, kind, value, error_prefix)?;
+    output::print_changed(
+        session,
+        &flags.output.format_with(&flags.template)?,
+        kind,
+        &value,
+        operation,
+        flags.dry_run.parse()?,
+    )
+}
+
+/// Creates the object and returns it without printing it.
+pub(crate) fn create_object(
+    session: &mut Session<'_>,
+    flags: &CreateFlags,
+    kind: Kind,
+    mut value: Value,
+    error_prefix: Option<&str>,
+) -> Result<Value, Failure> {
+    let dry_run = flags.dry_run.parse()?;
+    // A bad `-o` must fail before anything is created.
+    flags.output.format_with(&flags.template)?;
+
+    if kind.is_namespaced() && session.is_namespace_explicit() {
+        value["metadata"]["namespace"] = json!(&*session.namespace());
+    }
+    if flags.save_config {
+        value = with_last_applied(&value);
+    }
+
+    if dry_run == DryRun::Client {
+        printed::complete(kind, &mut value);
+        return Ok(value);
+    }
+
+    let namespace = if kind.is_namespaced() { session.namespace() } else { "".into() };
+    let mut request = session.request(Verb::Create, kind, &namespace);
+    request.options.dry_run = dry_run == DryRun::Server;
+    request.options.field_validation = flags.validate.parse()?;
+    request.options.field_manager = Some("kubectl-create".into());
+
+    let response = match (session.call(request.body(Body::Manifest(value))), error_prefix) {
+        (Ok(response), _) => response,
+        (Err(Failure::Server(status)), Some(error_prefix)) => {
+            return Err(Failure::client(format!("{error_prefix}: {}", status.message)));
+        }
+        (Err(failure), _) => return Err(failure),
+    };
+    into_object(response).map(|object| printed::value(&object))
+}

@@ -1,0 +1,95 @@
+//! `kubectl create poddisruptionbudget`.
+//!
+//! Source: `kubectl/pkg/cmd/create/create_pdb.go`.
+
+use serde_json::{Map, Value, json};
+
+use podlab_model::Kind;
+use podlab_model::selector::{Operator, Selector};
+
+use super::{CreateFlags, name_arg, submit};
+use crate::failure::Failure;
+use crate::flags::{Args, Text, flags};
+use crate::session::Session;
+
+flags! {
+    pub(crate) struct BudgetFlags {
+        args: Args,
+        min_available: Text,
+        max_unavailable: Text,
+        selector: Text as 'l',
+        create: CreateFlags,
+    }
+}
+
+/// `kubectl create poddisruptionbudget`.
+pub(crate) fn budget(session: &mut Session<'_>, flags: &BudgetFlags) -> Result<(), Failure> {
+    let name = name_arg(&flags.args, "create poddisruptionbudget")?;
+    let selector = flags.selector.or_empty();
+    if selector.is_empty() {
+        return Err(Failure::client("a selector must be specified"));
+    }
+
+    let min = flags.min_available.or_empty();
+    let max = flags.max_unavailable.or_empty();
+    let int_or_string =
+        |text: &str| text.parse::<i32>().map_or_else(|_| json!(text), |number| json!(number));
+    let mut spec = match (min, max) {
+        ("", "") => {
+            return Err(Failure::client(
+                "one of min-available or max-unavailable must be specified",
+            ));
+        }
+        ("", max) => json!({"maxUnavailable": int_or_string(max)}),
+        (min, "") => json!({"minAvailable": int_or_string(min)}),
+        _ => {
+            return Err(Failure::client(
+                "min-available and max-unavailable cannot be both specified",
+            ));
+        }
+    };
+
+    let parsed = Selector::parse(selector).map_err(|error| Failure::client(error.to_string()))?;
+    spec["selector"] = to_label_selector(&parsed);
+
+    let value = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": name}, "spec": spec});
+    submit(
+        session,
+        &flags.create,
+        Kind::PodDisruptionBudget,
+        value,
+        Some("failed to create poddisruptionbudgets"),
+    )
+}
+
+/// Source: `metav1.ParseToLabelSelector`.
+fn to_label_selector(selector: &Selector) -> Value {
+    let mut labels = Map::new();
+    let mut expressions = Vec::new();
+    for requirement in selector.requirements() {
+        let operator = match requirement.operator() {
+            Operator::Equals | Operator::DoubleEquals => {
+                labels.insert(requirement.key().to_owned(), json!(requirement.values().first()));
+                continue;
+            }
+            Operator::Exists => "Exists",
+            Operator::DoesNotExist => "DoesNotExist",
+            Operator::NotIn | Operator::NotEquals => "NotIn",
+            _ => "In",
+        };
+        let mut expression = json!({"key": requirement.key(), "operator": operator});
+        if !requirement.values().is_empty() {
+            expression["values"] = json!(requirement.values());
+        }
+        expressions.push(expression);
+    }
+
+    let mut typed = json!({});
+    if !labels.is_empty() {
+        typed["matchLabels"] = Value::Object(labels);
+    }
+    if !expressions.is_empty() {
+        typed["matchExpressions"] = json!(expressions);
+    }
+    typed
+}

@@ -1,0 +1,42 @@
+//! `kubectl create priorityclass NAME --value=N`.
+
+use serde_json::json;
+
+use podlab_model::Kind;
+
+use super::{WithoutTemplate, name_arg, submit};
+use crate::failure::Failure;
+use crate::flags::{Args, Text, flags};
+use crate::session::Session;
+
+flags! {
+    pub(crate) struct PriorityClassFlags {
+        args: Args,
+        value: Option<i64>,
+        global_default: bool,
+        description: Text,
+        preemption_policy: Text,
+        create: WithoutTemplate,
+    }
+}
+
+pub(crate) fn priority_class(
+    session: &mut Session<'_>,
+    flags: &PriorityClassFlags,
+) -> Result<(), Failure> {
+    let name = name_arg(&flags.args, "create priorityclass")?;
+    let value = json!({
+        "apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": name},
+        "value": flags.value.unwrap_or(0),
+        "globalDefault": flags.global_default,
+        "description": flags.description.or_empty(),
+        "preemptionPolicy": flags.preemption_policy.get().unwrap_or("PreemptLowerPriority"),
+    });
+    submit(
+        session,
+        &flags.create,
+        Kind::PriorityClass,
+        value,
+        Some("failed to create priorityclass"),
+    )
+}

@@ -1,0 +1,251 @@
+//! `kubectl create role|clusterrole|rolebinding|clusterrolebinding`.
+//!
+//! Source: `kubectl/pkg/cmd/create/create_{role,clusterrole,rolebinding,clusterrolebinding}.go`.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+
+use podlab_model::Kind;
+
+use super::{CreateFlags, name_arg, submit};
+use crate::failure::Failure;
+use crate::flags::{Args, List, Text, flags};
+use crate::resources;
+use crate::session::Session;
+
+const GROUP: &str = "rbac.authorization.k8s.io";
+
+flags! {
+    pub(crate) struct RoleFlags {
+        args: Args,
+        rule: RuleFlags,
+        create: CreateFlags,
+    }
+}
+
+flags! {
+    pub(crate) struct ClusterRoleFlags {
+        args: Args,
+        rule: RuleFlags,
+        non_resource_url: List,
+        aggregation_rule: List,
+        create: CreateFlags,
+    }
+}
+
+flags! {
+    /// What a role allows.
+    struct RuleFlags {
+        verb: List,
+        resource: List,
+        resource_name: List,
+    }
+}
+
+flags! {
+    pub(crate) struct RoleBindingFlags {
+        args: Args,
+        clusterrole: Text,
+        role: Text,
+        subjects: SubjectFlags,
+        create: CreateFlags,
+    }
+}
+
+flags! {
+    pub(crate) struct ClusterRoleBindingFlags {
+        args: Args,
+        clusterrole: Text,
+        subjects: SubjectFlags,
+        create: CreateFlags,
+    }
+}
+
+flags! {
+    /// Whom a binding is for.
+    struct SubjectFlags {
+        user: List,
+        group: List,
+        serviceaccount: List,
+    }
+}
+
+/// `kubectl create role`.
+pub(crate) fn role(session: &mut Session<'_>, flags: &RoleFlags) -> Result<(), Failure> {
+    let name = name_arg(&flags.args, "create role")?;
+    let verbs = verbs(&flags.rule)?;
+    if flags.rule.resource.split().is_empty() {
+        return Err(Failure::client("at least one resource must be specified"));
+    }
+
+    let rules = rules(session, &flags.rule, &verbs)?;
+    let value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "Role", "metadata": {"name": name}, "rules": rules});
+    submit(session, &flags.create, Kind::Role, value, Some("failed to create role"))
+}
+
+/// `kubectl create clusterrole`.
+pub(crate) fn cluster_role(
+    session: &mut Session<'_>,
+    flags: &ClusterRoleFlags,
+) -> Result<(), Failure> {
+    let name = name_arg(&flags.args, "create clusterrole")?;
+    let mut value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "ClusterRole", "metadata": {"name": name}});
+    let urls = flags.non_resource_url.split();
+    let aggregation = flags.aggregation_rule.split();
+
+    if !aggregation.is_empty() {
+        if !flags.rule.verb.split().is_empty()
+            || !urls.is_empty()
+            || !flags.rule.resource.split().is_empty()
+        {
+            let message = "aggregation rule must be specified without nonResourceURLs, resources or resourceNames";
+            return Err(Failure::client(message));
+        }
+        let labels: BTreeMap<&str, &str> =
+            aggregation.iter().filter_map(|pair| pair.split_once('=')).collect();
+        value["rules"] = json!([]);
+        value["aggregationRule"] = json!({"clusterRoleSelectors": [{"matchLabels": labels}]});
+        return submit(
+            session,
+            &flags.create,
+            Kind::ClusterRole,
+            value,
+            Some("failed to create clusterrole"),
+        );
+    }
+
+    let verbs = verbs(&flags.rule)?;
+    if flags.rule.resource.split().is_empty() && urls.is_empty() {
+        return Err(Failure::client("one of resource or nonResourceURL must be specified"));
+    }
+    let mut rules = rules(session, &flags.rule, &verbs)?;
+    if !urls.is_empty() {
+        rules.push(json!({"verbs": verbs, "nonResourceURLs": urls}));
+    }
+
+    value["rules"] = json!(rules);
+    submit(session, &flags.create, Kind::ClusterRole, value, Some("failed to create clusterrole"))
+}
+
+/// The deduplicated `--verb` values; `*` replaces all others.
+fn verbs(flags: &RuleFlags) -> Result<Vec<&str>, Failure> {
+    let mut verbs: Vec<&str> = Vec::new();
+    for verb in flags.verb.split().into_iter().filter(|verb| !verb.is_empty()) {
+        if verb == "*" {
+            return Ok(vec!["*"]);
+        }
+        if !verbs.contains(&verb) {
+            verbs.push(verb);
+        }
+    }
+
+    if verbs.is_empty() {
+        Err(Failure::client("at least one verb must be specified"))
+    } else {
+        Ok(verbs)
+    }
+}
+
+/// One rule for each group of the resources that are named. Source: `generateResourcePolicyRules`.
+fn rules(
+    session: &mut Session<'_>,
+    flags: &RuleFlags,
+    verbs: &[&str],
+) -> Result<Vec<Value>, Failure> {
+    let mut groups: BTreeMap<&'static str, Vec<String>> = BTreeMap::new();
+    for arg in flags.resource.split() {
+        let (resource, subresource) = arg.split_once('/').unwrap_or((arg, ""));
+        if resource == "*" {
+            groups.entry("*").or_default().push(arg.to_owned());
+            continue;
+        }
+
+        let info = resources::resolve_kind(session, resource)?.info();
+        let name = if subresource.is_empty() {
+            info.plural.to_owned()
+        } else {
+            format!("{}/{subresource}", info.plural)
+        };
+        let known = groups.entry(info.group).or_default();
+        if !known.contains(&name) {
+            known.push(name);
+        }
+    }
+
+    let names = flags.resource_name.split();
+    let rule = |(group, resources): (&str, Vec<String>)| {
+        let mut rule = json!({"apiGroups": [group], "resources": resources, "verbs": verbs});
+        if !names.is_empty() {
+            rule["resourceNames"] = json!(names);
+        }
+        rule
+    };
+    Ok(groups.into_iter().map(rule).collect())
+}
+
+/// `kubectl create rolebinding`.
+pub(crate) fn role_binding(
+    session: &mut Session<'_>,
+    flags: &RoleBindingFlags,
+) -> Result<(), Failure> {
+    let name = name_arg(&flags.args, "create rolebinding")?;
+    let role = match (flags.clusterrole.or_empty(), flags.role.or_empty()) {
+        ("", role) if !role.is_empty() => json!({"apiGroup": GROUP, "kind": "Role", "name": role}),
+        (role, "") if !role.is_empty() => {
+            json!({"apiGroup": GROUP, "kind": "ClusterRole", "name": role})
+        }
+        _ => return Err(Failure::client("exactly one of clusterrole or role must be specified")),
+    };
+
+    let value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "RoleBinding", "metadata": {"name": name},
+        "roleRef": role, "subjects": subjects(&flags.subjects)?});
+    submit(session, &flags.create, Kind::RoleBinding, value, Some("failed to create rolebinding"))
+}
+
+/// `kubectl create clusterrolebinding`.
+pub(crate) fn cluster_role_binding(
+    session: &mut Session<'_>,
+    flags: &ClusterRoleBindingFlags,
+) -> Result<(), Failure> {
+    let name = name_arg(&flags.args, "create clusterrolebinding")?;
+    let role = flags.clusterrole.or_empty();
+    if role.is_empty() {
+        return Err(Failure::client("clusterrole must be specified"));
+    }
+
+    let value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "ClusterRoleBinding", "metadata": {"name": name},
+        "roleRef": {"apiGroup": GROUP, "kind": "ClusterRole", "name": role}, "subjects": subjects(&flags.subjects)?});
+    submit(
+        session,
+        &flags.create,
+        Kind::ClusterRoleBinding,
+        value,
+        Some("failed to create clusterrolebinding"),
+    )
+}
+
+fn subjects(flags: &SubjectFlags) -> Result<Vec<Value>, Failure> {
+    let subjects_of = |kind: &'static str, names: &List| -> Vec<Value> {
+        names
+            .split()
+            .into_iter()
+            .map(|name| json!({"apiGroup": GROUP, "kind": kind, "name": name}))
+            .collect()
+    };
+    let mut subjects = subjects_of("User", &flags.user);
+    subjects.extend(subjects_of("Group", &flags.group));
+
+    for arg in flags.serviceaccount.split() {
+        match arg.split_once(':') {
+            Some((namespace, name))
+                if !namespace.is_empty() && !name.is_empty() && !name.contains(':') =>
+            {
+                subjects
+                    .push(json!({"kind": "ServiceAccount", "name": name, "namespace": namespace}));
+            }
+            _ => return Err(Failure::client("serviceaccount must be <namespace>:<name>")),
+        }
+    }
+    Ok(subjects)
+}

@@ -1,0 +1,126 @@
+//! `kubectl create secret generic|tls|docker-registry NAME`.
+
+use std::collections::BTreeMap;
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use serde_json::{Map, json};
+
+use podlab_model::Kind;
+
+use super::data::{self, DataFlags};
+use super::{CreateFlags, WithoutTemplate, name_arg, submit};
+use crate::failure::Failure;
+use crate::file_content;
+use crate::flags::{Args, Ignored, Text, flags};
+use crate::session::Session;
+
+/// The default of `--docker-server`.
+const DOCKER_HUB: &str = "https://index.docker.io/v1/";
+
+flags! {
+    pub(crate) struct GenericFlags {
+        args: Args,
+        data: DataFlags,
+        r#type: Text,
+        _append_hash: Ignored<bool>,
+        create: CreateFlags,
+    }
+}
+
+flags! {
+    pub(crate) struct TlsFlags {
+        args: Args,
+        cert: Text,
+        key: Text,
+        create: WithoutTemplate,
+    }
+}
+
+flags! {
+    pub(crate) struct DockerFlags {
+        args: Args,
+        docker_server: Text,
+        docker_username: Text,
+        docker_password: Text,
+        docker_email: Text,
+        create: WithoutTemplate,
+    }
+}
+
+/// `kubectl create secret generic`.
+pub(crate) fn generic(session: &mut Session<'_>, flags: &GenericFlags) -> Result<(), Failure> {
+    let name = name_arg(&flags.args, "create secret generic")?;
+    let data = data::read(session, &flags.data, "Secret", name)?;
+    submit_secret(session, &flags.create, name, flags.r#type.get(), &data)
+}
+
+/// `kubectl create secret tls`.
+pub(crate) fn tls(session: &mut Session<'_>, flags: &TlsFlags) -> Result<(), Failure> {
+    let name = name_arg(&flags.args, "create secret tls")?;
+    let mut entries = BTreeMap::new();
+    for (flag, key) in [(&flags.cert, "tls.crt"), (&flags.key, "tls.key")] {
+        let Some(path) = flag.get() else {
+            return Err(Failure::client("key and cert must be specified"));
+        };
+        let held = data::read_file(session, path).map_err(|_| {
+            Failure::client(format!(
+                "Cannot read file {path}, open {path}: no such file or directory"
+            ))
+        })?;
+        entries.insert(key.to_owned(), file_content::bytes(&held).into_owned());
+    }
+
+    submit_secret(session, &flags.create, name, Some("kubernetes.io/tls"), &entries)
+}
+
+/// `kubectl create secret docker-registry`.
+pub(crate) fn docker_registry(
+    session: &mut Session<'_>,
+    flags: &DockerFlags,
+) -> Result<(), Failure> {
+    let name = name_arg(&flags.args, "create secret docker-registry")?;
+    let user = flags.docker_username.or_empty();
+    let password = flags.docker_password.or_empty();
+    for (flag, value) in [("docker-username", user), ("docker-password", password)] {
+        if value.is_empty() {
+            let message = format!(
+                "either --from-file or the combination of --docker-username, --docker-password and --docker-server \
+                                is required; --{flag} is missing"
+            );
+            return Err(Failure::client(message));
+        }
+    }
+
+    let mut login = format!("{{\"username\":{},\"password\":{}", json!(user), json!(password));
+    if let Some(email) = flags.docker_email.get() {
+        login.push_str(&format!(",\"email\":{}", json!(email)));
+    }
+    login.push_str(&format!(",\"auth\":\"{}\"}}", STANDARD.encode(format!("{user}:{password}"))));
+
+    let server = flags.docker_server.get().unwrap_or(DOCKER_HUB);
+    // Built by hand to keep the field order of the Go struct.
+    let config = format!("{{\"auths\":{{{}:{login}}}}}", json!(server));
+
+    let entries = BTreeMap::from([(".dockerconfigjson".to_owned(), config.into_bytes())]);
+    submit_secret(session, &flags.create, name, Some("kubernetes.io/dockerconfigjson"), &entries)
+}
+
+fn submit_secret(
+    session: &mut Session<'_>,
+    flags: &CreateFlags,
+    name: &str,
+    type_: Option<&str>,
+    data: &BTreeMap<String, Vec<u8>>,
+) -> Result<(), Failure> {
+    let mut value = json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}});
+    if !data.is_empty() {
+        let encoded: Map<_, _> =
+            data.iter().map(|(key, bytes)| (key.clone(), json!(STANDARD.encode(bytes)))).collect();
+        value["data"] = encoded.into();
+    }
+    if let Some(type_) = type_ {
+        value["type"] = json!(type_);
+    }
+    submit(session, flags, Kind::Secret, value, Some("failed to create secret"))
+}

@@ -1,0 +1,116 @@
+//! `kubectl create service clusterip|nodeport|loadbalancer|externalname NAME`.
+
+use serde_json::{Value, json};
+
+use podlab_model::{Kind, names};
+
+use super::{WithoutTemplate, name_arg, submit};
+use crate::failure::Failure;
+use crate::flags::{Args, List, Text, flags};
+use crate::session::Session;
+
+flags! {
+    /// The flags of all `create service` subcommands.
+    pub(crate) struct ServiceFlags {
+        args: Args,
+        tcp: List,
+        clusterip: Text,
+        node_port: Option<i64>,
+        external_name: Text,
+        create: WithoutTemplate,
+    }
+}
+
+/// `kubectl create service clusterip`.
+pub(crate) fn cluster_ip(session: &mut Session<'_>, flags: &ServiceFlags) -> Result<(), Failure> {
+    submit_service(session, flags, "clusterip", "ClusterIP")
+}
+
+/// `kubectl create service nodeport`.
+pub(crate) fn node_port(session: &mut Session<'_>, flags: &ServiceFlags) -> Result<(), Failure> {
+    submit_service(session, flags, "nodeport", "NodePort")
+}
+
+/// `kubectl create service loadbalancer`.
+pub(crate) fn load_balancer(
+    session: &mut Session<'_>,
+    flags: &ServiceFlags,
+) -> Result<(), Failure> {
+    submit_service(session, flags, "loadbalancer", "LoadBalancer")
+}
+
+/// `kubectl create service externalname`.
+pub(crate) fn external_name(
+    session: &mut Session<'_>,
+    flags: &ServiceFlags,
+) -> Result<(), Failure> {
+    submit_service(session, flags, "externalname", "ExternalName")
+}
+
+fn submit_service(
+    session: &mut Session<'_>,
+    flags: &ServiceFlags,
+    subcommand: &str,
+    type_: &str,
+) -> Result<(), Failure> {
+    let name = name_arg(&flags.args, &format!("create service {subcommand}"))?;
+    let ports = flags.tcp.split();
+    let cluster_ip = flags.clusterip.or_empty();
+    let external = flags.external_name.or_empty();
+    // A headless Service and an ExternalName need no ports.
+    if ports.is_empty() && cluster_ip != "None" && type_ != "ExternalName" {
+        return Err(Failure::client("at least one tcp port specifier must be provided"));
+    }
+    if type_ == "ExternalName" && !names::dns1123_subdomain(external).is_empty() {
+        return Err(Failure::client(format!("invalid service external name {external}")));
+    }
+
+    let node_port = flags.node_port.filter(|&port| port != 0);
+    let ports =
+        ports.into_iter().map(|spec| port(spec, node_port)).collect::<Result<Vec<_>, _>>()?;
+
+    let labels = json!({"app": name});
+    let mut spec = json!({"type": type_, "selector": labels});
+    if !ports.is_empty() {
+        spec["ports"] = Value::Array(ports);
+    }
+    for (field, text) in [("clusterIP", cluster_ip), ("externalName", external)] {
+        if !text.is_empty() {
+            spec[field] = json!(text);
+        }
+    }
+
+    let value = json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": name, "labels": labels}, "spec": spec});
+    submit(
+        session,
+        &flags.create,
+        Kind::Service,
+        value,
+        Some(&format!("failed to create {type_} service")),
+    )
+}
+
+/// `80:8080` as a port of a Service.
+fn port(spec: &str, node_port: Option<i64>) -> Result<Value, Failure> {
+    let (port, target) = spec.split_once(':').unwrap_or((spec, spec));
+    let invalid = |port: &str, why: &str| {
+        Failure::client(format!("strconv.ParseInt: parsing {port:?}: {why}"))
+    };
+    let number: i64 = port.parse().map_err(|_| invalid(port, "invalid syntax"))?;
+    let errors = names::port_number(number);
+    if !errors.is_empty() {
+        return Err(Failure::client(errors.join(",")));
+    }
+
+    let target = match target.parse::<i64>() {
+        Ok(number) => json!(number),
+        Err(_) => json!(target),
+    };
+
+    let name = spec.replace(':', "-");
+    let mut value = json!({"name": name, "port": number, "protocol": "TCP", "targetPort": target});
+    if let Some(node_port) = node_port {
+        value["nodePort"] = json!(node_port);
+    }
+    Ok(value)
+}

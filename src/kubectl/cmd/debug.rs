@@ -1,0 +1,409 @@
+//! `kubectl debug`: adds a debug container to a Pod, to a copy of the Pod, or to a new Pod on a
+//! node.
+//!
+//! Source: `kubectl/pkg/cmd/debug/{debug,profiles}.go`, the profiles `general`, `netadmin` and
+//! `sysadmin`. **Not modelled.** Other profiles and `--custom`.
+
+use serde_json::{Value, json};
+
+use podlab_apiserver::{Body, LogOptions, PatchType, Subresource, Verb};
+use podlab_engine::SimTime;
+use podlab_model::core::ContainerStatus;
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
+
+use super::attach::{self, TerminalFlags};
+use super::{exec, target_pods};
+use crate::failure::Failure;
+use crate::flags::{Args, Ignored, List, Text, flags};
+use crate::journal::Arrival;
+use crate::session::Session;
+
+/// The letters of generated names. Source: `apimachinery/pkg/util/rand/rand.go`.
+const NAME_ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
+
+flags! {
+    pub(crate) struct DebugFlags {
+        args: Args,
+        container: Text as 'c',
+        image: Text,
+        image_pull_policy: Text,
+        target: Text,
+        copy_to: Text,
+        replace: bool,
+        same_node: bool,
+        share_processes: Option<bool>,
+        set_image: List,
+        env: List,
+        arguments_only: bool,
+        attach: Option<bool>,
+        terminal: TerminalFlags,
+        profile: Text,
+        keep_labels: bool,
+        keep_annotations: bool,
+        keep_liveness: bool,
+        keep_readiness: bool,
+        keep_startup: bool,
+        _keep_init_containers: Ignored<bool>,
+    }
+}
+
+pub(crate) fn run(session: &mut Session<'_>, flags: &DebugFlags) -> Result<(), Failure> {
+    let (targets, command) = flags.args.split_at_dash();
+    validate(flags, targets)?;
+
+    let key = target_pods::parse_key(session, &targets[0])?;
+    let object = session.get(&key)?;
+
+    let debugger = Debugger { flags, command, suffix: name_suffix(session.now()) };
+    let (pod, name) = match &object {
+        Object::Node(node) => debugger.create_node_pod(session, node.metadata.name())?,
+        Object::Pod(pod) if !flags.copy_to.or_empty().is_empty() => {
+            debugger.create_pod_copy(session, pod)?
+        }
+        Object::Pod(pod) => debugger.add_ephemeral_container(session, pod)?,
+        other => {
+            let message = format!("\"{}\" not supported by debug", other.kind().name());
+            return Err(Failure::client(message));
+        }
+    };
+
+    // `-i` implies `--attach`, unless that is given.
+    let attaches = flags.attach.unwrap_or(flags.terminal.stdin);
+    if attaches && !name.is_empty() {
+        attach_when_ready(session, &flags.terminal, &pod, &name)
+    } else {
+        Ok(())
+    }
+}
+
+fn validate(flags: &DebugFlags, targets: &[String]) -> Result<(), Failure> {
+    let reject = |message: &str| Err(Failure::client(message));
+    let copies = !flags.copy_to.or_empty().is_empty();
+
+    if targets.len() != 1 {
+        return reject("NAME or filename is required for debug");
+    }
+    if flags.image.or_empty().is_empty() && !(copies && flags.set_image.is_given()) {
+        return reject("you must specify --image or --set-image");
+    }
+    if flags.target.is_given() && copies {
+        return reject("--target is incompatible with --copy-to. Use --share-processes instead.");
+    }
+    let for_copies = [
+        ("replace", flags.replace),
+        ("same-node", flags.same_node),
+        ("share-processes", flags.share_processes.is_some()),
+        ("set-image", flags.set_image.is_given()),
+    ];
+    for (name, is_given) in for_copies {
+        if is_given && !copies {
+            return Err(Failure::client(format!("--{name} may only be used with --copy-to.")));
+        }
+    }
+    if flags.terminal.tty && !flags.terminal.stdin {
+        return reject("-i/--stdin is required for containers with -t/--tty=true");
+    }
+
+    match flags.profile.or_empty() {
+        "" | "general" | "netadmin" | "sysadmin" => Ok(()),
+        other => Err(Failure::not_modelled(&format!("the profile {other} of kubectl debug"))),
+    }
+}
+
+/// Five pseudo-random characters derived from the time.
+fn name_suffix(now: SimTime) -> String {
+    let mut number = now.as_micros().wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 16;
+    let mut letter = || {
+        let index = number % NAME_ALPHABET.len() as u64;
+        number /= NAME_ALPHABET.len() as u64;
+        char::from(NAME_ALPHABET[index as usize])
+    };
+    (0..5).map(|_| letter()).collect()
+}
+
+/// Builds the debug container.
+struct Debugger<'a> {
+    flags: &'a DebugFlags,
+    command: &'a [String],
+    suffix: String,
+}
+
+impl Debugger<'_> {
+    fn name(&self, session: &mut Session<'_>) -> String {
+        let given = self.flags.container.or_empty();
+        if !given.is_empty() {
+            return given.to_owned();
+        }
+        let name = format!("debugger-{}", self.suffix);
+        if !self.flags.terminal.quiet {
+            session.line(&format!("Defaulting debug container name to {name}."));
+        }
+        name
+    }
+
+    fn container(&self, name: &str) -> Result<Value, Failure> {
+        let mut container = json!({
+            "name": name, "image": self.flags.image.or_empty(), "terminationMessagePolicy": "File",
+            "resources": {},
+        });
+        let terminal = &self.flags.terminal;
+        for (field, is_set) in [("stdin", terminal.stdin), ("tty", terminal.tty)] {
+            if is_set {
+                container[field] = true.into();
+            }
+        }
+        if let Some(policy) = self.flags.image_pull_policy.non_empty() {
+            container["imagePullPolicy"] = policy.into();
+        }
+        if !self.command.is_empty() {
+            container[if self.flags.arguments_only { "args" } else { "command" }] =
+                json!(self.command);
+        }
+
+        let mut variables = Vec::new();
+        for pair in self.flags.env.all().iter().flat_map(|pairs| pairs.split(',')) {
+            let invalid = || Failure::client(format!("{pair} must be formatted as key=value"));
+            let (key, value) = pair.split_once('=').ok_or_else(invalid)?;
+            variables.push(json!({"name": key, "value": value}));
+        }
+        if !variables.is_empty() {
+            container["env"] = variables.into();
+        }
+        Ok(container)
+    }
+
+    /// The security context of the selected profile.
+    fn security_context(&self) -> Value {
+        match self.flags.profile.or_empty() {
+            "netadmin" => json!({"capabilities": {"add": ["NET_ADMIN", "NET_RAW"]}}),
+            "sysadmin" => json!({"privileged": true}),
+            _ => json!({"capabilities": {"add": ["SYS_PTRACE"]}}),
+        }
+    }
+
+    fn add_ephemeral_container(
+        &self,
+        session: &mut Session<'_>,
+        pod: &Pod,
+    ) -> Result<(ObjectKey, String), Failure> {
+        let target = self.flags.target.or_empty();
+        if !target.is_empty() && !self.flags.terminal.quiet {
+            session.line(&format!(
+                "Targeting container {target:?}. If you don't see processes from this container it may be because the container \
+                 runtime doesn't support this feature."
+            ));
+        }
+
+        let name = self.name(session);
+        let mut container = self.container(&name)?;
+        container["securityContext"] = self.security_context();
+        if !target.is_empty() {
+            container["targetContainerName"] = target.into();
+        }
+
+        let patch = json!({"spec": {"ephemeralContainers": [container]}});
+        let request = session
+            .request(Verb::Patch, Kind::Pod, pod.metadata.namespace())
+            .named(pod.metadata.name());
+        let request = request
+            .part(Subresource::EphemeralContainers)
+            .body(Body::Patch(PatchType::Strategic, patch));
+        session.call(request)?;
+        Ok((key_of(pod), name))
+    }
+
+    /// A copy of the Pod with one container more, or with other images.
+    fn create_pod_copy(
+        &self,
+        session: &mut Session<'_>,
+        pod: &Pod,
+    ) -> Result<(ObjectKey, String), Failure> {
+        let old = Object::from(pod.clone()).to_value();
+        let copy = self.flags.copy_to.or_empty();
+        let mut spec = old["spec"].clone();
+        if let Some(fields) = spec.as_object_mut() {
+            fields.remove("ephemeralContainers");
+            if !self.flags.same_node {
+                fields.remove("nodeName");
+            }
+        }
+
+        self.set_images(&mut spec)?;
+        let adds = !self.flags.image.or_empty().is_empty();
+        // A container of that name is changed, otherwise one is added.
+        let known = |name: &str| pod.spec.containers.iter().position(|one| one.name == name);
+        let mut name = self.flags.container.or_empty().to_owned();
+        if adds {
+            match known(&name) {
+                Some(index) => {
+                    let wanted = self.container(&name)?;
+                    for (field, value) in wanted.as_object().into_iter().flatten() {
+                        spec["containers"][index][field] = value.clone();
+                    }
+                }
+                None => {
+                    name = self.name(session);
+                    let mut container = self.container(&name)?;
+                    container["securityContext"] = self.security_context();
+                    spec["containers"]
+                        .as_array_mut()
+                        .into_iter()
+                        .for_each(|all| all.push(container.clone()));
+                }
+            }
+            self.remove_probes(&mut spec);
+        }
+        if adds && self.flags.share_processes.unwrap_or(true) {
+            spec["shareProcessNamespace"] = true.into();
+        }
+
+        let mut meta = json!({"name": copy, "namespace": pod.metadata.namespace()});
+        for (field, is_kept) in
+            [("labels", self.flags.keep_labels), ("annotations", self.flags.keep_annotations)]
+        {
+            if (!adds || is_kept) && !old["metadata"][field].is_null() {
+                meta[field] = old["metadata"][field].clone();
+            }
+        }
+        let manifest = json!({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec});
+        let created = create_pod(session, pod.metadata.namespace(), manifest)?;
+
+        // The original goes only once its copy exists.
+        if self.flags.replace {
+            let options = podlab_apiserver::DeleteOptions {
+                grace_period_seconds: Some(0),
+                ..Default::default()
+            };
+            let request = session.request(Verb::Delete, Kind::Pod, pod.metadata.namespace());
+            session.call(request.named(pod.metadata.name()).body(Body::Delete(options)))?;
+        }
+        Ok((created, name))
+    }
+
+    /// `--set-image=app=image`, or `*=image` for all.
+    fn set_images(&self, spec: &mut Value) -> Result<(), Failure> {
+        for pair in self.flags.set_image.all().iter().flat_map(|pairs| pairs.split(',')) {
+            let invalid = || Failure::client(format!("{pair} must be formatted as key=value"));
+            let (name, image) = pair.split_once('=').ok_or_else(invalid)?;
+            for container in spec["containers"].as_array_mut().into_iter().flatten() {
+                if name == "*" || container["name"] == name {
+                    container["image"] = image.into();
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Without probes, nothing restarts the container that is being debugged.
+    fn remove_probes(&self, spec: &mut Value) {
+        for container in
+            spec["containers"].as_array_mut().into_iter().flatten().filter_map(Value::as_object_mut)
+        {
+            for (probe, is_kept) in [
+                ("livenessProbe", self.flags.keep_liveness),
+                ("readinessProbe", self.flags.keep_readiness),
+                ("startupProbe", self.flags.keep_startup),
+            ] {
+                if !is_kept {
+                    container.remove(probe);
+                }
+            }
+        }
+    }
+
+    /// A Pod in the namespaces of a node, with the node's files below `/host`.
+    fn create_node_pod(
+        &self,
+        session: &mut Session<'_>,
+        node: &str,
+    ) -> Result<(ObjectKey, String), Failure> {
+        let given = self.flags.container.or_empty();
+        let name = if given.is_empty() { "debugger" } else { given };
+        let pod = format!("node-debugger-{node}-{}", self.suffix);
+        if !self.flags.terminal.quiet {
+            session.line(&format!(
+                "Creating debugging pod {pod} with container {name} on node {node}."
+            ));
+        }
+
+        let mut container = self.container(name)?;
+        container["volumeMounts"] = json!([{"name": "host-root", "mountPath": "/host"}]);
+        if matches!(self.flags.profile.or_empty(), "netadmin" | "sysadmin") {
+            container["securityContext"] = self.security_context();
+        }
+
+        let namespace = session.namespace();
+        let manifest = json!({
+            "apiVersion": "v1", "kind": "Pod",
+            "metadata": {"name": pod, "namespace": &*namespace, "labels": {"app.kubernetes.io/managed-by": "kubectl-debug"}},
+            "spec": {
+                "containers": [container], "nodeName": node, "restartPolicy": "Never", "tolerations": [{"operator": "Exists"}],
+                "hostIPC": true, "hostNetwork": true, "hostPID": true,
+                "volumes": [{"name": "host-root", "hostPath": {"path": "/"}}],
+            },
+        });
+        Ok((create_pod(session, &namespace, manifest)?, name.to_owned()))
+    }
+}
+
+fn key_of(pod: &Pod) -> ObjectKey {
+    ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name())
+}
+
+pub(super) fn create_pod(
+    session: &mut Session<'_>,
+    namespace: &str,
+    manifest: Value,
+) -> Result<ObjectKey, Failure> {
+    let request =
+        session.request(Verb::Create, Kind::Pod, namespace).body(Body::Manifest(manifest));
+    let response = session.call(request)?;
+    let object =
+        response.object().ok_or_else(|| Failure::client("the server answered with no Pod"))?;
+    Ok(object.key())
+}
+
+/// Waits until the container runs and attaches to it; prints its log instead if it has already
+/// terminated.
+pub(super) fn attach_when_ready(
+    session: &mut Session<'_>,
+    flags: &TerminalFlags,
+    pod: &ObjectKey,
+    name: &str,
+) -> Result<(), Failure> {
+    let fields = format!("metadata.name={}", pod.name);
+    let watch = session.watch(Kind::Pod, &pod.namespace, ["", &fields], None)?;
+    loop {
+        let (_, arrival) = session.next(&[watch])?;
+        let events = match &*arrival {
+            Arrival::Events(events) => events.clone(),
+            Arrival::Closed(_) => return Err(Failure::client("the watch of the Pod has ended")),
+            _ => continue,
+        };
+
+        for event in events {
+            let Some(pod) = event.object.get::<Pod>() else { continue };
+            match container_status(pod, name).and_then(|status| status.state.as_ref()) {
+                Some(state) if state.terminated.is_some() => {
+                    return print_log(session, &event.object.key(), name);
+                }
+                Some(state) if state.running.is_some() => {
+                    return attach::to_container(session, flags, pod, name);
+                }
+                _ => {}
+            }
+        }
+    }
+}
+
+fn container_status<'p>(pod: &'p Pod, name: &str) -> Option<&'p ContainerStatus> {
+    let lists = [&pod.status.container_statuses, &pod.status.ephemeral_container_statuses];
+    lists.into_iter().flatten().flatten().find(|status| status.name == name)
+}
+
+fn print_log(session: &mut Session<'_>, pod: &ObjectKey, name: &str) -> Result<(), Failure> {
+    let options = LogOptions { container: Some(name.into()), ..LogOptions::default() };
+    let request = session.request(Verb::Get, Kind::Pod, &pod.namespace).named(pod.name.clone());
+    let handle = session.send(request.part(Subresource::Log).body(Body::Log(options)));
+    exec::stream_output(session, handle)
+}

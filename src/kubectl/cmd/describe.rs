@@ -1,0 +1,133 @@
+//! `kubectl describe`: everything about an object, its events included.
+//!
+//! Source: `kubectl/pkg/cmd/describe/describe.go`.
+
+use podlab_apiserver::Reason;
+use podlab_model::{Kind, Object, ObjectKey};
+use podlab_printers::describe::related_queries;
+use podlab_printers::{Related, describe};
+
+use crate::failure::Failure;
+use crate::flags::{Args, Ignored, Text, flags};
+use crate::manifests::FileFlags;
+use crate::resources::{FetchedObject, Query, Selection};
+use crate::session::Session;
+
+flags! {
+    pub(crate) struct DescribeFlags {
+        args: Args,
+        all_namespaces: bool as 'A',
+        selector: Text as 'l',
+        show_events: Option<bool>,
+        _chunk_size: Ignored<Option<i64>>,
+        files: FileFlags,
+    }
+}
+
+impl DescribeFlags {
+    fn query(&self) -> Query<'_> {
+        Query {
+            all_namespaces: self.all_namespaces,
+            selector: self.selector.get(),
+            ..Query::files(&self.files)
+        }
+    }
+}
+
+pub(crate) fn run(session: &mut Session<'_>, flags: &DescribeFlags) -> Result<(), Failure> {
+    if flags.args.is_empty() && !flags.files.are_given() {
+        session.err(
+            "You must specify the type of resource to describe. Use \"kubectl api-resources\" for a complete list of supported \
+             resources.\n\n",
+        );
+        return Err(Failure::usage("describe", "Required resource not specified."));
+    }
+
+    let selection = flags.query().select(session, &flags.args, true)?;
+    let single = match &selection {
+        Selection::Named(keys, true) => keys.first().cloned(),
+        _ => None,
+    };
+    let mut found = flags.query().fetch(session, selection)?;
+
+    // A name that is not found is tried as a prefix.
+    let mut by_prefix = false;
+    if let Some(key) =
+        single.filter(|_| found.failures.iter().any(|failure| failure.is(Reason::NotFound)))
+    {
+        let named = find_by_prefix(session, &key)?;
+        if !named.is_empty() {
+            found.failures.clear();
+            found.items = named;
+            by_prefix = true;
+        }
+    }
+
+    // By default, events are shown only for a single object that was not matched by prefix.
+    let is_one = found.items.len() == 1 && !by_prefix;
+    let with_events = flags.show_events.unwrap_or(is_one);
+    for (index, item) in found.items.iter().enumerate() {
+        let text = description(session, &item.object, with_events)?;
+        session.out(&match (by_prefix, index) {
+            (true, _) => format!("{text}\n"),
+            (false, 0) => text,
+            (false, _) => format!("\n\n{text}"),
+        });
+    }
+
+    if found.items.is_empty() && found.failures.is_empty() {
+        let namespace = session.namespace();
+        let all_namespaces =
+            flags.all_namespaces || found.kinds.iter().any(|kind| !kind.is_namespaced());
+        session.err(&if all_namespaces {
+            "No resources found\n".to_owned()
+        } else {
+            format!("No resources found in {namespace} namespace.\n")
+        });
+    }
+    Failure::aggregate(found.failures)
+}
+
+/// The objects whose names begin with the name that was not found.
+fn find_by_prefix(
+    session: &mut Session<'_>,
+    key: &ObjectKey,
+) -> Result<Vec<FetchedObject>, Failure> {
+    let list = session.list(key.kind, &key.namespace, "", "")?;
+    let named = list.items.into_iter().filter(|object| object.name().starts_with(&*key.name));
+    Ok(named.map(|object| FetchedObject { object, source: String::new() }).collect())
+}
+
+/// Fetches the related objects and describes `object`. As in kubectl, related objects that cannot
+/// be read are omitted.
+pub fn description(
+    session: &mut Session<'_>,
+    object: &Object,
+    with_events: bool,
+) -> Result<String, Failure> {
+    let mut objects = Vec::new();
+    for need in
+        related_queries(object).into_iter().filter(|need| with_events || need.kind != Kind::Event)
+    {
+        if need.name.is_empty() {
+            match session.list(
+                need.kind,
+                &need.namespace,
+                &need.label_selector,
+                &need.field_selector,
+            ) {
+                Ok(list) => objects.extend(list.items),
+                Err(Failure::Suspended) => return Err(Failure::Suspended),
+                Err(_) => {}
+            }
+        } else {
+            match session.get(&ObjectKey::new(need.kind, need.namespace, need.name)) {
+                Ok(object) => objects.push(object),
+                Err(Failure::Suspended) => return Err(Failure::Suspended),
+                Err(_) => {}
+            }
+        }
+    }
+
+    Ok(describe(object, &Related { now: session.now(), objects: &objects, with_events }))
+}

@@ -1,0 +1,399 @@
+//! `kubectl drain`: cordons a node, then evicts its Pods concurrently.
+//!
+//! Source: `kubectl/pkg/drain/`, `kubectl/pkg/cmd/drain/drain.go`.
+
+use std::collections::BTreeMap;
+
+use podlab_apiserver::{Body, DeleteOptions, Reason, Subresource, Verb};
+use podlab_engine::SimDuration;
+use podlab_model::{Meta, Object, ObjectKey, Pod};
+
+use super::cordon;
+use crate::failure::Failure;
+use crate::flags::{Args, Ignored, Text, flags};
+use crate::journal::{Arrival, Handle};
+use crate::output::{DryRun, DryRunFlag};
+use crate::session::Session;
+
+/// The delay before a rejected eviction is retried (`EvictErrorRetryDelay`).
+const RETRY_DELAY: SimDuration = SimDuration::from_secs(5);
+/// How often kubectl checks whether a Pod is gone.
+const POLL_INTERVAL: SimDuration = SimDuration::from_secs(1);
+/// Marks the mirror Pod of a static Pod.
+const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
+
+const STORAGE_FATAL: &str = "Pods with local storage (use --delete-emptydir-data to override)";
+const STORAGE_WARNING: &str = "deleting Pods with local storage";
+const UNMANAGED_FATAL: &str = "Pods that declare no controller (use --force to override)";
+const UNMANAGED_WARNING: &str = "deleting Pods that declare no controller";
+const DAEMON_FATAL: &str = "DaemonSet-managed Pods (use --ignore-daemonsets to ignore)";
+const DAEMON_WARNING: &str = "ignoring DaemonSet-managed Pods";
+
+flags! {
+    pub(crate) struct DrainFlags {
+        args: Args,
+        selector: Text as 'l',
+        force: bool,
+        ignore_daemonsets: bool,
+        delete_emptydir_data: bool,
+        disable_eviction: bool,
+        grace_period: Option<i64>,
+        timeout: Option<SimDuration>,
+        pod_selector: Text,
+        skip_wait_for_delete_timeout: Option<i64>,
+        _chunk_size: Ignored<Option<i64>>,
+        dry_run: DryRunFlag,
+    }
+}
+
+pub(crate) fn run(session: &mut Session<'_>, flags: &DrainFlags) -> Result<(), Failure> {
+    let nodes = cordon::fetch_nodes(session, &flags.args, flags.selector.get(), "drain")?;
+    let dry_run = flags.dry_run.parse()?;
+
+    // All nodes are cordoned first, so that no Pod moves to one that is drained next.
+    cordon::set_unschedulable(session, dry_run, &nodes, true)?;
+    let failures = session.try_each(&nodes, |session, node| {
+        let name = node.name();
+        let failure = drain_node(session, flags, name, dry_run).err();
+        match &failure {
+            None => session.line(&format!("node/{name} drained{}", dry_run.suffix())),
+            Some(Failure::Suspended) => return Err(Failure::Suspended),
+            Some(failure) => {
+                let message = aggregate_message(failure);
+                session.err_line(&format!(
+                    "error: unable to drain node {name:?} due to error: {message}, continuing command..."
+                ));
+            }
+        }
+        Ok(failure)
+    })?;
+
+    let failed = nodes
+        .iter()
+        .zip(failures.iter())
+        .filter_map(|(node, failure)| Some((node.name(), failure.clone()?)));
+    let (remaining, fatal): (Vec<_>, Vec<_>) = failed.unzip();
+    if !remaining.is_empty() {
+        session.err_line("There are pending nodes to be drained:");
+        remaining.iter().for_each(|name| session.err_line(&format!(" {name}")));
+    }
+
+    if fatal.is_empty() {
+        return Ok(());
+    }
+    // Nested lists of errors are printed one to a line, without `error: `.
+    let flat = fatal.into_iter().flat_map(|failure| match failure {
+        Failure::Aggregate(failures) => failures,
+        other => vec![other],
+    });
+    let lines: Vec<String> = flat.map(|failure| failure.message()).collect();
+    Err(Failure::Plain(lines.join("\n")))
+}
+
+/// One error as it is, several in brackets.
+fn aggregate_message(failure: &Failure) -> String {
+    match failure {
+        Failure::Aggregate(failures) => {
+            format!("[{}]", failures.iter().map(Failure::message).collect::<Vec<_>>().join(", "))
+        }
+        other => other.message(),
+    }
+}
+
+/// Evicts the node's Pods and waits until they are gone.
+fn drain_node(
+    session: &mut Session<'_>,
+    flags: &DrainFlags,
+    node: &str,
+    dry_run: DryRun,
+) -> Result<(), Failure> {
+    let pods = pods_to_evict(session, flags, node, true)?;
+    if dry_run != DryRun::None {
+        for pod in &pods {
+            let namespace = pod.metadata.namespace();
+            let name = pod.metadata.name();
+            session.line(&format!("evicting pod {namespace}/{name}{}", dry_run.suffix()));
+        }
+        return Ok(());
+    }
+
+    let Err(failure) = evict_all(session, flags, &pods) else { return Ok(()) };
+    if matches!(failure, Failure::Suspended) {
+        return Err(failure);
+    }
+
+    let pending = pods_to_evict(session, flags, node, false)?;
+    if !pending.is_empty() {
+        let message = aggregate_message(&failure);
+        session.err_line(&format!(
+            "There are pending pods in node {node:?} when an error occurred: {message}"
+        ));
+        pending.iter().for_each(|pod| session.err_line(&format!("pod/{}", pod.metadata.name())));
+    }
+    Err(failure)
+}
+
+/// The verdict of the drain filters on a Pod.
+enum DrainAction {
+    Evict,
+    EvictWithWarning(&'static str),
+    SkipWithWarning(&'static str),
+    Skip,
+    Error(&'static str),
+}
+
+fn pods_to_evict(
+    session: &mut Session<'_>,
+    flags: &DrainFlags,
+    node: &str,
+    print_warnings: bool,
+) -> Result<Vec<Pod>, Failure> {
+    let fields = format!("spec.nodeName={node}");
+    let labels = flags.pod_selector.or_empty().to_owned();
+    let list = session.list(podlab_model::Kind::Pod, "", &labels, &fields)?;
+
+    let mut to_evict = Vec::new();
+    let mut warned = BTreeMap::new();
+    let mut refused = BTreeMap::new();
+    for pod in list.items.iter().filter_map(Object::get::<Pod>) {
+        let key = format!("{}/{}", pod.metadata.namespace(), pod.metadata.name());
+        let (notice, should_evict) = match drain_action(pod, flags) {
+            DrainAction::Evict => (None, true),
+            DrainAction::EvictWithWarning(why) => (Some((&mut warned, why)), true),
+            DrainAction::SkipWithWarning(why) => (Some((&mut warned, why)), false),
+            DrainAction::Skip => (None, false),
+            DrainAction::Error(why) => (Some((&mut refused, why)), false),
+        };
+        if let Some((list, why)) = notice {
+            list.entry(why).or_insert_with(Vec::new).push(key);
+        }
+        if should_evict {
+            to_evict.push((**pod).clone());
+        }
+    }
+
+    let format_groups = |list: &BTreeMap<&str, Vec<String>>| {
+        // In the order of the filters.
+        let known = [
+            STORAGE_FATAL,
+            UNMANAGED_FATAL,
+            DAEMON_FATAL,
+            STORAGE_WARNING,
+            UNMANAGED_WARNING,
+            DAEMON_WARNING,
+        ];
+        let message = known
+            .iter()
+            .filter_map(|why| list.get(why).map(|pods| format!("{why}: {}", pods.join(", "))));
+        message.collect::<Vec<String>>()
+    };
+
+    Failure::aggregate(
+        format_groups(&refused)
+            .into_iter()
+            .map(|message| Failure::client(format!("cannot delete {message}")))
+            .collect(),
+    )?;
+
+    let warnings = format_groups(&warned);
+    if !warnings.is_empty() && print_warnings {
+        session.warn(&warnings.join("; "));
+    }
+    Ok(to_evict)
+}
+
+fn drain_action(pod: &Pod, flags: &DrainFlags) -> DrainAction {
+    // The API server cannot delete a static Pod; the kubelet would only mirror it again.
+    if pod.metadata.annotation(MIRROR_ANNOTATION).is_some() {
+        return DrainAction::Skip;
+    }
+    if let (Some(limit), true) = (flags.skip_wait_for_delete_timeout, pod.metadata.is_terminating())
+        && limit > 0
+    {
+        return DrainAction::Skip;
+    }
+    // A finished Pod has nothing left to lose, so no further filter applies.
+    if pod.is_terminal() {
+        return DrainAction::Evict;
+    }
+    let controller = pod.metadata.controller();
+    if controller.is_some_and(|owner| owner.kind == "DaemonSet") {
+        return if flags.ignore_daemonsets {
+            DrainAction::SkipWithWarning(DAEMON_WARNING)
+        } else {
+            DrainAction::Error(DAEMON_FATAL)
+        };
+    }
+
+    let has_storage = pod.spec.volumes.iter().flatten().any(|volume| volume.empty_dir.is_some());
+    if has_storage && !flags.delete_emptydir_data {
+        return DrainAction::Error(STORAGE_FATAL);
+    }
+    match (controller.is_some(), flags.force) {
+        (true, _) if has_storage => DrainAction::EvictWithWarning(STORAGE_WARNING),
+        (true, _) => DrainAction::Evict,
+        (false, true) => DrainAction::EvictWithWarning(UNMANAGED_WARNING),
+        (false, false) => DrainAction::Error(UNMANAGED_FATAL),
+    }
+}
+
+/// The progress of one eviction.
+enum Stage {
+    Evicting,
+    AwaitingRetry,
+    Polling,
+    AwaitingPoll,
+}
+
+/// An eviction in progress; `handle` is the request or timer that it waits for.
+struct Eviction {
+    key: ObjectKey,
+    uid: String,
+    stage: Stage,
+    handle: Handle,
+}
+
+fn evict_all(session: &mut Session<'_>, flags: &DrainFlags, pods: &[Pod]) -> Result<(), Failure> {
+    if pods.is_empty() {
+        return Ok(());
+    }
+
+    let timeout = flags.timeout.filter(|duration| *duration != SimDuration::ZERO);
+    let deadline = session.deadline(timeout);
+    let mut is_timed_out = false;
+
+    let mut evictions = Vec::new();
+    for pod in pods {
+        let key =
+            ObjectKey::new(podlab_model::Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
+        let handle = evict(session, flags, &key);
+        evictions.push(Eviction {
+            key,
+            uid: pod.metadata.uid().to_owned(),
+            stage: Stage::Evicting,
+            handle,
+        });
+    }
+
+    let mut failures = Vec::new();
+    while !evictions.is_empty() {
+        let handles: Vec<Handle> = evictions
+            .iter()
+            .map(|eviction| eviction.handle)
+            .chain(deadline.filter(|_| !is_timed_out))
+            .collect();
+
+        let (handle, arrival) = session.next(&handles)?;
+        // The deadline ends the waits for deletion at once. An eviction that is still being refused
+        // fails at its next retry.
+        if Some(handle) == deadline {
+            is_timed_out = true;
+            let waits = |eviction: &Eviction| {
+                matches!(eviction.stage, Stage::Polling | Stage::AwaitingPoll)
+            };
+            for eviction in evictions.extract_if(.., |eviction| waits(eviction)) {
+                let name = &eviction.key.name;
+                let namespace = &eviction.key.namespace;
+                failures.push(Failure::client(format!(
+                    "error when waiting for pod {name:?} in namespace {namespace:?} to terminate: context deadline exceeded"
+                )));
+            }
+            continue;
+        }
+
+        let Some(index) = evictions.iter().position(|eviction| eviction.handle == handle) else {
+            continue;
+        };
+        let expired_timeout = if is_timed_out { timeout } else { None };
+        match advance(session, flags, &mut evictions[index], &arrival, expired_timeout) {
+            Ok(true) => {
+                evictions.remove(index);
+            }
+            Ok(false) => {}
+            Err(failure) => {
+                failures.push(failure);
+                evictions.remove(index);
+            }
+        }
+    }
+    Failure::aggregate(failures)
+}
+
+/// Prints `evicting pod` and sends the eviction.
+fn evict(session: &mut Session<'_>, flags: &DrainFlags, key: &ObjectKey) -> Handle {
+    session.line(&format!("evicting pod {}/{}", key.namespace, key.name));
+    let grace_period_seconds = flags.grace_period.filter(|&grace| grace >= 0);
+    let options = DeleteOptions { grace_period_seconds, ..DeleteOptions::default() };
+    let is_delete = flags.disable_eviction;
+    let verb = if is_delete { Verb::Delete } else { Verb::Create };
+
+    let mut request = session.request(verb, key.kind, &key.namespace).named(key.name.clone());
+    if !is_delete {
+        request = request.part(Subresource::Eviction);
+    }
+    session.send(request.body(Body::Delete(options)))
+}
+
+/// Handles a reply for one eviction. Returns whether the Pod is gone.
+fn advance(
+    session: &mut Session<'_>,
+    flags: &DrainFlags,
+    eviction: &mut Eviction,
+    arrival: &Arrival,
+    expired_timeout: Option<SimDuration>,
+) -> Result<bool, Failure> {
+    let name = eviction.key.name.clone();
+    let namespace = eviction.key.namespace.clone();
+    match (&eviction.stage, arrival) {
+        (Stage::Evicting, Arrival::Outcome(Err(status))) if status.is(Reason::NotFound) => {
+            return Ok(true);
+        }
+        // 429 is how the server says that a PodDisruptionBudget forbids the eviction for now.
+        (Stage::Evicting, Arrival::Outcome(Err(status))) if status.is(Reason::TooManyRequests) => {
+            let message = &status.message;
+            session.err_line(&format!(
+                "error when evicting pods/{name:?} -n {namespace:?} (will retry after {RETRY_DELAY}): {message}"
+            ));
+            (eviction.stage, eviction.handle) = (Stage::AwaitingRetry, session.timer(RETRY_DELAY));
+        }
+        (Stage::Evicting, Arrival::Outcome(Err(status))) => {
+            let message =
+                format!("error when evicting pods/{name:?} -n {namespace:?}: {}", status.message);
+            return Err(Failure::client(message));
+        }
+        (Stage::AwaitingRetry, _) if expired_timeout.is_some() => {
+            session.line(&format!("evicting pod {namespace}/{name}"));
+            let duration = expired_timeout.unwrap_or_default();
+            let message = format!(
+                "error when evicting pods/{name:?} -n {namespace:?}: global timeout reached: {duration}"
+            );
+            return Err(Failure::client(message));
+        }
+        (Stage::AwaitingRetry, _) => {
+            let key = eviction.key.clone();
+            (eviction.stage, eviction.handle) = (Stage::Evicting, evict(session, flags, &key));
+        }
+        // A Pod with another UID is a replacement of the same name, and counts as gone.
+        (Stage::Polling, Arrival::Outcome(Ok(response)))
+            if response.object().is_some_and(|object| object.uid() == eviction.uid) =>
+        {
+            (eviction.stage, eviction.handle) = (Stage::AwaitingPoll, session.timer(POLL_INTERVAL));
+        }
+        (Stage::Polling, Arrival::Outcome(Err(status))) if !status.is(Reason::NotFound) => {
+            let message = &status.message;
+            return Err(Failure::client(format!(
+                "error when waiting for pod {name:?} in namespace {namespace:?} to terminate: {message}"
+            )));
+        }
+        (Stage::Polling, _) => {
+            let operation = if flags.disable_eviction { "deleted" } else { "evicted" };
+            session.line(&format!("pod/{name} {operation}"));
+            return Ok(true);
+        }
+        (Stage::Evicting | Stage::AwaitingPoll, _) => {
+            let request = session.request(Verb::Get, eviction.key.kind, &namespace).named(name);
+            (eviction.stage, eviction.handle) = (Stage::Polling, session.send(request));
+        }
+    }
+    Ok(false)
+}

@@ -1,0 +1,140 @@
+//! `kubectl edit`: opens an object's YAML in the editor and sends the changes as a patch.
+//!
+//! Source: `kubectl/pkg/cmd/util/editor/editoptions.go`.
+
+use serde_json::Value;
+
+use podlab_model::yaml;
+use podlab_printers::manifest as printed;
+
+use super::change;
+use crate::failure::Failure;
+use crate::flags::{Args, Ignored, Text, flags};
+use crate::manifests::FileFlags;
+use crate::output::{self, DryRun, OutputFlag};
+use crate::resources::{FetchedObject, Query};
+use crate::session::Session;
+
+const HEADER: &str = "# Please edit the object below. Lines beginning with a '#' will be ignored,\n# and an empty file will \
+                      abort the edit. If an error occurs while saving this file will be\n# reopened with the relevant \
+                      failures.\n#\n";
+
+flags! {
+    pub(crate) struct EditFlags {
+        args: Args,
+        files: FileFlags,
+        output: OutputFlag,
+        _save_config: Ignored<bool>,
+        _windows_line_endings: Ignored<bool>,
+        _output_patch: Ignored<bool>,
+        subresource: Text,
+        _validate: Ignored<Text> => "strict",
+        _field_manager: Ignored<Text>,
+    }
+}
+
+pub(crate) fn run(session: &mut Session<'_>, flags: &EditFlags) -> Result<(), Failure> {
+    // A bad `--subresource` must fail before the editor opens.
+    change::subresource(flags.subresource.get())?;
+    let query = Query::files(&flags.files);
+    let selection = query.select(session, &flags.args, true)?;
+    let found = query.fetch(session, selection)?;
+    Failure::aggregate(found.failures.clone())?;
+    if found.items.is_empty() {
+        return Err(Failure::client("edit cancelled, no objects found"));
+    }
+
+    // kubectl opens one file for all of them; here each has its own, one after the other.
+    for item in &found.items {
+        edit(session, flags, item)?;
+    }
+    Ok(())
+}
+
+fn edit(session: &mut Session<'_>, flags: &EditFlags, item: &FetchedObject) -> Result<(), Failure> {
+    let original = printed::value(&item.object);
+    let text = yaml::write(&original);
+    let mut buffer = format!("{HEADER}{text}");
+    let mut is_reopened = false;
+    loop {
+        let saved = session.edit(&buffer)?.unwrap_or_else(|| buffer.clone());
+        let body: String =
+            saved.split_inclusive('\n').filter(|line| !line.starts_with('#')).collect();
+
+        if body.trim().is_empty() {
+            session.err_line("Edit cancelled, saved file was empty.");
+            return Ok(());
+        }
+        if saved == buffer {
+            if is_reopened {
+                return Err(Failure::client("Edit cancelled, no valid changes were saved."));
+            }
+            session.err_line("Edit cancelled, no changes made.");
+            return Ok(());
+        }
+
+        let error = match parse(session, &body, &original) {
+            Err(error) => format!("# The edited file had a syntax error: {error}\n#\n"),
+            Ok(edited) if edited == original => {
+                session.err_line("Edit cancelled, no changes made.");
+                return Ok(());
+            }
+            Ok(edited) => {
+                match change::send_diff_to(
+                    session,
+                    &item.object,
+                    change::subresource(flags.subresource.get())?,
+                    &edited,
+                    DryRun::None,
+                ) {
+                    Ok(value) => {
+                        let operation = if value.is_some() { "edited" } else { "skipped" };
+                        let value = value.unwrap_or(edited);
+                        return output::print_changed(
+                            session,
+                            &flags.output.format()?,
+                            item.object.kind(),
+                            &value,
+                            operation,
+                            DryRun::None,
+                        );
+                    }
+                    Err(Failure::Suspended) => return Err(Failure::Suspended),
+                    Err(failure) => {
+                        let name = format!(
+                            "{} {:?}",
+                            item.object.kind().group_resource(),
+                            item.object.name()
+                        );
+                        session.err(&format!("error: {name} is invalid\n"));
+                        let lines: String = failure
+                            .stderr_text()
+                            .lines()
+                            .map(|line| format!("# {line}\n"))
+                            .collect();
+                        format!("# {name} was not valid:\n{lines}#\n")
+                    }
+                }
+            }
+        };
+
+        // The editor opens again with the user's text, and the error as a comment above it.
+        is_reopened = true;
+        buffer = format!("{HEADER}{error}{body}");
+    }
+}
+
+/// The edited object; its kind and name must be what they were.
+fn parse(session: &mut Session<'_>, body: &str, original: &Value) -> Result<Value, String> {
+    let edited = crate::manifests::first_document(session, "edited", body)
+        .map_err(|error| error.to_string())?;
+    for field in ["/apiVersion", "/kind", "/metadata/name"] {
+        if edited.pointer(field) != original.pointer(field) {
+            return Err(format!(
+                "{} must not be changed",
+                field.trim_start_matches('/').replace('/', ".")
+            ));
+        }
+    }
+    Ok(edited)
+}

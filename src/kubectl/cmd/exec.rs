@@ -1,0 +1,136 @@
+//! `kubectl exec`: runs a command in a running container.
+//!
+//! Source: `kubectl/pkg/cmd/exec/exec.go`.
+
+use std::sync::Arc;
+
+use podlab_apiserver::{Body, ExecOptions, Payload, StreamChunk, Subresource, Verb};
+use podlab_engine::SimDuration;
+use podlab_model::{Kind, Meta};
+
+use super::attach::TerminalFlags;
+use super::{containers, target_pods};
+use crate::failure::Failure;
+use crate::flags::{Args, Ignored, List, Text, flags};
+use crate::journal::{Arrival, Handle};
+use crate::session::Session;
+
+flags! {
+    pub(crate) struct ExecFlags {
+        args: Args,
+        container: Text as 'c',
+        terminal: TerminalFlags,
+        _filename: Ignored<List> as 'f',
+        _kustomize: Ignored<Text> as 'k',
+        _pod_running_timeout: Ignored<Option<SimDuration>>,
+    }
+}
+
+/// Exits with the remote command's exit code.
+pub(crate) fn run(session: &mut Session<'_>, flags: &ExecFlags) -> Result<(), Failure> {
+    if flags.args.dash.is_none() && flags.args.len() > 1 {
+        let message =
+            "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead";
+        return Err(Failure::usage("exec", message));
+    }
+    let (targets, command) = flags.args.split_at_dash();
+    let Some(target) = targets.first() else {
+        return Err(Failure::client("pod, type/name or --filename must be specified"));
+    };
+    if command.is_empty() {
+        return Err(Failure::client("you must specify at least one command for the container"));
+    }
+
+    let key = target_pods::parse_key(session, target)?;
+    let object = session.get(&key)?;
+    let pods = target_pods::for_object(session, &object, "attach to")?;
+    let Some(pod) = target_pods::best(pods) else {
+        return Err(Failure::client("no Pod is there to run it in"));
+    };
+    if pod.is_terminal() {
+        let phase = pod.phase();
+        let message =
+            format!("cannot exec into a container in a completed pod; current phase is {phase}");
+        return Err(Failure::client(message));
+    }
+
+    let container = containers::choose(session, &pod, flags.container.get(), flags.terminal.quiet)?;
+    let has_terminal = flags.terminal.tty && session.workspace().has_terminal;
+    if flags.terminal.tty && !has_terminal {
+        session.err_line("Unable to use a TTY - input is not a terminal or the right kind of file");
+    }
+
+    let options = ExecOptions {
+        container: Some(container.as_str().into()),
+        command: command.iter().map(|target| Arc::from(target.as_str())).collect(),
+        stdin: session.workspace().stdin.clone().filter(|_| flags.terminal.stdin),
+        live: has_terminal,
+        takes_stdin: has_terminal && flags.terminal.stdin,
+        tty: has_terminal,
+    };
+    let request = session
+        .request(Verb::Create, Kind::Pod, pod.metadata.namespace())
+        .named(pod.metadata.name());
+    let handle = session.send(request.part(Subresource::Exec).body(Body::Exec(options)));
+    stream_output(session, handle)
+}
+
+/// Prints what a command or a container writes until it ends.
+pub(super) fn stream_output(session: &mut Session<'_>, handle: Handle) -> Result<(), Failure> {
+    // At a terminal every keystroke is echoed in a chunk, so checkpoint the loop.
+    session.restore_checkpoint::<()>();
+    loop {
+        let chunk = next_chunk(session, handle)?;
+        session.out(&chunk.stdout_text());
+        session.err(&chunk.stderr_text());
+        match chunk.exit_code {
+            None => session.save_checkpoint(&()),
+            Some(0) => return Ok(()),
+            Some(code) => {
+                session.err_line(&format!("command terminated with exit code {code}"));
+                return Err(Failure::Exit(code));
+            }
+        }
+    }
+}
+
+/// Returns a command's standard output and exit code.
+pub(super) fn collect_output(
+    session: &mut Session<'_>,
+    handle: Handle,
+) -> Result<(Vec<u8>, i32), Failure> {
+    let mut bytes = Vec::new();
+    loop {
+        let chunk = next_chunk(session, handle)?;
+        bytes.extend_from_slice(&chunk.stdout);
+        session.err(&chunk.stderr_text());
+        if let Some(code) = chunk.exit_code {
+            return Ok((bytes, code));
+        }
+    }
+}
+
+/// The last chunk carries the exit code.
+pub(crate) fn next_chunk(
+    session: &mut Session<'_>,
+    handle: Handle,
+) -> Result<StreamChunk, Failure> {
+    let (_, arrival) = session.next(&[handle])?;
+    match &*arrival {
+        Arrival::Outcome(Err(status)) => Err(upgrade_error(status)),
+        Arrival::Outcome(Ok(response)) => match &response.payload {
+            Payload::Stream(chunk) => Ok(chunk.clone()),
+            _ => Ok(StreamChunk::default()),
+        },
+        Arrival::Chunk(chunk) => Ok(chunk.clone()),
+        _ => Ok(StreamChunk { exit_code: Some(0), ..StreamChunk::default() }),
+    }
+}
+
+/// kubectl prints a failed connection upgrade as a client-side error, not as an API error.
+fn upgrade_error(status: &podlab_apiserver::Status) -> Failure {
+    match status.code {
+        500 | 400 => Failure::client(status.message.clone()),
+        _ => Failure::from_status(status),
+    }
+}

@@ -1,0 +1,288 @@
+//! `kubectl explain`: field documentation from the OpenAPI schema.
+//!
+//! Source: `kubectl/pkg/explain/v2/templates/plaintext.tmpl`.
+
+use std::collections::BTreeSet;
+use std::fmt::Write;
+
+use serde_json::Value;
+
+use podlab_model::{Kind, schema};
+
+use crate::failure::Failure;
+use crate::flags::{Args, Ignored, Text, flags};
+use crate::session::Session;
+
+const DESCRIPTION_WIDTH: usize = 76;
+
+flags! {
+    pub(crate) struct ExplainFlags {
+        args: Args,
+        recursive: bool,
+        _api_version: Ignored<Text>,
+        _output: Ignored<Text> as 'o',
+    }
+}
+
+pub(crate) fn run(session: &mut Session<'_>, flags: &ExplainFlags) -> Result<(), Failure> {
+    let word = match &flags.args[..] {
+        [] => {
+            return Err(Failure::client(
+                "You must specify the type of resource to explain. Use \"kubectl api-resources\" for a complete list of \
+                 supported resources.\n",
+            ));
+        }
+        [word] => word,
+        _ => return Err(Failure::client("We accept only this format: explain RESOURCE\n")),
+    };
+
+    let (kind, path) = split_kind_and_path(word)?;
+    let info = kind.info();
+    if !info.group.is_empty() {
+        session.line(&format!("GROUP:      {}", info.group));
+    }
+    session.out(&format!("KIND:       {}\nVERSION:    {}\n\n", info.name, info.version));
+
+    let root = schema::of(kind);
+    let explainer = Explainer { root: &root, is_recursive: flags.recursive };
+    let mut text = String::new();
+    if !explainer.walk(&root, &path, &mut text) {
+        let missing = path.last().copied().unwrap_or_default();
+        return Err(Failure::Plain(format!("error: field {missing:?} does not exist")));
+    }
+    session.line(&text);
+    Ok(())
+}
+
+/// `deployments.apps.spec.strategy` as the kind and the path.
+fn split_kind_and_path(word: &str) -> Result<(Kind, Vec<&str>), Failure> {
+    let mut parts: Vec<&str> = word.trim_end_matches('.').split('.').collect();
+    let first = parts.remove(0);
+    let unknown = || Failure::Plain(format!("the server doesn't have a resource type {first:?}"));
+    let kind = Kind::from_word(first).ok_or_else(unknown)?;
+
+    let info = kind.info();
+    let group: Vec<&str> = info.group.split('.').filter(|part| !part.is_empty()).collect();
+    let versioned: Vec<&str> = std::iter::once(info.version).chain(group.iter().copied()).collect();
+    for prefix in [versioned, group] {
+        if !prefix.is_empty() && parts.starts_with(&prefix) {
+            parts.drain(..prefix.len());
+            break;
+        }
+    }
+    Ok((kind, parts))
+}
+
+struct Explainer<'s> {
+    root: &'s Value,
+    is_recursive: bool,
+}
+
+impl<'s> Explainer<'s> {
+    /// Follows `$ref`, if there is one.
+    fn resolved(&self, schema: &'s Value) -> &'s Value {
+        let reference = schema.get("$ref").and_then(Value::as_str);
+        reference.and_then(|reference| schema::resolve(self.root, reference)).unwrap_or(schema)
+    }
+
+    /// Writes the documentation of the field at `path`. Returns whether it exists.
+    fn walk(&self, schema: &'s Value, path: &[&str], text: &mut String) -> bool {
+        let resolved = self.resolved(schema);
+        let Some((first, rest)) = path.split_first() else {
+            self.write(schema, text);
+            return true;
+        };
+
+        if let Some(field) = resolved.get("properties").and_then(|properties| properties.get(first))
+        {
+            if rest.is_empty() {
+                // Writing to a String cannot fail.
+                let _ = writeln!(
+                    text,
+                    "FIELD: {first} <{}>\n{}\n",
+                    self.type_of(field),
+                    enum_section(field)
+                );
+            }
+            return self.walk(field, rest, text);
+        }
+
+        element_schema(resolved).is_some_and(|inner| self.walk(inner, path, text))
+    }
+
+    fn write(&self, schema: &'s Value, text: &mut String) {
+        let mut description = String::new();
+        self.describe(schema, &mut description);
+        let description = if description.is_empty() { "<empty>".to_owned() } else { description };
+        let _ =
+            writeln!(text, "DESCRIPTION:\n{}", indent(&wrap(&description, DESCRIPTION_WIDTH), 4));
+
+        let mut fields = String::new();
+        self.write_fields(schema, 1, &mut BTreeSet::new(), &mut fields);
+        if !fields.is_empty() {
+            let _ = write!(text, "FIELDS:\n{fields}");
+        }
+    }
+
+    /// The description of a field, then that of its type.
+    fn describe(&self, schema: &'s Value, text: &mut String) {
+        let resolved = self.resolved(schema);
+        let own = |schema: &Value| {
+            schema.get("description").and_then(Value::as_str).map(|text| text.to_owned() + "\n")
+        };
+        text.extend(own(schema));
+        if !std::ptr::eq(schema, resolved) {
+            text.extend(own(resolved));
+        }
+        if let Some(inner) = element_schema(resolved) {
+            self.describe(inner, text);
+        }
+    }
+
+    fn write_fields(
+        &self,
+        schema: &'s Value,
+        level: usize,
+        seen: &mut BTreeSet<&'s str>,
+        text: &mut String,
+    ) {
+        let reference = schema.get("$ref").and_then(Value::as_str);
+        // A type that contains itself would recurse forever.
+        if reference.is_some_and(|reference| !seen.insert(reference)) {
+            return;
+        }
+
+        let resolved = self.resolved(schema);
+        for (name, field) in
+            resolved.get("properties").and_then(Value::as_object).into_iter().flatten()
+        {
+            self.write_field(resolved, name, field, level, text);
+            if self.is_recursive {
+                self.write_fields(field, level + 1, seen, text);
+            }
+        }
+
+        if let Some(inner) = element_schema(resolved) {
+            self.write_fields(inner, level, seen, text);
+        }
+        if let Some(reference) = reference {
+            seen.remove(reference);
+        }
+    }
+
+    fn write_field(
+        &self,
+        owner: &Value,
+        name: &str,
+        field: &'s Value,
+        level: usize,
+        text: &mut String,
+    ) {
+        let required = owner.get("required").and_then(Value::as_array);
+        // The wire types always have metadata; upstream does not require it.
+        let is_required =
+            name != "metadata" && required.is_some_and(|list| list.iter().any(|one| one == name));
+        let mark = if is_required { " -required-" } else { "" };
+        let depth = level * 2;
+        let _ = writeln!(text, "{:depth$}{name}\t<{}>{mark}", "", self.type_of(field));
+        let allowed = enum_summary(field);
+        if !allowed.is_empty() {
+            let _ = writeln!(text, "{:depth$}enum: {allowed}", "");
+        }
+
+        if !self.is_recursive {
+            let description =
+                field.get("description").and_then(Value::as_str).unwrap_or("<no description>");
+            let _ = writeln!(text, "{}\n", indent(&wrap(description, 78 - depth), depth + 2));
+        }
+    }
+
+    /// `string`, `[]Container`, `map[string]Quantity`.
+    fn type_of(&self, schema: &'s Value) -> String {
+        if let Some(items) = schema.get("items") {
+            return format!("[]{}", self.type_of(items));
+        }
+        if let Some(values) = schema.get("additionalProperties").filter(|values| values.is_object())
+        {
+            return format!("map[string]{}", self.type_of(values));
+        }
+        if let Some(reference) = schema.get("$ref").and_then(Value::as_str) {
+            let name = reference.rsplit('.').next().unwrap_or("Object");
+            let type_ =
+                self.resolved(schema).get("type").and_then(Value::as_str).unwrap_or("object");
+            // A quantity may be written as a number too, so upstream gives it no type.
+            return if type_ == "object" || name == "Quantity" {
+                name.to_owned()
+            } else {
+                type_.to_owned()
+            };
+        }
+        match schema.get("type").and_then(Value::as_str) {
+            Some("object") | None => "Object".into(),
+            Some(other) => other.to_owned(),
+        }
+    }
+}
+
+/// How many enum values a field list shows.
+const ENUM_SUMMARY_MAX: usize = 4;
+
+/// The empty string is shown as `""`.
+fn enum_values(field: &Value) -> impl Iterator<Item = &str> {
+    let values = field.get("enum").and_then(Value::as_array).into_iter().flatten();
+    values.filter_map(Value::as_str).map(|value| if value.is_empty() { "\"\"" } else { value })
+}
+
+/// All enum values, one per line.
+fn enum_section(field: &Value) -> String {
+    let lines: String = enum_values(field).map(|value| format!("\n    {value}")).collect();
+    if lines.is_empty() { lines } else { format!("ENUM:{lines}") }
+}
+
+/// The first few enum values, on one line.
+fn enum_summary(field: &Value) -> String {
+    let mut first: Vec<_> = enum_values(field).take(ENUM_SUMMARY_MAX + 1).collect();
+    if first.len() > ENUM_SUMMARY_MAX {
+        first[ENUM_SUMMARY_MAX] = "....";
+    }
+    first.join(", ")
+}
+
+/// The schema of a list's items or a map's values.
+fn element_schema(schema: &Value) -> Option<&Value> {
+    schema
+        .get("items")
+        .or_else(|| schema.get("additionalProperties").filter(|values| values.is_object()))
+}
+
+fn indent(text: &str, depth: usize) -> String {
+    let lines: Vec<String> = text.split('\n').map(|line| format!("{:depth$}{line}", "")).collect();
+    lines.join("\n")
+}
+
+/// Breaks lines at blanks where they grow longer than `width` (mitchellh/go-wordwrap).
+fn wrap(text: &str, width: usize) -> String {
+    let wrapped = text.split('\n').map(|line| {
+        let mut out = String::new();
+        let mut column = 0;
+        for word in line.split_inclusive(' ').flat_map(|part| {
+            [part.trim_end_matches(' '), &part[part.trim_end_matches(' ').len()..]]
+        }) {
+            if word.trim().is_empty() {
+                out.push_str(word);
+                column += word.len();
+                continue;
+            }
+            let length = word.chars().count();
+            if column + length > width && column > 0 {
+                out.truncate(out.trim_end_matches(' ').len());
+                out.push('\n');
+                column = 0;
+            }
+            out.push_str(word);
+            column += length;
+        }
+        out
+    });
+    wrapped.collect::<Vec<_>>().join("\n")
+}

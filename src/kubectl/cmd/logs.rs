@@ -1,0 +1,258 @@
+//! `kubectl logs`.
+//!
+//! Source: `kubectl/pkg/cmd/logs/logs.go`, `kubectl/pkg/polymorphichelpers/logsforobject.go`.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use podlab_apiserver::{
+    Body, LogOptions, Payload, Reason, Request, StreamChunk, Subresource, Verb,
+};
+use podlab_engine::SimDuration;
+use podlab_model::{Kind, Meta, Object, Pod, time};
+
+use super::{containers, target_pods};
+use crate::failure::Failure;
+use crate::flags::{Args, Ignored, Text, flags};
+use crate::journal::{Arrival, Handle};
+use crate::session::Session;
+
+const USAGE: &str = "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for \
+                     the logs command";
+/// How many lines of each Pod are shown when Pods are selected by label.
+const SELECTOR_TAIL: usize = 10;
+/// How many logs may be followed at once.
+const FOLLOW_MAX: i64 = 5;
+
+flags! {
+    pub(crate) struct LogsFlags {
+        args: Args,
+        follow: bool as 'f',
+        previous: bool as 'p',
+        container: Text as 'c',
+        all_containers: bool,
+        all_pods: bool,
+        selector: Text as 'l',
+        tail: Option<i64>,
+        since: Option<SimDuration>,
+        since_time: Text,
+        timestamps: bool,
+        prefix: bool,
+        limit_bytes: Option<i64>,
+        ignore_errors: bool,
+        max_log_requests: Option<i64>,
+        _pod_running_timeout: Ignored<Option<SimDuration>>,
+        _insecure_skip_tls_verify_backend: Ignored<bool>,
+    }
+}
+
+#[derive(Clone, Debug)]
+struct LogSource {
+    pod: Arc<Pod>,
+    container: String,
+}
+
+pub(crate) fn run(session: &mut Session<'_>, flags: &LogsFlags) -> Result<(), Failure> {
+    validate(flags)?;
+
+    let pods = select_pods(session, flags)?;
+    let container = flags.container.get().or_else(|| flags.args.get(1).map(String::as_str));
+    let mut sources = Vec::new();
+    for pod in pods {
+        if flags.all_containers {
+            let source = |container| LogSource { pod: Arc::clone(&pod), container };
+            sources.extend(containers::in_log_order(&pod).into_iter().map(source));
+        } else {
+            let container = containers::choose(session, &pod, container, flags.all_pods)?;
+            sources.push(LogSource { pod, container });
+        }
+    }
+
+    if flags.follow {
+        let allowed = flags.max_log_requests.unwrap_or(FOLLOW_MAX);
+        let count = i64::try_from(sources.len()).unwrap_or(i64::MAX);
+        if count > 1 && count > allowed {
+            return Err(Failure::client(format!(
+                "you are attempting to follow {count} log streams, but maximum allowed concurrency is {allowed}, use \
+                 --max-log-requests to increase the limit"
+            )));
+        }
+        return stream_logs(session, flags, &sources);
+    }
+
+    for source in sources {
+        stream_logs(session, flags, std::slice::from_ref(&source))?;
+    }
+    Ok(())
+}
+
+fn validate(flags: &LogsFlags) -> Result<(), Failure> {
+    if flags.since.is_some() && flags.since_time.is_given() {
+        return Err(Failure::client(
+            "at most one of `sinceTime` or `sinceSeconds` may be specified",
+        ));
+    }
+    if flags.limit_bytes.is_some_and(|bytes| bytes < 1) {
+        return Err(Failure::client("--limit-bytes must be greater than 0"));
+    }
+    if let Some(text) =
+        flags.since_time.get().filter(|text| text.parse::<time::Timestamp>().is_err())
+    {
+        return Err(Failure::client(format!(
+            "parsing time {text:?} as \"2006-01-02T15:04:05Z07:00\": cannot parse {text:?} as \"2006\""
+        )));
+    }
+
+    match flags.args.len() {
+        0 if !flags.selector.is_given() => return Err(Failure::usage("logs", USAGE)),
+        1 if flags.selector.is_given() => {
+            return Err(Failure::usage("logs", "only a selector (-l) or a POD name is allowed"));
+        }
+        3.. => return Err(Failure::usage("logs", USAGE)),
+        2 if flags.container.is_given() => {
+            return Err(Failure::client("only one of -c or an inline [CONTAINER] arg is allowed"));
+        }
+        _ => {}
+    }
+
+    if let Some(name) = flags.container.get().filter(|_| flags.all_containers) {
+        let message =
+            format!("--all-containers=true should not be specified with container name {name}");
+        return Err(Failure::client(message));
+    }
+    if flags.tail.is_some_and(|tail| tail < -1) {
+        return Err(Failure::client("--tail must be greater than or equal to -1"));
+    }
+    Ok(())
+}
+
+fn select_pods(session: &mut Session<'_>, flags: &LogsFlags) -> Result<Vec<Arc<Pod>>, Failure> {
+    let Some(target) = flags.args.first() else {
+        let namespace = session.namespace();
+        let list = session.list(Kind::Pod, &namespace, flags.selector.or_empty(), "")?;
+        if list.items.is_empty() {
+            session.err_line(&format!("No resources found in {namespace} namespace."));
+        }
+        return Ok(list.items.iter().filter_map(Object::get::<Pod>).cloned().collect());
+    };
+
+    let key = target_pods::parse_key(session, target)?;
+    let object = session.get(&key).map_err(|failure| match failure {
+        failure if failure.is(Reason::NotFound) => Failure::client(format!(
+            "error from server (NotFound): {} in namespace {:?}",
+            failure.message(),
+            key.namespace
+        )),
+        failure => failure,
+    })?;
+
+    let pods = target_pods::for_object(session, &object, "get the logs from")?;
+    if flags.all_pods || pods.len() == 1 {
+        return Ok(pods);
+    }
+
+    let count = pods.len();
+    let best = target_pods::best(pods);
+    if let Some(best) = &best {
+        session.err_line(&format!("Found {count} pods, using pod/{}", best.metadata.name()));
+    }
+    Ok(best.into_iter().collect())
+}
+
+fn request(session: &Session<'_>, flags: &LogsFlags, source: &LogSource) -> Request {
+    let tail = match flags.tail {
+        Some(-1) => None,
+        Some(lines) => usize::try_from(lines).ok(),
+        None => flags.selector.is_given().then_some(SELECTOR_TAIL),
+    };
+
+    let options = LogOptions {
+        container: Some(source.container.as_str().into()),
+        previous: flags.previous,
+        follow: flags.follow,
+        tail,
+        since_seconds: flags.since.map(|duration| duration.as_secs()),
+        timestamps: flags.timestamps,
+        since_time: flags.since_time.get().map(Arc::from),
+        limit_bytes: flags.limit_bytes.and_then(|bytes| usize::try_from(bytes).ok()),
+    };
+
+    let namespace = source.pod.metadata.namespace();
+    let name = source.pod.metadata.name();
+    session
+        .request(Verb::Get, Kind::Pod, namespace)
+        .named(name)
+        .part(Subresource::Log)
+        .body(Body::Log(options))
+}
+
+/// The line prefix and the unfinished last line of each open log stream.
+type OpenStreams = BTreeMap<Handle, (String, String)>;
+
+/// Prints several logs as they arrive.
+fn stream_logs(
+    session: &mut Session<'_>,
+    flags: &LogsFlags,
+    sources: &[LogSource],
+) -> Result<(), Failure> {
+    let mut open: OpenStreams = BTreeMap::new();
+    for source in sources {
+        let handle = session.send(request(session, flags, source));
+        let prefix = match flags.prefix || flags.all_pods {
+            true => format!("[pod/{}/{}] ", source.pod.metadata.name(), source.container),
+            false => String::new(),
+        };
+        open.insert(handle, (prefix, String::new()));
+    }
+
+    let mut open = session.restore_checkpoint().unwrap_or(open);
+    while !open.is_empty() {
+        let handles: Vec<Handle> = open.keys().copied().collect();
+        let (handle, arrival) = session.next(&handles)?;
+        let is_finished = match &*arrival {
+            Arrival::Outcome(Err(status)) => {
+                if !flags.ignore_errors {
+                    return Err(Failure::from_status(status));
+                }
+                session.line(&format!("error: {}", status.message));
+                true
+            }
+            Arrival::Outcome(Ok(response)) => match &response.payload {
+                Payload::Stream(chunk) => print_chunk(session, &mut open, handle, chunk),
+                _ => false,
+            },
+            Arrival::Chunk(chunk) => print_chunk(session, &mut open, handle, chunk),
+            _ => true,
+        };
+
+        if is_finished {
+            // Flush a last line that has no newline.
+            if let Some((prefix, rest)) = open.remove(&handle).filter(|(_, rest)| !rest.is_empty())
+            {
+                session.out(&format!("{prefix}{rest}"));
+            }
+        }
+        session.save_checkpoint(&open);
+    }
+    Ok(())
+}
+
+/// Prints the complete lines of a chunk. Returns whether the stream has ended.
+fn print_chunk(
+    session: &mut Session<'_>,
+    open: &mut OpenStreams,
+    handle: Handle,
+    chunk: &StreamChunk,
+) -> bool {
+    if let Some((prefix, rest)) = open.get_mut(&handle) {
+        // A chunk may end inside a line, whose rest is held back so that each line gets one prefix.
+        rest.push_str(&chunk.stdout_text());
+        let whole = rest.rfind('\n').map_or(0, |at| at + 1);
+        let lines: String =
+            rest[..whole].split_inclusive('\n').map(|line| format!("{prefix}{line}")).collect();
+        rest.drain(..whole);
+        session.out(&lines);
+    }
+    session.err(&chunk.stderr_text());
+    chunk.exit_code.is_some()
+}

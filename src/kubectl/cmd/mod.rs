@@ -1,0 +1,44 @@
+//! The kubectl commands, one module each. The table in [`commands`](super::commands) maps command
+//! names to them.
+
+pub(crate) mod api_resources;
+pub(crate) mod apply;
+pub(crate) mod attach;
+pub(crate) mod auth;
+pub(crate) mod autoscale;
+pub(crate) mod change;
+pub(crate) mod cluster;
+pub(crate) mod config;
+pub(crate) mod containers;
+pub(crate) mod cordon;
+pub(crate) mod cp;
+pub(crate) mod create;
+pub(crate) mod debug;
+pub(crate) mod delete;
+pub(crate) mod describe;
+pub(crate) mod diff;
+pub(crate) mod drain;
+pub(crate) mod edit;
+pub(crate) mod events;
+pub(crate) mod exec;
+pub(crate) mod explain;
+pub(crate) mod expose;
+pub(crate) mod get;
+pub(crate) mod get_raw;
+pub(crate) mod label;
+pub(crate) mod last_applied;
+pub(crate) mod logs;
+pub(crate) mod patch;
+pub(crate) mod port_forward;
+pub(crate) mod replace;
+pub(crate) mod rolling_update;
+pub(crate) mod rollout;
+pub(crate) mod run;
+pub(crate) mod scale;
+pub(crate) mod server_side_apply;
+pub(crate) mod set;
+pub(crate) mod sorting;
+pub(crate) mod taint;
+pub(crate) mod target_pods;
+pub(crate) mod top;
+pub(crate) mod wait;

@@ -1,0 +1,134 @@
+//! `kubectl patch`.
+//!
+//! Source: `kubectl/pkg/cmd/patch/patch.go`.
+
+use serde_json::Value;
+
+use podlab_apiserver::PatchType;
+use podlab_model::patch::{Schema, apply_json, apply_merge, apply_strategic};
+use podlab_model::{Kind, Object};
+use podlab_printers::manifest as printed;
+
+use super::change;
+use crate::failure::Failure;
+use crate::file_content;
+use crate::flags::{Args, Ignored, Text, flags};
+use crate::manifests::{self, FileFlags};
+use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
+use crate::resources::Query;
+use crate::session::Session;
+
+flags! {
+    pub(crate) struct PatchFlags {
+        args: Args,
+        patch: Text as 'p',
+        patch_file: Text,
+        r#type: Text,
+        files: FileFlags,
+        output: OutputFlag,
+        dry_run: DryRunFlag,
+        local: bool,
+        subresource: Text,
+        _field_manager: Ignored<Text>,
+    }
+}
+
+pub(crate) fn run(session: &mut Session<'_>, flags: &PatchFlags) -> Result<(), Failure> {
+    if flags.local {
+        return Err(Failure::not_modelled("patch --local"));
+    }
+
+    let subresource = change::subresource(flags.subresource.get())?;
+    let type_ = match flags.r#type.get().unwrap_or("strategic") {
+        "json" => PatchType::Json,
+        "merge" => PatchType::Merge,
+        "strategic" => PatchType::Strategic,
+        other => {
+            let message = format!("--type must be one of [json merge strategic], not {other:?}");
+            return Err(Failure::client(message));
+        }
+    };
+
+    let text = patch_text(session, flags)?;
+    let patch = manifests::first_document(session, "patch", &text)
+        .map_err(|error| parse_error(&text, &error.message))?;
+
+    let found = Query::files(&flags.files).fetch_targets(session, &flags.args)?;
+    if found.items.is_empty() && found.failures.is_empty() && flags.files.are_given() {
+        return Err(Failure::client("no objects passed to patch"));
+    }
+
+    let format = flags.output.format()?;
+    let dry_run = flags.dry_run.parse()?;
+    let mut failures = found.failures.clone();
+    session.each(&found.items, &mut failures, |session, item| {
+        let value = match dry_run {
+            DryRun::Client => patch_locally(&item.object, type_, &patch)?,
+            _ => change::send_patch_to(
+                session,
+                &item.object.key(),
+                subresource,
+                type_,
+                patch.clone(),
+                dry_run,
+            )?,
+        };
+
+        let operation =
+            if value == printed::value(&item.object) { "patched (no change)" } else { "patched" };
+        output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)
+    })?;
+    Failure::aggregate(failures)
+}
+
+fn patch_locally(object: &Object, type_: PatchType, patch: &Value) -> Result<Value, Failure> {
+    let kind = object.kind();
+    let value = printed::value(object);
+    let patched = match (type_, kind) {
+        (PatchType::Json, _) => apply_json(&value, patch).map_err(|error| error.to_string()),
+        (PatchType::Strategic, Kind::Custom(_)) => Err(format!(
+            "strategic merge patch is not supported for {}, Kind={} locally, try --type merge",
+            kind.api_version(),
+            kind.name()
+        )),
+        (PatchType::Strategic, _) => apply_strategic(&value, patch, Schema::for_kind(kind.name()))
+            .map_err(|error| error.to_string()),
+        (PatchType::Merge | PatchType::Apply, _) => Ok(apply_merge(&value, patch)),
+    };
+    patched.map_err(Failure::client)
+}
+
+fn patch_text(session: &Session<'_>, flags: &PatchFlags) -> Result<String, Failure> {
+    match (flags.patch.get(), flags.patch_file.get()) {
+        (Some(_), Some(_)) => {
+            Err(Failure::client("cannot specify --patch and --patch-file together"))
+        }
+        (Some(text), None) if !text.is_empty() => Ok(text.to_owned()),
+        (None, Some(path)) => {
+            let known = session.workspace().file(path);
+            let missing = || {
+                Failure::client(format!(
+                    "unable to read patch file: open {path}: no such file or directory"
+                ))
+            };
+            file_content::text(path, known.ok_or_else(missing)?).map_err(Failure::client)
+        }
+        _ => Err(Failure::client(
+            "must specify --patch or --patch-file containing the contents of the patch",
+        )),
+    }
+}
+
+/// The real kubectl sends text that looks like JSON unparsed, so the error is the server's. Source:
+/// `yaml.ToJSON`, `hasJSONPrefix`.
+fn parse_error(text: &str, why: &str) -> Failure {
+    match why.split_once("json: offset ").and_then(|(_, rest)| rest.split_once(": ")) {
+        Some((_, why)) if text.trim_start().starts_with('{') => {
+            Failure::Plain(format!("Error from server (BadRequest): {why}"))
+        }
+        _ => Failure::client(format!(
+            "unable to parse {text:?}: {}",
+            why.trim_start_matches("error converting YAML to JSON: ")
+        )),
+    }
+}

@@ -1,0 +1,71 @@
+//! `kubectl port-forward`. The in-process kubectl has no local ports, so it validates the command
+//! and suggests alternatives.
+//!
+//! Source of the checks: `kubectl/pkg/cmd/portforward/portforward.go`.
+
+use podlab_engine::SimDuration;
+use podlab_model::{Meta, Object};
+
+use super::target_pods;
+use crate::failure::Failure;
+use crate::flags::{Args, Ignored, List, flags};
+use crate::session::Session;
+
+flags! {
+    pub(crate) struct PortForwardFlags {
+        args: Args,
+        _address: Ignored<List>,
+        _pod_running_timeout: Ignored<Option<SimDuration>>,
+    }
+}
+
+/// Always fails: with kubectl's error if the command is invalid, otherwise with the alternatives.
+pub(crate) fn run(session: &mut Session<'_>, flags: &PortForwardFlags) -> Result<(), Failure> {
+    let [arg, port, ..] = &flags.args[..] else {
+        return Err(Failure::usage(
+            "port-forward",
+            "TYPE/NAME and list of ports are required for port-forward",
+        ));
+    };
+
+    let key = target_pods::parse_key(session, arg)?;
+    let object = session.get(&key)?;
+    let pods = target_pods::for_object(session, &object, "port-forward")?;
+    let Some(pod) = target_pods::best(pods) else {
+        return Err(Failure::client("no Pod is there to forward to"));
+    };
+    if pod.phase() != "Running" {
+        let message = format!(
+            "unable to forward port because pod is not running. Current status={}",
+            pod.phase()
+        );
+        return Err(Failure::client(message));
+    }
+
+    let remote = port.rsplit(':').next().unwrap_or_default();
+    let remote = target_port(&object, remote);
+    Err(Failure::client(format!(
+        "port-forward has nothing to forward to inside podlab: the port would be one of a machine of yours. Ask from within: \
+         kubectl exec {} -- curl -s localhost:{remote} (or wget -qO-), or serve the cluster (K in the app, podlab serve) and use \
+         the real kubectl, whose port-forward works",
+        pod.metadata.name()
+    )))
+}
+
+/// The port of the Pod behind the port of a Service.
+fn target_port(object: &Object, port: &str) -> String {
+    let Object::Service(service) = object else { return port.to_owned() };
+    let ports = service.spec.as_ref().and_then(|spec| spec.ports.as_ref());
+    let matches_port = |one: &&podlab_model::core::ServicePort| {
+        one.port.to_string() == port || one.name.as_deref().is_some_and(|name| name == port)
+    };
+    let found =
+        ports.into_iter().flatten().find(matches_port).and_then(|one| one.target_port.as_ref());
+    found
+        .map_or_else(
+            || port.to_owned(),
+            |target| serde_json::to_value(target).unwrap_or_default().to_string(),
+        )
+        .trim_matches('"')
+        .to_owned()
+}

@@ -1,0 +1,82 @@
+//! `kubectl replace`.
+//!
+//! Source: `kubectl/pkg/cmd/replace/replace.go`.
+
+use serde_json::{Value, json};
+
+use podlab_apiserver::{Body, Verb};
+use podlab_model::{Meta, ObjectKey};
+use podlab_printers::manifest as printed;
+
+use super::apply::with_last_applied;
+use crate::failure::Failure;
+use crate::flags::{Text, flags};
+use crate::manifests::{FileFlags, Manifest, ValidateFlag};
+use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
+use crate::session::{Session, into_object};
+
+flags! {
+    pub(crate) struct ReplaceFlags {
+        files: FileFlags,
+        output: OutputFlag,
+        dry_run: DryRunFlag,
+        validate: ValidateFlag,
+        save_config: bool,
+        force: bool,
+        subresource: Text,
+    }
+}
+
+pub(crate) fn run(session: &mut Session<'_>, flags: &ReplaceFlags) -> Result<(), Failure> {
+    if !flags.files.are_given() {
+        return Err(Failure::usage("replace", "Must specify --filename to replace"));
+    }
+    if flags.force {
+        return Err(Failure::not_modelled("replace --force"));
+    }
+    if flags.subresource.is_given() {
+        return Err(Failure::not_modelled("replace --subresource"));
+    }
+
+    let (manifests, mut failures) = flags.files.manifests(session, None)?;
+    session.each(&manifests, &mut failures, |session, manifest| {
+        replace(session, flags, manifest)
+            .map_err(|failure| failure.with_source("replacing", &manifest.source))
+    })?;
+    Failure::aggregate(failures)
+}
+
+fn replace(
+    session: &mut Session<'_>,
+    flags: &ReplaceFlags,
+    manifest: &Manifest,
+) -> Result<(), Failure> {
+    let format = flags.output.format()?;
+    let dry_run = flags.dry_run.parse()?;
+    let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
+    let live = session.get(&key)?;
+
+    let has_config = live.annotation(super::apply::LAST_APPLIED).is_some();
+    let mut value = manifest.value.clone();
+    if flags.save_config || has_config {
+        value = with_last_applied(&value);
+    }
+
+    // An update needs a resourceVersion; without one in the file, it overwrites whatever is there.
+    let has_revision = value
+        .pointer("/metadata/resourceVersion")
+        .and_then(Value::as_str)
+        .is_some_and(|it| !it.is_empty());
+    if !has_revision {
+        value["metadata"]["resourceVersion"] = json!(live.meta().resource_version);
+    }
+
+    if dry_run != DryRun::Client {
+        let mut request =
+            session.request(Verb::Update, key.kind, &key.namespace).named(key.name.clone());
+        request.options.dry_run = dry_run == DryRun::Server;
+        request.options.field_validation = flags.validate.parse()?;
+        value = printed::value(&into_object(session.call(request.body(Body::Manifest(value)))?)?);
+    }
+    output::print_changed(session, &format, key.kind, &value, "replaced", dry_run)
+}

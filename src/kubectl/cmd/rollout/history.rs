@@ -1,0 +1,121 @@
+//! `kubectl rollout history`.
+//!
+//! Source: `kubectl/pkg/polymorphichelpers/history.go`.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use serde_json::Value;
+
+use podlab_model::apps::{ControllerRevision, ReplicaSet};
+use podlab_model::core::PodTemplateSpec;
+use podlab_model::metav1::ObjectMeta;
+use podlab_model::{Kind, Meta, Object};
+use podlab_printers::describe::pod_template;
+use podlab_printers::manifest as printed;
+use podlab_printers::tabwriter::{Spacing, align};
+
+use super::controller_revision;
+use super::revision::{Workload, WorkloadFlags, fetch_targets, revisions};
+use crate::failure::Failure;
+use crate::flags::flags;
+use crate::output::{self, OutputFlag};
+use crate::session::Session;
+
+/// The annotation shown in the CHANGE-CAUSE column.
+const CHANGE_CAUSE: &str = "kubernetes.io/change-cause";
+
+flags! {
+    pub(crate) struct HistoryFlags {
+        workloads: WorkloadFlags,
+        revision: Option<i64>,
+        output: OutputFlag,
+    }
+}
+
+pub(crate) fn run(session: &mut Session<'_>, flags: &HistoryFlags) -> Result<(), Failure> {
+    let found = fetch_targets(session, &flags.workloads)?;
+    Failure::aggregate(found.failures.clone())?;
+    let wanted = flags.revision.unwrap_or(0);
+    if wanted < 0 {
+        return Err(Failure::client(format!("revision must be a positive integer: {wanted}")));
+    }
+
+    let format = flags.output.format()?;
+    for item in &found.items {
+        let history = history(session, &item.object)?;
+        let missing = || Failure::client("unable to find the specified revision");
+        if !format.is_human() {
+            for (_, revision) in
+                history.iter().filter(|(number, _)| wanted == 0 || **number == wanted)
+            {
+                output::print(session, &format, revision.kind, &revision.value)?;
+            }
+            continue;
+        }
+
+        let name = format!("{}/{}", item.object.kind().qualified_singular(), item.object.name());
+        let text = if history.is_empty() {
+            "\nNo rollout history found.".to_owned()
+        } else if wanted > 0 {
+            let revision = history.get(&wanted).ok_or_else(missing)?;
+            format!("with revision #{wanted}\n{}", pod_template(&revision.template))
+        } else {
+            let row =
+                |(number, revision): (&i64, &Revision)| format!("{number}\t{}\n", revision.cause);
+            let rows: String = history.iter().map(row).collect();
+            format!("\n{}", align(&format!("REVISION\tCHANGE-CAUSE\n{rows}"), Spacing::DESCRIBE))
+        };
+        session.line(&format!("{name} {text}"));
+    }
+    Ok(())
+}
+
+/// An entry of the rollout history.
+struct Revision {
+    kind: Kind,
+    /// What `-o yaml` prints.
+    value: Value,
+    cause: String,
+    template: PodTemplateSpec,
+}
+
+/// The revisions of an object, by number.
+fn history(session: &mut Session<'_>, object: &Object) -> Result<BTreeMap<i64, Revision>, Failure> {
+    if let Workload::Deployment(deployment) =
+        Workload::from_object(object, "no history viewer has been implemented for \"{}\"")?
+    {
+        let to_revision = |set: Arc<ReplicaSet>| Revision {
+            kind: Kind::ReplicaSet,
+            cause: change_cause(&set.metadata).to_owned(),
+            template: template(&set),
+            value: printed::value(&Object::ReplicaSet(set)),
+        };
+        return Ok(revisions(session, deployment)?
+            .into_iter()
+            .map(|(number, set)| (number, to_revision(set)))
+            .collect());
+    }
+
+    let to_revision = |(number, revision): (i64, Arc<ControllerRevision>)| {
+        let cause = change_cause(&revision.metadata).to_owned();
+        let template = controller_revision::template_of(&revision)?;
+        let value = controller_revision::with_revision(object, &revision);
+        Ok((number, Revision { kind: object.kind(), value, cause, template }))
+    };
+    controller_revision::revisions(session, object)?.into_iter().map(to_revision).collect()
+}
+
+fn change_cause(metadata: &ObjectMeta) -> &str {
+    metadata.annotation(CHANGE_CAUSE).filter(|cause| !cause.is_empty()).unwrap_or("<none>")
+}
+
+/// The template of a revision, with its cause among the annotations.
+fn template(set: &ReplicaSet) -> PodTemplateSpec {
+    let mut template = set.spec.as_ref().and_then(|spec| spec.template.clone()).unwrap_or_default();
+    if let Some(cause) = set.metadata.annotation(CHANGE_CAUSE) {
+        let meta = template.metadata.get_or_insert_default();
+        meta.annotations.get_or_insert_default().insert(CHANGE_CAUSE.into(), cause.to_owned());
+    }
+    template
+}

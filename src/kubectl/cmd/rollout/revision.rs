@@ -1,0 +1,102 @@
+//! The workloads that `kubectl rollout` supports, and a Deployment's revisions (its ReplicaSets).
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use podlab_model::apps::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
+use podlab_model::core::PodTemplateSpec;
+use podlab_model::{Kind, Meta, Object, Selector};
+
+use crate::failure::Failure;
+use crate::flags::{Args, Text, flags};
+use crate::manifests::FileFlags;
+use crate::resources::{FetchResult, Query};
+use crate::session::Session;
+
+/// The annotation with the revision number, on ReplicaSets and Deployments.
+pub(super) const REVISION: &str = "deployment.kubernetes.io/revision";
+/// The label that tells ReplicaSets apart.
+const TEMPLATE_HASH: &str = "pod-template-hash";
+
+flags! {
+    /// What selects the workloads of every rollout command.
+    pub(super) struct WorkloadFlags {
+        args: Args,
+        files: FileFlags,
+        selector: Text as 'l',
+    }
+}
+
+impl WorkloadFlags {
+    fn query(&self) -> Query<'_> {
+        Query { selector: self.selector.get(), ..Query::files(&self.files) }
+    }
+}
+
+/// Fetches the objects that a rollout command selects.
+pub(super) fn fetch_targets(
+    session: &mut Session<'_>,
+    flags: &WorkloadFlags,
+) -> Result<Arc<FetchResult>, Failure> {
+    if flags.args.is_empty() && !flags.files.filename.is_given() && !flags.selector.is_given() {
+        return Err(Failure::client("required resource not specified"));
+    }
+    let selection = flags.query().select(session, &flags.args, true)?;
+    flags.query().fetch_once(session, &selection)
+}
+
+/// A workload that supports rollouts.
+pub(super) enum Workload<'o> {
+    /// Its revisions are ReplicaSets.
+    Deployment(&'o Arc<Deployment>),
+    /// Its revisions are ControllerRevisions.
+    DaemonSet(&'o Arc<DaemonSet>),
+    /// Its revisions are ControllerRevisions.
+    StatefulSet(&'o Arc<StatefulSet>),
+}
+
+impl<'o> Workload<'o> {
+    /// For other kinds, fails with `error_template`, in which `{}` stands for the kind.
+    pub(super) fn from_object(object: &'o Object, error_template: &str) -> Result<Self, Failure> {
+        match object {
+            Object::Deployment(deployment) => Ok(Self::Deployment(deployment)),
+            Object::DaemonSet(set) => Ok(Self::DaemonSet(set)),
+            Object::StatefulSet(set) => Ok(Self::StatefulSet(set)),
+            _ => {
+                let info = object.kind().info();
+                let group =
+                    if info.group.is_empty() { String::new() } else { format!(".{}", info.group) };
+                Err(Failure::client(error_template.replace("{}", &format!("{}{group}", info.name))))
+            }
+        }
+    }
+}
+
+/// The ReplicaSets of a Deployment by revision.
+pub(super) fn revisions(
+    session: &mut Session<'_>,
+    deployment: &Deployment,
+) -> Result<BTreeMap<i64, Arc<ReplicaSet>>, Failure> {
+    let selector = Selector::from_typed(deployment.spec.as_ref().map(|spec| &spec.selector));
+    let selector = selector.map_err(|error| Failure::client(error.to_string()))?.to_string();
+    let list = session.list(Kind::ReplicaSet, deployment.metadata.namespace(), &selector, "")?;
+
+    let uid = deployment.metadata.uid();
+    let owned = list.items.iter().filter_map(Object::get::<ReplicaSet>);
+    let owned = owned.filter(|set| set.metadata.controller().is_some_and(|owner| owner.uid == uid));
+    let number = |set: &Arc<ReplicaSet>| set.metadata.annotation(REVISION)?.parse().ok();
+    Ok(owned.filter_map(|set| Some((number(set)?, Arc::clone(set)))).collect())
+}
+
+/// The template of a ReplicaSet without the label that its Deployment added.
+pub(super) fn template_of(set: &ReplicaSet) -> PodTemplateSpec {
+    let template = set.spec.as_ref().and_then(|spec| spec.template.clone()).unwrap_or_default();
+    without_hash(template)
+}
+
+pub(super) fn without_hash(mut template: PodTemplateSpec) -> PodTemplateSpec {
+    if let Some(labels) = template.metadata.as_mut().and_then(|meta| meta.labels.as_mut()) {
+        labels.remove(TEMPLATE_HASH);
+    }
+    template
+}

@@ -1,0 +1,252 @@
+//! `kubectl rollout status`: one line for every change until it is done.
+//!
+//! Source: `kubectl/pkg/polymorphichelpers/rollout_status.go`.
+
+use podlab_apiserver::{WatchEvent, WatchEventKind};
+use podlab_engine::SimDuration;
+use podlab_model::apps::{DaemonSet, Deployment, StatefulSet};
+use podlab_model::{Meta, Object};
+
+use super::revision::{REVISION, Workload, WorkloadFlags, fetch_targets};
+use crate::failure::Failure;
+use crate::flags::flags;
+use crate::journal::{Arrival, Handle};
+use crate::session::Session;
+
+const UNSUPPORTED_KIND: &str = "no status viewer has been implemented for {}";
+const ROLLING_UPDATE: &str = "RollingUpdate";
+
+flags! {
+    pub(crate) struct StatusFlags {
+        workloads: WorkloadFlags,
+        watch: Option<bool> as 'w',
+        revision: Option<i64>,
+        timeout: Option<SimDuration>,
+    }
+}
+
+pub(crate) fn run(session: &mut Session<'_>, flags: &StatusFlags) -> Result<(), Failure> {
+    let found = fetch_targets(session, &flags.workloads)?;
+    Failure::aggregate(found.failures.clone())?;
+    if found.items.is_empty() {
+        let namespace = session.namespace();
+        session.err_line(&format!("No resources found in {namespace} namespace."));
+    }
+
+    for item in &found.items {
+        Workload::from_object(&item.object, UNSUPPORTED_KIND)?;
+        watch_rollout(session, flags, &item.object)?;
+    }
+    Ok(())
+}
+
+fn watch_rollout(
+    session: &mut Session<'_>,
+    flags: &StatusFlags,
+    object: &Object,
+) -> Result<(), Failure> {
+    let timeout = flags.timeout.filter(|duration| *duration != SimDuration::ZERO);
+    let deadline = session.deadline(timeout);
+
+    let fields = format!("metadata.name={}", object.name());
+    let mut list = session.list(object.kind(), object.namespace(), "", &fields)?;
+    loop {
+        for object in &list.items {
+            if print_status(session, flags, object)? {
+                return Ok(());
+            }
+        }
+
+        let watch =
+            session.watch(object.kind(), object.namespace(), ["", &fields], Some(list.revision))?;
+        let handles: Vec<Handle> = deadline.into_iter().chain([watch]).collect();
+        session.restore_checkpoint::<()>();
+        loop {
+            let (_, arrival) = session.next(&handles)?;
+            match &*arrival {
+                Arrival::Timer => {
+                    session.cancel(watch);
+                    return Err(Failure::client("timed out waiting for the condition"));
+                }
+                Arrival::Events(events) => {
+                    if events
+                        .iter()
+                        .map(|event| on_event(session, flags, event))
+                        .collect::<Result<Vec<_>, _>>()?
+                        .contains(&true)
+                    {
+                        session.cancel(watch);
+                        return Ok(());
+                    }
+                    session.save_checkpoint(&());
+                }
+                _ => break,
+            }
+        }
+
+        // The watch has ended before the rollout: list again and start a new one.
+        list = session.list(object.kind(), object.namespace(), "", &fields)?;
+    }
+}
+
+fn on_event(
+    session: &mut Session<'_>,
+    flags: &StatusFlags,
+    event: &WatchEvent,
+) -> Result<bool, Failure> {
+    match event.kind {
+        WatchEventKind::Added | WatchEventKind::Modified => {
+            print_status(session, flags, &event.object)
+        }
+        WatchEventKind::Deleted => Err(Failure::client("object has been deleted")),
+        WatchEventKind::Bookmark => Ok(false),
+    }
+}
+
+/// Returns whether to stop watching.
+fn print_status(
+    session: &mut Session<'_>,
+    flags: &StatusFlags,
+    object: &Object,
+) -> Result<bool, Failure> {
+    let (line, is_done) = match Workload::from_object(object, UNSUPPORTED_KIND)? {
+        Workload::Deployment(deployment) => deployment_status(deployment, flags.revision)?,
+        Workload::DaemonSet(set) => daemon_set_status(set)?,
+        Workload::StatefulSet(set) => stateful_set_status(set)?,
+    };
+    session.line(&line);
+    Ok(is_done || !flags.watch.unwrap_or(true))
+}
+
+fn deployment_status(
+    deployment: &Deployment,
+    revision: Option<i64>,
+) -> Result<(String, bool), Failure> {
+    let name = deployment.metadata.name();
+    if let Some(wanted) = revision.filter(|&wanted| wanted > 0) {
+        let running: i64 = deployment
+            .metadata
+            .annotation(REVISION)
+            .and_then(|text| text.parse().ok())
+            .unwrap_or(0);
+        if wanted != running {
+            let message = format!(
+                "desired revision ({wanted}) is different from the running revision ({running})"
+            );
+            return Err(Failure::client(message));
+        }
+    }
+
+    // Until the controller has seen the new spec, the status describes the old one.
+    let status = deployment.status.clone().unwrap_or_default();
+    if deployment.metadata.generation > status.observed_generation {
+        return Ok(("Waiting for deployment spec update to be observed...".into(), false));
+    }
+
+    let conditions = status.conditions.unwrap_or_default();
+    let progressing = conditions.iter().find(|condition| condition.type_ == "Progressing");
+    if progressing
+        .is_some_and(|condition| condition.reason.as_deref() == Some("ProgressDeadlineExceeded"))
+    {
+        return Err(Failure::client(format!("deployment {name:?} exceeded its progress deadline")));
+    }
+
+    let count = |value: Option<i32>| value.unwrap_or(0);
+    let updated = count(status.updated_replicas);
+    let available = count(status.available_replicas);
+    let all = count(status.replicas);
+    let desired = deployment.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1);
+    let waiting = |rest: String| {
+        (format!("Waiting for deployment {name:?} rollout to finish: {rest}"), false)
+    };
+
+    Ok(if updated < desired {
+        waiting(format!("{updated} out of {desired} new replicas have been updated..."))
+    } else if all > updated {
+        waiting(format!("{} old replicas are pending termination...", all - updated))
+    } else if available < updated {
+        waiting(format!("{available} of {updated} updated replicas are available..."))
+    } else {
+        (format!("deployment {name:?} successfully rolled out"), true)
+    })
+}
+
+fn unsupported_strategy_error() -> Failure {
+    Failure::client(format!("rollout status is only available for {ROLLING_UPDATE} strategy type"))
+}
+
+fn daemon_set_status(set: &DaemonSet) -> Result<(String, bool), Failure> {
+    let name = set.metadata.name();
+    let strategy =
+        set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref()?.type_.as_deref());
+    if strategy != Some(ROLLING_UPDATE) {
+        return Err(unsupported_strategy_error());
+    }
+
+    let status = set.status.clone().unwrap_or_default();
+    if set.metadata.generation > status.observed_generation {
+        return Ok(("Waiting for daemon set spec update to be observed...".into(), false));
+    }
+
+    let waiting = |rest: String| {
+        (format!("Waiting for daemon set {name:?} rollout to finish: {rest}"), false)
+    };
+    let desired = status.desired_number_scheduled;
+    let updated = status.updated_number_scheduled.unwrap_or(0);
+    let available = status.number_available.unwrap_or(0);
+
+    Ok(if updated < desired {
+        waiting(format!("{updated} out of {desired} new pods have been updated..."))
+    } else if available < desired {
+        waiting(format!("{available} of {desired} updated pods are available..."))
+    } else {
+        (format!("daemon set {name:?} successfully rolled out"), true)
+    })
+}
+
+fn stateful_set_status(set: &StatefulSet) -> Result<(String, bool), Failure> {
+    let spec = set.spec.clone().unwrap_or_default();
+    let strategy = spec.update_strategy.unwrap_or_default();
+    if strategy.type_.as_deref() != Some(ROLLING_UPDATE) {
+        return Err(unsupported_strategy_error());
+    }
+
+    let status = set.status.clone().unwrap_or_default();
+    if status.observed_generation.unwrap_or(0) == 0
+        || set.metadata.generation > status.observed_generation
+    {
+        return Ok(("Waiting for statefulset spec update to be observed...".into(), false));
+    }
+
+    let replicas = spec.replicas.unwrap_or(1);
+    let ready = status.ready_replicas.unwrap_or(0);
+    let updated = status.updated_replicas.unwrap_or(0);
+    let revision = |name: &Option<String>| name.clone().unwrap_or_default();
+
+    Ok(if ready < replicas {
+        (format!("Waiting for {} pods to be ready...", replicas - ready), false)
+    } else if let Some(rolling) = strategy.rolling_update {
+        let wanted = rolling.partition.map_or(0, |partition| replicas - partition);
+        if updated < wanted {
+            let rest = format!("{updated} out of {wanted} new pods have been updated...");
+            (format!("Waiting for partitioned roll out to finish: {rest}"), false)
+        } else {
+            (
+                format!("partitioned roll out complete: {updated} new pods have been updated..."),
+                true,
+            )
+        }
+    } else if status.update_revision != status.current_revision {
+        let at = revision(&status.update_revision);
+        (
+            format!(
+                "waiting for statefulset rolling update to complete {updated} pods at revision {at}..."
+            ),
+            false,
+        )
+    } else {
+        let current = status.current_replicas.unwrap_or(0);
+        let at = revision(&status.current_revision);
+        (format!("statefulset rolling update complete {current} pods at revision {at}..."), true)
+    })
+}

@@ -1,0 +1,146 @@
+//! `kubectl rollout undo`: restores the Pod template of an earlier revision.
+//!
+//! Source: `kubectl/pkg/polymorphichelpers/rollback.go`.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use serde_json::json;
+
+use podlab_apiserver::PatchType;
+use podlab_model::Meta;
+use podlab_model::apps::{Deployment, ReplicaSet};
+use podlab_printers::describe::pod_template;
+use podlab_printers::manifest as printed;
+
+use super::controller_revision;
+use super::revision::{
+    REVISION, Workload, WorkloadFlags, fetch_targets, revisions, template_of, without_hash,
+};
+use crate::cmd::apply::LAST_APPLIED;
+use crate::cmd::change;
+use crate::failure::Failure;
+use crate::flags::flags;
+use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
+use crate::session::Session;
+
+/// Annotations that belong to the Deployment and not to a revision.
+const DEPLOYMENT_ANNOTATIONS: [&str; 6] = [
+    LAST_APPLIED,
+    REVISION,
+    "deployment.kubernetes.io/revision-history",
+    "deployment.kubernetes.io/desired-replicas",
+    "deployment.kubernetes.io/max-replicas",
+    "deprecated.deployment.rollback.to",
+];
+
+flags! {
+    pub(crate) struct UndoFlags {
+        workloads: WorkloadFlags,
+        pub(super) to_revision: Option<i64>,
+        output: OutputFlag,
+        pub(super) dry_run: DryRunFlag,
+    }
+}
+
+pub(crate) fn run(session: &mut Session<'_>, flags: &UndoFlags) -> Result<(), Failure> {
+    let found = fetch_targets(session, &flags.workloads)?;
+    let mut failures = found.failures.clone();
+    session.each(&found.items, &mut failures, |session, item| {
+        let kind = item.object.kind();
+        if item.object.annotation(LAST_APPLIED).is_some() {
+            let name = format!("{}/{}", kind.plural(), item.object.name());
+            session.warn(&format!(
+                "resource {name} was previously managed with 'kubectl apply'. Rolling back will not update the {LAST_APPLIED} \
+                 annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl \
+                 apply' with your previous configuration file instead."
+            ));
+        }
+
+        let rolled = match Workload::from_object(&item.object, "no rollbacker has been implemented for \"{}\"") {
+            Ok(Workload::Deployment(deployment)) => roll_back(session, flags, deployment),
+            Ok(Workload::DaemonSet(_) | Workload::StatefulSet(_)) => {
+                controller_revision::roll_back(session, flags, &item.object)
+            }
+            Err(failure) => Err(failure),
+        };
+        let operation = rolled?;
+
+        let format = flags.output.format()?;
+        let value = printed::value(&item.object);
+        output::print_changed(session, &format, kind, &value, &operation, flags.dry_run.parse()?)
+    })?;
+    Failure::aggregate(failures)
+}
+
+fn roll_back(
+    session: &mut Session<'_>,
+    flags: &UndoFlags,
+    deployment: &Arc<Deployment>,
+) -> Result<String, Failure> {
+    let wanted = flags.to_revision.unwrap_or(0);
+    let unknown =
+        || Failure::client(format!("unable to find specified revision {wanted} in history"));
+    if wanted < 0 {
+        return Err(unknown());
+    }
+
+    let revisions = revisions(session, deployment)?;
+    let name = deployment.metadata.name();
+    let target = if wanted > 0 {
+        revisions.get(&wanted).ok_or_else(unknown)?
+    } else {
+        let none = || Failure::client(format!("no rollout history found for deployment {name:?}"));
+        revisions.values().rev().nth(1).ok_or_else(none)?
+    };
+
+    let template = template_of(target);
+    let dry_run = flags.dry_run.parse()?;
+    if dry_run == DryRun::Client {
+        return Ok(pod_template(
+            target.spec.as_ref().and_then(|spec| spec.template.as_ref()).unwrap_or(&template),
+        ));
+    }
+
+    let spec = deployment.spec.clone().unwrap_or_default();
+    if spec.paused == Some(true) {
+        return Err(Failure::client(
+            "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again",
+        ));
+    }
+    if without_hash(spec.template.clone()) == template {
+        return Ok(format!(
+            "skipped rollback (current template already matches revision {wanted})"
+        ));
+    }
+
+    let patch = json!([
+        {"op": "replace", "path": "/spec/template", "value": template},
+        {"op": "replace", "path": "/metadata/annotations", "value": annotations(deployment, target)},
+    ]);
+    let key = podlab_model::Object::from(Arc::clone(deployment)).key();
+    change::send_patch(session, &key, PatchType::Json, patch, dry_run).map_err(|failure| {
+        match failure {
+            Failure::Suspended => Failure::Suspended,
+            failure => Failure::client(format!(
+                "failed restoring revision {wanted}: {}",
+                failure.message()
+            )),
+        }
+    })?;
+    Ok("rolled back".into())
+}
+
+/// The revision's annotations, except that [`DEPLOYMENT_ANNOTATIONS`] keep their current values.
+fn annotations(deployment: &Deployment, target: &ReplicaSet) -> BTreeMap<String, String> {
+    let annotations_of =
+        |meta: &podlab_model::metav1::ObjectMeta| meta.annotations.clone().unwrap_or_default();
+    let mut merged = annotations_of(&deployment.metadata);
+    merged.retain(|key, _| DEPLOYMENT_ANNOTATIONS.contains(&key.as_str()));
+    merged.extend(
+        annotations_of(&target.metadata)
+            .into_iter()
+            .filter(|(key, _)| !DEPLOYMENT_ANNOTATIONS.contains(&key.as_str())),
+    );
+    merged
+}

@@ -1,0 +1,295 @@
+//! `kubectl run`: creates a single Pod.
+//!
+//! Source: `kubectl/pkg/cmd/run/run.go`, `kubectl/pkg/generate/versioned/run.go`.
+
+use serde_json::{Value, json};
+
+use podlab_apiserver::{Body, DeleteOptions, Verb};
+use podlab_engine::SimDuration;
+use podlab_model::patch::{Schema, apply_merge, apply_strategic};
+use podlab_model::{Kind, ObjectKey, Pod, yaml};
+
+use super::attach::TerminalFlags;
+use super::create::{self, CreateFlags};
+use super::debug;
+use crate::failure::Failure;
+use crate::flags::{Args, Ignored, List, Text, flags};
+use crate::journal::Arrival;
+use crate::output;
+use crate::session::Session;
+
+flags! {
+    pub(crate) struct RunFlags {
+        args: Args,
+        image: Text,
+        image_pull_policy: Text,
+        restart: Text,
+        env: List,
+        annotations: List,
+        labels: Text as 'l',
+        port: Text,
+        expose: bool,
+        command: bool,
+        overrides: Text,
+        override_type: Text,
+        privileged: bool,
+        stdin: bool as 'i',
+        tty: bool as 't',
+        rm: bool,
+        attach: Option<bool>,
+        leave_stdin_open: bool,
+        quiet: bool as 'q',
+        create: CreateFlags,
+        _pod_running_timeout: Ignored<Option<SimDuration>>,
+    }
+}
+
+pub(crate) fn run(session: &mut Session<'_>, flags: &RunFlags) -> Result<(), Failure> {
+    if !flags.image.is_given() {
+        return Err(Failure::client("required flag(s) \"image\" not set"));
+    }
+    let Some(name) = flags.args.first().filter(|_| flags.args.dash != Some(0)) else {
+        return Err(Failure::usage("run", "NAME is required for run"));
+    };
+    let image = flags.image.or_empty();
+    if image.is_empty() {
+        return Err(Failure::client("--image is required"));
+    }
+    if !is_image_reference(image) {
+        return Err(Failure::client(format!(
+            "Invalid image name {image:?}: invalid reference format"
+        )));
+    }
+    if flags.expose && !flags.port.is_given() {
+        return Err(Failure::usage("run", "--port must be set when exposing a service"));
+    }
+    if flags.tty && !flags.stdin {
+        return Err(Failure::usage(
+            "run",
+            "-i/--stdin is required for containers with -t/--tty=true",
+        ));
+    }
+
+    let attaches = flags.attach.unwrap_or(flags.stdin);
+    if flags.rm && !attaches {
+        return Err(Failure::usage("run", "--rm should only be used for attached containers"));
+    }
+    if attaches && !matches!(flags.create.dry_run.get(), None | Some("none")) {
+        let message = "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)";
+        return Err(Failure::usage("run", message));
+    }
+
+    let mut pod = build_pod(flags, name, image)?;
+    if let Some(text) = flags.overrides.non_empty() {
+        pod = apply_overrides(&pod, text, flags.override_type.get().unwrap_or("merge"))?;
+    }
+
+    if attaches {
+        return run_attached(session, flags, pod);
+    }
+    // The Pod is created before the Service but printed after it.
+    let created = create::create_object(session, &flags.create, Kind::Pod, pod, None)?;
+    if flags.expose {
+        let port = parse_int(flags.port.or_empty())?;
+        let service = json!({
+            "apiVersion": "v1", "kind": "Service", "metadata": {"name": name},
+            "spec": {"ports": [{"port": port, "protocol": "TCP", "targetPort": port}], "selector": {"run": name}},
+        });
+        create::submit(session, &flags.create, Kind::Service, service, None)?;
+    }
+
+    output::print_changed(
+        session,
+        &flags.create.output.format_with(&flags.create.template)?,
+        Kind::Pod,
+        &created,
+        "created",
+        flags.create.dry_run.parse()?,
+    )
+}
+
+/// Creates the Pod and attaches to it; with `--rm`, deletes it afterwards.
+fn run_attached(session: &mut Session<'_>, flags: &RunFlags, pod: Value) -> Result<(), Failure> {
+    let ends = matches!(pod["spec"]["restartPolicy"].as_str(), Some("Never" | "OnFailure"));
+    let container = pod["spec"]["containers"][0]["name"].as_str().unwrap_or_default().to_owned();
+    let namespace = session.namespace();
+    let key = debug::create_pod(session, &namespace, pod)?;
+    let terminal = TerminalFlags { stdin: flags.stdin, tty: flags.tty, quiet: flags.quiet };
+    let mut outcome = debug::attach_when_ready(session, &terminal, &key, &container);
+    if outcome.is_ok() && ends && !flags.leave_stdin_open {
+        outcome = wait_for_exit(session, &key);
+    }
+
+    // With `--rm`, the Pod is deleted even if its command has failed.
+    if matches!(outcome, Err(Failure::Suspended)) || !flags.rm {
+        return outcome;
+    }
+
+    let request = session.request(Verb::Delete, Kind::Pod, &namespace).named(key.name.clone());
+    session.call(request.body(Body::Delete(DeleteOptions::default())))?;
+    if !flags.quiet {
+        session.line(&format!("pod \"{}\" deleted from {namespace} namespace", key.name));
+    }
+    outcome
+}
+
+/// Waits until the Pod terminates and exits with its container's exit code.
+fn wait_for_exit(session: &mut Session<'_>, key: &ObjectKey) -> Result<(), Failure> {
+    let watch = session.watch(
+        Kind::Pod,
+        &key.namespace,
+        ["", &format!("metadata.name={}", key.name)],
+        None,
+    )?;
+    loop {
+        let (_, arrival) = session.next(&[watch])?;
+        let Arrival::Events(events) = &*arrival else { return Ok(()) };
+
+        let Some(pod) = events.iter().rev().find_map(|event| event.object.get::<Pod>()) else {
+            continue;
+        };
+        if !pod.is_terminal() {
+            continue;
+        }
+
+        let statuses = pod.status.container_statuses.iter().flatten();
+        let terminated = statuses
+            .filter_map(|status| status.state.as_ref()?.terminated.as_ref())
+            .find(|terminated| terminated.exit_code != 0);
+        let Some(terminated) = terminated else { return Ok(()) };
+        let reason = terminated.reason.as_deref().unwrap_or_default();
+        session.err_line(&format!("pod {}/{} terminated ({reason})", key.namespace, key.name));
+        return Err(Failure::Exit(terminated.exit_code));
+    }
+}
+
+fn build_pod(flags: &RunFlags, name: &str, image: &str) -> Result<Value, Failure> {
+    let mut container = json!({"name": name, "image": image});
+    if flags.stdin {
+        container["stdin"] = true.into();
+        container["stdinOnce"] = (!flags.leave_stdin_open).into();
+    }
+    if flags.tty {
+        container["tty"] = true.into();
+    }
+    let args = flags.args.get(1..).unwrap_or_default();
+    if !args.is_empty() {
+        container[if flags.command { "command" } else { "args" }] = json!(args);
+    }
+    if let Some(port) = flags.port.non_empty() {
+        container["ports"] = json!([{"containerPort": parse_int(port)?}]);
+    }
+
+    let mut variables = Vec::new();
+    for pair in flags.env.all() {
+        let invalid = || Failure::client(format!("invalid env: {pair}"));
+        let (key, value) =
+            pair.split_once('=').filter(|(key, _)| !key.is_empty()).ok_or_else(invalid)?;
+        variables.push(json!({"name": key, "value": value}));
+    }
+    if !variables.is_empty() {
+        container["env"] = json!(variables);
+    }
+
+    match flags.image_pull_policy.get() {
+        None | Some("") => {}
+        Some(policy @ ("Always" | "IfNotPresent" | "Never")) => {
+            container["imagePullPolicy"] = json!(policy)
+        }
+        Some(other) => {
+            return Err(Failure::usage("run", &format!("invalid image pull policy: {other}")));
+        }
+    }
+    if flags.privileged {
+        container["securityContext"] = json!({"privileged": true});
+    }
+
+    let restart = match flags.restart.get() {
+        None | Some("") => "Always",
+        Some(policy @ ("Always" | "OnFailure" | "Never")) => policy,
+        Some(other) => {
+            return Err(Failure::usage("run", &format!("invalid restart policy: {other}")));
+        }
+    };
+
+    let mut meta = json!({"name": name, "labels": parse_pairs(flags.labels.or_empty(), "label")?});
+    if !flags.labels.is_given() {
+        meta["labels"] = json!({"run": name});
+    }
+    let annotations = parse_pairs(&flags.annotations.all().join(","), "annotation")?;
+    if annotations != json!({}) {
+        meta["annotations"] = annotations;
+    }
+
+    Ok(json!({
+        "apiVersion": "v1", "kind": "Pod", "metadata": meta,
+        "spec": {"containers": [container], "dnsPolicy": "ClusterFirst", "restartPolicy": restart},
+    }))
+}
+
+/// `a=b,c=d` as an object.
+fn parse_pairs(text: &str, what: &str) -> Result<Value, Failure> {
+    let mut pairs = json!({});
+    for pair in text.split(',').filter(|_| !text.is_empty()) {
+        let invalid = || Failure::client(format!("unexpected {what} spec: {pair}"));
+        let (key, value) =
+            pair.split_once('=').filter(|(key, _)| !key.is_empty()).ok_or_else(invalid)?;
+        pairs[key] = json!(value);
+    }
+    Ok(pairs)
+}
+
+fn parse_int(text: &str) -> Result<i64, Failure> {
+    text.parse()
+        .map_err(|_| Failure::client(format!("strconv.Atoi: parsing {text:?}: invalid syntax")))
+}
+
+fn apply_overrides(pod: &Value, text: &str, type_: &str) -> Result<Value, Failure> {
+    let read = yaml::read("overrides", text).map_err(|error| Failure::client(error.message))?;
+    let patch = read.into_iter().next().map(|document| document.value).unwrap_or_default();
+    match type_ {
+        "merge" => Ok(apply_merge(pod, &patch)),
+        "strategic" => apply_strategic(pod, &patch, Schema::for_kind("Pod"))
+            .map_err(|error| Failure::client(error.to_string())),
+        other => Err(Failure::client(format!("invalid override type: {other}"))),
+    }
+}
+
+/// Whether a text can be the name of an image: lower case path, optional tag and digest
+/// (`distribution/reference`).
+fn is_image_reference(image: &str) -> bool {
+    let (name, digest) =
+        image.split_once('@').map_or((image, None), |(name, digest)| (name, Some(digest)));
+    let slash = name.rfind('/').map_or(0, |at| at + 1);
+    let (path, tag) = match name[slash..].rfind(':') {
+        Some(at) => (&name[..slash + at], Some(&name[slash + at + 1..])),
+        None => (name, None),
+    };
+
+    let is_component = |component: &str| {
+        let is_allowed = |byte: u8| {
+            byte.is_ascii_lowercase()
+                || byte.is_ascii_digit()
+                || matches!(byte, b'.' | b'_' | b'-' | b':')
+        };
+        let ends = |byte: Option<&u8>| byte.is_some_and(u8::is_ascii_alphanumeric);
+        component.bytes().all(|byte| {
+            is_allowed(byte)
+                || byte.is_ascii_uppercase()
+                    && path.split('/').next() == Some(component)
+                    && path.contains('/')
+        }) && ends(component.as_bytes().first())
+            && ends(component.as_bytes().last())
+    };
+
+    let is_tag = |tag: &str| {
+        !tag.is_empty()
+            && tag
+                .bytes()
+                .all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'-'))
+    };
+
+    path.split('/').all(is_component)
+        && tag.is_none_or(is_tag)
+        && digest.is_none_or(|digest| digest.contains(':'))
+}

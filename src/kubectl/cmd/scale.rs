@@ -1,0 +1,110 @@
+//! `kubectl scale`.
+//!
+//! Source: `kubectl/pkg/cmd/scale/scale.go`.
+
+use serde_json::json;
+
+use podlab_apiserver::{Body, Payload, Subresource, Verb};
+use podlab_engine::SimDuration;
+use podlab_printers::manifest as printed;
+
+use crate::failure::Failure;
+use crate::flags::{Args, Ignored, Text, flags};
+use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
+use crate::resources::{FetchedObject, TargetFlags};
+use crate::session::Session;
+
+flags! {
+    pub(crate) struct ScaleFlags {
+        args: Args,
+        targets: TargetFlags,
+        replicas: Option<i64>,
+        current_replicas: Option<i64>,
+        resource_version: Text,
+        _timeout: Ignored<Option<SimDuration>>,
+        output: OutputFlag,
+        dry_run: DryRunFlag,
+    }
+}
+
+pub(crate) fn run(session: &mut Session<'_>, flags: &ScaleFlags) -> Result<(), Failure> {
+    let Some(replicas) = flags.replicas else {
+        return Err(Failure::client("required flag(s) \"replicas\" not set"));
+    };
+    let Some(replicas) = i32::try_from(replicas).ok().filter(|&count| count >= 0) else {
+        let message =
+            "The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0";
+        return Err(Failure::client(message));
+    };
+    let current = flags.current_replicas.unwrap_or(-1);
+    if current < -1 {
+        return Err(Failure::client(
+            "The --current-replicas must specify an integer of -1 or greater",
+        ));
+    }
+
+    let found = flags.targets.query().fetch_targets(session, &flags.args)?;
+    if found.items.is_empty() {
+        let why: Vec<String> = found.failures.iter().map(Failure::message).collect();
+        return Err(Failure::client(
+            format!("no objects passed to scale {}", why.join(", ")).trim_end(),
+        ));
+    }
+
+    session.try_each(&found.items, |session, item| {
+        scale_object(session, flags, item, replicas, current)
+    })?;
+    Failure::aggregate(found.failures.clone())
+}
+
+fn scale_object(
+    session: &mut Session<'_>,
+    flags: &ScaleFlags,
+    item: &FetchedObject,
+    replicas: i32,
+    current: i64,
+) -> Result<(), Failure> {
+    let format = flags.output.format()?;
+    let dry_run = flags.dry_run.parse()?;
+
+    let key = item.object.key();
+    if !key.kind.info().subresources.contains(&"scale") {
+        let message = "the server could not find the requested resource";
+        return Err(Failure::Plain(format!("Error from server (NotFound): {message}")));
+    }
+    if let Some(wanted) = flags.resource_version.non_empty() {
+        let actual = item.object.meta().resource_version.as_deref().unwrap_or_default();
+        if actual != wanted {
+            return Err(Failure::client(format!(
+                "Expected resource version to be {wanted}, was {actual}"
+            )));
+        }
+    }
+
+    if dry_run != DryRun::Client {
+        let request = |session: &Session<'_>, verb| {
+            session
+                .request(verb, key.kind, &key.namespace)
+                .named(key.name.clone())
+                .part(Subresource::Scale)
+        };
+        if current >= 0 {
+            let read = request(session, Verb::Get);
+            if let Payload::Scale(scale) = session.call(read)?.payload
+                && i64::from(scale.spec_replicas) != current
+            {
+                let message =
+                    format!("Expected replicas to be {current}, was {}", scale.spec_replicas);
+                return Err(Failure::client(message));
+            }
+        }
+
+        let mut write = request(session, Verb::Update).body(Body::Scale(replicas));
+        write.options.dry_run = dry_run == DryRun::Server;
+        session.call(write)?;
+    }
+
+    let mut value = printed::value(&item.object);
+    value["spec"]["replicas"] = json!(replicas);
+    output::print_changed(session, &format, key.kind, &value, "scaled", dry_run)
+}

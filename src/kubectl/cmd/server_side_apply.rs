@@ -1,0 +1,282 @@
+//! `kubectl apply --server-side`: the server merges the manifest into the object and tracks field
+//! ownership.
+//!
+//! Source: `kubectl/pkg/cmd/apply/apply.go`, `client-go/util/csaupgrade/upgrade.go`.
+
+use serde_json::{Value, json};
+
+use podlab_apiserver::{Body, FieldValidation, PatchType, Reason, Verb};
+use podlab_model::fields::{FieldSet, PathElement};
+use podlab_model::{Kind, Meta, Object};
+use podlab_printers::manifest as printed;
+
+use super::apply::{ApplyFlags, LAST_APPLIED};
+use crate::failure::Failure;
+use crate::flags::flags;
+use crate::manifests::Manifest;
+use crate::output::{self, DryRun, Format};
+use crate::session::{Session, into_object};
+
+const DEFAULT_MANAGER: &str = "kubectl";
+const CLIENT_SIDE_MANAGER: &str = "kubectl-client-side-apply";
+/// Source: `maxPatchRetry`.
+const MAX_MIGRATION_ATTEMPTS: usize = 5;
+const HOW_TO_RESOLVE: &str = "
+Please review the fields above--they currently have other managers. Here
+are the ways you can resolve this warning:
+* If you intend to manage all of these fields, please re-run the apply
+  command with the `--force-conflicts` flag.
+* If you do not intend to manage all of the fields, please edit your
+  manifest to remove references to the fields that should keep their
+  current managers.
+* You may co-own fields by updating your manifest to match the existing
+  value; in this case, you'll become the manager if the other manager(s)
+  stop managing the field (remove it from their configuration).
+See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts";
+
+flags! {
+    pub(super) struct ServerSideFlags {
+        pub(super) server_side: bool,
+        pub(super) force_conflicts: bool,
+    }
+}
+
+impl ServerSideFlags {
+    pub(super) fn validate(&self) -> Result<(), Failure> {
+        if self.force_conflicts && !self.server_side {
+            return Err(Failure::client("--force-conflicts only works with --server-side"));
+        }
+        Ok(())
+    }
+}
+
+struct ApplyOptions {
+    format: Format,
+    dry_run: DryRun,
+    validation: FieldValidation,
+    manager: String,
+    force: bool,
+}
+
+/// Validates the flags of both client-side and server-side apply. Source: `ApplyOptions.Validate`.
+pub(crate) fn validate_flags(flags: &ApplyFlags) -> Result<(), Failure> {
+    flags.server.validate()?;
+
+    let is_server_side = flags.server.server_side;
+    if is_server_side && flags.dry_run.parse()? == DryRun::Client {
+        let message = "--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)";
+        return Err(Failure::client(message));
+    }
+    if is_server_side && flags.force {
+        return Err(Failure::client("--force cannot be used with --server-side"));
+    }
+    Ok(())
+}
+
+pub(crate) fn run(session: &mut Session<'_>, flags: &ApplyFlags) -> Result<(), Failure> {
+    let options = ApplyOptions {
+        format: flags.output.format_with(&flags.template)?,
+        dry_run: flags.dry_run.parse()?,
+        validation: flags.validate.parse()?,
+        manager: flags.field_manager.get().unwrap_or(DEFAULT_MANAGER).to_owned(),
+        force: flags.server.force_conflicts,
+    };
+
+    let (manifests, mut failures) = flags.files.manifests(session, flags.selector.get())?;
+    if manifests.is_empty() && failures.is_empty() {
+        return Err(Failure::client("no objects passed to apply"));
+    }
+    let applied = session.each(&manifests, &mut failures, |session, manifest| {
+        Ok((manifest.kind, apply_one(session, &options, manifest)?))
+    })?;
+    print_all(session, flags, &options, applied)?;
+    Failure::aggregate(failures)
+}
+
+fn print_all(
+    session: &mut Session<'_>,
+    flags: &ApplyFlags,
+    options: &ApplyOptions,
+    applied: Vec<(Kind, Object)>,
+) -> Result<(), Failure> {
+    if options.format.is_human() || matches!(options.format, Format::Name) {
+        return Ok(());
+    }
+    let Some(kind) = applied.first().map(|(kind, _)| *kind) else { return Ok(()) };
+    let to_value = |object: &Object| {
+        if flags.show_managed_fields {
+            printed::with_managed_fields(object)
+        } else {
+            printed::value(object)
+        }
+    };
+    let mut values: Vec<Value> = applied.iter().map(|(_, object)| to_value(object)).collect();
+    let value = if values.len() == 1 { values.remove(0) } else { printed::list(values) };
+    output::print(session, &options.format, kind, &value)
+}
+
+fn apply_one(
+    session: &mut Session<'_>,
+    options: &ApplyOptions,
+    manifest: &Manifest,
+) -> Result<Object, Failure> {
+    if manifest.name.is_empty() {
+        let prefix = manifest
+            .value
+            .pointer("/metadata/generateName")
+            .and_then(Value::as_str)
+            .unwrap_or_default();
+        return Err(Failure::client(format!("from {prefix}: cannot use generate name with apply")));
+    }
+
+    let mut object = send(session, options, manifest)?;
+    if object.is_terminating() {
+        let name = format!("{}/{}", manifest.kind.plural(), manifest.name);
+        session.warn(&format!(
+            "Detected changes to resource {name} which is currently being deleted."
+        ));
+    }
+
+    if options.dry_run == DryRun::None && migrate_ownership(session, options, manifest, &object)? {
+        // Apply again to remove fields that client-side apply had set and the manifest omits.
+        object = send(session, options, manifest)?;
+    }
+
+    if options.format.is_human() || matches!(options.format, Format::Name) {
+        let value = printed::value(&object);
+        output::print_changed(
+            session,
+            &options.format,
+            manifest.kind,
+            &value,
+            "serverside-applied",
+            options.dry_run,
+        )?;
+    }
+    Ok(object)
+}
+
+/// The object as apply would leave it, computed by a server-side dry run.
+pub(crate) fn server_dry_run(
+    session: &mut Session<'_>,
+    manifest: &Manifest,
+    manager: Option<&str>,
+    force: bool,
+) -> Result<Object, Failure> {
+    let options = ApplyOptions {
+        format: Format::Human,
+        dry_run: DryRun::Server,
+        validation: FieldValidation::Ignore,
+        manager: manager.unwrap_or(DEFAULT_MANAGER).to_owned(),
+        force,
+    };
+    send(session, &options, manifest)
+}
+
+fn send(
+    session: &mut Session<'_>,
+    options: &ApplyOptions,
+    manifest: &Manifest,
+) -> Result<Object, Failure> {
+    let body = Body::Patch(PatchType::Apply, manifest.value.clone());
+    let mut request = session
+        .request(Verb::Patch, manifest.kind, &manifest.namespace)
+        .named(manifest.name.as_str());
+    request.body = body;
+    request.options.field_manager = Some(options.manager.as_str().into());
+    request.options.force = options.force;
+    request.options.dry_run = options.dry_run == DryRun::Server;
+    request.options.field_validation = options.validation;
+    // The migration from client-side apply reads the owners from the response.
+    request.options.managed_fields = true;
+
+    match session.call(request) {
+        Ok(response) => into_object(response),
+        Err(failure) if failure.is(Reason::Conflict) => {
+            Err(Failure::client(format!("{}{HOW_TO_RESOLVE}", failure.message())))
+        }
+        Err(failure) => Err(failure),
+    }
+}
+
+/// Transfers the fields owned by client-side apply to this manager. Returns whether any were
+/// transferred.
+fn migrate_ownership(
+    session: &mut Session<'_>,
+    options: &ApplyOptions,
+    manifest: &Manifest,
+    object: &Object,
+) -> Result<bool, Failure> {
+    let mut object = object.clone();
+    for _ in 0..MAX_MIGRATION_ATTEMPTS {
+        let value = object.to_value();
+        let Some(entries) = value["metadata"]["managedFields"].as_array() else { return Ok(false) };
+        let Some(upgraded) = upgrade_managed_fields(entries, &options.manager) else {
+            return Ok(false);
+        };
+
+        let operations = json!([
+            {"op": "replace", "path": "/metadata/managedFields", "value": upgraded},
+            {"op": "replace", "path": "/metadata/resourceVersion", "value": value["metadata"]["resourceVersion"]},
+        ]);
+        let mut request = session
+            .request(Verb::Patch, manifest.kind, &manifest.namespace)
+            .named(manifest.name.as_str());
+        request.body = Body::Patch(PatchType::Json, operations);
+        request.options.field_manager = Some(options.manager.as_str().into());
+
+        match session.call(request) {
+            Ok(_) => return Ok(true),
+            Err(Failure::Suspended) => return Err(Failure::Suspended),
+            Err(failure) if failure.is(Reason::Conflict) => {
+                let mut refetch = session.request(Verb::Get, manifest.kind, &manifest.namespace);
+                refetch = refetch.named(manifest.name.as_str());
+                refetch.options.managed_fields = true;
+                object = into_object(session.call(refetch)?)?;
+            }
+            Err(failure) => {
+                session.warn(&format!(
+                    "failed to migrate kubectl.kubernetes.io/last-applied-configuration for Server-Side Apply. This is \
+                     non-fatal and will be retried next time you apply. Error: {}",
+                    failure.message()
+                ));
+                return Ok(false);
+            }
+        }
+    }
+    Ok(false)
+}
+
+/// Merges the entries of client-side apply into the manager's entry; `None` if there are none.
+fn upgrade_managed_fields(entries: &[Value], manager: &str) -> Option<Vec<Value>> {
+    let annotation = ["metadata", "annotations", LAST_APPLIED].map(PathElement::field);
+    let set = |entry: &Value| FieldSet::from_value(&entry["fieldsV1"]).unwrap_or_default();
+    let is_main = |entry: &Value| entry["subresource"].as_str().unwrap_or_default().is_empty();
+    let is_client_side = |entry: &Value| {
+        let by_name = entry["manager"] == CLIENT_SIDE_MANAGER;
+        entry["operation"] == "Update"
+            && is_main(entry)
+            && (by_name || set(entry).contains(&annotation))
+    };
+    let is_own_apply = |entry: &Value| {
+        entry["operation"] == "Apply" && entry["manager"] == manager && is_main(entry)
+    };
+
+    let client_side: Vec<&Value> = entries.iter().filter(|entry| is_client_side(entry)).collect();
+    let first = client_side.first()?;
+    let mut merged = entries.iter().find(|entry| is_own_apply(entry)).map_or_else(
+        || {
+            let mut entry = (*first).clone();
+            entry["manager"] = manager.into();
+            entry["operation"] = "Apply".into();
+            entry
+        },
+        Value::clone,
+    );
+    let all = client_side.iter().fold(set(&merged), |all, entry| all.union(&set(entry)));
+    merged["fieldsV1"] = all.to_value();
+
+    let others =
+        entries.iter().filter(|entry| !is_client_side(entry) && !is_own_apply(entry)).cloned();
+    Some(std::iter::once(merged).chain(others).collect())
+}

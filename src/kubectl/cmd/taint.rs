@@ -1,0 +1,200 @@
+//! `kubectl taint`.
+//!
+//! Source: `kubectl/pkg/cmd/taint/`.
+
+use serde_json::{Value, json};
+
+use podlab_model::core::Taint;
+use podlab_model::{Kind, ObjectKey, names};
+use podlab_printers::manifest as printed;
+
+use super::change;
+use crate::failure::Failure;
+use crate::flags::{Args, Ignored, Text, flags};
+use crate::output::{self, DryRunFlag, OutputFlag};
+use crate::resources::{self, Query, Selection};
+use crate::session::Session;
+
+flags! {
+    pub(crate) struct TaintFlags {
+        args: Args,
+        all: bool,
+        selector: Text as 'l',
+        overwrite: bool,
+        output: OutputFlag,
+        dry_run: DryRunFlag,
+        _validate: Ignored<Text> => "strict",
+        _field_manager: Ignored<Text>,
+    }
+}
+
+impl TaintFlags {
+    fn query(&self) -> Query<'_> {
+        Query { all: self.all, selector: self.selector.get(), ..Query::default() }
+    }
+}
+
+pub(crate) fn run(session: &mut Session<'_>, flags: &TaintFlags) -> Result<(), Failure> {
+    let is_taint = |arg: &&String| arg.contains(['=', ':']) || arg.ends_with('-');
+    let cut = flags.args.iter().position(|arg| is_taint(&arg)).unwrap_or(flags.args.len());
+    let (resource_args, specs) = flags.args.split_at(cut);
+    if let Some(arg) = specs.iter().find(|arg| !is_taint(arg)) {
+        let message = format!("all resources must be specified before taint changes: {arg}");
+        return Err(Failure::client(message));
+    }
+    let Some((type_, names)) = resource_args.split_first() else {
+        return Err(Failure::client(
+            "one or more resources must be specified as <resource> <name>",
+        ));
+    };
+    if specs.is_empty() {
+        return Err(Failure::client("at least one taint update is required"));
+    }
+
+    let (added, removed) =
+        parse_taints(specs).map_err(|failure| Failure::usage("taint", &failure.message()))?;
+    if resources::builtin_kind(type_)? != Kind::Node {
+        let message = format!(
+            "invalid resource type {}, only node types are supported",
+            type_.to_lowercase()
+        );
+        return Err(Failure::client(message));
+    }
+
+    let selects_many = flags.all || flags.selector.is_given();
+    if names.is_empty() && !selects_many {
+        return Err(Failure::client(
+            "at least one resource name must be specified since 'all' parameter is not set",
+        ));
+    }
+    let selection = if selects_many {
+        Selection::Kinds(vec![Kind::Node])
+    } else {
+        Selection::Named(
+            names.iter().map(|name| ObjectKey::new(Kind::Node, "", name.as_str())).collect(),
+            false,
+        )
+    };
+
+    let found = flags.query().fetch_once(session, &selection)?;
+    let mut failures = found.failures.clone();
+    let format = flags.output.format()?;
+    let dry_run = flags.dry_run.parse()?;
+    session.each(&found.items, &mut failures, |session, item| {
+        let mut value = printed::value(&item.object);
+        let operation = update_taints(&mut value, item.object.name(), flags, &added, &removed)?;
+        let value = change::send_diff(session, &item.object, &value, dry_run)?.unwrap_or(value);
+        output::print_changed(session, &format, Kind::Node, &value, operation, dry_run)
+    })?;
+    Failure::aggregate(failures)
+}
+
+/// Returns the operation to print, such as `tainted`.
+fn update_taints(
+    value: &mut Value,
+    node: &str,
+    flags: &TaintFlags,
+    added: &[Taint],
+    removed: &[Taint],
+) -> Result<&'static str, Failure> {
+    let old: Vec<Taint> =
+        podlab_model::from_value(value["spec"]["taints"].clone()).unwrap_or_default();
+    let same = |one: &Taint, other: &Taint| one.key == other.key && one.effect == other.effect;
+    let known: Vec<&str> = added
+        .iter()
+        .filter(|new| old.iter().any(|old| same(new, old)))
+        .map(|new| new.key.as_str())
+        .collect();
+    if !known.is_empty() && !flags.overwrite {
+        return Err(Failure::client(format!(
+            "node {node} already has {} taint(s) with same effect(s) and --overwrite is false",
+            known.join(",")
+        )));
+    }
+
+    let mut taints = added.to_vec();
+    taints.extend(old.iter().filter(|old| !added.iter().any(|new| same(new, old))).cloned());
+    let has_added = old.len() != taints.len();
+
+    let mut has_removed = false;
+    let mut missing = Vec::new();
+    for to_remove in removed {
+        let before = taints.len();
+        taints.retain(|taint| {
+            taint.key != to_remove.key
+                || !to_remove.effect.is_empty() && taint.effect != to_remove.effect
+        });
+        has_removed = taints.len() != before;
+        if !has_removed {
+            let shown = if to_remove.effect.is_empty() {
+                to_remove.key.clone()
+            } else {
+                format!("{}:{}", to_remove.key, to_remove.effect)
+            };
+            missing.push(Failure::client(format!("taint {shown:?} not found")));
+        }
+    }
+    Failure::aggregate(missing)?;
+
+    value["spec"]["taints"] = json!(taints);
+    if taints.is_empty() {
+        value["spec"].as_object_mut().map(|spec| spec.remove("taints"));
+    }
+
+    Ok(match (has_added, has_removed) {
+        _ if flags.overwrite => "modified",
+        (true, true) => "modified",
+        (true, false) => "tainted",
+        (false, _) => "untainted",
+    })
+}
+
+fn parse_taints(specs: &[String]) -> Result<(Vec<Taint>, Vec<Taint>), Failure> {
+    let (mut added, mut removed): (Vec<Taint>, Vec<Taint>) = (Vec::new(), Vec::new());
+    for spec in specs {
+        if let Some(spec) = spec.strip_suffix('-') {
+            removed.push(parse_taint(spec)?);
+            continue;
+        }
+
+        let taint = parse_taint(spec)?;
+        if taint.effect.is_empty() {
+            return Err(Failure::client(format!("invalid taint spec: {spec}")));
+        }
+        if added.iter().any(|known| known.key == taint.key && known.effect == taint.effect) {
+            let Taint { key, value, effect, .. } = &taint;
+            let value = value.as_deref().unwrap_or_default();
+            let message = format!(
+                "duplicated taints with the same key and effect: {{{key} {value} {effect} <nil>}}"
+            );
+            return Err(Failure::client(message));
+        }
+        added.push(taint);
+    }
+    Ok((added, removed))
+}
+
+/// `key=value:effect`, `key:effect` or `key`.
+fn parse_taint(spec: &str) -> Result<Taint, Failure> {
+    let invalid = |more: &str| Failure::client(format!("invalid taint spec: {spec}{more}"));
+    let (pair, effect) = spec.split_once(':').unwrap_or((spec, ""));
+    if spec.contains(':') && !matches!(effect, "NoSchedule" | "PreferNoSchedule" | "NoExecute") {
+        return Err(match effect.contains(':') {
+            true => invalid(""),
+            false => {
+                Failure::client(format!("invalid taint effect: {effect}, unsupported taint effect"))
+            }
+        });
+    }
+
+    // Without an effect, all of it is the key.
+    let (key, value) = pair.split_once('=').filter(|_| spec.contains(':')).unwrap_or((pair, ""));
+    let mut errors = names::label_key(key);
+    errors.extend(names::label_value(value));
+    if !errors.is_empty() {
+        return Err(invalid(&format!(", {}", errors.join("; "))));
+    }
+
+    let value = (!value.is_empty()).then(|| value.to_owned());
+    Ok(Taint { key: key.to_owned(), effect: effect.to_owned(), value, time_added: None })
+}

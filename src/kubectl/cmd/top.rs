@@ -1,0 +1,286 @@
+//! `kubectl top node` and `kubectl top pod`.
+//!
+//! Source: `kubectl/pkg/cmd/top`, `kubectl/pkg/metricsutil/metrics_printer.go`. Where upstream's
+//! order is unspecified (ties under `--sort-by`, nodes without metrics), rows are sorted by name.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use podlab_engine::SimDuration;
+use podlab_model::core::Node;
+use podlab_model::metav1::WireQuantity;
+use podlab_model::metrics::{self, NodeMetrics, PodMetrics, Usage};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Quantity, time};
+use podlab_printers::tabwriter::{Spacing, align};
+
+use crate::failure::Failure;
+use crate::flags::{Args, Ignored, Text, flags};
+use crate::session::Session;
+
+/// A Pod older than this ought to have metrics. Source: `metricsCreationDelay`.
+const CREATION_DELAY: SimDuration = SimDuration::from_secs(120);
+const UNKNOWN: &str = "<unknown>";
+
+flags! {
+    pub(crate) struct NodeFlags {
+        args: Args,
+        selector: Text as 'l',
+        no_headers: bool,
+        sort_by: Text,
+        show_capacity: bool,
+        show_swap: bool,
+        _use_protocol_buffers: Ignored<bool>,
+    }
+}
+
+flags! {
+    pub(crate) struct PodFlags {
+        args: Args,
+        all_namespaces: bool as 'A',
+        selector: Text as 'l',
+        field_selector: Text,
+        containers: bool,
+        no_headers: bool,
+        sort_by: Text,
+        sum: bool,
+        show_swap: bool,
+        _use_protocol_buffers: Ignored<bool>,
+    }
+}
+
+/// What the two commands have in common.
+struct TopOptions<'f> {
+    args: &'f [String],
+    selector: Option<&'f str>,
+    field_selector: Option<&'f str>,
+    sort_by: &'f str,
+    show_swap: bool,
+}
+
+/// `kubectl top node`.
+pub(crate) fn nodes(session: &mut Session<'_>, flags: &NodeFlags) -> Result<(), Failure> {
+    let options = TopOptions {
+        args: &flags.args,
+        selector: flags.selector.get(),
+        field_selector: None,
+        sort_by: flags.sort_by.or_empty(),
+        show_swap: flags.show_swap,
+    };
+    validate(&options, "node [NAME | -l label]", "only one of NAME or --selector can be provided")?;
+    let items = fetch_metrics(session, &options, metrics::node_metrics(), "")?;
+    let mut measured: Vec<NodeMetrics> =
+        items.iter().filter_map(NodeMetrics::from_object).collect();
+    if measured.is_empty() {
+        return Err(Failure::client("metrics not available yet"));
+    }
+
+    let objects = match flags.args.first() {
+        Some(name) => vec![session.get(&ObjectKey::new(Kind::Node, "", name.as_str()))?],
+        None => session.list(Kind::Node, "", flags.selector.or_empty(), "")?.items,
+    };
+    let mut capacities: BTreeMap<String, BTreeMap<String, WireQuantity>> = BTreeMap::new();
+    for node in objects.iter().filter_map(|object| object.get::<Node>()) {
+        let status = node.status.as_ref();
+        let capacity = if flags.show_capacity {
+            status.and_then(|status| status.capacity.clone())
+        } else {
+            status.and_then(|status| status.allocatable.clone())
+        };
+        capacities.insert(node.metadata.name().to_owned(), capacity.unwrap_or_default());
+    }
+
+    sort(
+        &mut measured,
+        options.sort_by,
+        |node| (String::new(), node.metadata.name().to_owned()),
+        |node| node.usage,
+    );
+
+    let mut text = String::new();
+    if !flags.no_headers {
+        text += "NAME\tCPU(cores)\tCPU(%)\tMEMORY(bytes)\tMEMORY(%)\t\n";
+    }
+    for node in &measured {
+        let name = node.metadata.name();
+        let capacity = capacities.remove(name).unwrap_or_default();
+        let [cpu, memory] = format_usage(node.usage);
+        let share = |resource: &str, used: Quantity| {
+            let capacity =
+                capacity.get(resource).and_then(|capacity| Quantity::try_from(capacity).ok());
+            capacity.map_or_else(String::new, |capacity| format!("{}%\t", percent(used, capacity)))
+        };
+        let cpu_percent = share("cpu", node.usage.cpu);
+        let memory_percent = share("memory", node.usage.memory);
+        text += &format!("{name}\t{cpu}\t{cpu_percent}{memory}\t{memory_percent}\n");
+    }
+
+    // What is left are nodes that have no metrics.
+    for name in capacities.keys() {
+        text += &format!("{name}\t{UNKNOWN}\t{UNKNOWN}\t{UNKNOWN}\t{UNKNOWN}\t\n");
+    }
+
+    session.out(&align(&text, Spacing::TABLE));
+    Ok(())
+}
+
+/// `kubectl top pod`.
+pub(crate) fn pods(session: &mut Session<'_>, flags: &PodFlags) -> Result<(), Failure> {
+    let options = TopOptions {
+        args: &flags.args,
+        selector: flags.selector.get(),
+        field_selector: flags.field_selector.get(),
+        sort_by: flags.sort_by.or_empty(),
+        show_swap: flags.show_swap,
+    };
+    validate(&options, "pod [NAME | -l label]", "only one of NAME or selector can be provided")?;
+    let all_namespaces = flags.all_namespaces;
+    let namespace = if all_namespaces { "".into() } else { session.namespace() };
+    let items = fetch_metrics(session, &options, metrics::pod_metrics(), &namespace)?;
+    let mut measured: Vec<PodMetrics> = items.iter().filter_map(PodMetrics::from_object).collect();
+    if measured.is_empty() {
+        return report_no_metrics(session, flags);
+    }
+
+    let sort_key = |pod: &PodMetrics| {
+        let namespace = if all_namespaces { pod.metadata.namespace() } else { "" };
+        (namespace.to_owned(), pod.metadata.name().to_owned())
+    };
+    sort(&mut measured, options.sort_by, sort_key, PodMetrics::total);
+
+    let by_container = flags.containers;
+    let mut text = String::new();
+    if !flags.no_headers {
+        let namespace = if all_namespaces { "NAMESPACE\t" } else { "" };
+        let pod = if by_container { "POD\t" } else { "" };
+        text += &format!("{namespace}{pod}NAME\tCPU(cores)\tMEMORY(bytes)\t\n");
+    }
+
+    for pod in &measured {
+        let mut prefix =
+            if all_namespaces { format!("{}\t", pod.metadata.namespace()) } else { String::new() };
+        prefix += &format!("{}\t", pod.metadata.name());
+        if !by_container {
+            text += &line(&prefix, pod.total());
+            continue;
+        }
+        let mut containers: Vec<_> = pod.containers.iter().collect();
+        sort(
+            &mut containers,
+            options.sort_by,
+            |(name, _)| (String::new(), (*name).clone()),
+            |(_, usage)| **usage,
+        );
+        containers
+            .iter()
+            .for_each(|(name, usage)| text += &line(&format!("{prefix}{name}\t"), **usage));
+    }
+
+    if flags.sum {
+        let empty = "\t".repeat(1 + usize::from(all_namespaces) + usize::from(by_container));
+        let zero = Usage { cpu: Quantity::ZERO, memory: Quantity::from_bytes(0) };
+        let add = |all: Usage, one: Usage| Usage {
+            cpu: all.cpu + one.cpu,
+            memory: all.memory + one.memory,
+        };
+        text += &format!("{empty}________\t________\t\n");
+        text += &line(&empty, measured.iter().map(PodMetrics::total).fold(zero, add));
+    }
+
+    session.out(&align(&text, Spacing::TABLE));
+    Ok(())
+}
+
+fn validate(options: &TopOptions<'_>, usage: &str, conflict_message: &str) -> Result<(), Failure> {
+    if options.args.len() > 1 {
+        let command = format!("top {}", usage.split(' ').next().unwrap_or_default());
+        return Err(Failure::usage(&command, usage));
+    }
+    if !matches!(options.sort_by, "" | "cpu" | "memory") {
+        return Err(Failure::client("--sort-by accepts only cpu or memory"));
+    }
+    if !options.args.is_empty() && (options.selector.is_some() || options.field_selector.is_some())
+    {
+        return Err(Failure::client(conflict_message));
+    }
+    if options.show_swap {
+        return Err(Failure::not_modelled("--show-swap"));
+    }
+    Ok(())
+}
+
+/// The metrics of the named object, or of all that match the selectors.
+fn fetch_metrics(
+    session: &mut Session<'_>,
+    options: &TopOptions<'_>,
+    kind: Kind,
+    namespace: &str,
+) -> Result<Vec<Object>, Failure> {
+    if !session.has_metrics()? {
+        return Err(Failure::client("Metrics API not available"));
+    }
+    if let Some(name) = options.args.first() {
+        return Ok(vec![session.get(&ObjectKey::new(kind, namespace, name.as_str()))?]);
+    }
+    let labels = options.selector.unwrap_or("");
+    let fields = options.field_selector.unwrap_or("");
+    Ok(session.list(kind, namespace, labels, fields)?.items)
+}
+
+/// Why there are no metrics: there are no Pods, or they are too young. Source:
+/// `verifyEmptyMetrics`.
+fn report_no_metrics(session: &mut Session<'_>, flags: &PodFlags) -> Result<(), Failure> {
+    let namespace = session.namespace();
+    let labels = flags.selector.or_empty();
+    let fields = flags.field_selector.or_empty();
+    let found = session.list(Kind::Pod, &namespace, labels, fields)?.items;
+
+    for pod in &found {
+        let created = podlab_model::Meta::creation_time(pod);
+        let age = created.map(|at| session.now().since(time::sim_time(at.0))).unwrap_or_default();
+        if age > CREATION_DELAY {
+            let name = format!("{}/{}", pod.namespace(), pod.name());
+            return Err(Failure::client(format!(
+                "Metrics not available for pod {name}, age: {age}"
+            )));
+        }
+    }
+
+    if !found.is_empty() {
+        return Err(Failure::client("metrics not available yet"));
+    }
+    if flags.all_namespaces {
+        session.err_line("No resources found");
+    } else {
+        session.err_line(&format!("No resources found in {namespace} namespace."));
+    }
+    Ok(())
+}
+
+/// By name, or the largest first.
+fn sort<T>(
+    items: &mut [T],
+    sort_by: &str,
+    name: impl Fn(&T) -> (String, String),
+    usage: impl Fn(&T) -> Usage,
+) {
+    items.sort_by_cached_key(name);
+    match sort_by {
+        "cpu" => items.sort_by_key(|item| Reverse(usage(item).cpu.milli_value())),
+        "memory" => items.sort_by_key(|item| Reverse(usage(item).memory.value())),
+        _ => {}
+    }
+}
+
+fn line(prefix: &str, usage: Usage) -> String {
+    let [cpu, memory] = format_usage(usage);
+    format!("{prefix}{cpu}\t{memory}\t\n")
+}
+
+fn format_usage(usage: Usage) -> [String; 2] {
+    [format!("{}m", usage.cpu.milli_value()), format!("{}Mi", usage.memory.value() >> 20)]
+}
+
+fn percent(used: Quantity, capacity: Quantity) -> i128 {
+    let capacity = i128::from(capacity.milli_value());
+    if capacity == 0 { 0 } else { i128::from(used.milli_value()) * 100 / capacity }
+}

@@ -1,0 +1,289 @@
+//! `kubectl wait`: waits for a condition, a JSONPath value, creation or deletion.
+//!
+//! Source: `kubectl/pkg/cmd/wait/`.
+
+use serde_json::Value;
+
+use podlab_apiserver::Reason;
+use podlab_engine::SimDuration;
+use podlab_model::jsonpath::{Template, format_value};
+use podlab_model::{Meta, Object, ObjectKey};
+use podlab_printers::manifest as printed;
+
+use super::delete::wait_deleted;
+use super::sorting::relaxed_json_path;
+use crate::failure::Failure;
+use crate::flags::{Args, Ignored, List, SignedDuration, Text, flags};
+use crate::journal::{Arrival, Handle};
+use crate::manifests::FileFlags;
+use crate::output::{self, DryRun, OutputFlag};
+use crate::resources::{FetchResult, Query, Selection};
+use crate::session::Session;
+
+const DEFAULT_TIMEOUT: SimDuration = SimDuration::from_secs(30);
+/// A negative time-out means a week.
+const WEEK: SimDuration = SimDuration::from_secs(7 * 24 * 3600);
+const CREATE_POLL_INTERVAL: SimDuration = SimDuration::from_millis(500);
+
+flags! {
+    pub(crate) struct WaitFlags {
+        args: Args,
+        files: FileFlags,
+        all_namespaces: bool as 'A',
+        all: bool,
+        selector: Text as 'l',
+        field_selector: Text,
+        r#for: List,
+        timeout: Option<SignedDuration>,
+        output: OutputFlag,
+        _local: Ignored<bool>,
+        template: Text,
+    }
+}
+
+impl WaitFlags {
+    fn query(&self) -> Query<'_> {
+        Query {
+            all: self.all,
+            all_namespaces: self.all_namespaces,
+            selector: self.selector.get(),
+            field_selector: self.field_selector.get(),
+            ..Query::files(&self.files)
+        }
+    }
+}
+
+/// A value of `--for`.
+#[derive(Clone, Debug)]
+enum WaitFor {
+    Delete,
+    Create,
+    Condition { name: String, status: String },
+    JsonPath { template: Template, value: String },
+}
+
+pub(crate) fn run(session: &mut Session<'_>, flags: &WaitFlags) -> Result<(), Failure> {
+    let conditions = flags
+        .r#for
+        .all()
+        .iter()
+        .map(|text| parse_condition(text))
+        .collect::<Result<Vec<_>, _>>()?;
+    if conditions.is_empty() {
+        return Err(Failure::client("unrecognized condition: []"));
+    }
+
+    let timeout = match flags.timeout {
+        None => DEFAULT_TIMEOUT,
+        Some(SignedDuration::Negative) => WEEK,
+        Some(SignedDuration::NonNegative(timeout)) => timeout,
+    };
+    // One deadline holds for all objects together.
+    let deadline = session.timer(timeout);
+    let found = if conditions.iter().any(|condition| matches!(condition, WaitFor::Create)) {
+        wait_created(session, flags, deadline)?
+    } else {
+        let selection = flags.query().select(session, &flags.args, false)?;
+        flags.query().fetch(session, selection)?
+    };
+
+    let mut failures = found.failures;
+    let waits_for_deletion =
+        conditions.iter().all(|condition| matches!(condition, WaitFor::Delete));
+    if waits_for_deletion {
+        failures.retain(|failure| !failure.is(Reason::NotFound));
+    }
+    if found.items.is_empty() && failures.is_empty() {
+        return if waits_for_deletion {
+            Ok(())
+        } else {
+            Err(Failure::client("no matching resources found"))
+        };
+    }
+
+    session.each(&found.items, &mut failures, |session, item| {
+        wait_for_all(session, &item.object, &conditions, timeout, deadline)?;
+        let format = flags.output.format_with(&flags.template)?;
+        let value = printed::value(&item.object);
+        output::print_changed(
+            session,
+            &format,
+            item.object.kind(),
+            &value,
+            "condition met",
+            DryRun::None,
+        )
+    })?;
+    Failure::aggregate(failures)
+}
+
+fn parse_condition(text: &str) -> Result<WaitFor, Failure> {
+    if let Some(rest) = text.strip_prefix("condition=") {
+        let (name, status) = rest.split_once('=').unwrap_or((rest, "true"));
+        return Ok(WaitFor::Condition { name: name.to_owned(), status: status.to_owned() });
+    }
+    if let Some(rest) = text.strip_prefix("jsonpath=") {
+        return parse_json_path(rest);
+    }
+    match text.to_lowercase().as_str() {
+        "delete" => Ok(WaitFor::Delete),
+        "create" => Ok(WaitFor::Create),
+        _ => Err(Failure::client(format!("unrecognized condition: {text:?}"))),
+    }
+}
+
+fn parse_json_path(input: &str) -> Result<WaitFor, Failure> {
+    let form = "jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 or \
+                --for=jsonpath='{.status.readyReplicas}'";
+    // A single `=` separates path and value; `==` belongs to a filter in the path.
+    let bytes = input.as_bytes();
+    let mut cuts = Vec::new();
+    let mut at = 0;
+    while at < bytes.len() {
+        if bytes[at] == b'=' {
+            if bytes.get(at + 1) == Some(&b'=') {
+                at += 1;
+            } else {
+                cuts.push(at);
+            }
+        }
+        at += 1;
+    }
+
+    let (path, value) = match cuts.as_slice() {
+        [] => (input, None),
+        [cut] => (&input[..*cut], Some(input[cut + 1..].trim_matches(['\'', '"']))),
+        _ => return Err(Failure::client(form)),
+    };
+    if value == Some("") {
+        return Err(Failure::client(
+            "jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3",
+        ));
+    }
+
+    let template = Template::parse(&relaxed_json_path(path))
+        .map_err(|error| Failure::client(error.to_string()))?;
+    Ok(WaitFor::JsonPath { template, value: value.unwrap_or_default().to_owned() })
+}
+
+/// Polls until the selection matches an object.
+fn wait_created(
+    session: &mut Session<'_>,
+    flags: &WaitFlags,
+    deadline: Handle,
+) -> Result<FetchResult, Failure> {
+    loop {
+        let selection: Selection = flags.query().select(session, &flags.args, false)?;
+        let found = flags.query().fetch(session, selection)?;
+        let is_missing = found.failures.iter().any(|failure| failure.is(Reason::NotFound));
+        if !found.items.is_empty() || !found.failures.is_empty() && !is_missing {
+            return Ok(found);
+        }
+
+        let pause = session.timer(CREATE_POLL_INTERVAL);
+        let (handle, _) = session.next(&[deadline, pause])?;
+        if handle == deadline {
+            return Err(Failure::client("timed out waiting for the condition"));
+        }
+    }
+}
+
+fn wait_for_all(
+    session: &mut Session<'_>,
+    object: &Object,
+    conditions: &[WaitFor],
+    timeout: SimDuration,
+    deadline: Handle,
+) -> Result<(), Failure> {
+    for condition in conditions {
+        match condition {
+            WaitFor::Create => {}
+            WaitFor::Delete => wait_deleted(session, &object.key(), object.uid(), Some(deadline))?,
+            // A timeout of zero means: check once, and do not wait.
+            other if timeout == SimDuration::ZERO => {
+                if !is_met(other, object) {
+                    let kind = object.kind().plural();
+                    let name = object.name();
+                    return Err(Failure::client(format!("condition not met for {kind}/{name}")));
+                }
+            }
+            other => wait_for_condition(session, &object.key(), other, deadline)?,
+        }
+    }
+    Ok(())
+}
+
+fn wait_for_condition(
+    session: &mut Session<'_>,
+    key: &ObjectKey,
+    condition: &WaitFor,
+    deadline: Handle,
+) -> Result<(), Failure> {
+    loop {
+        let object = session.get(key)?;
+        if is_met(condition, &object) {
+            return Ok(());
+        }
+
+        let fields = format!("metadata.name={}", key.name);
+        let watch =
+            session.watch(key.kind, &key.namespace, ["", &fields], Some(object.revision()))?;
+        loop {
+            let (_, arrival) = session.next(&[watch, deadline])?;
+            match &*arrival {
+                Arrival::Timer => {
+                    session.cancel(watch);
+                    let resource = key.kind.plural();
+                    let name = &key.name;
+                    let message =
+                        format!("timed out waiting for the condition on {resource}/{name}");
+                    return Err(Failure::client(message));
+                }
+                Arrival::Events(events)
+                    if events.iter().any(|event| is_met(condition, &event.object)) =>
+                {
+                    session.cancel(watch);
+                    return Ok(());
+                }
+                Arrival::Events(_) => {}
+                // The watch has ended: read the object again and start a new one.
+                _ => break,
+            }
+        }
+    }
+}
+
+fn is_met(condition: &WaitFor, object: &Object) -> bool {
+    let value = printed::value(object);
+    match condition {
+        WaitFor::Delete | WaitFor::Create => true,
+        WaitFor::Condition { name, status } => {
+            let conditions = value.pointer("/status/conditions").and_then(Value::as_array);
+            let text = |condition: &Value, field: &str| {
+                condition[field].as_str().unwrap_or_default().to_lowercase()
+            };
+            let found = conditions
+                .into_iter()
+                .flatten()
+                .find(|one| text(one, "type") == name.to_lowercase());
+            // A condition from before the last change of the spec does not count.
+            let observed = |one: &Value| {
+                let at = |pointer: &str| value.pointer(pointer).and_then(Value::as_i64);
+                let observed =
+                    one["observedGeneration"].as_i64().or_else(|| at("/status/observedGeneration"));
+                observed
+                    .zip(at("/metadata/generation"))
+                    .is_none_or(|(observed, wanted)| observed >= wanted)
+            };
+            found.is_some_and(|one| text(one, "status") == status.to_lowercase() && observed(one))
+        }
+        WaitFor::JsonPath { template, value: wanted } => {
+            let found: Vec<Value> =
+                template.find(&value).unwrap_or_default().into_iter().flatten().collect();
+            match found.as_slice() {
+                [one] => wanted.is_empty() || format_value(one) == *wanted,
+                _ => false,
+            }
+        }
+    }
+}

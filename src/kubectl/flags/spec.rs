@@ -1,0 +1,110 @@
+//! What the parser, the help and the completion know of a flag.
+
+use std::fmt::{self, Write};
+
+use super::parse_duration;
+
+/// The name of a flag, made from that of a field: `dry_run` is `--dry-run`.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Name(&'static str);
+
+impl Name {
+    pub(crate) fn new(field: &'static str) -> Self {
+        Self(field.trim_start_matches("r#").trim_start_matches('_'))
+    }
+
+    /// Whether a user writes it like this, without the two dashes.
+    pub(crate) fn is(self, spelling: &str) -> bool {
+        self.0.len() == spelling.len() && self.letters().eq(spelling.chars())
+    }
+
+    fn letters(self) -> impl Iterator<Item = char> {
+        self.0.chars().map(|letter| if letter == '_' { '-' } else { letter })
+    }
+}
+
+impl PartialEq for Name {
+    fn eq(&self, other: &Self) -> bool {
+        self.0.len() == other.0.len() && self.letters().eq(other.letters())
+    }
+}
+
+impl fmt::Display for Name {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.letters().try_for_each(|letter| f.write_char(letter))
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ValueKind {
+    Switch,
+    Text,
+    /// Text, of which every occurrence counts and not only the last.
+    List,
+    Integer,
+    Duration,
+}
+
+impl ValueKind {
+    /// Go's error for a value that is not of this kind.
+    pub(super) fn error_in(self, value: &str) -> Option<String> {
+        match self {
+            Self::Switch if parse_bool(value).is_none() => {
+                Some(format!("strconv.ParseBool: parsing {value:?}: invalid syntax"))
+            }
+            Self::Integer if value.parse::<i64>().is_err() => {
+                Some(format!("strconv.ParseInt: parsing {value:?}: invalid syntax"))
+            }
+            Self::Duration if parse_duration(value).is_none() => {
+                Some(format!("time: invalid duration {value:?}"))
+            }
+            _ => None,
+        }
+    }
+}
+
+pub(super) fn parse_bool(text: &str) -> Option<bool> {
+    match text {
+        "true" | "True" | "t" | "T" | "1" => Some(true),
+        "false" | "False" | "f" | "F" | "0" => Some(false),
+        _ => None,
+    }
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct FlagSpec {
+    pub(crate) name: Name,
+    pub(crate) shorthand: Option<char>,
+    pub(crate) kind: ValueKind,
+    /// The value when none follows a `=`. A flag without one takes the next word.
+    pub(crate) implied: Option<&'static str>,
+}
+
+impl FlagSpec {
+    /// A flag that takes a text.
+    pub(crate) fn new(
+        name: &'static str,
+        shorthand: Option<char>,
+        implied: Option<&'static str>,
+    ) -> Self {
+        Self { name: Name::new(name), shorthand, kind: ValueKind::Text, implied }
+    }
+
+    pub(crate) fn of_kind(self, kind: ValueKind) -> Self {
+        let implied = if kind == ValueKind::Switch { Some("true") } else { self.implied };
+        Self { kind, implied, ..self }
+    }
+
+    /// Whether `word` is this flag in its long or short form, and the next word is its value.
+    pub(crate) fn takes_word_after(&self, word: &str) -> bool {
+        self.implied.is_none() && self.is_spelled(word)
+    }
+
+    /// Whether `word` is this flag, in its long or short form.
+    pub(crate) fn is_spelled(&self, word: &str) -> bool {
+        match word.strip_prefix("--") {
+            Some(long) => self.name.is(long),
+            None => self.shorthand.is_some_and(|letter| word.chars().eq(['-', letter])),
+        }
+    }
+}
