@@ -8,7 +8,7 @@ use podlab_model::{Kind, Object, ObjectKey};
 use podlab_printers::manifest as printed;
 
 use crate::failure::Failure;
-use crate::flags::{Ignored, Text, flags};
+use crate::flags::{Text, flags};
 use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
 use crate::resources::FetchResult;
 use crate::session::{Session, into_object};
@@ -17,50 +17,87 @@ flags! {
     /// The flags of every verb that patches what it has fetched.
     pub(crate) struct ChangeFlags {
         pub(super) output: OutputFlag,
-        pub(super) dry_run: DryRunFlag,
-        _field_manager: Ignored<Text>,
+        dry_run: DryRunFlag,
+        field_manager: Text,
     }
 }
 
-/// Sends the difference between `object` and `changed` as a strategic merge patch; `None` when
-/// there is none.
-pub fn send_diff(
-    session: &mut Session<'_>,
-    object: &Object,
-    changed: &Value,
-    dry_run: DryRun,
-) -> Result<Option<Value>, Failure> {
-    send_diff_to(session, object, Subresource::None, changed, dry_run)
+impl ChangeFlags {
+    pub(super) fn patcher(&self) -> Result<Patcher<'_>, Failure> {
+        Ok(Patcher {
+            field_manager: self.field_manager.non_empty(),
+            ..Patcher::new(self.dry_run.parse()?)
+        })
+    }
 }
 
-/// Like [`send_diff`], to a subresource.
-pub fn send_diff_to(
-    session: &mut Session<'_>,
-    object: &Object,
-    subresource: Subresource,
-    changed: &Value,
-    dry_run: DryRun,
-) -> Result<Option<Value>, Failure> {
-    let old = printed::value(object);
-    let schema = Schema::for_kind(object.kind().name());
-    let is_custom = matches!(object.kind(), Kind::Custom(_));
-    let patch = match is_custom {
-        // Custom objects have no merge keys.
-        true => merge_two_way(&old, changed),
-        false => {
-            two_way(&old, changed, schema).map_err(|error| Failure::client(error.to_string()))?
+/// The options with which a verb sends its patches.
+#[derive(Clone, Copy)]
+pub(crate) struct Patcher<'f> {
+    pub(crate) dry_run: DryRun,
+    pub(crate) subresource: Subresource,
+    /// Without one, the server takes the user agent.
+    pub(crate) field_manager: Option<&'f str>,
+    pub(crate) validation: FieldValidation,
+}
+
+impl Patcher<'_> {
+    pub(crate) fn new(dry_run: DryRun) -> Self {
+        // `Warn` is the server's default for unknown fields.
+        Self {
+            dry_run,
+            subresource: Subresource::None,
+            field_manager: None,
+            validation: FieldValidation::Warn,
         }
-    };
-
-    if patch == json!({}) {
-        return Ok(None);
-    }
-    if dry_run == DryRun::Client {
-        return Ok(Some(changed.clone()));
     }
 
-    let type_ = if is_custom { PatchType::Merge } else { PatchType::Strategic };
-    send_patch_to(session, &object.key(), subresource, type_, patch, dry_run).map(Some)
+    /// Sends the difference between `object` and `changed` as a strategic merge patch; `None` when
+    /// there is none.
+    pub(crate) fn send_diff(
+        self,
+        session: &mut Session<'_>,
+        object: &Object,
+        changed: &Value,
+    ) -> Result<Option<Value>, Failure> {
+        let old = printed::value(object);
+        let schema = Schema::for_kind(object.kind().name());
+        let is_custom = matches!(object.kind(), Kind::Custom(_));
+        let patch = match is_custom {
+            // Custom objects have no merge keys.
+            true => merge_two_way(&old, changed),
+            false => two_way(&old, changed, schema)
+                .map_err(|error| Failure::client(error.to_string()))?,
+        };
+
+        if patch == json!({}) {
+            return Ok(None);
+        }
+        if self.dry_run == DryRun::Client {
+            return Ok(Some(changed.clone()));
+        }
+
+        let type_ = if is_custom { PatchType::Merge } else { PatchType::Strategic };
+        self.send_patch(session, &object.key(), type_, patch).map(Some)
+    }
+
+    pub(crate) fn send_patch(
+        self,
+        session: &mut Session<'_>,
+        key: &ObjectKey,
+        type_: PatchType,
+        patch: Value,
+    ) -> Result<Value, Failure> {
+        let mut request =
+            session.request(Verb::Patch, key.kind, &key.namespace).named(key.name.clone());
+        request.options.dry_run = self.dry_run == DryRun::Server;
+        request.options.field_manager = self.field_manager.map(Into::into);
+        request.options.field_validation = self.validation;
+
+        let response =
+            session.call(request.part(self.subresource).body(Body::Patch(type_, patch)))?;
+        into_object(response).map(|object| printed::value(&object))
+    }
 }
 
 /// Parses `--subresource`.
@@ -79,34 +116,6 @@ pub(crate) fn subresource(value: Option<&str>) -> Result<Subresource, Failure> {
     }
 }
 
-pub fn send_patch(
-    session: &mut Session<'_>,
-    key: &ObjectKey,
-    type_: PatchType,
-    patch: Value,
-    dry_run: DryRun,
-) -> Result<Value, Failure> {
-    send_patch_to(session, key, Subresource::None, type_, patch, dry_run)
-}
-
-/// Like [`send_patch`], to a subresource.
-pub fn send_patch_to(
-    session: &mut Session<'_>,
-    key: &ObjectKey,
-    subresource: Subresource,
-    type_: PatchType,
-    patch: Value,
-    dry_run: DryRun,
-) -> Result<Value, Failure> {
-    let mut request =
-        session.request(Verb::Patch, key.kind, &key.namespace).named(key.name.clone());
-    request.options.dry_run = dry_run == DryRun::Server;
-    // The server's default for unknown fields.
-    request.options.field_validation = FieldValidation::Warn;
-    let response = session.call(request.part(subresource).body(Body::Patch(type_, patch)))?;
-    into_object(response).map(|object| printed::value(&object))
-}
-
 /// Applies `change` to each object and prints the result. Unchanged objects print nothing.
 ///
 /// # Errors
@@ -119,13 +128,14 @@ pub(crate) fn patch_each(
     change: impl Fn(&mut Value) -> Result<(), Failure>,
 ) -> Result<(), Failure> {
     let format = flags.output.format()?;
-    let dry_run = flags.dry_run.parse()?;
+    let patcher = flags.patcher()?;
+    let dry_run = patcher.dry_run;
     let mut failures = found.failures.clone();
 
     session.each(&found.items, &mut failures, |session, item| {
         let mut value = printed::value(&item.object);
         change(&mut value)?;
-        let Some(value) = send_diff(session, &item.object, &value, dry_run)? else { return Ok(()) };
+        let Some(value) = patcher.send_diff(session, &item.object, &value)? else { return Ok(()) };
         output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)
     })?;
     Failure::aggregate(failures)

@@ -11,7 +11,7 @@ use podlab_model::core::Node;
 use podlab_model::node::NodeExt;
 use podlab_model::{Kind, Object, ObjectKey};
 
-use super::change;
+use super::change::Patcher;
 use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
 use crate::output::{DryRun, DryRunFlag};
@@ -93,7 +93,12 @@ pub(crate) fn set_unschedulable(
         if !is_unchanged && dry_run != DryRun::Client {
             let wanted = if is_cordon { json!(true) } else { json!(null) };
             let patch = json!({"spec": {"unschedulable": wanted}});
-            match change::send_patch(session, &node.key(), PatchType::Strategic, patch, dry_run) {
+            match Patcher::new(dry_run).send_patch(
+                session,
+                &node.key(),
+                PatchType::Strategic,
+                patch,
+            ) {
                 Ok(_) => {}
                 Err(Failure::Suspended) => return Err(Failure::Suspended),
                 Err(failure) => {

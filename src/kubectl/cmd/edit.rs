@@ -7,10 +7,10 @@ use serde_json::Value;
 use podlab_model::yaml;
 use podlab_printers::manifest as printed;
 
-use super::change;
+use super::change::{self, Patcher};
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, Text, flags};
-use crate::manifests::FileFlags;
+use crate::manifests::{FileFlags, ValidateFlag};
 use crate::output::{self, DryRun, OutputFlag};
 use crate::resources::{FetchedObject, Query};
 use crate::session::Session;
@@ -28,14 +28,20 @@ flags! {
         _windows_line_endings: Ignored<bool>,
         _output_patch: Ignored<bool>,
         subresource: Text,
-        _validate: Ignored<Text> => "strict",
-        _field_manager: Ignored<Text>,
+        validate: ValidateFlag,
+        field_manager: Text,
     }
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &EditFlags) -> Result<(), Failure> {
-    // A bad `--subresource` must fail before the editor opens.
-    change::subresource(flags.subresource.get())?;
+    // Bad flags must fail before the editor opens.
+    let patcher = Patcher {
+        dry_run: DryRun::None,
+        subresource: change::subresource(flags.subresource.get())?,
+        field_manager: flags.field_manager.non_empty(),
+        validation: flags.validate.parse()?,
+    };
+
     let query = Query::files(&flags.files);
     let selection = query.select(session, &flags.args, true)?;
     let found = query.fetch(session, selection)?;
@@ -46,12 +52,17 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &EditFlags) -> Result<(), Fa
 
     // kubectl opens one file for all of them; here each has its own, one after the other.
     for item in &found.items {
-        edit(session, flags, item)?;
+        edit(session, flags, patcher, item)?;
     }
     Ok(())
 }
 
-fn edit(session: &mut Session<'_>, flags: &EditFlags, item: &FetchedObject) -> Result<(), Failure> {
+fn edit(
+    session: &mut Session<'_>,
+    flags: &EditFlags,
+    patcher: Patcher<'_>,
+    item: &FetchedObject,
+) -> Result<(), Failure> {
     let original = printed::value(&item.object);
     let text = yaml::write(&original);
     let mut buffer = format!("{HEADER}{text}");
@@ -79,43 +90,29 @@ fn edit(session: &mut Session<'_>, flags: &EditFlags, item: &FetchedObject) -> R
                 session.err_line("Edit cancelled, no changes made.");
                 return Ok(());
             }
-            Ok(edited) => {
-                match change::send_diff_to(
-                    session,
-                    &item.object,
-                    change::subresource(flags.subresource.get())?,
-                    &edited,
-                    DryRun::None,
-                ) {
-                    Ok(value) => {
-                        let operation = if value.is_some() { "edited" } else { "skipped" };
-                        let value = value.unwrap_or(edited);
-                        return output::print_changed(
-                            session,
-                            &flags.output.format()?,
-                            item.object.kind(),
-                            &value,
-                            operation,
-                            DryRun::None,
-                        );
-                    }
-                    Err(Failure::Suspended) => return Err(Failure::Suspended),
-                    Err(failure) => {
-                        let name = format!(
-                            "{} {:?}",
-                            item.object.kind().group_resource(),
-                            item.object.name()
-                        );
-                        session.err(&format!("error: {name} is invalid\n"));
-                        let lines: String = failure
-                            .stderr_text()
-                            .lines()
-                            .map(|line| format!("# {line}\n"))
-                            .collect();
-                        format!("# {name} was not valid:\n{lines}#\n")
-                    }
+            Ok(edited) => match patcher.send_diff(session, &item.object, &edited) {
+                Ok(value) => {
+                    let operation = if value.is_some() { "edited" } else { "skipped" };
+                    let value = value.unwrap_or(edited);
+                    return output::print_changed(
+                        session,
+                        &flags.output.format()?,
+                        item.object.kind(),
+                        &value,
+                        operation,
+                        DryRun::None,
+                    );
                 }
-            }
+                Err(Failure::Suspended) => return Err(Failure::Suspended),
+                Err(failure) => {
+                    let name =
+                        format!("{} {:?}", item.object.kind().group_resource(), item.object.name());
+                    session.err(&format!("error: {name} is invalid\n"));
+                    let lines: String =
+                        failure.stderr_text().lines().map(|line| format!("# {line}\n")).collect();
+                    format!("# {name} was not valid:\n{lines}#\n")
+                }
+            },
         };
 
         // The editor opens again with the user's text, and the error as a comment above it.

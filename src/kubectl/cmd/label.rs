@@ -154,7 +154,8 @@ fn update_object(
     removed: &[String],
 ) -> Result<(), Failure> {
     let format = flags.change.output.format()?;
-    let dry_run = flags.change.dry_run.parse()?;
+    let patcher = flags.change.patcher()?;
+    let dry_run = patcher.dry_run;
 
     let meta = item.object.meta();
     let existing = if map == MetadataMap::Labels { &meta.labels } else { &meta.annotations }
@@ -202,7 +203,7 @@ fn update_object(
         }
         value = match dry_run {
             DryRun::Client => apply_merge(&value, &patch),
-            _ => change::send_patch(session, &item.object.key(), PatchType::Merge, patch, dry_run)?,
+            _ => patcher.send_patch(session, &item.object.key(), PatchType::Merge, patch)?,
         };
     }
 

@@ -9,10 +9,10 @@ use podlab_model::patch::{Schema, apply_json, apply_merge, apply_strategic};
 use podlab_model::{Kind, Object};
 use podlab_printers::manifest as printed;
 
-use super::change;
+use super::change::{self, Patcher};
 use crate::failure::Failure;
 use crate::file_content;
-use crate::flags::{Args, Ignored, Text, flags};
+use crate::flags::{Args, Text, flags};
 use crate::manifests::{self, FileFlags};
 use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
 use crate::resources::Query;
@@ -29,7 +29,7 @@ flags! {
         dry_run: DryRunFlag,
         local: bool,
         subresource: Text,
-        _field_manager: Ignored<Text>,
+        field_manager: Text,
     }
 }
 
@@ -60,18 +60,16 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &PatchFlags) -> Result<(), F
 
     let format = flags.output.format()?;
     let dry_run = flags.dry_run.parse()?;
+    let patcher = Patcher {
+        subresource,
+        field_manager: flags.field_manager.non_empty(),
+        ..Patcher::new(dry_run)
+    };
     let mut failures = found.failures.clone();
     session.each(&found.items, &mut failures, |session, item| {
         let value = match dry_run {
             DryRun::Client => patch_locally(&item.object, type_, &patch)?,
-            _ => change::send_patch_to(
-                session,
-                &item.object.key(),
-                subresource,
-                type_,
-                patch.clone(),
-                dry_run,
-            )?,
+            _ => patcher.send_patch(session, &item.object.key(), type_, patch.clone())?,
         };
 
         let operation =

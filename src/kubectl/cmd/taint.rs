@@ -8,9 +8,10 @@ use podlab_model::core::Taint;
 use podlab_model::{Kind, ObjectKey, names};
 use podlab_printers::manifest as printed;
 
-use super::change;
+use super::change::Patcher;
 use crate::failure::Failure;
-use crate::flags::{Args, Ignored, Text, flags};
+use crate::flags::{Args, Text, flags};
+use crate::manifests::ValidateFlag;
 use crate::output::{self, DryRunFlag, OutputFlag};
 use crate::resources::{self, Query, Selection};
 use crate::session::Session;
@@ -23,8 +24,8 @@ flags! {
         overwrite: bool,
         output: OutputFlag,
         dry_run: DryRunFlag,
-        _validate: Ignored<Text> => "strict",
-        _field_manager: Ignored<Text>,
+        validate: ValidateFlag,
+        field_manager: Text,
     }
 }
 
@@ -80,10 +81,15 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &TaintFlags) -> Result<(), F
     let mut failures = found.failures.clone();
     let format = flags.output.format()?;
     let dry_run = flags.dry_run.parse()?;
+    let patcher = Patcher {
+        field_manager: flags.field_manager.non_empty(),
+        validation: flags.validate.parse()?,
+        ..Patcher::new(dry_run)
+    };
     session.each(&found.items, &mut failures, |session, item| {
         let mut value = printed::value(&item.object);
         let operation = update_taints(&mut value, item.object.name(), flags, &added, &removed)?;
-        let value = change::send_diff(session, &item.object, &value, dry_run)?.unwrap_or(value);
+        let value = patcher.send_diff(session, &item.object, &value)?.unwrap_or(value);
         output::print_changed(session, &format, Kind::Node, &value, operation, dry_run)
     })?;
     Failure::aggregate(failures)

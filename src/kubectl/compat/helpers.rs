@@ -3,11 +3,13 @@
 pub(super) mod change {
     use std::sync::Arc;
 
-    use podlab_apiserver::Subresource;
+    use podlab_apiserver::{PatchType, Subresource};
+    use podlab_model::{Object, ObjectKey};
     use serde_json::Value;
 
-    use crate::cmd::change::{self, ChangeFlags};
+    use crate::cmd::change::{self, ChangeFlags, Patcher};
     use crate::flags::{FlagSet, Flags};
+    use crate::output::DryRun;
     use crate::resources::FetchResult;
     use crate::{Failure, Session};
 
@@ -23,6 +25,50 @@ pub(super) mod change {
     #[deprecated(note = "verbs have typed flags")]
     pub fn subresource(flags: &Flags) -> Result<Subresource, Failure> {
         change::subresource(flags.text("subresource"))
+    }
+
+    #[deprecated(note = "verbs send patches with a private `Patcher`")]
+    pub fn send_diff(
+        session: &mut Session<'_>,
+        object: &Object,
+        changed: &Value,
+        dry_run: DryRun,
+    ) -> Result<Option<Value>, Failure> {
+        Patcher::new(dry_run).send_diff(session, object, changed)
+    }
+
+    #[deprecated(note = "verbs send patches with a private `Patcher`")]
+    pub fn send_diff_to(
+        session: &mut Session<'_>,
+        object: &Object,
+        subresource: Subresource,
+        changed: &Value,
+        dry_run: DryRun,
+    ) -> Result<Option<Value>, Failure> {
+        Patcher { subresource, ..Patcher::new(dry_run) }.send_diff(session, object, changed)
+    }
+
+    #[deprecated(note = "verbs send patches with a private `Patcher`")]
+    pub fn send_patch(
+        session: &mut Session<'_>,
+        key: &ObjectKey,
+        type_: PatchType,
+        patch: Value,
+        dry_run: DryRun,
+    ) -> Result<Value, Failure> {
+        Patcher::new(dry_run).send_patch(session, key, type_, patch)
+    }
+
+    #[deprecated(note = "verbs send patches with a private `Patcher`")]
+    pub fn send_patch_to(
+        session: &mut Session<'_>,
+        key: &ObjectKey,
+        subresource: Subresource,
+        type_: PatchType,
+        patch: Value,
+        dry_run: DryRun,
+    ) -> Result<Value, Failure> {
+        Patcher { subresource, ..Patcher::new(dry_run) }.send_patch(session, key, type_, patch)
     }
 
     #[deprecated(note = "verbs have typed flags")]

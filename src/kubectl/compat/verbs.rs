@@ -77,8 +77,7 @@ pub mod autoscale {
 
 pub mod change {
     pub use crate::cmd::change::{
-        no_pod_spec_error, no_resources_error, pod_spec, send_diff, send_diff_to, send_patch,
-        send_patch_to, split_resources_and_pairs,
+        no_pod_spec_error, no_resources_error, pod_spec, split_resources_and_pairs,
     };
     pub use crate::compat::helpers::change::*;
 }

@@ -1,6 +1,9 @@
 //! Tests of single flags, and of what holds for all of them.
 
 use super::console::Console;
+use super::transcripts::WEB;
+
+const MANAGERS: &str = "--show-managed-fields -o jsonpath={.metadata.managedFields[*].manager}";
 
 #[test]
 fn a_command_refuses_the_flags_of_its_siblings() {
@@ -14,4 +17,42 @@ fn a_command_refuses_the_flags_of_its_siblings() {
         let output = console.run(&format!("{command} {flag} x"));
         assert_eq!(output, format!("error: unknown flag: {flag}\n{usage}\n[exit 1]\n"));
     }
+}
+
+#[test]
+fn the_field_manager_is_recorded() {
+    let mut console = Console::new();
+    console.files.insert("web.yaml".into(), WEB.into());
+    for (line, object) in [
+        ("create -f web.yaml", "pod/web"),
+        ("create deployment web --image=nginx:1.26", "deploy/web"),
+        ("expose deploy/web --port=80", "svc/web"),
+        ("label deploy/web a=b", "deploy/web"),
+        ("set image deploy/web nginx=nginx:1.28", "deploy/web"),
+        ("set env deploy/web A=B", "deploy/web"),
+        ("rollout restart deploy/web", "deploy/web"),
+        ("patch deploy/web -p '{\"spec\":{\"minReadySeconds\":3}}'", "deploy/web"),
+    ] {
+        let manager: String = line.chars().filter(char::is_ascii_lowercase).collect();
+        console.run(&format!("{line} --field-manager={manager}"));
+        let managers = console.run(&format!("get {object} {MANAGERS}"));
+        assert!(managers.split(' ').any(|known| known == manager), "{line}: {managers}");
+    }
+}
+
+#[test]
+fn edit_refuses_unknown_fields_unless_told_otherwise() {
+    let mut console = Console::new();
+    console.run("create configmap settings --from-literal=a=1");
+    let misspell: fn(&str) -> String = |text| text.replace("\ndata:", "\ndate: x\ndata:");
+
+    console.editor.push_back(misspell);
+    let strict = console.run("edit configmap settings");
+    assert!(strict.ends_with("no valid changes were saved.\n[exit 1]\n"), "{strict}");
+
+    console.editor.push_back(misspell);
+    assert_eq!(
+        console.run("edit configmap settings --validate=ignore"),
+        "configmap/settings edited\n"
+    );
 }

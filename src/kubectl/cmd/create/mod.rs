@@ -12,7 +12,7 @@ use podlab_printers::manifest as printed;
 
 use super::apply::with_last_applied;
 use crate::failure::Failure;
-use crate::flags::{Args, FlagSet, FlagSpec, Flags, Ignored, Text, flags};
+use crate::flags::{Args, FlagSet, FlagSpec, Flags, Text, flags};
 use crate::manifests::{FileFlags, ValidateFlag};
 use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
 use crate::session::{Session, into_object};
@@ -50,6 +50,8 @@ pub(crate) use service::{ServiceFlags, cluster_ip, external_name, load_balancer,
 pub(crate) use service_account::service_account;
 pub(crate) use token::{TokenFlags, token};
 
+const FIELD_MANAGER: &str = "kubectl-create";
+
 flags! {
     /// The flags of `create -f`.
     pub(crate) struct FromFileFlags {
@@ -62,7 +64,7 @@ flags! {
         edit: bool,
         raw: Text,
         selector: Text as 'l',
-        _field_manager: Ignored<Text>,
+        field_manager: Text,
         template: Text,
     }
 }
@@ -74,7 +76,7 @@ flags! {
         pub(super) dry_run: DryRunFlag,
         validate: ValidateFlag,
         save_config: bool,
-        _field_manager: Ignored<Text>,
+        field_manager: Text,
         pub(super) template: Text,
     }
 }
@@ -142,7 +144,8 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &FromFileFlags) -> Result<()
             let mut request = session.request(Verb::Create, manifest.kind, &manifest.namespace);
             request.options.dry_run = dry_run == DryRun::Server;
             request.options.field_validation = validation;
-            request.options.field_manager = Some("kubectl-create".into());
+            request.options.field_manager =
+                Some(flags.field_manager.non_empty().unwrap_or(FIELD_MANAGER).into());
             let response = session.call(request.body(Body::Manifest(value)));
             value = printed::value(&into_object(
                 response.map_err(|failure| failure.with_source("creating", &manifest.source))?,
@@ -227,7 +230,8 @@ pub(crate) fn create_object(
     let mut request = session.request(Verb::Create, kind, &namespace);
     request.options.dry_run = dry_run == DryRun::Server;
     request.options.field_validation = flags.validate.parse()?;
-    request.options.field_manager = Some("kubectl-create".into());
+    request.options.field_manager =
+        Some(flags.field_manager.non_empty().unwrap_or(FIELD_MANAGER).into());
 
     let response = match (session.call(request.body(Body::Manifest(value))), error_prefix) {
         (Ok(response), _) => response,

@@ -17,7 +17,7 @@ use podlab_printers::describe::pod_template;
 use podlab_printers::manifest as printed;
 
 use super::UndoFlags;
-use crate::cmd::change;
+use crate::cmd::change::Patcher;
 use crate::failure::Failure;
 use crate::output::DryRun;
 use crate::session::Session;
@@ -104,7 +104,7 @@ pub(super) fn roll_back(
     }
 
     let patch = target.data.as_ref().map(|data| data.0.clone()).unwrap_or_default();
-    change::send_patch(session, &set.key(), PatchType::Strategic, patch, dry_run).map_err(
+    Patcher::new(dry_run).send_patch(session, &set.key(), PatchType::Strategic, patch).map_err(
         |failure| match failure {
             Failure::Suspended => Failure::Suspended,
             failure => Failure::client(format!(

@@ -9,7 +9,6 @@ use podlab_printers::manifest as printed;
 
 use super::RestartFlags;
 use super::revision::fetch_targets;
-use crate::cmd::change;
 use crate::failure::Failure;
 use crate::output;
 use crate::session::Session;
@@ -38,7 +37,8 @@ fn set_paused(
     let found = fetch_targets(session, &flags.workloads)?;
     let mut failures = found.failures.clone();
     let format = flags.change.output.format()?;
-    let dry_run = flags.change.dry_run.parse()?;
+    let patcher = flags.change.patcher()?;
+    let dry_run = patcher.dry_run;
     session.each(&found.items, &mut failures, |session, item| {
         let name = format!("{} {:?}", item.object.kind().group_resource(), item.object.name());
         let Some(deployment) = item.object.get::<Deployment>() else {
@@ -55,7 +55,7 @@ fn set_paused(
             value["spec"].as_object_mut().map(|spec| spec.remove("paused"));
         }
 
-        match change::send_diff(session, &item.object, &value, dry_run) {
+        match patcher.send_diff(session, &item.object, &value) {
             Ok(patched) => {
                 let value = patched.unwrap_or(value);
                 output::print_changed(

@@ -9,7 +9,7 @@ use podlab_model::time::time;
 use podlab_printers::manifest as printed;
 
 use super::revision::{Workload, WorkloadFlags, fetch_targets};
-use crate::cmd::change::{self, ChangeFlags};
+use crate::cmd::change::ChangeFlags;
 use crate::failure::Failure;
 use crate::flags::flags;
 use crate::output;
@@ -29,7 +29,8 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RestartFlags) -> Result<(),
     let found = fetch_targets(session, &flags.workloads)?;
     let mut failures = found.failures.clone();
     let format = flags.change.output.format()?;
-    let dry_run = flags.change.dry_run.parse()?;
+    let patcher = flags.change.patcher()?;
+    let dry_run = patcher.dry_run;
     let now = time(session.now()).0.to_string();
 
     session.each(&found.items, &mut failures, |session, item| {
@@ -38,7 +39,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RestartFlags) -> Result<(),
 
         let mut value = printed::value(&item.object);
         value["spec"]["template"]["metadata"]["annotations"][RESTARTED_AT] = json!(now);
-        match change::send_diff(session, &item.object, &value, dry_run) {
+        match patcher.send_diff(session, &item.object, &value) {
             Ok(Some(value)) => output::print_changed(session, &format, item.object.kind(), &value, "restarted", dry_run),
             Ok(None) => Err(Failure::client(format!(
                 "failed to create patch for {}: if restart has already been triggered within the past second, please wait before \

@@ -18,7 +18,7 @@ use super::revision::{
     REVISION, Workload, WorkloadFlags, fetch_targets, revisions, template_of, without_hash,
 };
 use crate::cmd::apply::LAST_APPLIED;
-use crate::cmd::change;
+use crate::cmd::change::Patcher;
 use crate::failure::Failure;
 use crate::flags::flags;
 use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
@@ -119,7 +119,7 @@ fn roll_back(
         {"op": "replace", "path": "/metadata/annotations", "value": annotations(deployment, target)},
     ]);
     let key = podlab_model::Object::from(Arc::clone(deployment)).key();
-    change::send_patch(session, &key, PatchType::Json, patch, dry_run).map_err(|failure| {
+    Patcher::new(dry_run).send_patch(session, &key, PatchType::Json, patch).map_err(|failure| {
         match failure {
             Failure::Suspended => Failure::Suspended,
             failure => Failure::client(format!(

@@ -43,7 +43,8 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ImageFlags) -> Result<(), F
 
     let found = flags.targets.query().fetch_targets(session, resources)?;
     let format = flags.change.output.format()?;
-    let dry_run = flags.change.dry_run.parse()?;
+    let patcher = flags.change.patcher()?;
+    let dry_run = patcher.dry_run;
     Failure::aggregate(found.failures.clone())?;
 
     let failures = session.try_each(&found.items, |session, item| {
@@ -52,7 +53,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ImageFlags) -> Result<(), F
         // A container that is not there does not keep the others from being changed.
         set_images(&mut value, &images, &mut failures);
 
-        match change::send_diff(session, &item.object, &value, dry_run) {
+        match patcher.send_diff(session, &item.object, &value) {
             Ok(None) => {}
             Ok(Some(value)) => {
                 output::print_changed(
