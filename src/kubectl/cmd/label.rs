@@ -12,15 +12,13 @@ use podlab_model::patch::apply_merge;
 use podlab_printers::manifest as printed;
 
 use super::change::{self, ChangeFlags};
+use super::record::CHANGE_CAUSE;
 use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
 use crate::manifests::FileFlags;
 use crate::output::{self, DryRun};
 use crate::resources::{FetchedObject, Query};
 use crate::session::Session;
-
-/// Source: `polymorphichelpers.ChangeCauseAnnotation`.
-const CHANGE_CAUSE: &str = "kubernetes.io/change-cause";
 
 flags! {
     /// The flags of `label` and `annotate`.

@@ -56,3 +56,21 @@ fn edit_refuses_unknown_fields_unless_told_otherwise() {
         "configmap/settings edited\n"
     );
 }
+
+#[test]
+fn the_command_is_recorded_as_the_cause_of_a_change() {
+    let mut console = Console::new();
+    console.run("create deployment web --image=nginx:1.26");
+    assert_eq!(
+        console.run("set image deploy/web --record -n default nginx=nginx:1.28"),
+        "Flag --record has been deprecated, --record will be removed in the future\ndeployment.apps/web image updated\n"
+    );
+    let cause = r"get deploy/web -o 'jsonpath={.metadata.annotations.kubernetes\.io/change-cause}'";
+    assert_eq!(
+        console.run(cause),
+        "kubectl set image deploy/web nginx=nginx:1.28 --record=true --namespace=default"
+    );
+
+    console.run("set resources deploy/web --limits=cpu=1 --record");
+    assert_eq!(console.run(cause), "kubectl set resources deploy/web --limits=cpu=1 --record=true");
+}

@@ -17,13 +17,11 @@ use podlab_printers::tabwriter::{Spacing, align};
 
 use super::controller_revision;
 use super::revision::{Workload, WorkloadFlags, fetch_targets, revisions};
+use crate::cmd::record::CHANGE_CAUSE;
 use crate::failure::Failure;
 use crate::flags::flags;
 use crate::output::{self, OutputFlag};
 use crate::session::Session;
-
-/// The annotation shown in the CHANGE-CAUSE column.
-const CHANGE_CAUSE: &str = "kubernetes.io/change-cause";
 
 flags! {
     pub(crate) struct HistoryFlags {

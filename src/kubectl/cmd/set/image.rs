@@ -7,8 +7,9 @@ use serde_json::{Value, json};
 use podlab_printers::manifest as printed;
 
 use crate::cmd::change::{self, ChangeFlags};
+use crate::cmd::record::RecordFlag;
 use crate::failure::Failure;
-use crate::flags::{Args, Ignored, flags};
+use crate::flags::{Args, flags};
 use crate::output;
 use crate::resources::TargetFlags;
 use crate::session::Session;
@@ -18,11 +19,12 @@ flags! {
         args: Args,
         targets: TargetFlags,
         change: ChangeFlags,
-        _record: Ignored<bool>,
+        record: RecordFlag,
     }
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &ImageFlags) -> Result<(), Failure> {
+    flags.record.warn(session);
     let (resources, pairs) = change::split_resources_and_pairs(&flags.args, "image")?;
     let mut images = Vec::new();
     for pair in pairs {
@@ -52,6 +54,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ImageFlags) -> Result<(), F
         let mut failures = Vec::new();
         // A container that is not there does not keep the others from being changed.
         set_images(&mut value, &images, &mut failures);
+        flags.record.record("set image", &mut value);
 
         match patcher.send_diff(session, &item.object, &value) {
             Ok(None) => {}

@@ -6,8 +6,9 @@ use serde_json::{Map, Value, json};
 
 use crate::cmd::change::{self, ChangeFlags};
 use crate::cmd::create;
+use crate::cmd::record::RecordFlag;
 use crate::failure::Failure;
-use crate::flags::{Args, Ignored, Text, flags};
+use crate::flags::{Args, Text, flags};
 use crate::resources::TargetFlags;
 use crate::session::Session;
 
@@ -19,11 +20,12 @@ flags! {
         limits: Text,
         requests: Text,
         change: ChangeFlags,
-        _record: Ignored<bool>,
+        record: RecordFlag,
     }
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &ResourcesFlags) -> Result<(), Failure> {
+    flags.record.warn(session);
     let limits = create::parse_resource_list(flags.limits.or_empty())?;
     let requests = create::parse_resource_list(flags.requests.or_empty())?;
     if limits.is_empty() && requests.is_empty() {
@@ -35,6 +37,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ResourcesFlags) -> Result<(
     let found = flags.targets.query().fetch_targets(session, &flags.args)?;
     let wanted = flags.containers.get().unwrap_or("*");
     change::patch_each(session, &flags.change, &found, "resource requirements updated", |value| {
+        flags.record.record("set resources", value);
         set_resources(value, wanted, &limits, &requests)
     })
 }
