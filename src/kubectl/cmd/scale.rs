@@ -4,15 +4,18 @@
 
 use serde_json::json;
 
-use podlab_apiserver::{Body, Payload, Subresource, Verb};
+use podlab_apiserver::{Body, Payload, Request, Subresource, Verb};
 use podlab_engine::SimDuration;
+use podlab_model::ObjectKey;
 use podlab_printers::manifest as printed;
 
 use crate::failure::Failure;
-use crate::flags::{Args, Ignored, Text, flags};
+use crate::flags::{Args, Text, flags};
 use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
 use crate::resources::{FetchedObject, TargetFlags};
 use crate::session::Session;
+
+const POLL_INTERVAL: SimDuration = SimDuration::from_secs(1);
 
 flags! {
     pub(crate) struct ScaleFlags {
@@ -21,7 +24,7 @@ flags! {
         replicas: Option<i64>,
         current_replicas: Option<i64>,
         resource_version: Text,
-        _timeout: Ignored<Option<SimDuration>>,
+        timeout: Option<SimDuration>,
         output: OutputFlag,
         dry_run: DryRunFlag,
     }
@@ -82,14 +85,8 @@ fn scale_object(
     }
 
     if dry_run != DryRun::Client {
-        let request = |session: &Session<'_>, verb| {
-            session
-                .request(verb, key.kind, &key.namespace)
-                .named(key.name.clone())
-                .part(Subresource::Scale)
-        };
         if current >= 0 {
-            let read = request(session, Verb::Get);
+            let read = scale_request(session, Verb::Get, &key);
             if let Payload::Scale(scale) = session.call(read)?.payload
                 && i64::from(scale.spec_replicas) != current
             {
@@ -99,12 +96,52 @@ fn scale_object(
             }
         }
 
-        let mut write = request(session, Verb::Update).body(Body::Scale(replicas));
+        let mut write = scale_request(session, Verb::Update, &key).body(Body::Scale(replicas));
         write.options.dry_run = dry_run == DryRun::Server;
         session.call(write)?;
+    }
+
+    // Without a timeout, kubectl does not wait at all.
+    if let Some(timeout) = flags.timeout.filter(|timeout| *timeout != SimDuration::ZERO)
+        && dry_run == DryRun::None
+    {
+        wait_for_replicas(session, &key, replicas, timeout)?;
     }
 
     let mut value = printed::value(&item.object);
     value["spec"]["replicas"] = json!(replicas);
     output::print_changed(session, &format, key.kind, &value, "scaled", dry_run)
+}
+
+fn scale_request(session: &Session<'_>, verb: Verb, key: &ObjectKey) -> Request {
+    session.request(verb, key.kind, &key.namespace).named(key.name.clone()).part(Subresource::Scale)
+}
+
+/// Source: `WaitForScaleHasDesiredReplicas` in `kubectl/pkg/scale/scale.go`.
+fn wait_for_replicas(
+    session: &mut Session<'_>,
+    key: &ObjectKey,
+    replicas: i32,
+    timeout: SimDuration,
+) -> Result<(), Failure> {
+    let deadline = session.timer(timeout);
+    loop {
+        let Payload::Scale(scale) = session.call(scale_request(session, Verb::Get, key))?.payload
+        else {
+            return Err(Failure::client("the server answered with something else than a scale"));
+        };
+        // If someone else has scaled it again, there is nothing left to wait for.
+        if scale.spec_replicas != replicas || scale.status_replicas == replicas {
+            return Ok(());
+        }
+
+        let pause = session.timer(POLL_INTERVAL);
+        let (handle, _) = session.next(&[deadline, pause])?;
+        if handle == deadline {
+            return Err(Failure::client(format!(
+                "timed out waiting for {:?} to be synced",
+                key.name
+            )));
+        }
+    }
 }

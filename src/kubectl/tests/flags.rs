@@ -74,3 +74,17 @@ fn the_command_is_recorded_as_the_cause_of_a_change() {
     console.run("set resources deploy/web --limits=cpu=1 --record");
     assert_eq!(console.run(cause), "kubectl set resources deploy/web --limits=cpu=1 --record=true");
 }
+
+#[test]
+fn scale_waits_only_with_a_timeout() {
+    // No controller runs here, so no Pod is ever created.
+    let mut console = Console::new();
+    console.run("create deployment web --image=nginx:1.26");
+    let scaled = "deployment.apps/web scaled\n";
+    assert_eq!(console.run("scale deploy/web --replicas=2"), scaled);
+    assert_eq!(
+        console.run("scale deploy/web --replicas=3 --timeout=3s"),
+        "error: timed out waiting for \"web\" to be synced\n[exit 1]\n"
+    );
+    assert_eq!(console.run("scale deploy/web --replicas=0 --timeout=3s"), scaled);
+}
