@@ -36,7 +36,7 @@ flags! {
         pub(super) selector: Text as 'l',
         _all: Ignored<bool>,
         pub(super) field_manager: Text,
-        pub(super) show_managed_fields: bool,
+        show_managed_fields: bool,
         pub(super) template: Text,
         _wait: Ignored<bool>,
         _timeout: Ignored<Option<SimDuration>>,
@@ -66,6 +66,9 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ApplyFlags) -> Result<(), F
     }
     server_side_apply::validate_flags(flags)?;
 
+    if flags.show_managed_fields {
+        session.show_managed_fields();
+    }
     if flags.server.server_side {
         return server_side_apply::run(session, flags);
     }
@@ -183,7 +186,7 @@ fn create(
     let response = session
         .call(request)
         .map_err(|failure| failure.with_source("creating", &manifest.source))?;
-    into_object(response).map(|object| printed::value(&object))
+    into_object(response).map(|object| session.printable(&object))
 }
 
 fn patch(
@@ -223,7 +226,7 @@ fn patch(
         })?;
 
         if patch == json!({}) {
-            return Ok((current, "unchanged"));
+            return Ok((session.printable(&object), "unchanged"));
         }
         if options.dry_run == DryRun::Client {
             let patched = apply_strategic(&current, &patch, schema)
@@ -250,7 +253,7 @@ fn patch(
                         "Detected changes to resource {name} which is currently being deleted."
                     ));
                 }
-                return Ok((printed::value(&patched), "configured"));
+                return Ok((session.printable(&patched), "configured"));
             }
             Err(Failure::Suspended) => return Err(Failure::Suspended),
             // Someone else has written in between: compute the patch again from the new state.

@@ -8,14 +8,14 @@ use podlab_model::{json_text, yaml};
 use podlab_printers::tabwriter::TableWriter;
 
 use crate::failure::Failure;
-use crate::flags::{Args, Ignored, Text, flags};
+use crate::flags::{Args, Text, flags};
 use crate::kubeconfig::{AuthInfo, CLUSTER, Context, Kubeconfig};
 use crate::session::Session;
 
 flags! {
     pub(crate) struct ViewFlags {
         minify: bool,
-        _flatten: Ignored<bool>,
+        flatten: bool,
         raw: bool,
         output: Text as 'o',
     }
@@ -54,6 +54,9 @@ pub(crate) fn view(session: &mut Session<'_>, flags: &ViewFlags) -> Result<(), F
     let config = &session.defaults().kubeconfig;
     let server = &*session.defaults().server;
     let shows_all = !flags.minify;
+    // A flattened kubeconfig is meant to be used, so nothing in it is redacted.
+    let shows_secrets = flags.raw || flags.flatten;
+
     let contexts = config.contexts.iter().filter(|(name, _)| shows_all || **name == config.current);
     let contexts = contexts.map(
         |(name, it)| json!({"name": name, "context": {"cluster": CLUSTER, "namespace": it.namespace, "user": it.user}}),
@@ -61,7 +64,7 @@ pub(crate) fn view(session: &mut Session<'_>, flags: &ViewFlags) -> Result<(), F
     let users =
         config.users.iter().filter(|(name, _)| shows_all || **name == config.current().user);
     let users =
-        users.map(|(name, user)| json!({"name": name, "user": user_value(user, flags.raw)}));
+        users.map(|(name, user)| json!({"name": name, "user": user_value(user, shows_secrets)}));
 
     let value = json!({
         "apiVersion": "v1", "kind": "Config", "current-context": config.current,

@@ -14,7 +14,7 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use super::attach::{self, TerminalFlags};
 use super::{exec, target_pods};
 use crate::failure::Failure;
-use crate::flags::{Args, Ignored, List, Text, flags};
+use crate::flags::{Args, List, Text, flags};
 use crate::journal::Arrival;
 use crate::session::Session;
 
@@ -43,7 +43,7 @@ flags! {
         keep_liveness: bool,
         keep_readiness: bool,
         keep_startup: bool,
-        _keep_init_containers: Ignored<bool>,
+        keep_init_containers: Option<bool>,
     }
 }
 
@@ -225,6 +225,9 @@ impl Debugger<'_> {
             fields.remove("ephemeralContainers");
             if !self.flags.same_node {
                 fields.remove("nodeName");
+            }
+            if self.flags.keep_init_containers == Some(false) {
+                fields.remove("initContainers");
             }
         }
 

@@ -8,7 +8,6 @@ use serde_json::Value;
 use podlab_apiserver::{FieldValidation, Reason};
 use podlab_engine::SimTime;
 use podlab_model::{Kind, ObjectKey, time, unified_diff, yaml};
-use podlab_printers::manifest as printed;
 
 use super::apply;
 use super::server_side_apply::{self, ServerSideFlags};
@@ -75,16 +74,9 @@ fn live_and_merged(
     manifest: &Manifest,
 ) -> Result<(Option<Value>, Value), Failure> {
     let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
-    let to_value = |object: &podlab_model::Object| {
-        if flags.show_managed_fields {
-            printed::with_managed_fields(object)
-        } else {
-            printed::value(object)
-        }
-    };
 
     let before = match session.get(&key) {
-        Ok(object) => Some(to_value(&object)),
+        Ok(object) => Some(session.printable(&object)),
         Err(failure) if failure.is(Reason::NotFound) => None,
         Err(failure) => return Err(failure),
     };
@@ -92,7 +84,8 @@ fn live_and_merged(
     let manager = flags.field_manager.get();
     let after = if flags.server.server_side {
         let force = flags.server.force_conflicts;
-        to_value(&server_side_apply::server_dry_run(session, manifest, manager, force)?)
+        let merged = server_side_apply::server_dry_run(session, manifest, manager, force)?;
+        session.printable(&merged)
     } else {
         apply::server_dry_run(session, manifest, FieldValidation::Ignore, manager)?
     };

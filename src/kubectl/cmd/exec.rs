@@ -6,13 +6,14 @@ use std::sync::Arc;
 
 use podlab_apiserver::{Body, ExecOptions, Payload, StreamChunk, Subresource, Verb};
 use podlab_engine::SimDuration;
-use podlab_model::{Kind, Meta};
+use podlab_model::{Kind, Meta, ObjectKey};
 
 use super::attach::TerminalFlags;
 use super::{containers, target_pods};
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, List, Text, flags};
 use crate::journal::{Arrival, Handle};
+use crate::manifests::FileFlags;
 use crate::session::Session;
 
 flags! {
@@ -20,7 +21,7 @@ flags! {
         args: Args,
         container: Text as 'c',
         terminal: TerminalFlags,
-        _filename: Ignored<List> as 'f',
+        filename: List as 'f',
         _kustomize: Ignored<Text> as 'k',
         _pod_running_timeout: Ignored<Option<SimDuration>>,
     }
@@ -28,20 +29,24 @@ flags! {
 
 /// Exits with the remote command's exit code.
 pub(crate) fn run(session: &mut Session<'_>, flags: &ExecFlags) -> Result<(), Failure> {
-    if flags.args.dash.is_none() && flags.args.len() > 1 {
+    let targets_max = usize::from(!flags.filename.is_given());
+    if flags.args.dash.is_none() && flags.args.len() > targets_max {
         let message =
             "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead";
         return Err(Failure::usage("exec", message));
     }
     let (targets, command) = flags.args.split_at_dash();
-    let Some(target) = targets.first() else {
+    if targets.is_empty() && !flags.filename.is_given() {
         return Err(Failure::client("pod, type/name or --filename must be specified"));
-    };
+    }
     if command.is_empty() {
         return Err(Failure::client("you must specify at least one command for the container"));
     }
 
-    let key = target_pods::parse_key(session, target)?;
+    let key = match targets.first() {
+        Some(target) => target_pods::parse_key(session, target)?,
+        None => key_from_file(session, &flags.filename)?,
+    };
     let object = session.get(&key)?;
     let pods = target_pods::for_object(session, &object, "attach to")?;
     let Some(pod) = target_pods::best(pods) else {
@@ -62,7 +67,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExecFlags) -> Result<(), Fa
 
     let options = ExecOptions {
         container: Some(container.as_str().into()),
-        command: command.iter().map(|target| Arc::from(target.as_str())).collect(),
+        command: command.iter().map(|word| Arc::from(word.as_str())).collect(),
         stdin: session.workspace().stdin.clone().filter(|_| flags.terminal.stdin),
         live: has_terminal,
         takes_stdin: has_terminal && flags.terminal.stdin,
@@ -73,6 +78,16 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExecFlags) -> Result<(), Fa
         .named(pod.metadata.name());
     let handle = session.send(request.part(Subresource::Exec).body(Body::Exec(options)));
     stream_output(session, handle)
+}
+
+fn key_from_file(session: &mut Session<'_>, filename: &List) -> Result<ObjectKey, Failure> {
+    let (manifests, failures) =
+        FileFlags::from_filename(filename, false).manifests(session, None)?;
+    Failure::aggregate(failures)?;
+    match &manifests[..] {
+        [manifest] => Ok(manifest.key()),
+        _ => Err(Failure::client("cannot exec into multiple objects at a time")),
+    }
 }
 
 /// Prints what a command or a container writes until it ends.

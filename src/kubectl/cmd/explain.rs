@@ -20,7 +20,7 @@ flags! {
         args: Args,
         recursive: bool,
         _api_version: Ignored<Text>,
-        _output: Ignored<Text> as 'o',
+        output: Text as 'o',
     }
 }
 
@@ -37,6 +37,11 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExplainFlags) -> Result<(),
     };
 
     let (kind, path) = split_kind_and_path(word)?;
+    match flags.output.get() {
+        None | Some("plaintext") => {}
+        Some("plaintext-openapiv2") => return Err(Failure::not_modelled("-o plaintext-openapiv2")),
+        Some(other) => return Err(Failure::client(format!("unrecognized format: {other}"))),
+    }
     let info = kind.info();
     if !info.group.is_empty() {
         session.line(&format!("GROUP:      {}", info.group));

@@ -264,7 +264,7 @@ fn print_objects(
     }
 
     let mut values: Vec<Value> =
-        found.items.iter().map(|item| value_of(flags, &item.object)).collect();
+        found.items.iter().map(|item| session.printable(&item.object)).collect();
     let kind = found.items.first().map_or(Kind::Pod, |item| item.object.kind());
     match format {
         Format::CustomColumns(columns) if flags.no_headers => {
@@ -274,14 +274,6 @@ fn print_objects(
         _ => output::print(session, format, kind, &manifest::list(values))?,
     }
     Failure::aggregate(found.failures)
-}
-
-fn value_of(flags: &GetFlags, object: &Object) -> Value {
-    if flags.show_managed_fields {
-        manifest::with_managed_fields(object)
-    } else {
-        manifest::value(object)
-    }
 }
 
 fn sort(flags: &GetFlags, items: &mut Vec<FetchedObject>) -> Result<(), Failure> {
@@ -385,7 +377,7 @@ impl WatchPrinter {
     ) -> Result<(), Failure> {
         let with_events = flags.output_watch_events;
         if !format.is_human() {
-            let value = value_of(flags, object);
+            let value = session.printable(object);
             if matches!(format, Format::Yaml) {
                 session.out("---\n");
             }

@@ -89,13 +89,12 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ApplyFlags) -> Result<(), F
     let applied = session.each(&manifests, &mut failures, |session, manifest| {
         Ok((manifest.kind, apply_one(session, &options, manifest)?))
     })?;
-    print_all(session, flags, &options, applied)?;
+    print_all(session, &options, applied)?;
     Failure::aggregate(failures)
 }
 
 fn print_all(
     session: &mut Session<'_>,
-    flags: &ApplyFlags,
     options: &ApplyOptions,
     applied: Vec<(Kind, Object)>,
 ) -> Result<(), Failure> {
@@ -103,14 +102,9 @@ fn print_all(
         return Ok(());
     }
     let Some(kind) = applied.first().map(|(kind, _)| *kind) else { return Ok(()) };
-    let to_value = |object: &Object| {
-        if flags.show_managed_fields {
-            printed::with_managed_fields(object)
-        } else {
-            printed::value(object)
-        }
-    };
-    let mut values: Vec<Value> = applied.iter().map(|(_, object)| to_value(object)).collect();
+
+    let mut values: Vec<Value> =
+        applied.iter().map(|(_, object)| session.printable(object)).collect();
     let value = if values.len() == 1 { values.remove(0) } else { printed::list(values) };
     output::print(session, &options.format, kind, &value)
 }

@@ -5,11 +5,14 @@ mod loops;
 
 use std::sync::Arc;
 
+use serde_json::Value;
+
 use podlab_apiserver::{Body, Credentials, List, Payload, Request, Response, Verb};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::custom_kind::{is_established, kinds_of};
 use podlab_model::{Kind, Object, ObjectKey, Resource, metrics};
+use podlab_printers::manifest;
 
 use super::failure::Failure;
 use super::invocation::{Defaults, Step, StreamName, Workspace};
@@ -171,6 +174,15 @@ impl<'r> Session<'r> {
     /// Makes later requests ask for `managedFields`.
     pub fn show_managed_fields(&mut self) {
         self.managed_fields = true;
+    }
+
+    /// An object as it is printed, which is with its `managedFields` only if they were asked for.
+    pub(crate) fn printable(&self, object: &Object) -> Value {
+        if self.managed_fields {
+            manifest::with_managed_fields(object)
+        } else {
+            manifest::value(object)
+        }
     }
 
     /// Builds a request with the user's identity.

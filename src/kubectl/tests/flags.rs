@@ -88,3 +88,49 @@ fn scale_waits_only_with_a_timeout() {
     );
     assert_eq!(console.run("scale deploy/web --replicas=0 --timeout=3s"), scaled);
 }
+
+#[test]
+fn exec_finds_its_pod_in_a_file() {
+    let mut console = Console::new();
+    console.files.insert("web.yaml".into(), WEB.into());
+    assert_eq!(
+        console.run("exec -f web.yaml -- ls"),
+        "Error from server (NotFound): pods \"web\" not found\n[exit 1]\n"
+    );
+}
+
+#[test]
+fn explain_checks_its_output_format() {
+    let mut console = Console::new();
+    assert_eq!(console.run("explain pod -o json"), "error: unrecognized format: json\n[exit 1]\n");
+}
+
+#[test]
+fn a_flattened_kubeconfig_has_its_secrets() {
+    let mut console = Console::new();
+    console.run("config set-credentials ci --token=c1c1");
+    assert!(console.run("config view").contains("token: REDACTED"));
+    assert!(console.run("config view --flatten").contains("token: c1c1"));
+}
+
+#[test]
+fn a_copy_for_debugging_can_go_without_init_containers() {
+    let mut console = Console::new();
+    let pod = WEB.replace("spec: {", "spec: {initContainers: [{name: setup, image: busybox}], ");
+    console.pipe("apply -f -", &pod);
+    for (copy, flag, names) in [("one", "", "setup"), ("two", "--keep-init-containers=false", "")] {
+        console.run(&format!("debug web --image=busybox --copy-to={copy} {flag}"));
+        let line = format!("get pod {copy} -o jsonpath={{.spec.initContainers[*].name}}");
+        assert_eq!(console.run(&line), names);
+    }
+}
+
+#[test]
+fn client_side_apply_shows_managed_fields() {
+    let mut console = Console::new();
+    // The first time creates the Pod, the second leaves it unchanged.
+    for _ in 0..2 {
+        let managers = console.pipe(&format!("apply -f - {MANAGERS}"), WEB);
+        assert_eq!(managers, "kubectl-client-side-apply");
+    }
+}
