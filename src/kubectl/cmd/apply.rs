@@ -12,6 +12,7 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, json_text};
 use podlab_printers::manifest as printed;
 
 use super::server_side_apply::{self, ServerSideFlags};
+use crate::commands::warn_ignored;
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, Text, flags};
 use crate::manifests::{FileFlags, Manifest, ValidateFlag};
@@ -65,6 +66,9 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ApplyFlags) -> Result<(), F
         return Err(Failure::not_modelled("apply --prune"));
     }
     server_side_apply::validate_flags(flags)?;
+    if flags.force {
+        warn_ignored(session, "force");
+    }
 
     if flags.show_managed_fields {
         session.show_managed_fields();

@@ -15,7 +15,7 @@ pub(crate) struct FlagHelp {
 
 impl FlagHelp {
     pub(crate) fn is_modelled(&self) -> bool {
-        self.description != "-"
+        !self.spec.is_ignored && self.description != "-"
     }
 
     /// The values to choose from, each up to the part that the user has to supply.
@@ -55,7 +55,7 @@ pub(crate) fn flags(command: &CommandSpec) -> Vec<FlagHelp> {
             let (flag, value) = flag.split_once('=').unwrap_or((flag, ""));
             spec.is_spelled(flag).then_some((value, description))
         });
-        // A test sees to it that every flag has an entry.
+        // A test sees to it that every flag that is not ignored has an entry.
         let (value, description) = entry.unwrap_or_default();
         FlagHelp { spec, value, description }
     };

@@ -2,6 +2,8 @@
 //!
 //! Source: `kubectl/pkg/cmd/cmd.go`; unknown commands are reported as cobra reports them.
 
+use std::fmt::Display;
+
 use podlab_model::suggest::edit_distance;
 
 use super::failure::Failure;
@@ -99,9 +101,17 @@ pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
     }
 
     global::apply(session, &global)?;
+    for flag in flags.given.iter().filter(|flag| flag.is_ignored) {
+        warn_ignored(session, flag.name);
+    }
 
     let flags = super::output::with_template_inline(flags, session.workspace())?;
     (command.run)(session, &flags)
+}
+
+/// Says that a flag has no effect here, although it has one in the real kubectl.
+pub(crate) fn warn_ignored(session: &mut Session<'_>, flag: impl Display) {
+    session.warn(&format!("podlab: --{flag} is not modelled and has no effect"));
 }
 
 /// The command and the flags of a valid line.

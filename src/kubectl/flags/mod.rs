@@ -31,6 +31,7 @@ pub struct Flags {
 #[derive(Clone, Debug)]
 pub(crate) struct GivenFlag {
     pub(crate) name: Name,
+    pub(crate) is_ignored: bool,
     /// One for each time that it appears.
     pub(crate) values: Vec<String>,
 }
@@ -136,7 +137,11 @@ impl Flags {
     pub(crate) fn append(&mut self, flag: &FlagSpec, value: &str) {
         match self.given.iter_mut().find(|given| given.name == flag.name) {
             Some(given) => given.values.push(value.to_owned()),
-            None => self.given.push(GivenFlag { name: flag.name, values: vec![value.to_owned()] }),
+            None => self.given.push(GivenFlag {
+                name: flag.name,
+                is_ignored: flag.is_ignored,
+                values: vec![value.to_owned()],
+            }),
         }
     }
 

@@ -10,22 +10,31 @@ pub(crate) struct Name(&'static str);
 
 impl Name {
     pub(crate) fn new(field: &'static str) -> Self {
-        Self(field.trim_start_matches("r#").trim_start_matches('_'))
+        Self(field.trim_start_matches("r#"))
     }
 
     /// Whether a user writes it like this, without the two dashes.
     pub(crate) fn is(self, spelling: &str) -> bool {
-        self.0.len() == spelling.len() && self.letters().eq(spelling.chars())
+        self.letters().eq(spelling.chars())
+    }
+
+    /// Whether the field is exempt from the warning about dead code.
+    #[cfg(test)]
+    pub(crate) fn is_of_unread_field(self) -> bool {
+        self.0.starts_with('_')
     }
 
     fn letters(self) -> impl Iterator<Item = char> {
-        self.0.chars().map(|letter| if letter == '_' { '-' } else { letter })
+        self.0
+            .trim_start_matches('_')
+            .chars()
+            .map(|letter| if letter == '_' { '-' } else { letter })
     }
 }
 
 impl PartialEq for Name {
     fn eq(&self, other: &Self) -> bool {
-        self.0.len() == other.0.len() && self.letters().eq(other.letters())
+        self.letters().eq(other.letters())
     }
 }
 
@@ -78,6 +87,8 @@ pub(crate) struct FlagSpec {
     pub(crate) kind: ValueKind,
     /// The value when none follows a `=`. A flag without one takes the next word.
     pub(crate) implied: Option<&'static str>,
+    /// Whether podlab accepts the flag without acting on it.
+    pub(crate) is_ignored: bool,
 }
 
 impl FlagSpec {
@@ -87,7 +98,7 @@ impl FlagSpec {
         shorthand: Option<char>,
         implied: Option<&'static str>,
     ) -> Self {
-        Self { name: Name::new(name), shorthand, kind: ValueKind::Text, implied }
+        Self { name: Name::new(name), shorthand, kind: ValueKind::Text, implied, is_ignored: false }
     }
 
     pub(crate) fn of_kind(self, kind: ValueKind) -> Self {

@@ -221,13 +221,14 @@ impl Field for List {
     }
 }
 
-/// A flag of the real kubectl that podlab parses as a `T` and does not act on. The name of its
-/// field begins with `_`, since nothing reads it.
+/// A flag of the real kubectl that podlab parses as a `T` and does not act on. Whoever gives it is
+/// warned, and the help lists it as not modelled. The name of its field begins with `_`, since
+/// nothing reads it.
 pub(crate) struct Ignored<T>(PhantomData<T>);
 
 impl<T: Field> Field for Ignored<T> {
     fn declare(spec: FlagSpec, specs: &mut Vec<FlagSpec>) {
-        T::declare(spec, specs);
+        T::declare(FlagSpec { is_ignored: true, ..spec }, specs);
     }
 
     fn read(_: Name, _: &Flags) -> Self {

@@ -2,6 +2,9 @@
 
 use super::console::Console;
 use super::transcripts::WEB;
+use crate::commands::all_commands;
+use crate::commands::global::GlobalFlags;
+use crate::flags::FlagSet;
 
 const MANAGERS: &str = "--show-managed-fields -o jsonpath={.metadata.managedFields[*].manager}";
 
@@ -132,5 +135,31 @@ fn client_side_apply_shows_managed_fields() {
     for _ in 0..2 {
         let managers = console.pipe(&format!("apply -f - {MANAGERS}"), WEB);
         assert_eq!(managers, "kubectl-client-side-apply");
+    }
+}
+
+#[test]
+fn a_flag_without_effect_says_so() {
+    let mut console = Console::new();
+    let warning =
+        |flag: &str| format!("Warning: podlab: --{flag} is not modelled and has no effect\n");
+    assert_eq!(
+        console.pipe("apply -f - --force --wait", WEB),
+        warning("wait") + &warning("force") + "pod/web created\n"
+    );
+    assert_eq!(
+        console.run("-v 6 get pods -o name --chunk-size=1"),
+        warning("v") + &warning("chunk-size") + "pod/web\n"
+    );
+    assert!(
+        console.run("get -h").contains("Not modelled by podlab: --server-print, --chunk-size\n")
+    );
+}
+
+#[test]
+fn only_ignored_flags_escape_the_warning_about_dead_code() {
+    let own = all_commands().flat_map(|command| (command.flags)());
+    for spec in own.chain(GlobalFlags::specs()) {
+        assert_eq!(spec.name.is_of_unread_field(), spec.is_ignored, "--{}", spec.name);
     }
 }
