@@ -163,3 +163,13 @@ fn only_ignored_flags_escape_the_warning_about_dead_code() {
         assert_eq!(spec.name.is_of_unread_field(), spec.is_ignored, "--{}", spec.name);
     }
 }
+
+#[test]
+fn rollout_takes_its_workloads_from_a_kustomization() {
+    let mut console = Console::new();
+    let manifest = console.run("create deployment web --image=nginx:1.26 --dry-run=client -o yaml");
+    console.files.insert("app/web.yaml".into(), manifest.into());
+    console.files.insert("app/kustomization.yaml".into(), "resources: [web.yaml]".into());
+    console.run("apply -k app");
+    assert_eq!(console.run("rollout restart -k app"), "deployment.apps/web restarted\n");
+}

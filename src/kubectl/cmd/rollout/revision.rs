@@ -38,7 +38,7 @@ pub(super) fn fetch_targets(
     session: &mut Session<'_>,
     flags: &WorkloadFlags,
 ) -> Result<Arc<FetchResult>, Failure> {
-    if flags.args.is_empty() && !flags.files.filename.is_given() && !flags.selector.is_given() {
+    if flags.args.is_empty() && !flags.files.are_given() && !flags.selector.is_given() {
         return Err(Failure::client("required resource not specified"));
     }
     let selection = flags.query().select(session, &flags.args, true)?;
