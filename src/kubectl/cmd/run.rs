@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use podlab_apiserver::{Body, DeleteOptions, Verb};
 use podlab_engine::SimDuration;
-use podlab_model::patch::{Schema, apply_merge, apply_strategic};
+use podlab_model::patch::{Schema, apply_json, apply_merge, apply_strategic};
 use podlab_model::{Kind, ObjectKey, Pod, yaml};
 
 use super::attach::TerminalFlags;
@@ -91,10 +91,19 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RunFlags) -> Result<(), Fai
     let created = create::create_object(session, &flags.create, Kind::Pod, pod, None)?;
     if flags.expose {
         let port = parse_int(flags.port.or_empty())?;
-        let service = json!({
+        let mut service = json!({
             "apiVersion": "v1", "kind": "Service", "metadata": {"name": name},
-            "spec": {"ports": [{"port": port, "protocol": "TCP", "targetPort": port}], "selector": {"run": name}},
+            "spec": {
+                "ports": [{"port": port, "protocol": "TCP", "targetPort": port}],
+                "selector": {"run": name},
+            },
         });
+        // `--labels` replaces the Pod's label `run`, so the Service has to select by them.
+        if let Some(labels) = flags.labels.non_empty() {
+            let labels = parse_pairs(labels, "label")?;
+            service["metadata"]["labels"] = labels.clone();
+            service["spec"]["selector"] = labels;
+        }
         create::submit(session, &flags.create, Kind::Service, service, None)?;
     }
 
@@ -248,6 +257,7 @@ fn apply_overrides(pod: &Value, text: &str, type_: &str) -> Result<Value, Failur
     let read = yaml::read("overrides", text).map_err(|error| Failure::client(error.message))?;
     let patch = read.into_iter().next().map(|document| document.value).unwrap_or_default();
     match type_ {
+        "json" => apply_json(pod, &patch).map_err(|error| Failure::client(error.to_string())),
         "merge" => Ok(apply_merge(pod, &patch)),
         "strategic" => apply_strategic(pod, &patch, Schema::for_kind("Pod"))
             .map_err(|error| Failure::client(error.to_string())),

@@ -173,3 +173,18 @@ fn rollout_takes_its_workloads_from_a_kustomization() {
     console.run("apply -k app");
     assert_eq!(console.run("rollout restart -k app"), "deployment.apps/web restarted\n");
 }
+
+#[test]
+fn run_exposes_a_pod_by_the_labels_that_it_was_given() {
+    let mut console = Console::new();
+    console.run("run web --image=nginx --port=80 --expose --labels=app=shop");
+    assert_eq!(console.run("get svc web -o jsonpath={.spec.selector}"), r#"{"app":"shop"}"#);
+}
+
+#[test]
+fn run_takes_a_json_patch_as_overrides() {
+    let patch = r#"[{"op":"add","path":"/spec/hostname","value":"shop"}]"#;
+    let flags = format!("--override-type=json --overrides='{patch}'");
+    let line = format!("run web --image=nginx {flags} -o jsonpath={{.spec.hostname}}");
+    assert_eq!(Console::new().run(&line), "shop");
+}
