@@ -5,8 +5,8 @@
 use std::collections::BTreeMap;
 
 use podlab_apiserver::{Body, DeleteOptions, Reason, Subresource, Verb};
-use podlab_engine::SimDuration;
-use podlab_model::{Meta, Object, ObjectKey, Pod};
+use podlab_engine::{SimDuration, SimTime};
+use podlab_model::{Meta, Object, ObjectKey, Pod, time};
 
 use super::cordon;
 use crate::failure::Failure;
@@ -157,7 +157,7 @@ fn pods_to_evict(
     let mut refused = BTreeMap::new();
     for pod in list.items.iter().filter_map(Object::get::<Pod>) {
         let key = format!("{}/{}", pod.metadata.namespace(), pod.metadata.name());
-        let (notice, should_evict) = match drain_action(pod, flags) {
+        let (notice, should_evict) = match drain_action(pod, flags, session.now()) {
             DrainAction::Evict => (None, true),
             DrainAction::EvictWithWarning(why) => (Some((&mut warned, why)), true),
             DrainAction::SkipWithWarning(why) => (Some((&mut warned, why)), false),
@@ -202,14 +202,12 @@ fn pods_to_evict(
     Ok(to_evict)
 }
 
-fn drain_action(pod: &Pod, flags: &DrainFlags) -> DrainAction {
+fn drain_action(pod: &Pod, flags: &DrainFlags, now: SimTime) -> DrainAction {
     // The API server cannot delete a static Pod; the kubelet would only mirror it again.
     if pod.metadata.annotation(MIRROR_ANNOTATION).is_some() {
         return DrainAction::Skip;
     }
-    if let (Some(limit), true) = (flags.skip_wait_for_delete_timeout, pod.metadata.is_terminating())
-        && limit > 0
-    {
+    if flags.skip_wait_for_delete_timeout.is_some_and(|limit| is_overdue(pod, limit, now)) {
         return DrainAction::Skip;
     }
     // A finished Pod has nothing left to lose, so no further filter applies.
@@ -235,6 +233,12 @@ fn drain_action(pod: &Pod, flags: &DrainFlags) -> DrainAction {
         (false, true) => DrainAction::EvictWithWarning(UNMANAGED_WARNING),
         (false, false) => DrainAction::Error(UNMANAGED_FATAL),
     }
+}
+
+/// Whether the Pod should have been gone more than `limit` seconds ago. Source: `shouldSkipPod`.
+fn is_overdue(pod: &Pod, limit: i64, now: SimTime) -> bool {
+    let due = pod.metadata.common().deletion_timestamp.as_ref();
+    limit > 0 && due.is_some_and(|due| time::timestamp(now).as_second() - due.0.as_second() > limit)
 }
 
 /// The progress of one eviction.

@@ -1,5 +1,7 @@
 //! Tests of single flags, and of what holds for all of them.
 
+use podlab_engine::SimDuration;
+
 use super::console::Console;
 use super::transcripts::WEB;
 use crate::commands::all_commands;
@@ -187,4 +189,17 @@ fn run_takes_a_json_patch_as_overrides() {
     let flags = format!("--override-type=json --overrides='{patch}'");
     let line = format!("run web --image=nginx {flags} -o jsonpath={{.spec.hostname}}");
     assert_eq!(Console::new().run(&line), "shop");
+}
+
+#[test]
+fn drain_skips_only_pods_that_are_terminating_for_long_enough() {
+    let mut console = Console::new();
+    console.pipe("apply -f -", "{apiVersion: v1, kind: Node, metadata: {name: node-1}}");
+    console.pipe("apply -f -", &WEB.replace("spec: {", "spec: {nodeName: node-1, "));
+    console.run("delete pod web --wait=false");
+
+    let drain = "drain node-1 --force --dry-run=client --skip-wait-for-delete-timeout=60";
+    assert!(console.run(drain).contains("evicting pod default/web"));
+    console.server.advance(console.server.now() + SimDuration::from_secs(100));
+    assert!(!console.run(drain).contains("evicting pod default/web"));
 }
