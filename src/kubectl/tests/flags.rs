@@ -203,3 +203,19 @@ fn drain_skips_only_pods_that_are_terminating_for_long_enough() {
     console.server.advance(console.server.now() + SimDuration::from_secs(100));
     assert!(!console.run(drain).contains("evicting pod default/web"));
 }
+
+#[test]
+fn metadata_that_is_no_mapping_is_an_error() {
+    let mut console = Console::new();
+    for line in [
+        "create -f - --save-config",
+        "run web --image=nginx -n default --overrides='[]'",
+        "run web --image=nginx --save-config --overrides='{\"metadata\":1}'",
+    ] {
+        let output = console.pipe(line, "{apiVersion: v1, kind: Pod, metadata: web}");
+        assert_eq!(
+            output, "error: an object and its metadata must be mappings\n[exit 1]\n",
+            "{line}"
+        );
+    }
+}

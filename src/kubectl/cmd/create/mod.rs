@@ -138,6 +138,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &FromFileFlags) -> Result<()
     session.each(&manifests, &mut failures, |session, manifest| {
         let mut value = manifest.value.clone();
         if flags.save_config {
+            check_shape(&value)?;
             value = with_last_applied(&value);
         }
         if dry_run != DryRun::Client {
@@ -214,6 +215,7 @@ pub(crate) fn create_object(
     // A bad `-o` must fail before anything is created.
     flags.output.format_with(&flags.template)?;
 
+    check_shape(&value)?;
     if kind.is_namespaced() && session.is_namespace_explicit() {
         value["metadata"]["namespace"] = json!(&*session.namespace());
     }
@@ -241,4 +243,13 @@ pub(crate) fn create_object(
         (Err(failure), _) => return Err(failure),
     };
     into_object(response).map(|object| printed::value(&object))
+}
+
+/// A file or `--overrides` can put anything where kubectl adds a namespace or an annotation.
+fn check_shape(value: &Value) -> Result<(), Failure> {
+    let metadata = &value["metadata"];
+    if value.is_object() && (metadata.is_object() || metadata.is_null()) {
+        return Ok(());
+    }
+    Err(Failure::client("an object and its metadata must be mappings"))
 }
