@@ -169,7 +169,8 @@ impl Invocation {
     }
 
     pub fn set_versions(&mut self, client: Version, server: Version) {
-        (self.defaults.client_version, self.defaults.server_version) = (client, server);
+        self.defaults.client_version = client;
+        self.defaults.server_version = server;
     }
 
     pub fn start(&mut self, now: SimTime) -> Vec<Step> {
@@ -215,8 +216,11 @@ impl Invocation {
         let mut session = Session::new(&mut self.journal, &workspace, &self.defaults);
 
         let result = commands::run(&line, &mut session);
+        if session.check_suspended().is_err() {
+            return session.into_steps();
+        }
+
         let code = match result {
-            Err(Failure::Suspended) => return session.into_steps(),
             Ok(()) => 0,
             Err(failure) => {
                 session.err(&failure.stderr_text());

@@ -12,6 +12,11 @@ use podlab_engine::SimTime;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Handle(pub(super) u64);
 
+impl Handle {
+    /// For a step that was not issued; no reply has this id.
+    pub(super) const NEVER: Self = Self(u64::MAX);
+}
+
 /// A reply, without its id.
 #[derive(Clone, Debug)]
 pub enum Arrival {

@@ -9,6 +9,9 @@
 //! and output is not repeated. The whole state of a running command is therefore its command line
 //! and its journal, which is `Clone` and deterministic.
 //!
+//! A verb need not tell `Suspended` from other failures: once a reply has been missing, the session
+//! drops whatever else that run prints or sends, and its result.
+//!
 //! Behaviour and texts are those of kubectl v1.36. **Not modelled:** plugins, proxy, port-forward,
 //! certificates, a kubeconfig with more than one cluster; each says so.
 //!

@@ -141,7 +141,6 @@ fn apply_one(
         Err(failure) if failure.is(Reason::NotFound) => {
             (create(session, options, manifest, modified)?, "created")
         }
-        Err(Failure::Suspended) => return Err(Failure::Suspended),
         Err(failure) => {
             let what = format!(
                 "retrieving current configuration of:\nResource: {:?}, GroupVersionKind: {:?}\nName: {:?}, Namespace: {:?}\nfrom \
@@ -259,7 +258,6 @@ fn patch(
                 }
                 return Ok((session.printable(&patched), "configured"));
             }
-            Err(Failure::Suspended) => return Err(Failure::Suspended),
             // Someone else has written in between: compute the patch again from the new state.
             Err(failure) if failure.is(Reason::Conflict) && attempt < MAX_PATCH_ATTEMPTS => {
                 object = session.get(key)?

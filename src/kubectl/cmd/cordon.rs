@@ -100,7 +100,6 @@ pub(crate) fn set_unschedulable(
                 patch,
             ) {
                 Ok(_) => {}
-                Err(Failure::Suspended) => return Err(Failure::Suspended),
                 Err(failure) => {
                     session.err_line(&format!(
                         "error: unable to {verb} node {name:?}: {}",

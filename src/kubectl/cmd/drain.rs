@@ -57,7 +57,6 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DrainFlags) -> Result<(), F
         let failure = drain_node(session, flags, name, dry_run).err();
         match &failure {
             None => session.line(&format!("node/{name} drained{}", dry_run.suffix())),
-            Some(Failure::Suspended) => return Err(Failure::Suspended),
             Some(failure) => {
                 let message = aggregate_message(failure);
                 session.err_line(&format!(
@@ -118,9 +117,6 @@ fn drain_node(
     }
 
     let Err(failure) = evict_all(session, flags, &pods) else { return Ok(()) };
-    if matches!(failure, Failure::Suspended) {
-        return Err(failure);
-    }
 
     let pending = pods_to_evict(session, flags, node, false)?;
     if !pending.is_empty() {

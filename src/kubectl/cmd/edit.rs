@@ -103,7 +103,6 @@ fn edit(
                         DryRun::None,
                     );
                 }
-                Err(Failure::Suspended) => return Err(Failure::Suspended),
                 Err(failure) => {
                     let name =
                         format!("{} {:?}", item.object.kind().group_resource(), item.object.name());

@@ -48,17 +48,9 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExposeFlags) -> Result<(), 
     let found = query.fetch(session, selection)?;
     let mut failures = found.failures;
     for item in &found.items {
-        match build_service(flags, item) {
-            Ok(value) => {
-                if let Err(failure) = submit(session, flags, value) {
-                    match failure {
-                        Failure::Suspended => return Err(Failure::Suspended),
-                        failure => failures.push(failure),
-                    }
-                }
-            }
-            Err(failure) => failures.push(failure),
-        }
+        let exposed = build_service(flags, item).and_then(|value| submit(session, flags, value));
+        session.check_suspended()?;
+        failures.extend(exposed.err());
     }
     Failure::aggregate(failures)
 }

@@ -130,7 +130,7 @@ fn run_attached(session: &mut Session<'_>, flags: &RunFlags, pod: Value) -> Resu
     }
 
     // With `--rm`, the Pod is deleted even if its command has failed.
-    if matches!(outcome, Err(Failure::Suspended)) || !flags.rm {
+    if !flags.rm {
         return outcome;
     }
 

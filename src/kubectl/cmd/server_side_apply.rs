@@ -221,7 +221,6 @@ fn migrate_ownership(
 
         match session.call(request) {
             Ok(_) => return Ok(true),
-            Err(Failure::Suspended) => return Err(Failure::Suspended),
             Err(failure) if failure.is(Reason::Conflict) => {
                 let mut refetch = session.request(Verb::Get, manifest.kind, &manifest.namespace);
                 refetch = refetch.named(manifest.name.as_str());

@@ -17,6 +17,7 @@ impl Session<'_> {
         items: &[I],
         body: impl Fn(&mut Self, &I) -> Result<T, Failure>,
     ) -> Result<Arc<Vec<T>>, Failure> {
+        self.check_suspended()?;
         let number = self.loops;
         self.loops += 1;
         let mut results = Arc::<Vec<T>>::default();
@@ -34,6 +35,8 @@ impl Session<'_> {
         let mut position = self.position();
         let outcome = items[results.len()..].iter().try_for_each(|item| {
             let result = body(self, item)?;
+            // An iteration that still waits is not finished, whatever it returns.
+            self.check_suspended()?;
             Arc::make_mut(&mut results).push(result);
             position = self.position();
             Ok(())
@@ -50,10 +53,7 @@ impl Session<'_> {
         failures: &mut Vec<Failure>,
         body: impl Fn(&mut Self, &I) -> Result<T, Failure>,
     ) -> Result<Vec<T>, Failure> {
-        let results = self.try_each(items, |session, item| match body(session, item) {
-            Err(Failure::Suspended) => Err(Failure::Suspended),
-            result => Ok(result),
-        })?;
+        let results = self.try_each(items, |session, item| Ok(body(session, item)))?;
 
         failures.extend(results.iter().filter_map(|result| result.as_ref().err().cloned()));
         Ok(results.iter().flatten().cloned().collect())

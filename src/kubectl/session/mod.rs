@@ -2,6 +2,8 @@
 //! journal or suspends the verb.
 
 mod loops;
+#[cfg(test)]
+mod tests;
 
 use std::sync::Arc;
 
@@ -41,6 +43,9 @@ pub struct Session<'r> {
     loops: usize,
     /// Whether requests ask for `managedFields`.
     managed_fields: bool,
+    /// Whether a reply has been missing. From then on this run has no effect, so that a verb which
+    /// takes [`Failure::Suspended`] for an error neither prints nor sends anything because of it.
+    is_suspended: bool,
 }
 
 impl<'r> Session<'r> {
@@ -65,11 +70,17 @@ impl<'r> Session<'r> {
             loop_start: 0,
             loops: 0,
             managed_fields: false,
+            is_suspended: false,
         }
     }
 
     pub(super) fn into_steps(self) -> Vec<Step> {
         self.steps
+    }
+
+    /// Fails if the verb is waiting for a reply, even if it has dropped the failure that said so.
+    pub(crate) fn check_suspended(&self) -> Result<(), Failure> {
+        if self.is_suspended { Err(Failure::Suspended) } else { Ok(()) }
     }
 
     /// The time of the last reply consumed.
@@ -140,7 +151,7 @@ impl<'r> Session<'r> {
     }
 
     fn print(&mut self, stream: StreamName, text: &str) {
-        if text.is_empty() {
+        if text.is_empty() || self.is_suspended {
             return;
         }
         // A replay prints the same pieces in the same order, so counting them tells which are new.
@@ -157,6 +168,9 @@ impl<'r> Session<'r> {
 
     /// Emits the step on the first run only; every replay gets the same handle.
     fn issue(&mut self, step: impl FnOnce(u64) -> Step) -> Handle {
+        if self.is_suspended {
+            return Handle::NEVER;
+        }
         if let Some(Entry::Issued(id)) = self.journal.entries.get(self.cursor) {
             self.cursor += 1;
             return Handle(*id);
@@ -228,6 +242,8 @@ impl<'r> Session<'r> {
 
     /// Waits for the next reply to one of `handles`.
     pub fn next(&mut self, handles: &[Handle]) -> Result<(Handle, Arc<Arrival>), Failure> {
+        self.check_suspended()?;
+
         // At the end of the journal the replay has caught up, and the next reply comes from the
         // inbox.
         if self.cursor == self.journal.entries.len() {
@@ -237,13 +253,11 @@ impl<'r> Session<'r> {
                 Some((id, arrival, at)) => Entry::Received(id, arrival, at),
                 // A deadline that several waits share stays expired.
                 None => {
-                    let id = self
-                        .journal
-                        .expired_timers
-                        .iter()
-                        .copied()
-                        .find(|id| wanted(*id))
-                        .ok_or(Failure::Suspended)?;
+                    let Some(&id) = self.journal.expired_timers.iter().find(|id| wanted(**id))
+                    else {
+                        self.is_suspended = true;
+                        return Err(Failure::Suspended);
+                    };
                     Entry::Received(id, Arc::new(Arrival::Timer), self.now)
                 }
             };
@@ -267,13 +281,18 @@ impl<'r> Session<'r> {
         self.loop_start = self.cursor;
         let checkpoint = self.journal.checkpoints.get(&self.cursor)?;
         let state = checkpoint.state.downcast_ref::<S>().cloned()?;
-        (self.printed, self.now) = (checkpoint.printed, checkpoint.now);
+        self.printed = checkpoint.printed;
+        self.now = checkpoint.now;
         Some(state)
     }
 
     /// Replaces the journal entries since [`Session::restore_checkpoint`] with `state`, so that
     /// long watches stay cheap to replay. No step may have been issued in between.
     pub fn save_checkpoint<S: Clone + Send + Sync + 'static>(&mut self, state: &S) {
+        if self.is_suspended {
+            return;
+        }
+
         let checkpoint =
             Checkpoint { printed: self.printed, now: self.now, state: Arc::new(state.clone()) };
         self.cursor = self.loop_start;
@@ -330,6 +349,7 @@ impl<'r> Session<'r> {
 
     /// Opens `text` in the editor; `None` if it was not saved.
     pub fn edit(&mut self, text: &str) -> Result<Option<String>, Failure> {
+        self.check_suspended()?;
         let is_issued = matches!(self.journal.entries.get(self.cursor), Some(Entry::Issued(_)));
         if is_issued {
             self.cursor += 1;
@@ -424,7 +444,7 @@ impl<'r> Session<'r> {
 
     /// Closes a watch or stream.
     pub fn cancel(&mut self, handle: Handle) {
-        if self.journal.streams.remove(&handle.0) {
+        if !self.is_suspended && self.journal.streams.remove(&handle.0) {
             self.emit(Step::Cancel { id: handle.0 });
         }
     }

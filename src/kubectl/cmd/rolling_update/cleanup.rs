@@ -113,9 +113,6 @@ pub(super) fn swap_for_rollback(
     new.annotate(DESIRED_REPLICAS_ANNOTATION, &original);
 
     // kubectl ignores an error here; the next step notices it.
-    let new = match new.update(session) {
-        Err(Failure::Suspended) => return Err(Failure::Suspended),
-        written => written.unwrap_or(new),
-    };
+    let new = new.update(session).unwrap_or(new);
     Ok((old, new))
 }

@@ -17,6 +17,7 @@ use podlab_printers::describe::pod_template;
 use podlab_printers::manifest as printed;
 
 use super::UndoFlags;
+use super::revision::restore_error;
 use crate::cmd::change::Patcher;
 use crate::failure::Failure;
 use crate::output::DryRun;
@@ -104,14 +105,8 @@ pub(super) fn roll_back(
     }
 
     let patch = target.data.as_ref().map(|data| data.0.clone()).unwrap_or_default();
-    Patcher::new(dry_run).send_patch(session, &set.key(), PatchType::Strategic, patch).map_err(
-        |failure| match failure {
-            Failure::Suspended => Failure::Suspended,
-            failure => Failure::client(format!(
-                "failed restoring revision {wanted}: {}",
-                failure.message()
-            )),
-        },
-    )?;
+    Patcher::new(dry_run)
+        .send_patch(session, &set.key(), PatchType::Strategic, patch)
+        .map_err(|failure| restore_error(wanted, &failure))?;
     Ok("rolled back".into())
 }

@@ -67,7 +67,6 @@ fn set_paused(
                     dry_run,
                 )
             }
-            Err(Failure::Suspended) => Err(Failure::Suspended),
             Err(failure) => Err(Failure::client(format!("failed to patch: {}", failure.message()))),
         }
     })?;

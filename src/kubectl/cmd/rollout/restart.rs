@@ -46,7 +46,6 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RestartFlags) -> Result<(),
                  attempting to trigger another",
                 item.object.name()
             ))),
-            Err(Failure::Suspended) => Err(Failure::Suspended),
             Err(failure) => Err(Failure::client(format!("failed to patch: {}", failure.message()))),
         }
     })?;

@@ -100,3 +100,7 @@ pub(super) fn without_hash(mut template: PodTemplateSpec) -> PodTemplateSpec {
     }
     template
 }
+
+pub(super) fn restore_error(revision: i64, failure: &Failure) -> Failure {
+    Failure::client(format!("failed restoring revision {revision}: {}", failure.message()))
+}

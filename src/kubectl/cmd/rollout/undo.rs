@@ -15,7 +15,8 @@ use podlab_printers::manifest as printed;
 
 use super::controller_revision;
 use super::revision::{
-    REVISION, Workload, WorkloadFlags, fetch_targets, revisions, template_of, without_hash,
+    REVISION, Workload, WorkloadFlags, fetch_targets, restore_error, revisions, template_of,
+    without_hash,
 };
 use crate::cmd::apply::LAST_APPLIED;
 use crate::cmd::change::Patcher;
@@ -119,15 +120,9 @@ fn roll_back(
         {"op": "replace", "path": "/metadata/annotations", "value": annotations(deployment, target)},
     ]);
     let key = podlab_model::Object::from(Arc::clone(deployment)).key();
-    Patcher::new(dry_run).send_patch(session, &key, PatchType::Json, patch).map_err(|failure| {
-        match failure {
-            Failure::Suspended => Failure::Suspended,
-            failure => Failure::client(format!(
-                "failed restoring revision {wanted}: {}",
-                failure.message()
-            )),
-        }
-    })?;
+    Patcher::new(dry_run)
+        .send_patch(session, &key, PatchType::Json, patch)
+        .map_err(|failure| restore_error(wanted, &failure))?;
     Ok("rolled back".into())
 }
 

@@ -68,7 +68,6 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ImageFlags) -> Result<(), F
                     dry_run,
                 )?;
             }
-            Err(Failure::Suspended) => return Err(Failure::Suspended),
             Err(failure) => {
                 let message =
                     format!("failed to patch image update to pod template: {}", failure.message());
