@@ -98,7 +98,7 @@ impl Kubeconfig {
         self.users.get(name).cloned().unwrap_or_default()
     }
 
-    /// Those of the current context.
+    /// The credentials of the current context.
     #[must_use]
     pub fn credentials(&self) -> Credentials {
         self.user(&self.current().user).credentials()

@@ -253,7 +253,9 @@ fn parse_manifest(
         podlab_model::removed_api::still_served(&version, &kind, session.defaults().server_version);
     if let Some((kind, warning)) = &beta {
         value["apiVersion"] = kind.api_version().into();
-        warning.iter().for_each(|warning| session.warn(warning));
+        if let Some(warning) = warning {
+            session.warn(warning);
+        }
     }
 
     let known = match Kind::from_gvk(&version, &kind).or(beta.map(|(kind, _)| kind)) {

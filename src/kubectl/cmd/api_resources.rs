@@ -56,7 +56,9 @@ pub(crate) fn resources(
     }
 
     if output == "name" {
-        kinds.iter().for_each(|served| session.line(&served.group_resource()));
+        for served in &kinds {
+            session.line(&served.group_resource());
+        }
         return Ok(());
     }
 
@@ -145,6 +147,8 @@ pub(crate) fn versions(session: &mut Session<'_>, args: &Args) -> Result<(), Fai
     }
 
     let versions: BTreeSet<String> = Kind::all().flat_map(versions_of).collect();
-    versions.iter().for_each(|version| session.line(version));
+    for version in &versions {
+        session.line(version);
+    }
     Ok(())
 }

@@ -135,7 +135,7 @@ fn apply_one(
     }
 
     let modified = with_last_applied(&manifest.value);
-    let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
+    let key = manifest.key();
     let (value, operation) = match session.get(&key) {
         Ok(object) => patch(session, options, manifest, &key, object, &modified)?,
         Err(failure) if failure.is(Reason::NotFound) => {
@@ -297,7 +297,7 @@ pub fn server_dry_run(
     };
     // The last-applied annotation is not updated.
     let modified = &manifest.value;
-    let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
+    let key = manifest.key();
     match session.get(&key) {
         Ok(object) => {
             patch(session, &options, manifest, &key, object, modified).map(|(value, _)| value)
@@ -346,9 +346,15 @@ fn prune_nulls(value: &mut Value) {
     match value {
         Value::Object(fields) => {
             fields.retain(|_, field| !field.is_null());
-            fields.values_mut().for_each(prune_nulls);
+            for field in fields.values_mut() {
+                prune_nulls(field);
+            }
         }
-        Value::Array(items) => items.iter_mut().for_each(prune_nulls),
+        Value::Array(items) => {
+            for item in items {
+                prune_nulls(item);
+            }
+        }
         _ => {}
     }
 }

@@ -120,7 +120,9 @@ pub(crate) fn get_contexts(
         .iter()
         .filter(|(name, _)| flags.args.is_empty() || flags.args.contains(name));
     if flags.output.get() == Some("name") {
-        shown.for_each(|(name, _)| session.line(name));
+        for (name, _) in shown {
+            session.line(name);
+        }
         return Ok(());
     }
 
@@ -142,7 +144,9 @@ pub(crate) fn get_clusters(session: &mut Session<'_>, _: &Args) -> Result<(), Fa
 
 pub(crate) fn get_users(session: &mut Session<'_>, _: &Args) -> Result<(), Failure> {
     session.line("NAME");
-    session.defaults().kubeconfig.users.keys().for_each(|name| session.line(name));
+    for name in session.defaults().kubeconfig.users.keys() {
+        session.line(name);
+    }
     Ok(())
 }
 
@@ -211,10 +215,15 @@ pub(crate) fn set_credentials(
                 let text = "you cannot specify more than one authentication method at the same time: --token, --username/--password";
                 return Err(Failure::client(text));
             }
-            (true, false) => (user.token, user.username, user.password) = (token, None, None),
+            (true, false) => {
+                user.token = token;
+                user.username = None;
+                user.password = None;
+            }
             (false, true) => {
-                (user.token, user.username, user.password) =
-                    (None, username.or(user.username.take()), password.or(user.password.take()))
+                user.token = None;
+                user.username = username.or(user.username.take());
+                user.password = password.or(user.password.take());
             }
             (false, false) => {}
         }

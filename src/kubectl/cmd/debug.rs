@@ -248,10 +248,9 @@ impl Debugger<'_> {
                     name = self.name(session);
                     let mut container = self.container(&name)?;
                     container["securityContext"] = self.security_context();
-                    spec["containers"]
-                        .as_array_mut()
-                        .into_iter()
-                        .for_each(|all| all.push(container.clone()));
+                    if let Some(containers) = spec["containers"].as_array_mut() {
+                        containers.push(container);
+                    }
                 }
             }
             self.remove_probes(&mut spec);

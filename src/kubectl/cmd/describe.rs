@@ -106,22 +106,22 @@ pub fn description(
     with_events: bool,
 ) -> Result<String, Failure> {
     let mut objects = Vec::new();
-    for need in
-        related_queries(object).into_iter().filter(|need| with_events || need.kind != Kind::Event)
+    for query in
+        related_queries(object).into_iter().filter(|query| with_events || query.kind != Kind::Event)
     {
-        if need.name.is_empty() {
+        if query.name.is_empty() {
             match session.list(
-                need.kind,
-                &need.namespace,
-                &need.label_selector,
-                &need.field_selector,
+                query.kind,
+                &query.namespace,
+                &query.label_selector,
+                &query.field_selector,
             ) {
                 Ok(list) => objects.extend(list.items),
                 Err(Failure::Suspended) => return Err(Failure::Suspended),
                 Err(_) => {}
             }
         } else {
-            match session.get(&ObjectKey::new(need.kind, need.namespace, need.name)) {
+            match session.get(&ObjectKey::new(query.kind, query.namespace, query.name)) {
                 Ok(object) => objects.push(object),
                 Err(Failure::Suspended) => return Err(Failure::Suspended),
                 Err(_) => {}

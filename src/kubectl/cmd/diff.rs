@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use podlab_apiserver::{FieldValidation, Reason};
 use podlab_engine::SimTime;
-use podlab_model::{Kind, ObjectKey, time, unified_diff, yaml};
+use podlab_model::{Kind, time, unified_diff, yaml};
 
 use super::apply;
 use super::server_side_apply::{self, ServerSideFlags};
@@ -73,7 +73,7 @@ fn live_and_merged(
     flags: &DiffFlags,
     manifest: &Manifest,
 ) -> Result<(Option<Value>, Value), Failure> {
-    let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
+    let key = manifest.key();
 
     let before = match session.get(&key) {
         Ok(object) => Some(session.printable(&object)),

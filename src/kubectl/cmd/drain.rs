@@ -74,7 +74,9 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DrainFlags) -> Result<(), F
     let (remaining, fatal): (Vec<_>, Vec<_>) = failed.unzip();
     if !remaining.is_empty() {
         session.err_line("There are pending nodes to be drained:");
-        remaining.iter().for_each(|name| session.err_line(&format!(" {name}")));
+        for name in &remaining {
+            session.err_line(&format!(" {name}"));
+        }
     }
 
     if fatal.is_empty() {
@@ -124,7 +126,9 @@ fn drain_node(
         session.err_line(&format!(
             "There are pending pods in node {node:?} when an error occurred: {message}"
         ));
-        pending.iter().for_each(|pod| session.err_line(&format!("pod/{}", pod.metadata.name())));
+        for pod in &pending {
+            session.err_line(&format!("pod/{}", pod.metadata.name()));
+        }
     }
     Err(failure)
 }
@@ -145,8 +149,8 @@ fn pods_to_evict(
     print_warnings: bool,
 ) -> Result<Vec<Pod>, Failure> {
     let fields = format!("spec.nodeName={node}");
-    let labels = flags.pod_selector.or_empty().to_owned();
-    let list = session.list(podlab_model::Kind::Pod, "", &labels, &fields)?;
+    let labels = flags.pod_selector.or_empty();
+    let list = session.list(podlab_model::Kind::Pod, "", labels, &fields)?;
 
     let mut to_evict = Vec::new();
     let mut warned = BTreeMap::new();
@@ -168,22 +172,6 @@ fn pods_to_evict(
         }
     }
 
-    let format_groups = |list: &BTreeMap<&str, Vec<String>>| {
-        // In the order of the filters.
-        let known = [
-            STORAGE_FATAL,
-            UNMANAGED_FATAL,
-            DAEMON_FATAL,
-            STORAGE_WARNING,
-            UNMANAGED_WARNING,
-            DAEMON_WARNING,
-        ];
-        let message = known
-            .iter()
-            .filter_map(|why| list.get(why).map(|pods| format!("{why}: {}", pods.join(", "))));
-        message.collect::<Vec<String>>()
-    };
-
     Failure::aggregate(
         format_groups(&refused)
             .into_iter()
@@ -196,6 +184,23 @@ fn pods_to_evict(
         session.warn(&warnings.join("; "));
     }
     Ok(to_evict)
+}
+
+/// One message for each reason, with the Pods that it applies to.
+fn format_groups(list: &BTreeMap<&str, Vec<String>>) -> Vec<String> {
+    // In the order of the filters.
+    let known = [
+        STORAGE_FATAL,
+        UNMANAGED_FATAL,
+        DAEMON_FATAL,
+        STORAGE_WARNING,
+        UNMANAGED_WARNING,
+        DAEMON_WARNING,
+    ];
+    let message = known
+        .iter()
+        .filter_map(|why| list.get(why).map(|pods| format!("{why}: {}", pods.join(", "))));
+    message.collect()
 }
 
 fn drain_action(pod: &Pod, flags: &DrainFlags, now: SimTime) -> DrainAction {
@@ -354,30 +359,31 @@ fn advance(
             session.err_line(&format!(
                 "error when evicting pods/{name:?} -n {namespace:?} (will retry after {RETRY_DELAY}): {message}"
             ));
-            (eviction.stage, eviction.handle) = (Stage::AwaitingRetry, session.timer(RETRY_DELAY));
+            eviction.stage = Stage::AwaitingRetry;
+            eviction.handle = session.timer(RETRY_DELAY);
         }
         (Stage::Evicting, Arrival::Outcome(Err(status))) => {
             let message =
                 format!("error when evicting pods/{name:?} -n {namespace:?}: {}", status.message);
             return Err(Failure::client(message));
         }
-        (Stage::AwaitingRetry, _) if expired_timeout.is_some() => {
-            session.line(&format!("evicting pod {namespace}/{name}"));
-            let duration = expired_timeout.unwrap_or_default();
-            let message = format!(
-                "error when evicting pods/{name:?} -n {namespace:?}: global timeout reached: {duration}"
-            );
-            return Err(Failure::client(message));
-        }
         (Stage::AwaitingRetry, _) => {
+            if let Some(timeout) = expired_timeout {
+                session.line(&format!("evicting pod {namespace}/{name}"));
+                let why = format!("global timeout reached: {timeout}");
+                let message = format!("error when evicting pods/{name:?} -n {namespace:?}: {why}");
+                return Err(Failure::client(message));
+            }
             let key = eviction.key.clone();
-            (eviction.stage, eviction.handle) = (Stage::Evicting, evict(session, flags, &key));
+            eviction.stage = Stage::Evicting;
+            eviction.handle = evict(session, flags, &key);
         }
         // A Pod with another UID is a replacement of the same name, and counts as gone.
         (Stage::Polling, Arrival::Outcome(Ok(response)))
             if response.object().is_some_and(|object| object.uid() == eviction.uid) =>
         {
-            (eviction.stage, eviction.handle) = (Stage::AwaitingPoll, session.timer(POLL_INTERVAL));
+            eviction.stage = Stage::AwaitingPoll;
+            eviction.handle = session.timer(POLL_INTERVAL);
         }
         (Stage::Polling, Arrival::Outcome(Err(status))) if !status.is(Reason::NotFound) => {
             let message = &status.message;
@@ -392,7 +398,8 @@ fn advance(
         }
         (Stage::Evicting | Stage::AwaitingPoll, _) => {
             let request = session.request(Verb::Get, eviction.key.kind, &namespace).named(name);
-            (eviction.stage, eviction.handle) = (Stage::Polling, session.send(request));
+            eviction.stage = Stage::Polling;
+            eviction.handle = session.send(request);
         }
     }
     Ok(false)

@@ -199,23 +199,18 @@ fn ports_of(value: &mut Value, kind: Kind) -> BTreeMap<i64, Vec<String>> {
     };
 
     if kind == Kind::Service {
-        value
-            .pointer("/spec/ports")
-            .and_then(Value::as_array)
-            .into_iter()
-            .flatten()
-            .for_each(|port| add(port, "port"));
+        for port in value["spec"]["ports"].as_array().into_iter().flatten() {
+            add(port, "port");
+        }
         return ports;
     }
 
     let containers =
         change::pod_spec(value).and_then(|spec| spec.get("containers")).and_then(Value::as_array);
     for container in containers.into_iter().flatten() {
-        container["ports"]
-            .as_array()
-            .into_iter()
-            .flatten()
-            .for_each(|port| add(port, "containerPort"));
+        for port in container["ports"].as_array().into_iter().flatten() {
+            add(port, "containerPort");
+        }
     }
     ports
 }

@@ -186,8 +186,15 @@ fn request(session: &Session<'_>, flags: &LogsFlags, source: &LogSource) -> Requ
         .body(Body::Log(options))
 }
 
-/// The line prefix and the unfinished last line of each open log stream.
-type OpenStreams = BTreeMap<Handle, (String, String)>;
+#[derive(Clone)]
+struct OpenStream {
+    /// What is printed before each line.
+    prefix: String,
+    /// The last line so far, which has no newline yet.
+    rest: String,
+}
+
+type OpenStreams = BTreeMap<Handle, OpenStream>;
 
 /// Prints several logs as they arrive.
 fn stream_logs(
@@ -202,7 +209,7 @@ fn stream_logs(
             true => format!("[pod/{}/{}] ", source.pod.metadata.name(), source.container),
             false => String::new(),
         };
-        open.insert(handle, (prefix, String::new()));
+        open.insert(handle, OpenStream { prefix, rest: String::new() });
     }
 
     let mut open = session.restore_checkpoint().unwrap_or(open);
@@ -227,7 +234,8 @@ fn stream_logs(
 
         if is_finished {
             // Flush a last line that has no newline.
-            if let Some((prefix, rest)) = open.remove(&handle).filter(|(_, rest)| !rest.is_empty())
+            if let Some(OpenStream { prefix, rest }) = open.remove(&handle)
+                && !rest.is_empty()
             {
                 session.out(&format!("{prefix}{rest}"));
             }
@@ -244,7 +252,7 @@ fn print_chunk(
     handle: Handle,
     chunk: &StreamChunk,
 ) -> bool {
-    if let Some((prefix, rest)) = open.get_mut(&handle) {
+    if let Some(OpenStream { prefix, rest }) = open.get_mut(&handle) {
         // A chunk may end inside a line, whose rest is held back so that each line gets one prefix.
         rest.push_str(&chunk.stdout_text());
         let whole = rest.rfind('\n').map_or(0, |at| at + 1);

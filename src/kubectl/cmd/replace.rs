@@ -5,7 +5,7 @@
 use serde_json::{Value, json};
 
 use podlab_apiserver::{Body, Verb};
-use podlab_model::{Meta, ObjectKey};
+use podlab_model::Meta;
 use podlab_printers::manifest as printed;
 
 use super::apply::with_last_applied;
@@ -53,7 +53,7 @@ fn replace(
 ) -> Result<(), Failure> {
     let format = flags.output.format()?;
     let dry_run = flags.dry_run.parse()?;
-    let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
+    let key = manifest.key();
     let live = session.get(&key)?;
 
     let has_config = live.annotation(super::apply::LAST_APPLIED).is_some();

@@ -112,13 +112,15 @@ fn compare_natural(one: &str, other: &str) -> Ordering {
             if ordering != Ordering::Equal {
                 return ordering;
             }
-            (one, other) = (&one[left..], &other[right..]);
+            one = &one[left..];
+            other = &other[right..];
             continue;
         }
 
         match (one.chars().next(), other.chars().next()) {
             (Some(first), Some(second)) if first == second => {
-                (one, other) = (&one[first.len_utf8()..], &other[second.len_utf8()..]);
+                one = &one[first.len_utf8()..];
+                other = &other[second.len_utf8()..];
             }
             (first, second) => return first.cmp(&second),
         }

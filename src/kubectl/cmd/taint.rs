@@ -156,7 +156,8 @@ fn update_taints(
 }
 
 fn parse_taints(specs: &[String]) -> Result<(Vec<Taint>, Vec<Taint>), Failure> {
-    let (mut added, mut removed): (Vec<Taint>, Vec<Taint>) = (Vec::new(), Vec::new());
+    let mut added: Vec<Taint> = Vec::new();
+    let mut removed = Vec::new();
     for spec in specs {
         if let Some(spec) = spec.strip_suffix('-') {
             removed.push(parse_taint(spec)?);

@@ -170,9 +170,9 @@ pub(crate) fn pods(session: &mut Session<'_>, flags: &PodFlags) -> Result<(), Fa
             |(name, _)| (String::new(), (*name).clone()),
             |(_, usage)| **usage,
         );
-        containers
-            .iter()
-            .for_each(|(name, usage)| text += &line(&format!("{prefix}{name}\t"), **usage));
+        for (name, usage) in containers {
+            text += &line(&format!("{prefix}{name}\t"), *usage);
+        }
     }
 
     if flags.sum {

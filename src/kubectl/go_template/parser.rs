@@ -57,9 +57,9 @@ pub(super) enum Term {
 }
 
 struct Parser<'s> {
-    /// The next one last.
+    /// In reverse order, so that the next token is popped.
     tokens: Tokens<'s>,
-    /// Of the token that was taken last.
+    /// The span of the token that was taken last.
     span: Range<usize>,
     variables: Vec<String>,
 }

@@ -38,7 +38,7 @@ const ORDER: &str = "Namespace ResourceQuota StorageClass CustomResourceDefiniti
     ValidatingWebhookConfiguration";
 
 struct Resource {
-    /// It has a kind and a name.
+    /// The object, which is known to have a kind and a name.
     value: Value,
     former_names: Vec<String>,
     former_namespaces: Vec<String>,
@@ -89,7 +89,7 @@ impl Resource {
         self.former_namespaces.iter().map(String::as_str).chain([self.namespace()])
     }
 
-    /// Whether it is or was what `other` names.
+    /// Whether `other` has this resource's kind, and a name and namespace that it has or once had.
     fn is_named_by(&self, other: &Self) -> bool {
         self.kind() == other.kind()
             && self.names().any(|name| name == other.name())
@@ -130,9 +130,15 @@ fn text(value: &Value) -> &str {
 /// Calls `visit` for every mapping, with the name of the field or list that holds it.
 fn walk(value: &mut Value, field: &str, visit: &mut impl FnMut(&str, &mut Value)) {
     match value {
-        Value::Array(items) => items.iter_mut().for_each(|item| walk(item, field, visit)),
+        Value::Array(items) => {
+            for item in items {
+                walk(item, field, visit);
+            }
+        }
         Value::Object(fields) => {
-            fields.iter_mut().for_each(|(name, inner)| walk(inner, name, visit));
+            for (name, inner) in fields {
+                walk(inner, name, visit);
+            }
             visit(field, value);
         }
         _ => {}
@@ -256,12 +262,16 @@ pub(crate) fn build(session: &mut Session<'_>, path: &str) -> Result<Vec<Value>,
     let built = builder.build(&clean(path), Vec::new());
 
     // Warnings are printed even if the build has failed.
-    builder.warnings.iter().for_each(|warning| session.err_line(warning));
+    for warning in &builder.warnings {
+        session.err_line(warning);
+    }
     manifests::warn_of_losses(session, &reader.borrow());
     let mut resources = built.map_err(Failure::client)?;
 
     // Hashes come last, when no overlay can change the content any more.
-    resources.iter_mut().filter(|resource| resource.needs_hash).for_each(generators::append_hash);
+    for resource in resources.iter_mut().filter(|resource| resource.needs_hash) {
+        generators::append_hash(resource);
+    }
     references::follow_renames(&mut resources);
     resources.sort_by_cached_key(Resource::sort_key);
     Ok(resources.into_iter().map(|resource| resource.value).collect())

@@ -76,7 +76,9 @@ fn apply_to(resource: &mut Resource, mut patch: Value) -> Result<(), String> {
 fn put_patched_first(value: &mut Value, patch: &Value) {
     match (value, patch) {
         (Value::Object(fields), Value::Object(_)) => {
-            fields.iter_mut().for_each(|(name, field)| put_patched_first(field, &patch[name]))
+            for (name, field) in fields {
+                put_patched_first(field, &patch[name]);
+            }
         }
         (Value::Array(items), Value::Array(patched)) if items != patched => {
             let position = |item: &Value| {

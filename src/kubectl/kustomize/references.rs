@@ -34,7 +34,7 @@ const REFERENCES: &[(&str, &str, &str)] = &[
 struct Referent {
     name: String,
     namespace: Option<Value>,
-    /// All that it has had; empty if it is cluster-scoped.
+    /// Every namespace that it has had; empty if it is cluster-scoped.
     namespaces: Vec<String>,
 }
 

@@ -15,7 +15,9 @@ pub(super) fn transform(
         let path = (!entry.contains(':')).then(|| entry.clone());
         patches::apply(&Patch { path, patch: entry.clone(), target: None }, folder, resources)?;
     }
-    file.patches.iter().try_for_each(|patch| patches::apply(patch, folder, resources))?;
+    for patch in &file.patches {
+        patches::apply(patch, folder, resources)?;
+    }
 
     let common = Labels {
         pairs: file.common_labels.clone(),
@@ -29,7 +31,9 @@ pub(super) fn transform(
         if !matches!(resource.kind(), "Namespace" | "CustomResourceDefinition" | "APIService") {
             resource.rename(format!("{}{}{}", file.name_prefix, resource.name(), file.name_suffix));
         }
-        file.labels.iter().chain([&common]).for_each(|labels| add_labels(resource, labels));
+        for labels in file.labels.iter().chain([&common]) {
+            add_labels(resource, labels);
+        }
         for parent in [""].iter().chain(templates(resource.kind())) {
             add_pairs(
                 &mut resource.value,
@@ -39,7 +43,9 @@ pub(super) fn transform(
         }
     }
 
-    file.patches_json6902.iter().try_for_each(|patch| patches::apply(patch, folder, resources))?;
+    for patch in &file.patches_json6902 {
+        patches::apply(patch, folder, resources)?;
+    }
     for replicas in &file.replicas {
         set_replicas(resources, &replicas.name, replicas.count)?;
     }
@@ -49,7 +55,9 @@ pub(super) fn transform(
             if let ("containers" | "initContainers", Some(Value::String(image))) =
                 (field, container.get_mut("image"))
             {
-                file.images.iter().for_each(|change| set_image(image, change));
+                for change in &file.images {
+                    set_image(image, change);
+                }
             }
         });
     }
@@ -98,9 +106,9 @@ fn set_namespace(resource: &mut Resource, namespace: &str) {
 
     let subjects =
         resource.value.get_mut("subjects").and_then(Value::as_array_mut).into_iter().flatten();
-    subjects
-        .filter(|subject| subject["name"] == "default")
-        .for_each(|subject| subject["namespace"] = namespace.into());
+    for subject in subjects.filter(|subject| subject["name"] == "default") {
+        subject["namespace"] = namespace.into();
+    }
 }
 
 fn add_labels(
@@ -112,11 +120,13 @@ fn add_labels(
     add_pairs(value, "/metadata/labels", pairs);
 
     if *include_selectors || *include_templates {
-        templates(&kind)
-            .iter()
-            .for_each(|template| add_pairs(value, &format!("{template}/metadata/labels"), pairs));
+        for template in templates(&kind) {
+            add_pairs(value, &format!("{template}/metadata/labels"), pairs);
+        }
         let claims = value.pointer_mut("/spec/volumeClaimTemplates").and_then(Value::as_array_mut);
-        claims.into_iter().flatten().for_each(|claim| add_pairs(claim, "/metadata/labels", pairs));
+        for claim in claims.into_iter().flatten() {
+            add_pairs(claim, "/metadata/labels", pairs);
+        }
     }
 
     if !include_selectors {
@@ -158,9 +168,9 @@ fn set_replicas(resources: &mut [Resource], name: &str, count: i64) -> Result<()
         ));
     }
 
-    named
-        .filter_map(|resource| mapping_at(&mut resource.value, "/spec"))
-        .for_each(|spec| spec["replicas"] = count.into());
+    for spec in named.filter_map(|resource| mapping_at(&mut resource.value, "/spec")) {
+        spec["replicas"] = count.into();
+    }
     Ok(())
 }
 

@@ -44,9 +44,10 @@ pub(crate) fn ingress(session: &mut Session<'_>, flags: &IngressFlags) -> Result
         spec["defaultBackend"] = parse_backend(default).ok_or_else(|| Failure::client(message))?;
     }
 
-    let (mut hosts, mut tls): (Vec<(String, Vec<Value>)>, Vec<Value>) = (Vec::new(), Vec::new());
+    let mut hosts: Vec<(String, Vec<Value>)> = Vec::new();
+    let mut tls = Vec::new();
     for rule in &rules {
-        let (host, path, secret) = parse_rule(rule).ok_or_else(|| {
+        let Rule { host, path, secret } = parse_rule(rule).ok_or_else(|| {
             Failure::client(format!(
                 "rule {rule} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]"
             ))
@@ -93,8 +94,16 @@ fn rules_of(flags: &IngressFlags) -> Vec<String> {
     rules
 }
 
-/// Host, path with its backend, and the name of the TLS secret if there is one.
-fn parse_rule(rule: &str) -> Option<(String, Value, Option<String>)> {
+/// A value of `--rule`.
+struct Rule {
+    host: String,
+    /// The path with its backend.
+    path: Value,
+    /// The TLS secret; empty for TLS without one.
+    secret: Option<String>,
+}
+
+fn parse_rule(rule: &str) -> Option<Rule> {
     let (host_and_path, rest) = rule.split_once('=')?;
     let (service, tls) = match rest.split_once(',') {
         Some((service, tls)) => (service, Some(tls)),
@@ -114,11 +123,8 @@ fn parse_rule(rule: &str) -> Option<(String, Value, Option<String>)> {
         Some(other) => Some(other.strip_prefix("tls=")?.to_owned()),
     };
 
-    Some((
-        host.to_owned(),
-        json!({"path": path, "pathType": type_, "backend": parse_backend(service)?}),
-        secret,
-    ))
+    let path = json!({"path": path, "pathType": type_, "backend": parse_backend(service)?});
+    Some(Rule { host: host.to_owned(), path, secret })
 }
 
 fn parse_backend(text: &str) -> Option<Value> {

@@ -83,8 +83,9 @@ impl Controller {
     }
 
     pub(super) fn remove_annotations(&mut self, keys: &[&str]) {
-        let all = self.0["metadata"]["annotations"].as_object_mut();
-        all.into_iter().for_each(|all| all.retain(|key, _| !keys.contains(&key.as_str())));
+        if let Some(all) = self.0["metadata"]["annotations"].as_object_mut() {
+            all.retain(|key, _| !keys.contains(&key.as_str()));
+        }
     }
 
     pub(super) fn replicas(&self) -> i64 {

@@ -84,7 +84,8 @@ fn derive_from_old(
     old: &Controller,
     name: &str,
 ) -> Result<Controller, Failure> {
-    let (image, policy) = (flags.image.or_empty(), flags.image_pull_policy.or_empty());
+    let image = flags.image.or_empty();
+    let policy = flags.image_pull_policy.or_empty();
     let is_same = old.first_image() == image;
     if is_same && policy.is_empty() {
         return Err(Failure::client(
