@@ -194,7 +194,7 @@ fn run_takes_a_json_patch_as_overrides() {
 #[test]
 fn drain_skips_only_pods_that_are_terminating_for_long_enough() {
     let mut console = Console::new();
-    console.pipe("apply -f -", "{apiVersion: v1, kind: Node, metadata: {name: node-1}}");
+    console.pipe("apply -f -", "apiVersion: v1\nkind: Node\nmetadata: {name: node-1}");
     console.pipe("apply -f -", &WEB.replace("spec: {", "spec: {nodeName: node-1, "));
     console.run("delete pod web --wait=false");
 
@@ -212,7 +212,7 @@ fn metadata_that_is_no_mapping_is_an_error() {
         "run web --image=nginx -n default --overrides='[]'",
         "run web --image=nginx --save-config --overrides='{\"metadata\":1}'",
     ] {
-        let output = console.pipe(line, "{apiVersion: v1, kind: Pod, metadata: web}");
+        let output = console.pipe(line, "apiVersion: v1\nkind: Pod\nmetadata: web");
         assert_eq!(
             output, "error: an object and its metadata must be mappings\n[exit 1]\n",
             "{line}"
