@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use podlab_apiserver::{Credentials, Outcome, Request, Status, StreamChunk, WatchEvent};
-use podlab_client::Incoming;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::version::Version;
 
@@ -129,20 +128,6 @@ pub enum Reply {
     Edited(Option<String>),
     /// Ctrl-C.
     Interrupt,
-}
-
-impl Reply {
-    /// For hosts that use step ids as their call ids and timer numbers.
-    #[must_use]
-    pub fn from_incoming(incoming: Incoming) -> Self {
-        match incoming {
-            Incoming::Response { ticket, outcome } => Self::Response { id: ticket.0, outcome },
-            Incoming::Watch { ticket, events } => Self::Watch { id: ticket.0, events },
-            Incoming::WatchClosed { ticket, status } => Self::WatchClosed { id: ticket.0, status },
-            Incoming::Stream { ticket, chunk } => Self::Stream { id: ticket.0, chunk },
-            Incoming::Timer(timer) => Self::Timer { id: timer.number },
-        }
-    }
 }
 
 /// A running kubectl command.

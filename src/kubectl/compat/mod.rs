@@ -6,8 +6,11 @@ pub(crate) mod flags;
 mod helpers;
 pub mod verbs;
 
+use podlab_client::Incoming;
+
 use crate::failure::Failure;
 use crate::flags::{FlagSet, Flags};
+use crate::invocation::Reply;
 use crate::manifests::FileFlags;
 use crate::output::{DryRun, DryRunFlag, Format};
 use crate::resources::Query;
@@ -26,6 +29,21 @@ impl DryRun {
     #[deprecated(note = "verbs have typed flags")]
     pub fn from_flags(flags: &Flags) -> Result<Self, Failure> {
         DryRunFlag::from_parsed(flags).parse()
+    }
+}
+
+impl Reply {
+    /// For hosts that use step ids as their call ids and timer numbers.
+    #[deprecated(note = "build the `Reply` directly")]
+    #[must_use]
+    pub fn from_incoming(incoming: Incoming) -> Self {
+        match incoming {
+            Incoming::Response { ticket, outcome } => Self::Response { id: ticket.0, outcome },
+            Incoming::Watch { ticket, events } => Self::Watch { id: ticket.0, events },
+            Incoming::WatchClosed { ticket, status } => Self::WatchClosed { id: ticket.0, status },
+            Incoming::Stream { ticket, chunk } => Self::Stream { id: ticket.0, chunk },
+            Incoming::Timer(timer) => Self::Timer { id: timer.number },
+        }
     }
 }
 
