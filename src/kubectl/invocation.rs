@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use podlab_apiserver::{Credentials, Outcome, Request, Status, StreamChunk, WatchEvent};
-use podlab_client::Incoming;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::version::Version;
 
@@ -131,20 +130,6 @@ pub enum Reply {
     Interrupt,
 }
 
-impl Reply {
-    /// For hosts that use step ids as their call ids and timer numbers.
-    #[must_use]
-    pub fn from_incoming(incoming: Incoming) -> Self {
-        match incoming {
-            Incoming::Response { ticket, outcome } => Self::Response { id: ticket.0, outcome },
-            Incoming::Watch { ticket, events } => Self::Watch { id: ticket.0, events },
-            Incoming::WatchClosed { ticket, status } => Self::WatchClosed { id: ticket.0, status },
-            Incoming::Stream { ticket, chunk } => Self::Stream { id: ticket.0, chunk },
-            Incoming::Timer(timer) => Self::Timer { id: timer.number },
-        }
-    }
-}
-
 /// A running kubectl command.
 #[derive(Clone, Debug)]
 pub struct Invocation {
@@ -169,7 +154,8 @@ impl Invocation {
     }
 
     pub fn set_versions(&mut self, client: Version, server: Version) {
-        (self.defaults.client_version, self.defaults.server_version) = (client, server);
+        self.defaults.client_version = client;
+        self.defaults.server_version = server;
     }
 
     pub fn start(&mut self, now: SimTime) -> Vec<Step> {
@@ -182,6 +168,7 @@ impl Invocation {
         if self.is_done {
             return Vec::new();
         }
+
         let (id, arrival) = match reply {
             Reply::Interrupt => return self.finish(EXIT_INTERRUPTED, Vec::new()),
             Reply::Response { id, outcome } => (id, Arrival::Outcome(outcome)),
@@ -192,6 +179,7 @@ impl Invocation {
             Reply::Timer { id } => (id, Arrival::Timer),
             Reply::Edited(text) => (Journal::EDITOR_ID, Arrival::Edited(text)),
         };
+
         self.journal.enqueue(id, arrival, now);
         self.run()
     }
@@ -211,15 +199,20 @@ impl Invocation {
         let line = Arc::clone(&self.line);
         let workspace = Arc::clone(&self.workspace);
         let mut session = Session::new(&mut self.journal, &workspace, &self.defaults);
+
         let result = commands::run(&line, &mut session);
+        if session.check_suspended().is_err() {
+            return session.into_steps();
+        }
+
         let code = match result {
-            Err(Failure::Suspended) => return session.into_steps(),
             Ok(()) => 0,
             Err(failure) => {
                 session.err(&failure.stderr_text());
                 failure.exit_code()
             }
         };
+
         let steps = session.into_steps();
         self.finish(code, steps)
     }

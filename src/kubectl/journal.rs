@@ -12,6 +12,11 @@ use podlab_engine::SimTime;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Handle(pub(super) u64);
 
+impl Handle {
+    /// For a step that was not issued; no reply has this id.
+    pub(super) const NEVER: Self = Self(u64::MAX);
+}
+
 /// A reply, without its id.
 #[derive(Clone, Debug)]
 pub enum Arrival {
@@ -93,9 +98,11 @@ impl Journal {
         if ends_stream {
             self.streams.remove(&id);
         }
+
         if matches!(arrival, Arrival::Timer) {
             self.expired_timers.insert(id);
         }
+
         self.inbox.push_back((id, Arc::new(arrival), now));
     }
 

@@ -3,9 +3,9 @@
 
 use std::sync::Arc;
 
+use crate::cmd::exec::next_chunk;
 use crate::failure::Failure;
 use crate::session::Session;
-use crate::verbs::exec::next_chunk;
 
 #[derive(Clone, Debug)]
 pub enum SshRequest {
@@ -33,6 +33,7 @@ pub fn is_ssh(line: &str) -> bool {
 pub(crate) fn run(words: &[String], session: &mut Session<'_>) -> Result<(), Failure> {
     let request = parse(words, session)?;
     let handle = session.ssh(request);
+
     session.restore_checkpoint::<()>();
     loop {
         let chunk = next_chunk(session, handle)?;

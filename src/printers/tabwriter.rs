@@ -41,7 +41,9 @@ fn measure(lines: &[Vec<&str>], widths: &mut [Vec<usize>], column: usize, spacin
             let widest =
                 lines[block.clone()].iter().map(|line| length(line[column])).max().unwrap_or(0);
             let width = (widest + spacing.padding).max(spacing.width_min);
-            widths[block.clone()].iter_mut().for_each(|widths| widths.push(width));
+            for line_widths in &mut widths[block.clone()] {
+                line_widths.push(width);
+            }
             measure(&lines[block.clone()], &mut widths[block], column + 1, spacing);
         }
         start += height.max(1);
@@ -83,6 +85,7 @@ impl TableWriter {
             .iter()
             .map(|row| row.as_ref().iter().map(|cell| first_line(cell)).collect())
             .collect();
+
         for row in &rows {
             // The last cell of a row is in no column.
             for (column, cell) in row.iter().take(row.len().saturating_sub(1)).enumerate() {
@@ -93,6 +96,7 @@ impl TableWriter {
                 }
             }
         }
+
         let padded = |row: &Vec<String>| {
             pad(row, &self.widths[..row.len().saturating_sub(1).min(self.widths.len())])
         };

@@ -21,7 +21,7 @@ use podlab_model::{Kind, yaml};
 
 use crate::failure::Failure;
 use crate::file_content;
-use crate::flags::Flags;
+use crate::flags::Args;
 use crate::manifests;
 use crate::session::Session;
 use crate::workspace::{Workspace, clean, join};
@@ -38,7 +38,7 @@ const ORDER: &str = "Namespace ResourceQuota StorageClass CustomResourceDefiniti
     ValidatingWebhookConfiguration";
 
 struct Resource {
-    /// It has a kind and a name.
+    /// The object, which is known to have a kind and a name.
     value: Value,
     former_names: Vec<String>,
     former_namespaces: Vec<String>,
@@ -89,7 +89,7 @@ impl Resource {
         self.former_namespaces.iter().map(String::as_str).chain([self.namespace()])
     }
 
-    /// Whether it is or was what `other` names.
+    /// Whether `other` has this resource's kind, and a name and namespace that it has or once had.
     fn is_named_by(&self, other: &Self) -> bool {
         self.kind() == other.kind()
             && self.names().any(|name| name == other.name())
@@ -130,9 +130,15 @@ fn text(value: &Value) -> &str {
 /// Calls `visit` for every mapping, with the name of the field or list that holds it.
 fn walk(value: &mut Value, field: &str, visit: &mut impl FnMut(&str, &mut Value)) {
     match value {
-        Value::Array(items) => items.iter_mut().for_each(|item| walk(item, field, visit)),
+        Value::Array(items) => {
+            for item in items {
+                walk(item, field, visit);
+            }
+        }
         Value::Object(fields) => {
-            fields.iter_mut().for_each(|(name, inner)| walk(inner, name, visit));
+            for (name, inner) in fields {
+                walk(inner, name, visit);
+            }
             visit(field, value);
         }
         _ => {}
@@ -165,6 +171,7 @@ impl<'w> Folder<'w> {
             .workspace
             .file(&path)
             .ok_or_else(|| format!("lstat {path}: no such file or directory"))?;
+
         if (name.starts_with('/') || clean(name).starts_with("../"))
             && !path.starts_with(&format!("{}/", self.path))
         {
@@ -191,13 +198,16 @@ impl Builder<'_> {
                 "cycle detected: candidate root '{path}' contains visited root '{path}'"
             ));
         }
+
         self.folders += 1;
         if self.folders > FOLDERS_MAX {
             return Err(format!("podlab builds {FOLDERS_MAX} kustomizations at most"));
         }
+
         let folder = Folder { workspace: self.workspace, path, reader: self.reader };
         let file = Kustomization::read(folder)?;
         self.warnings.extend(file.deprecations());
+
         self.open.push(path.to_owned());
         for name in file.resources.iter().chain(&file.bases) {
             resources.extend(
@@ -205,6 +215,7 @@ impl Builder<'_> {
                     .map_err(|why| format!("accumulating resources from '{name}': {why}"))?,
             );
         }
+
         let mut ids = BTreeSet::new();
         if let Some(twice) = resources.iter().find(|resource| !ids.insert(resource.id())) {
             return Err(format!(
@@ -212,11 +223,13 @@ impl Builder<'_> {
                 twice.id()
             ));
         }
+
         generators::generate(&file, folder, &mut resources)?;
         for component in &file.components {
             resources = self.build(&join(path, component), resources)?;
         }
         self.open.pop();
+
         transformers::transform(&file, folder, &mut resources)?;
         references::follow_renames(&mut resources);
         Ok(resources)
@@ -226,10 +239,12 @@ impl Builder<'_> {
         if name.contains("://") || name.starts_with("github.com/") {
             return Err("reading from the network is not modelled by podlab".to_owned());
         }
+
         let path = join(folder.path, name);
         if self.workspace.file(&path).is_none() && self.workspace.folder(&path).is_some() {
             return self.build(&path, Vec::new());
         }
+
         folder.objects(name, &folder.text(name)?)?.into_iter().map(Resource::new).collect()
     }
 }
@@ -245,21 +260,29 @@ pub(crate) fn build(session: &mut Session<'_>, path: &str) -> Result<Vec<Value>,
         warnings: Vec::new(),
     };
     let built = builder.build(&clean(path), Vec::new());
-    builder.warnings.iter().for_each(|warning| session.err_line(warning));
+
+    // Warnings are printed even if the build has failed.
+    for warning in &builder.warnings {
+        session.err_line(warning);
+    }
     manifests::warn_of_losses(session, &reader.borrow());
     let mut resources = built.map_err(Failure::client)?;
-    resources.iter_mut().filter(|resource| resource.needs_hash).for_each(generators::append_hash);
+
+    // Hashes come last, when no overlay can change the content any more.
+    for resource in resources.iter_mut().filter(|resource| resource.needs_hash) {
+        generators::append_hash(resource);
+    }
     references::follow_renames(&mut resources);
     resources.sort_by_cached_key(Resource::sort_key);
     Ok(resources.into_iter().map(|resource| resource.value).collect())
 }
 
 /// `kubectl kustomize`.
-pub(crate) fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    if flags.args.len() > 1 {
+pub(crate) fn run(session: &mut Session<'_>, args: &Args) -> Result<(), Failure> {
+    if args.len() > 1 {
         return Err(Failure::client("specify one path to kustomization.yaml"));
     }
-    let objects = build(session, flags.args.first().map_or(".", String::as_str))?;
+    let objects = build(session, args.first().map_or(".", String::as_str))?;
     session.out(&objects.iter().map(yaml::write).collect::<Vec<_>>().join("---\n"));
     Ok(())
 }

@@ -2,14 +2,19 @@
 //! journal or suspends the verb.
 
 mod loops;
+#[cfg(test)]
+mod tests;
 
 use std::sync::Arc;
+
+use serde_json::Value;
 
 use podlab_apiserver::{Body, Credentials, List, Payload, Request, Response, Verb};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::custom_kind::{is_established, kinds_of};
 use podlab_model::{Kind, Object, ObjectKey, Resource, metrics};
+use podlab_printers::manifest;
 
 use super::failure::Failure;
 use super::invocation::{Defaults, Step, StreamName, Workspace};
@@ -29,6 +34,8 @@ pub struct Session<'r> {
     printed: usize,
     now: SimTime,
     namespace: Arc<str>,
+    /// Whether `-n` chose the namespace, and not the context.
+    is_namespace_explicit: bool,
     credentials: Credentials,
     steps: Vec<Step>,
     loop_start: usize,
@@ -36,6 +43,9 @@ pub struct Session<'r> {
     loops: usize,
     /// Whether requests ask for `managedFields`.
     managed_fields: bool,
+    /// Whether a reply has been missing. From then on this run has no effect, so that a verb which
+    /// takes [`Failure::Suspended`] for an error neither prints nor sends anything because of it.
+    is_suspended: bool,
 }
 
 impl<'r> Session<'r> {
@@ -54,16 +64,23 @@ impl<'r> Session<'r> {
             printed: 0,
             now,
             namespace,
+            is_namespace_explicit: false,
             credentials: defaults.kubeconfig.credentials(),
             steps: Vec::new(),
             loop_start: 0,
             loops: 0,
             managed_fields: false,
+            is_suspended: false,
         }
     }
 
     pub(super) fn into_steps(self) -> Vec<Step> {
         self.steps
+    }
+
+    /// Fails if the verb is waiting for a reply, even if it has dropped the failure that said so.
+    pub(crate) fn check_suspended(&self) -> Result<(), Failure> {
+        if self.is_suspended { Err(Failure::Suspended) } else { Ok(()) }
     }
 
     /// The time of the last reply consumed.
@@ -88,9 +105,20 @@ impl<'r> Session<'r> {
         Arc::clone(&self.namespace)
     }
 
-    /// Overrides the namespace (`-n`).
+    /// Sets the namespace that the command works in.
     pub fn set_namespace(&mut self, namespace: &str) {
         self.namespace = namespace.into();
+    }
+
+    /// Sets the namespace from `-n`.
+    pub(crate) fn override_namespace(&mut self, namespace: &str) {
+        self.set_namespace(namespace);
+        self.is_namespace_explicit = true;
+    }
+
+    /// Whether `-n` was given.
+    pub(crate) fn is_namespace_explicit(&self) -> bool {
+        self.is_namespace_explicit
     }
 
     pub fn set_credentials(&mut self, credentials: Credentials) {
@@ -123,9 +151,10 @@ impl<'r> Session<'r> {
     }
 
     fn print(&mut self, stream: StreamName, text: &str) {
-        if text.is_empty() {
+        if text.is_empty() || self.is_suspended {
             return;
         }
+        // A replay prints the same pieces in the same order, so counting them tells which are new.
         self.printed += 1;
         if self.printed > self.journal.printed {
             self.journal.printed = self.printed;
@@ -139,10 +168,14 @@ impl<'r> Session<'r> {
 
     /// Emits the step on the first run only; every replay gets the same handle.
     fn issue(&mut self, step: impl FnOnce(u64) -> Step) -> Handle {
+        if self.is_suspended {
+            return Handle::NEVER;
+        }
         if let Some(Entry::Issued(id)) = self.journal.entries.get(self.cursor) {
             self.cursor += 1;
             return Handle(*id);
         }
+
         self.journal.next_id += 1;
         let id = self.journal.next_id;
         self.journal.entries.push(Entry::Issued(id));
@@ -155,6 +188,15 @@ impl<'r> Session<'r> {
     /// Makes later requests ask for `managedFields`.
     pub fn show_managed_fields(&mut self) {
         self.managed_fields = true;
+    }
+
+    /// An object as it is printed, which is with its `managedFields` only if they were asked for.
+    pub(crate) fn printable(&self, object: &Object) -> Value {
+        if self.managed_fields {
+            manifest::with_managed_fields(object)
+        } else {
+            manifest::value(object)
+        }
     }
 
     /// Builds a request with the user's identity.
@@ -172,6 +214,7 @@ impl<'r> Session<'r> {
     pub fn send(&mut self, request: Request) -> Handle {
         let is_stream = request.verb == Verb::Watch || request.subresource.is_stream();
         let handle = self.issue(|id| Step::Request { id, request: Box::new(request) });
+
         // Only a request that has just gone out can have opened a stream.
         if is_stream
             && self
@@ -199,6 +242,10 @@ impl<'r> Session<'r> {
 
     /// Waits for the next reply to one of `handles`.
     pub fn next(&mut self, handles: &[Handle]) -> Result<(Handle, Arc<Arrival>), Failure> {
+        self.check_suspended()?;
+
+        // At the end of the journal the replay has caught up, and the next reply comes from the
+        // inbox.
         if self.cursor == self.journal.entries.len() {
             let wanted = |id: u64| handles.contains(&Handle(id));
             let queued = self.journal.inbox.iter().position(|&(id, ..)| wanted(id));
@@ -206,18 +253,17 @@ impl<'r> Session<'r> {
                 Some((id, arrival, at)) => Entry::Received(id, arrival, at),
                 // A deadline that several waits share stays expired.
                 None => {
-                    let id = self
-                        .journal
-                        .expired_timers
-                        .iter()
-                        .copied()
-                        .find(|id| wanted(*id))
-                        .ok_or(Failure::Suspended)?;
+                    let Some(&id) = self.journal.expired_timers.iter().find(|id| wanted(**id))
+                    else {
+                        self.is_suspended = true;
+                        return Err(Failure::Suspended);
+                    };
                     Entry::Received(id, Arc::new(Arrival::Timer), self.now)
                 }
             };
             self.journal.entries.push(entry);
         }
+
         match self.journal.entries.get(self.cursor) {
             Some(Entry::Received(id, arrival, at)) => {
                 let taken = (Handle(*id), Arc::clone(arrival));
@@ -235,13 +281,18 @@ impl<'r> Session<'r> {
         self.loop_start = self.cursor;
         let checkpoint = self.journal.checkpoints.get(&self.cursor)?;
         let state = checkpoint.state.downcast_ref::<S>().cloned()?;
-        (self.printed, self.now) = (checkpoint.printed, checkpoint.now);
+        self.printed = checkpoint.printed;
+        self.now = checkpoint.now;
         Some(state)
     }
 
     /// Replaces the journal entries since [`Session::restore_checkpoint`] with `state`, so that
     /// long watches stay cheap to replay. No step may have been issued in between.
     pub fn save_checkpoint<S: Clone + Send + Sync + 'static>(&mut self, state: &S) {
+        if self.is_suspended {
+            return;
+        }
+
         let checkpoint =
             Checkpoint { printed: self.printed, now: self.now, state: Arc::new(state.clone()) };
         self.cursor = self.loop_start;
@@ -298,6 +349,7 @@ impl<'r> Session<'r> {
 
     /// Opens `text` in the editor; `None` if it was not saved.
     pub fn edit(&mut self, text: &str) -> Result<Option<String>, Failure> {
+        self.check_suspended()?;
         let is_issued = matches!(self.journal.entries.get(self.cursor), Some(Entry::Issued(_)));
         if is_issued {
             self.cursor += 1;
@@ -306,6 +358,7 @@ impl<'r> Session<'r> {
             self.cursor += 1;
             self.emit(Step::Edit { text: text.to_owned() });
         }
+
         let (_, arrival) = self.next(&[Handle(Journal::EDITOR_ID)])?;
         match &*arrival {
             Arrival::Edited(text) => Ok(text.clone()),
@@ -347,13 +400,16 @@ impl<'r> Session<'r> {
     /// Discovers the kinds of established CRDs and of the metrics API.
     pub fn custom_kinds(&mut self) -> Result<Vec<Kind>, Failure> {
         let definitions = match self.list(Kind::CustomResourceDefinition, "", "", "") {
+            // Not every user may list definitions; the built-in kinds still have to work.
             Ok(list) => list.items,
             Err(Failure::Suspended) => return Err(Failure::Suspended),
             Err(_) => Vec::new(),
         };
+
         let definitions = definitions.iter().filter_map(CustomResourceDefinition::of);
         let declared = definitions.filter(|one| is_established(one)).flat_map(|one| kinds_of(one));
         let mut kinds: Vec<Kind> = declared.collect();
+
         if self.has_metrics()? {
             kinds.extend(metrics::kinds());
         }
@@ -380,6 +436,7 @@ impl<'r> Session<'r> {
         request.options.label_selector = (!labels.is_empty()).then(|| labels.into());
         request.options.field_selector = (!fields.is_empty()).then(|| fields.into());
         request.options.resource_version = revision;
+
         let handle = self.send(request);
         self.outcome(handle)?;
         Ok(handle)
@@ -387,7 +444,7 @@ impl<'r> Session<'r> {
 
     /// Closes a watch or stream.
     pub fn cancel(&mut self, handle: Handle) {
-        if self.journal.streams.remove(&handle.0) {
+        if !self.is_suspended && self.journal.streams.remove(&handle.0) {
             self.emit(Step::Cancel { id: handle.0 });
         }
     }

@@ -15,6 +15,7 @@ pub(super) fn describe(text: &mut DescribeWriter, scaler: &HorizontalPodAutoscal
     let meta = &scaler.metadata;
     let spec = &scaler.spec;
     let status = scaler.status.clone().unwrap_or_default();
+
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
     text.labels("Labels", meta.labels.as_ref());
@@ -22,11 +23,14 @@ pub(super) fn describe(text: &mut DescribeWriter, scaler: &HorizontalPodAutoscal
     text.field(0, "CreationTimestamp", rfc1123(meta.creation_timestamp.as_ref()));
     let target = &spec.scale_target_ref;
     text.field(0, "Reference", format_args!("{}/{}", target.kind, target.name));
+
     text.field(0, "Metrics", "( current / target )");
     let current = status.current_metrics.unwrap_or_default();
+    // The controller reports the metrics in the order of the spec.
     for (index, metric) in spec.metrics.iter().flatten().enumerate() {
         text.line(1, format_metric(metric, current.get(index)));
     }
+
     let min = spec.min_replicas.map_or_else(|| "<unset>".into(), |min| min.to_string());
     text.field(0, "Min replicas", min);
     text.field(0, "Max replicas", spec.max_replicas);
@@ -35,9 +39,11 @@ pub(super) fn describe(text: &mut DescribeWriter, scaler: &HorizontalPodAutoscal
         write_scaling_rules(text, "Scale Up", behavior.scale_up.as_ref());
         write_scaling_rules(text, "Scale Down", behavior.scale_down.as_ref());
     }
+
     let current = status.current_replicas.unwrap_or(0);
     let desired = status.desired_replicas;
     text.line(0, format_args!("{} pods:\t{current} current / {desired} desired", target.kind));
+
     let conditions = status.conditions.unwrap_or_default();
     if !conditions.is_empty() {
         text.line(0, "Conditions:");
@@ -51,72 +57,66 @@ pub(super) fn describe(text: &mut DescribeWriter, scaler: &HorizontalPodAutoscal
     }
 }
 
-fn format_metric(spec: &MetricSpec, current_metric: Option<&MetricStatus>) -> String {
+fn format_metric(spec: &MetricSpec, current: Option<&MetricStatus>) -> String {
     if let Some(source) = &spec.resource {
-        let current_metric = current_metric
-            .and_then(|current_metric| current_metric.resource.as_ref())
-            .map(|current_metric| &current_metric.current);
+        let current = current.and_then(|it| it.resource.as_ref()).map(|it| &it.current);
         return format_resource_metric(
             &format!("resource {} on pods", source.name),
             &source.target,
-            current_metric,
+            current,
         );
     }
+
     if let Some(source) = &spec.container_resource {
-        let current_metric = current_metric
-            .and_then(|current_metric| current_metric.container_resource.as_ref())
-            .map(|current_metric| &current_metric.current);
+        let current = current.and_then(|it| it.container_resource.as_ref()).map(|it| &it.current);
         let label =
             format!("resource {} of container \"{}\" on pods", source.name, source.container);
-        return format_resource_metric(&label, &source.target, current_metric);
+        return format_resource_metric(&label, &source.target, current);
     }
+
     if let Some(source) = &spec.pods {
-        let current_metric = current_metric
-            .and_then(|current_metric| current_metric.pods.as_ref())
-            .map(|current_metric| &current_metric.current);
+        let current = current.and_then(|it| it.pods.as_ref()).map(|it| &it.current);
         return format!(
             "{:?} on pods:\t{}",
             source.metric.name,
-            format_average(&source.target, current_metric)
+            format_average(&source.target, current)
         );
     }
+
     if let Some(source) = &spec.object {
-        let current_metric = current_metric
-            .and_then(|current_metric| current_metric.object.as_ref())
-            .map(|current_metric| &current_metric.current);
+        let current = current.and_then(|it| it.object.as_ref()).map(|it| &it.current);
         let object = &source.described_object;
         return format!(
             "{:?} on {}/{} {}",
             source.metric.name,
             object.kind,
             object.name,
-            format_value_or_average(&source.target, current_metric)
+            format_value_or_average(&source.target, current)
         );
     }
+
     if let Some(source) = &spec.external {
-        let current_metric = current_metric
-            .and_then(|current_metric| current_metric.external.as_ref())
-            .map(|current_metric| &current_metric.current);
+        let current = current.and_then(|it| it.external.as_ref()).map(|it| &it.current);
         return format!(
             "{:?} {}",
             source.metric.name,
-            format_value_or_average(&source.target, current_metric)
+            format_value_or_average(&source.target, current)
         );
     }
+
     format!("<unknown metric type {:?}>", spec.type_)
 }
 
 fn format_resource_metric(
     label: &str,
     target: &MetricTarget,
-    current_metric: Option<&MetricValueStatus>,
+    current: Option<&MetricValueStatus>,
 ) -> String {
     if target.average_value.is_some() {
-        return format!("{label}:\t{}", format_average(target, current_metric));
+        return format!("{label}:\t{}", format_average(target, current));
     }
-    let actual = match current_metric
-        .map(|current_metric| (current_metric.average_utilization, &current_metric.average_value))
-    {
+
+    let actual = match current.map(|it| (it.average_utilization, &it.average_value)) {
         Some((Some(percent), Some(value))) => format!("{percent}% ({})", value.0),
         _ => UNKNOWN.into(),
     };
@@ -125,23 +125,17 @@ fn format_resource_metric(
     format!("{label}  (as a percentage of request):\t{actual} / {desired}")
 }
 
-fn format_average(target: &MetricTarget, current_metric: Option<&MetricValueStatus>) -> String {
-    let actual = current_metric
-        .and_then(|current_metric| current_metric.average_value.as_ref())
-        .map_or(UNKNOWN, |value| value.0.as_str());
+fn format_average(target: &MetricTarget, current: Option<&MetricValueStatus>) -> String {
+    let actual =
+        current.and_then(|it| it.average_value.as_ref()).map_or(UNKNOWN, |value| value.0.as_str());
     format!("{actual} / {}", quantity_or_zero(target.average_value.as_ref()))
 }
 
-fn format_value_or_average(
-    target: &MetricTarget,
-    current_metric: Option<&MetricValueStatus>,
-) -> String {
+fn format_value_or_average(target: &MetricTarget, current: Option<&MetricValueStatus>) -> String {
     if target.average_value.is_some() {
-        return format!("(target average value):\t{}", format_average(target, current_metric));
+        return format!("(target average value):\t{}", format_average(target, current));
     }
-    let actual = current_metric
-        .and_then(|current_metric| current_metric.value.as_ref())
-        .map_or(UNKNOWN, |value| value.0.as_str());
+    let actual = current.and_then(|it| it.value.as_ref()).map_or(UNKNOWN, |value| value.0.as_str());
     format!("(target value):\t{actual} / {}", quantity_or_zero(target.value.as_ref()))
 }
 
@@ -155,10 +149,12 @@ fn write_scaling_rules(text: &mut DescribeWriter, name: &str, rules: Option<&HPA
     if let Some(seconds) = rules.stabilization_window_seconds {
         text.line(2, format_args!("Stabilization Window: {seconds} seconds"));
     }
+
     let policies = rules.policies.as_deref().unwrap_or_default();
     if policies.is_empty() {
         return;
     }
+
     text.line(
         2,
         format_args!("Select Policy: {}", rules.select_policy.as_deref().unwrap_or("Max")),

@@ -20,15 +20,20 @@ pub(super) fn describe(text: &mut DescribeWriter, class: &StorageClass) {
         "AllowVolumeExpansion",
         class.allow_volume_expansion.map_or("<unset>", title_bool),
     );
+
     match class.mount_options.as_deref().filter(|options| !options.is_empty()) {
         None => text.field(0, "MountOptions", "<none>"),
         Some(options) => {
             text.line(0, "MountOptions:");
-            options.iter().for_each(|option| text.line(1, option));
+            for option in options {
+                text.line(1, option);
+            }
         }
     }
+
     text.optional(0, "ReclaimPolicy", class.reclaim_policy.as_deref());
     text.optional(0, "VolumeBindingMode", class.volume_binding_mode.as_deref());
+
     let Some(topologies) = &class.allowed_topologies else { return };
     text.field(0, "AllowedTopologies", if topologies.is_empty() { "<none>" } else { "" });
     for (index, term) in topologies.iter().enumerate() {
