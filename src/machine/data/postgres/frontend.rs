@@ -10,7 +10,7 @@ use crate::cri::HttpRequest;
 use crate::data::context::ServerContext;
 use podlab_engine::SimDuration;
 
-/// How the version of a request for encryption begins: 1234.
+/// A request for encryption has 1234 where a startup message has its major protocol version.
 const NEGOTIATION: [u8; 2] = [0x04, 0xd2];
 /// Source: `pg_type.dat`.
 const TEXT_OID: u32 = 25;
@@ -34,8 +34,10 @@ impl Postgres {
         let mut client = self.clients.take(request, Connection::default)?;
         let mut rest = &client.unread[..];
         let mut out = Messages::default();
+
         while let Some((kind, body)) = next_message(&mut rest, client.state.login.is_some()) {
             match kind {
+                // `N` declines TLS or GSSAPI encryption; the client may go on in plain text.
                 [] if body.starts_with(&NEGOTIATION) => out.0.push(b'N'),
                 [] => client.state.login = self.log_in(body, &mut out),
                 b"Q" => self.simple_query(body, &mut client.state, &mut out, ctx),
@@ -46,6 +48,8 @@ impl Postgres {
                 _ => {}
             }
         }
+
+        // The rest of an incomplete message arrives with a later request.
         client.unread = rest.to_vec();
         self.clients.keep(client);
         Some((out.0, SimDuration::from_micros(std::mem::take(&mut self.slept_micros))))
@@ -57,6 +61,7 @@ impl Postgres {
         let parameter = |name: &str| {
             words.chunks_exact(2).find(|pair| pair[0] == name).map(|pair| pair[1].to_owned())
         };
+
         let user = parameter("user").unwrap_or_default();
         let database = parameter("database").unwrap_or_else(|| user.clone());
         let login = PgRequest { user, database, is_local: true, ..PgRequest::default() };
@@ -64,6 +69,8 @@ impl Postgres {
             out.report(b'E', &rejection.refusal.unwrap_or_default());
             return None;
         }
+
+        // AuthenticationOk, then one ParameterStatus for each setting.
         out.push(b'R', [0; 4]);
         let settings = [
             ("client_encoding", "UTF8"),
@@ -73,6 +80,7 @@ impl Postgres {
         for (name, value) in settings.into_iter().chain([("server_version", self.release())]) {
             out.push(b'S', format!("{name}\0{value}\0"));
         }
+
         out.ready(None);
         Some(login)
     }
@@ -85,11 +93,14 @@ impl Postgres {
         ctx: &mut ServerContext<'_, '_>,
     ) {
         let login = connection.login.as_mut().expect("messages have a type only after the login");
+
         // Another client may have dropped the database or the role.
         if let Some(rejection) = self.authenticate(login) {
             out.report(b'E', &rejection.refusal.unwrap_or_default());
             return out.ready(None);
         }
+
+        // The server keeps no open transaction, so its earlier queries run again with this one.
         login
             .queries
             .push(Query::Sql(String::from_utf8_lossy(sql).trim_end_matches('\0').to_owned()));
@@ -99,12 +110,14 @@ impl Postgres {
             .answers
             .pop()
             .expect("every query is answered");
+
         login.moments.push(answer.moment);
         connection.transaction = answer.transaction;
         if answer.transaction.is_none() {
             (login.queries, login.moments) = Default::default();
         }
         answer.results.iter().for_each(|result| out.result(result));
+
         match &answer.error {
             Some(error) => out.report(b'E', error),
             None if answer.results.is_empty() => out.push(b'I', b""),
@@ -118,6 +131,7 @@ impl Postgres {
 fn next_message<'b>(bytes: &mut &'b [u8], has_type: bool) -> Option<(&'b [u8], &'b [u8])> {
     let (kind, rest) = bytes.split_at_checked(has_type.into())?;
     let (length, rest) = rest.split_first_chunk()?;
+    // The length includes its own four bytes.
     let (body, rest) =
         rest.split_at_checked(u32::from_be_bytes(*length).saturating_sub(4) as usize)?;
     *bytes = rest;
@@ -151,21 +165,24 @@ impl Messages {
             let mut body = (columns.len() as u16).to_be_bytes().to_vec();
             for (name, is_number) in columns {
                 let oid = if *is_number { NUMERIC_OID } else { TEXT_OID };
-                // Around the type: of no table; without a size and a modifier; in the text format.
+                // Name, table and column (none), type, size and modifier (none), format (text).
                 body.extend(
                     [name.as_bytes(), &[0; 7], &oid.to_be_bytes(), &[0xff; 6], &[0; 2]].concat(),
                 );
             }
             self.push(b'T', body);
         }
+
         for row in &result.rows {
             let mut body = (row.len() as u16).to_be_bytes().to_vec();
             for cell in row {
+                // NULL is a field of length -1.
                 body.extend(cell.as_ref().map_or(u32::MAX, |text| text.len() as u32).to_be_bytes());
                 body.extend(cell.as_deref().unwrap_or_default().bytes());
             }
             self.push(b'D', body);
         }
+
         match result.tag.as_str() {
             "" => self.push(b'C', format!("SELECT {}\0", result.rows.len())),
             tag => self.push(b'C', format!("{tag}\0")),

@@ -71,7 +71,9 @@ impl Postgres {
         let folder = &self.data_dir;
         let names = ctx.list(folder).unwrap_or_default();
         let names: Vec<&str> = names.iter().map(|name| &**name).collect();
+
         let message = match names.as_slice() {
+            // An empty directory must also be writable, which only a write can tell.
             [] => match ctx.replace_file(
                 &format!("{folder}/x"),
                 &format!("{folder}/podlab.tmp"),
@@ -106,6 +108,7 @@ impl Postgres {
                     }
             }
         };
+
         ctx.eprintln(&message);
         Err(ExitStatus::Code(1))
     }
@@ -124,13 +127,16 @@ impl Postgres {
                 .ok()
                 .map(|text| String::from_utf8_lossy(&text).trim_end().to_owned());
         }
+
         self.trusts_all = env_var("POSTGRES_HOST_AUTH_METHOD").as_deref() == Some("trust");
         if password.is_none() && !self.trusts_all {
             ctx.eprintln(NO_PASSWORD);
             return Err(ExitStatus::Code(1));
         }
+
         let user = env_var("POSTGRES_USER").unwrap_or_else(|| "postgres".into());
         self.cluster = Cluster::new(&user, &password.unwrap_or_default());
+
         ctx.println(INITDB_HEADER);
         let checksums = if self.major == "18" { "enabled" } else { "disabled" };
         ctx.println(&format!("Data page checksums are {checksums}.\n"));
@@ -156,11 +162,14 @@ impl Postgres {
                 .for_each(|name| ctx.remove(&format!("{folder}/{name}")));
             return Err(ExitStatus::Code(1));
         }
+
         ctx.println(INITDB_STEPS);
         ctx.println(&format!("    pg_ctl -D {} -l logfile start\n", self.data_dir));
         ctx.eprintln("initdb: warning: enabling \"trust\" authentication for local connections\ninitdb: hint: You can change this by editing pg_hba.conf or using the option -A, or --auth-local and --auth-host, the next time you run initdb.");
         ctx.println("waiting for server to start.... done\nserver started");
+
         let env = ctx.env();
+        // The superuser is the only role so far.
         let user = self.cluster.roles.keys().next().cloned().unwrap_or_default();
         let database =
             env.get("POSTGRES_DB").filter(|name| !name.is_empty()).unwrap_or(&user).clone();
@@ -174,6 +183,7 @@ impl Postgres {
             );
             ctx.println("CREATE DATABASE\n");
         }
+
         ctx.println("");
         self.run_scripts(&user, &database, ctx)?;
         ctx.println("waiting for server to shut down.... done\nserver stopped\n\nPostgreSQL init process complete; ready for start up.\n");
@@ -195,9 +205,11 @@ impl Postgres {
             queries: vec![Query::Sql(sql.to_owned())],
             ..PgRequest::default()
         };
+
         self.request_count += 1;
         let change =
             WalRecord { now: ctx.unix_millis() * 1_000, dice: self.request_count, asked: request };
+
         let (response, _) = self.run_queries(&change, 0);
         // No WAL record is needed: a checkpoint follows the init scripts.
         let answer = response.answers.into_iter().next().unwrap_or_default();
@@ -222,6 +234,7 @@ impl Postgres {
         const ENTRYPOINT: &str = "/usr/local/bin/docker-entrypoint.sh";
         let mut names = ctx.list(INIT_SCRIPTS_DIR).unwrap_or_default();
         names.retain(|name| !name.starts_with('.'));
+
         for name in names {
             let file = format!("{INIT_SCRIPTS_DIR}/{name}");
             if name.ends_with(".sh")
@@ -236,6 +249,7 @@ impl Postgres {
                 ctx.println(&format!("{ENTRYPOINT}: ignoring {file}\n"));
                 continue;
             }
+
             ctx.println(&format!("{ENTRYPOINT}: running {file}"));
             let text = ctx
                 .read(&file)
@@ -255,6 +269,7 @@ impl Postgres {
             }
             ctx.println("\n");
         }
+
         let saved = self.checkpoint(true, ctx);
         saved.map_err(|error| {
             ctx.eprintln(&format!(

@@ -56,6 +56,7 @@ pub(crate) fn run_query(
             },
         },
     }
+
     response.transaction = transaction.as_ref().map(|open| open.has_failed);
     response
 }

@@ -29,10 +29,12 @@ impl ScriptSplitter {
         {
             return vec![ScriptItem::Command(command.trim_end().to_owned())];
         }
+
         let mut items = Vec::new();
         if !self.text.is_empty() {
             self.text.push('\n');
         }
+
         let mut chars = line.chars().peekable();
         while let Some(ch) = chars.next() {
             match (self.quote, ch) {
@@ -51,6 +53,8 @@ impl ScriptSplitter {
             }
             self.text.push(ch);
         }
+
+        // Trailing white space does not begin a statement.
         if self.text.trim().is_empty() {
             self.text.clear();
         }

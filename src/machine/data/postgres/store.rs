@@ -70,6 +70,7 @@ impl Postgres {
         for (name, size) in PLACEHOLDER_FILES {
             ctx.allocate_file(&self.file_path(name), size)?;
         }
+
         let auth_method = if self.trusts_all { "trust" } else { "scram-sha-256" };
         let hba_conf = format!(
             "local   all             all                                     trust\nhost    all             all             127.0.0.1/32            trust\n\nhost all all all {auth_method}\n"
@@ -77,7 +78,9 @@ impl Postgres {
         let settings = "listen_addresses = '*'\nmax_connections = 100\nshared_buffers = 128MB\n";
         self.write_file("pg_hba.conf", hba_conf.into_bytes(), ctx)?;
         self.write_file("postgresql.conf", settings.into(), ctx)?;
+
         self.checkpoint(true, ctx)?;
+        // Last, because this file marks the directory as initialized.
         self.write_file("PG_VERSION", format!("{}\n", self.major).into_bytes(), ctx)
     }
 
@@ -116,6 +119,7 @@ impl Postgres {
         let mut line = serde_json::to_vec(change).map_err(|_| Errno::Invalid)?;
         line.push(b'\n');
         ctx.append(&self.file_path(WAL_FILE), &line)?;
+
         self.wal_bytes += line.len() as u64;
         self.wal_position += line.len() as u64;
         if self.wal_bytes > WAL_MAX_BYTES { self.checkpoint(false, ctx) } else { Ok(()) }
@@ -135,6 +139,7 @@ impl Postgres {
                 "podlab cannot read \"{name}\": it reads only what its own servers have written"
             )
         };
+
         let saved: SavedCluster =
             serde_json::from_slice(&read(SNAPSHOT_FILE)?).map_err(|_| unreadable(SNAPSHOT_FILE))?;
         let control: ControlFile =
@@ -145,9 +150,11 @@ impl Postgres {
             .split(|byte| *byte == b'\n')
             .map_while(|line| serde_json::from_slice(line).ok())
             .collect();
+
         let hba_conf = read("pg_hba.conf")?;
         self.trusts_all =
             String::from_utf8_lossy(&hba_conf).lines().any(|line| line == "host all all all trust");
+
         let cluster: Cluster = saved.into_cluster();
         (self.cluster, self.wal_bytes, self.wal_position) =
             (cluster, log.len() as u64, control.position);

@@ -59,6 +59,8 @@ impl Aggregate {
     /// Evaluates the aggregate over the rows of one group.
     pub(crate) fn eval(&self, rows: &[Row], session: &mut Session<'_>) -> Result<Value, SqlError> {
         let Some(argument) = &self.argument else { return Ok(count(rows.len())) };
+
+        // Aggregates ignore NULL.
         let mut values = Vec::new();
         for row in rows {
             let value = argument.node.eval(row, session)?;
@@ -70,9 +72,11 @@ impl Aggregate {
             values.sort_by(Value::sql_cmp);
             values.dedup_by(|one, other| one.sql_cmp(other).is_eq());
         }
+
         if self.name == "count" {
             return Ok(count(values.len()));
         }
+        // Of no values, every aggregate but `count` is NULL.
         if values.is_empty() {
             return Ok(Value::Null);
         }

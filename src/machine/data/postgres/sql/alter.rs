@@ -30,8 +30,10 @@ pub(super) fn alter(
     session: &mut Session<'_>,
 ) -> Result<Outcome, SqlError> {
     let name = unqualified_name(&statement.name);
+    // The operations work on a copy, so that a failure leaves the table as it was.
     let mut table = Table::clone(&*session.table(&name)?);
     session.spend_steps(table.rows.len())?;
+
     for operation in &statement.operations {
         match operation {
             AlterTableOperation::AddColumn { column_def, if_not_exists, .. } => {
@@ -75,6 +77,7 @@ pub(super) fn alter(
             other => return Err(SqlError::not_modelled(&format!("ALTER TABLE … {other}"))),
         }
     }
+
     session.current_database_mut().tables.insert(name, Arc::new(table));
     Ok(Outcome::tagged("ALTER TABLE"))
 }
@@ -94,8 +97,11 @@ fn add_and_fill_column(
         }
         return Err(SqlError::new(duplicate_column_message(&column, name)));
     }
+
     add_column(name, table, definition, session)?;
     check_keys(name, table)?;
+
+    // The default is evaluated for each row, since it may be `nextval` or `random`.
     let at = table.columns.len() - 1;
     let default = plan_default(table, at, session)?;
     let mut rows = Vec::new();
@@ -108,6 +114,7 @@ fn add_and_fill_column(
         }
         rows.push(row.iter().cloned().chain([value]).collect::<Row>());
     }
+
     table.rows = rows;
     constraints::check_all(name, table, session)
 }
@@ -137,6 +144,7 @@ fn drop_column(
             }
         }
     }
+
     let without = |row: &Row| {
         row.iter()
             .enumerate()
@@ -146,6 +154,8 @@ fn drop_column(
     };
     table.rows = table.rows.iter().map(without).collect();
     table.columns.remove(at);
+
+    // Constraints that involve the column are dropped with it.
     table.keys.retain(|key| !key.columns.contains(&at));
     table
         .checks
@@ -153,6 +163,8 @@ fn drop_column(
     table.references.retain(|own| {
         !(own.columns.contains(&at) || own.table == name && own.others.contains(&at))
     });
+
+    // Keys refer to columns by position, so those after the dropped one move down.
     let shift = |own: &mut usize| *own -= usize::from(*own > at);
     table.keys.iter_mut().flat_map(|key| &mut key.columns).for_each(shift);
     table.references.iter_mut().flat_map(|own| &mut own.columns).for_each(shift);
@@ -162,6 +174,7 @@ fn drop_column(
         .filter(|own| own.table == name)
         .flat_map(|own| &mut own.others)
         .for_each(shift);
+
     for other in database.tables.iter().filter(|(other, _)| *other != name).map(|(other, _)| other)
     {
         let pointing = |own: &Table| own.references.iter().any(|reference| reference.table == name);
@@ -193,10 +206,13 @@ fn rename_column(name: &str, table: &mut Table, old: &str, new: &Ident) -> Resul
     let at = table
         .column_index(old)
         .ok_or_else(|| SqlError::new(format!("column \"{old}\" does not exist")))?;
+
     if table.column_index(&fold_case(new)).is_some() {
         return Err(SqlError::new(duplicate_column_message(&fold_case(new), name)));
     }
     table.columns[at].name = fold_case(new);
+
+    // `CHECK` conditions are stored as text, which names the column.
     for check in &mut table.checks {
         let word =
             |token: &Token| if is_column(token, old) { new.to_string() } else { token.to_string() };
@@ -217,6 +233,7 @@ fn drop_constraint(
     table.keys.retain(|own| own.name != constraint);
     table.checks.retain(|own| own.name != constraint);
     table.references.retain(|own| own.name != constraint);
+
     if count(table) == before {
         let text = format!("constraint \"{constraint}\" of relation \"{name}\" does not exist");
         if !if_exists {
@@ -260,10 +277,12 @@ fn rename_table(name: &str, to: &str, session: &mut Session<'_>) -> Result<Outco
     if session.current_database().tables.contains_key(to) {
         return Err(SqlError::new(duplicate_relation_message(to)));
     }
+
     let database = session.current_database_mut();
     if let Some(table) = database.tables.remove(name) {
         database.tables.insert(to.to_owned(), table);
     }
+
     for table in database
         .tables
         .values_mut()

@@ -171,6 +171,7 @@ impl SavedCluster {
                 .map(|(value, column)| value.format(column.kind))
                 .collect()
         };
+
         let table = |table: &Arc<Table>| SavedTable {
             owner: table.owner.clone(),
             columns: table.columns.clone(),
@@ -179,11 +180,13 @@ impl SavedCluster {
             references: table.references.clone(),
             rows: table.rows.iter().map(|own| row(table, own)).collect(),
         };
+
         let database = |database: &Arc<Database>| SavedDatabase {
             owner: database.owner.clone(),
             sequences: database.sequences.clone(),
             tables: database.tables.iter().map(|(name, own)| (name.clone(), table(own))).collect(),
         };
+
         let databases =
             cluster.databases.iter().map(|(name, own)| (name.clone(), database(own))).collect();
         Self { roles: cluster.roles.clone(), databases }
@@ -207,10 +210,12 @@ impl SavedCluster {
                 columns: saved.columns,
             })
         };
+
         let database = |saved: SavedDatabase| {
             let tables = saved.tables.into_iter().map(|(name, own)| (name, table(own))).collect();
             Arc::new(Database { owner: saved.owner, sequences: saved.sequences, tables })
         };
+
         let databases =
             self.databases.into_iter().map(|(name, own)| (name, database(own))).collect();
         Cluster { roles: self.roles, databases, change_count: 0 }

@@ -44,6 +44,7 @@ impl ConstraintChecker {
         session: &mut Session<'_>,
     ) -> Result<Self, SqlError> {
         session.spend_steps(table.rows.len() / 8)?;
+
         let fields = table_fields(table, name);
         let ctes = Ctes::new();
         let mut conditions = Vec::new();
@@ -54,9 +55,11 @@ impl ConstraintChecker {
             conditions
                 .push((constraint.name.clone(), condition.map_err(SqlError::without_location)?));
         }
+
         let keys = table.keys.iter().filter(|key| key.sort != KeyKind::Index);
         let keys =
             keys.map(|key| (key.clone(), Index::new(&table.rows, &key.columns, rows))).collect();
+
         let mut references = Vec::new();
         for foreign_key in &table.references {
             let other = if foreign_key.table == name {
@@ -69,6 +72,7 @@ impl ConstraintChecker {
             let index = Index::new(referenced_rows, &foreign_key.others, rows);
             references.push((foreign_key.clone(), other, index));
         }
+
         Ok(Self { name: name.to_owned(), conditions, keys, references })
     }
 
@@ -84,6 +88,7 @@ impl ConstraintChecker {
             let all = format_columns(table, row, &(0..row.len()).collect::<Vec<_>>()).1;
             Err(SqlError::new(text).with_detail(format!("Failing row contains ({all}).")))
         };
+
         let mut columns = table.columns.iter().zip(row.iter());
         if let Some((column, _)) =
             columns.find(|(column, value)| column.is_required && value.is_null())
@@ -93,6 +98,8 @@ impl ConstraintChecker {
                 "null value in column \"{column}\" of relation \"{name}\" violates not-null constraint"
             ));
         }
+
+        // A condition that is NULL passes; only false is a violation.
         for (constraint, condition) in &self.conditions {
             if condition.eval(row, session)? == Value::Boolean(false) {
                 return failing(format!(
@@ -100,8 +107,10 @@ impl ConstraintChecker {
                 ));
             }
         }
+
         for (foreign_key, other, index) in &self.references {
             let rows = other.as_ref().map_or(&table.rows, |other| &other.rows);
+            // A key with a NULL in it references nothing, and a row may reference itself.
             let has_null = foreign_key.columns.iter().any(|at| row[*at].is_null());
             let is_itself = || {
                 let mut pairs = foreign_key.columns.iter().zip(&foreign_key.others);
@@ -120,6 +129,7 @@ impl ConstraintChecker {
                 return Err(SqlError::new(text).with_detail(detail));
             }
         }
+
         Ok(())
     }
 
@@ -184,11 +194,13 @@ pub(super) fn check_not_referenced(
 ) -> Result<(), SqlError> {
     let database = session.current_database();
     let Some(table) = database.tables.get(name) else { return Ok(()) };
+
     for (other_name, other) in &database.tables {
         for foreign_key in other.references.iter().filter(|own| own.table == *name) {
             session.spend_steps((table.rows.len() + other.rows.len()) / 8)?;
             let remaining = Index::new(&table.rows, &foreign_key.others, old_rows.len());
             let referencing = Index::new(&other.rows, &foreign_key.columns, old_rows.len());
+            // A key that another row still provides is not lost.
             let is_still_referenced = |row: &&Row| {
                 !referencing.find(&other.rows, row, &foreign_key.others).is_empty()
                     && remaining.find(&table.rows, row, &foreign_key.others).is_empty()

@@ -44,7 +44,9 @@ pub(super) fn table(
         }
         return Err(SqlError::new(duplicate_relation_message(&name)));
     }
+
     let mut table = Table { owner: session.user.clone(), ..Table::default() };
+    // `CREATE TABLE … AS` takes its columns from the query, without their constraints.
     if let Some(query) = &statement.query {
         let found = select::run(query, session, &select::Ctes::new())?;
         let column = |field: &super::relation::Field| Column {
@@ -54,6 +56,7 @@ pub(super) fn table(
             default: None,
         };
         table.columns = found.fields.iter().map(column).collect();
+
         let duplicate = table
             .columns
             .iter()
@@ -62,17 +65,20 @@ pub(super) fn table(
         if let Some((_, own)) = duplicate {
             return Err(SqlError::new(format!("column \"{}\" specified more than once", own.name)));
         }
+
         table.rows = found.rows;
         let tag = format!("SELECT {}", table.rows.len());
         session.current_database_mut().tables.insert(name, Arc::new(table));
         return Ok(Outcome::tagged(tag));
     }
+
     for column in &statement.columns {
         add_column(&name, &mut table, column, session)?;
     }
     for constraint in &statement.constraints {
         add_constraint(&name, &mut table, constraint, session)?;
     }
+
     check_keys(&name, &mut table)?;
     check_expressions(statement, &name, &table, session)?;
     session.current_database_mut().tables.insert(name, Arc::new(table));
@@ -88,6 +94,7 @@ fn check_expressions(
 ) -> Result<(), SqlError> {
     let fields = table_fields(table, name);
     let ctes = select::Ctes::new();
+
     let options = statement
         .columns
         .iter()
@@ -106,6 +113,7 @@ fn check_expressions(
             _ => {}
         }
     }
+
     for constraint in &statement.constraints {
         if let TableConstraint::Check(check) = constraint {
             Planner::new(session, &fields, &ctes).plan_condition("CHECK", &check.expr)?;
@@ -135,6 +143,7 @@ pub(super) fn add_column(
     if table.column_index(&column).is_some() {
         return Err(SqlError::new(format!("column \"{column}\" specified more than once")));
     }
+
     let kind = match serial_type(&definition.data_type) {
         Some(kind) => kind,
         None => SqlType::from_ast(&definition.data_type)
@@ -144,6 +153,7 @@ pub(super) fn add_column(
     let mut new_column =
         Column { name: column.clone(), kind, is_required: is_serial, default: None };
     let mut needs_sequence = is_serial;
+
     let at = table.columns.len();
     let mut constraints = Vec::new();
     let mut foreign_keys = Vec::new();
@@ -159,6 +169,7 @@ pub(super) fn add_column(
             ColumnOption::Unique(_) => {
                 constraints.push((KeyKind::Unique, format!("{name}_{column}_key")))
             }
+            // `GENERATED … AS IDENTITY` behaves like `serial`.
             ColumnOption::Generated { generation_expr: None, .. } => {
                 (new_column.is_required, needs_sequence) = (true, true)
             }
@@ -174,6 +185,8 @@ pub(super) fn add_column(
             other => return Err(SqlError::not_modelled(&format!("the column option {other}"))),
         }
     }
+
+    // As in PostgreSQL, a sequence whose name is taken gets a numeric suffix.
     if needs_sequence {
         let database = session.current_database();
         let suffixes =
@@ -184,12 +197,15 @@ pub(super) fn add_column(
         new_column.default = Some(format!("nextval('{sequence}'::regclass)"));
         session.current_database_mut().sequences.insert(sequence, 0);
     }
+
     table.columns.push(new_column);
     table.keys.extend(constraints.into_iter().map(|(sort, name)| Key {
         name,
         columns: vec![at],
         sort,
     }));
+
+    // Foreign keys come last: one may reference the key that this column has just added.
     for (constraint_name, own) in foreign_keys {
         let referenced = (&own.foreign_table, own.referred_columns.as_slice());
         table.references.push(resolve_foreign_key(
@@ -227,6 +243,7 @@ fn resolve_foreign_key(
         referenced = session.table(&other_name)?;
         &*referenced
     };
+
     let mut keys = table.keys.iter().filter(|key| key.sort != KeyKind::Index);
     let others = if named.is_empty() {
         let text = || format!("there is no primary key for referenced table \"{other_name}\"");
@@ -244,6 +261,7 @@ fn resolve_foreign_key(
         }
         others
     };
+
     if others.len() != columns.len() {
         return Err(SqlError::new(
             "number of referencing and referenced columns for foreign key disagree",
@@ -323,6 +341,7 @@ pub(super) fn index(
     let name = unqualified_name(&statement.table_name);
     let mut table = Table::clone(&*session.table(&name)?);
     let names = index_column_names(&statement.columns)?;
+
     let current = session.current_database();
     let is_taken = |candidate: &str| {
         current.tables.values().any(|table| table.keys.iter().any(|key| key.name == candidate))
@@ -337,6 +356,7 @@ pub(super) fn index(
     };
     let free = || (0..).map(default_name).find(|name| !is_taken(name)).unwrap_or_default();
     let index_name = statement.name.as_ref().map_or_else(free, unqualified_name);
+
     if is_taken(&index_name) {
         if statement.if_not_exists {
             session.notice(format!("{}, skipping", duplicate_relation_message(&index_name)));
@@ -344,9 +364,11 @@ pub(super) fn index(
         }
         return Err(SqlError::new(duplicate_relation_message(&index_name)));
     }
+
     let sort = if statement.unique { KeyKind::UniqueIndex } else { KeyKind::Index };
     let columns = resolve_columns(&table, names.into_iter())?;
     table.keys.push(Key { name: index_name, columns, sort });
+    // A unique index cannot be built over duplicates.
     constraints::check_all(&name, &table, session)?;
     session.current_database_mut().tables.insert(name, Arc::new(table));
     Ok(Outcome::tagged("CREATE INDEX"))
@@ -357,6 +379,7 @@ pub(super) fn database(name: &ObjectName, session: &mut Session<'_>) -> Result<O
     if session.cluster.databases.contains_key(&name) {
         return Err(SqlError::new(format!("database \"{name}\" already exists")));
     }
+
     let database = Database { owner: session.user.clone(), ..Database::default() };
     session.cluster.databases.insert(name, Arc::new(database));
     session.cluster.change_count += 1;
@@ -371,6 +394,7 @@ pub(super) fn role(statement: &CreateRole, session: &mut Session<'_>) -> Result<
         },
         _ => String::new(),
     };
+
     for name in statement.names.iter().map(unqualified_name) {
         if session.cluster.roles.contains_key(&name) {
             return Err(SqlError::new(format!("role \"{name}\" already exists")));

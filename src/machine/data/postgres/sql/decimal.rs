@@ -50,6 +50,7 @@ impl Decimal {
             None => (1, text.strip_prefix('+').unwrap_or(text)),
         };
         let (whole, rest) = text.split_once('.').unwrap_or((text, ""));
+
         let is_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
         let exponent = exponent.strip_prefix('+').unwrap_or(exponent);
         let size = exponent.strip_prefix('-').unwrap_or(exponent);
@@ -59,6 +60,7 @@ impl Decimal {
         {
             return None;
         }
+
         let digits = format!("{whole}{rest}").parse::<i128>().ok().map(|digits| sign * digits);
         let scale = exponent
             .parse::<i32>()
@@ -67,6 +69,7 @@ impl Decimal {
         Some(match (digits, scale.map(|scale| (scale, u32::try_from(scale)))) {
             (digits, Some((_, Ok(scale)))) => Self::new(digits, scale),
             (Some(0), Some(_)) => Ok(Self::from_integer(0)),
+            // A negative scale, as in `1e3`, is multiplied into the digits.
             (Some(digits), Some((scale, _))) => power_of_ten(scale.unsigned_abs())
                 .and_then(|power_of_ten| Self::new(digits.checked_mul(power_of_ten), 0)),
             _ => Err(overflow()),
@@ -96,6 +99,7 @@ impl Decimal {
             };
             return Self::new(digits, scale);
         }
+
         // Dropping more than `DIGITS_MAX` digits leaves zero.
         let digits = if self.scale - scale > DIGITS_MAX {
             0
@@ -126,6 +130,7 @@ impl Decimal {
                 -i64::from(self.digits < 0)
             }));
         }
+
         let unit = power_of_ten(self.scale)?;
         let digits =
             if is_up { -(-self.digits).div_euclid(unit) } else { self.digits.div_euclid(unit) };
@@ -166,6 +171,7 @@ impl Decimal {
         let text = format!("{:0>1$}", self.digits.unsigned_abs(), self.scale as usize + 1);
         let whole = text.len() - self.scale as usize;
         let padded = format!("{}{text}", "0".repeat((4 - whole % 4) % 4));
+
         let mut weight = i32::try_from(whole.div_ceil(4)).unwrap_or(1) - 1;
         let mut rest = padded.as_str();
         while !rest.is_empty() {
@@ -183,6 +189,9 @@ impl Decimal {
         if other.digits == 0 {
             return Err(SqlError::new("division by zero"));
         }
+
+        // The scale is chosen from an estimate of the quotient's weight, in PostgreSQL's groups of
+        // four digits.
         let (weight, first) = self.first_group();
         let (other_weight, other_first) = other.first_group();
         let quotient = weight - other_weight - i32::from(first <= other_first);
@@ -190,6 +199,7 @@ impl Decimal {
             .unwrap_or(0)
             .max(self.scale)
             .max(other.scale);
+
         // digits / 10^s / (others / 10^t) = digits * 10^(scale + t - s) / others / 10^scale
         let digits = match (scale + other.scale).checked_sub(self.scale) {
             _ if self.digits == 0 => 0,

@@ -40,6 +40,7 @@ pub(crate) fn describe(
         table,
         ..Description::default()
     };
+
     Some(match command.trim_end_matches('+') {
         "l" | "list" => listed("List of databases", databases(session)),
         "dt" | "d" if argument.is_empty() => {
@@ -58,6 +59,7 @@ pub(crate) fn describe(
                     text_relation(&["Schema", "Name", "Type", "Owner"], rows),
                 ));
             }
+
             rows.extend(
                 database.sequences.keys().map(|name| row(name, "sequence", &database.owner)),
             );
@@ -108,6 +110,7 @@ fn databases(session: &Session<'_>) -> Relation {
         "ICU Rules",
         "Access privileges",
     ];
+
     let row = |(name, database): (&String, &std::sync::Arc<super::catalog::Database>)| {
         let owner = &database.owner;
         let privileges = if name.starts_with("template") {
@@ -118,6 +121,7 @@ fn databases(session: &Session<'_>) -> Relation {
         let fixed = ["UTF8", "libc", "en_US.utf8", "en_US.utf8", "", ""].map(str::to_owned);
         [name.clone(), owner.clone()].into_iter().chain(fixed).chain([privileges]).collect()
     };
+
     text_relation(&names, session.cluster.databases.iter().map(row).collect())
 }
 
@@ -132,6 +136,7 @@ fn describe_table(name: &str, table: &Table, session: &Session<'_>) -> Descripti
         vec![column.name.clone(), column.kind.name(), String::new(), required.to_owned(), default]
     };
     let rows = table.columns.iter().map(row).collect();
+
     let column_names = |columns: &[usize], table: &Table| {
         columns.iter().map(|at| table.columns[*at].name.clone()).collect::<Vec<_>>().join(", ")
     };
@@ -142,6 +147,7 @@ fn describe_table(name: &str, table: &Table, session: &Session<'_>) -> Descripti
             footer.extend(lines.into_iter().map(|line| format!("    {line}")));
         }
     };
+
     let mut keys: Vec<_> = table.keys.iter().collect();
     keys.sort_by_key(|key| (key.sort != KeyKind::Primary, key.name.clone()));
     let key = |key: &&super::catalog::Key| {
@@ -154,10 +160,12 @@ fn describe_table(name: &str, table: &Table, session: &Session<'_>) -> Descripti
         format!("\"{}\"{sort} btree ({})", key.name, column_names(&key.columns, table))
     };
     list("Indexes:", keys.iter().map(key).collect());
+
     let check = |own: &super::catalog::CheckConstraint| {
         format!("\"{}\" CHECK ({})", own.name, own.condition)
     };
     list("Check constraints:", table.checks.iter().map(check).collect());
+
     let database = session.current_database();
     let format_foreign_key = |own: &super::catalog::ForeignKey, columns: &Table| {
         let others = database
@@ -175,6 +183,7 @@ fn describe_table(name: &str, table: &Table, session: &Session<'_>) -> Descripti
         format!("\"{}\" {}", own.name, format_foreign_key(own, table))
     };
     list("Foreign-key constraints:", table.references.iter().map(reference).collect());
+
     let from_others = database.tables.iter().flat_map(|(other, own)| {
         let incoming = own.references.iter().filter(|reference| reference.table == name);
         incoming
@@ -188,6 +197,7 @@ fn describe_table(name: &str, table: &Table, session: &Session<'_>) -> Descripti
             .collect::<Vec<_>>()
     });
     list("Referenced by:", from_others.collect());
+
     // An empty footer suppresses the row count.
     footer.push(String::new());
     Description {

@@ -23,6 +23,7 @@ pub(super) fn drop(
         ObjectType::Index => ("index", "DROP INDEX"),
         other => return Err(SqlError::not_modelled(&format!("DROP {other}"))),
     };
+
     let names: Vec<String> = names.iter().map(unqualified_name).collect();
     for name in &names {
         let was_dropped = match object_type {
@@ -37,6 +38,7 @@ pub(super) fn drop(
             }
             _ => session.cluster.roles.remove(name).is_some(),
         };
+
         session.cluster.change_count += 1;
         if !was_dropped {
             let text = format!("{noun} \"{name}\" does not exist");
@@ -54,6 +56,7 @@ fn drop_index(name: &str, session: &mut Session<'_>) -> Result<bool, SqlError> {
     let found =
         database.tables.iter().find(|(_, table)| table.keys.iter().any(|key| key.name == name));
     let Some((table_name, table)) = found else { return Ok(false) };
+
     if table.keys.iter().any(|key| key.name == name && key.sort.is_constraint()) {
         let text = format!(
             "cannot drop index {name} because constraint {name} on table {table_name} requires it"
@@ -61,6 +64,7 @@ fn drop_index(name: &str, session: &mut Session<'_>) -> Result<bool, SqlError> {
         let hint = format!("You can drop constraint {name} on table {table_name} instead.");
         return Err(SqlError::new(text).with_hint(hint));
     }
+
     let mut table = Table::clone(table);
     table.keys.retain(|key| key.name != name);
     session.current_database_mut().tables.insert(table_name.clone(), Arc::new(table));
@@ -76,6 +80,7 @@ fn drop_table(
 ) -> Result<bool, SqlError> {
     let database = session.current_database();
     let Some(table) = database.tables.get(name) else { return Ok(false) };
+
     let others = database.tables.iter().filter(|(other, _)| !dropped_tables.contains(other));
     let dependents: Vec<(&String, &String)> = others
         .flat_map(|(other, own)| own.references.iter().map(move |reference| (other, reference)))
@@ -89,12 +94,15 @@ fn drop_table(
             .with_detail(detail)
             .with_hint("Use DROP ... CASCADE to drop the dependent objects too."));
     }
+
     for (other, constraint) in dependents {
         session.notice(format!("drop cascades to constraint {constraint} on table {other}"));
         if let Some(own) = session.current_database_mut().tables.get_mut(other) {
             Arc::make_mut(own).references.retain(|reference| reference.table != name);
         }
     }
+
+    // The sequences of `serial` columns belong to the table and go with it.
     let sequences: Vec<&str> =
         table.columns.iter().filter_map(|column| column.sequence()).collect();
     let database = session.current_database_mut();

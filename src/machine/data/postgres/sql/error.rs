@@ -79,6 +79,8 @@ impl SqlError {
 fn format_caret_line(line: &str, number: usize, column: usize) -> String {
     let chars: Vec<char> = line.chars().map(|ch| if ch == '\t' { ' ' } else { ch }).collect();
     let offset = column.saturating_sub(1).min(chars.len());
+
+    // A long line is cut to a window that shows the location and a little of what follows.
     let mut from = 0;
     let mut to = chars.len();
     if chars.len() > LINE_MAX {
@@ -89,6 +91,7 @@ fn format_caret_line(line: &str, number: usize, column: usize) -> String {
             from = to.saturating_sub(LINE_MAX);
         }
     }
+
     let before = if from > 0 { "..." } else { "" };
     let after = if to < chars.len() { "..." } else { "" };
     let head = format!("LINE {number}: {before}");

@@ -94,6 +94,7 @@ impl ExprNode {
                     apply_operator(*operator, *kind, &left, &right)?
                 }
             }
+            // Three-valued logic: false wins over NULL in `AND`, and true wins over NULL in `OR`.
             Self::And(sides) => match eval(&sides[0])? {
                 Value::Boolean(false) => Value::Boolean(false),
                 left => match eval(&sides[1])? {
@@ -167,6 +168,7 @@ impl ExprNode {
                     if wins {
                         best = own;
                     }
+                    // `COALESCE` does not evaluate the arguments after its result.
                     if best.is_null() && *choice == ConditionalFn::NullIf
                         || !best.is_null() && *choice == ConditionalFn::Coalesce
                     {
@@ -218,6 +220,7 @@ fn time_arithmetic(
     };
     let factor =
         |value: &Value| matches!(value, Value::Integer(_) | Value::Decimal(_) | Value::Float(_));
+
     Some(match (operator, left, right) {
         (Operator::Add, Value::Timestamp(stamp), Value::Interval(interval))
         | (Operator::Add, Value::Interval(interval), Value::Timestamp(stamp)) => {
@@ -272,6 +275,7 @@ fn arithmetic(
     if let Some(result) = time_arithmetic(operator, left, right) {
         return result;
     }
+
     if let (true, Value::Integer(one), Value::Integer(two)) = (kind.is_integer(), left, right) {
         return match operator {
             Operator::Divide | Operator::Remainder if *two == 0 => Err(division_by_zero()),
@@ -283,6 +287,7 @@ fn arithmetic(
             _ => kind.checked_integer(one.checked_div(*two)),
         };
     }
+
     if let SqlType::Numeric(_) = kind {
         let one = left.to_decimal();
         let two = right.to_decimal();
@@ -294,6 +299,7 @@ fn arithmetic(
             _ => one.remainder(two)?,
         }));
     }
+
     let one = left.to_float();
     let two = right.to_float();
     let result = match operator {
@@ -313,6 +319,8 @@ fn arithmetic(
         Operator::Power => libm::pow(one, two),
         _ => one % two,
     };
+
+    // Infinity is an error only if the operation produced it.
     if result.is_infinite() && one.is_finite() && two.is_finite() {
         return Err(SqlError::new("value out of range: overflow"));
     }
@@ -384,10 +392,12 @@ fn is_like(mut text: &str, mut pattern: &str) -> bool {
             Some('\\') => own.is_some() && own == pattern_chars.next(),
             symbol => own == symbol,
         };
+
         if fits {
             (text, pattern) = (text_chars.as_str(), pattern_chars.as_str());
             continue;
         }
+
         // Mismatch: let the last `%` consume one more character.
         let Some((from, rest)) = backtrack else { return false };
         let mut text_chars = from.chars();

@@ -80,6 +80,7 @@ fn read_factor(
                 name.0.iter().filter_map(|part| part.as_ident()).map(fold_case).collect();
             let last = parts.last().cloned().unwrap_or_default();
             let schema = parts.len().checked_sub(2).map(|at| parts[at].as_str());
+            // A `WITH` query hides a table of the same name, unless the name has a schema.
             let found = match (ctes.get(&last), schema) {
                 (Some(cte), None) => {
                     session.spend_steps(cte.rows.len())?;
@@ -174,14 +175,18 @@ fn eval_series(
             }
         }
     }
+
     let (from, to, step) = match given.as_slice() {
         [from, to] => (*from, *to, 1),
         [_, _, 0] => return Err(SqlError::new("step size cannot equal zero")),
         [from, to, step] => (*from, *to, *step),
         _ => return Err(SqlError::new("function generate_series() does not exist")),
     };
+
+    // Charged before the numbers are made, so that a huge series fails without allocating.
     let count = (i128::from(to) - i128::from(from)) / i128::from(step);
     session.spend_steps(usize::try_from(count.max(0)).unwrap_or(usize::MAX))?;
+
     let is_in_range = |number: &i64| if step > 0 { *number <= to } else { *number >= to };
     let all = std::iter::successors(Some(from), |number| number.checked_add(step));
     Ok(all.take_while(is_in_range).map(Value::Integer).collect())
@@ -223,6 +228,7 @@ fn plan_using(
         };
         let left = find_column(&left_side.fields, &parts).map_err(|_| missing("left"))?;
         let right = find_column(&right_side.fields, &parts).map_err(|_| missing("right"))?;
+
         let right = left_side.fields.len() + right;
         let sides = Box::new([ExprNode::Column(left), ExprNode::Column(right)]);
         all = ExprNode::And(Box::new([
@@ -241,11 +247,14 @@ fn merge_using_columns(mut found: Relation, pairs: &[(usize, usize)]) -> Relatio
     for field in &mut fields {
         (field.table, field.is_primary) = (String::new(), false);
     }
+
     for at in pairs.iter().flat_map(|(left, right)| [*left, *right]) {
         found.fields[at].is_hidden = true;
     }
     fields.extend(found.fields);
+
     let row = |row: &Row| {
+        // In an outer join one side may be NULL; the merged column takes the other.
         let same = pairs
             .iter()
             .map(|(left, right)| if row[*left].is_null() { &row[*right] } else { &row[*left] });
@@ -270,6 +279,7 @@ fn run_join(
         JoinOperator::FullOuter(on) => (on, true, true),
         _ => return Err(SqlError::not_modelled("such a JOIN")),
     };
+
     let fields: Vec<_> = left_side.fields.iter().chain(&right_side.fields).cloned().collect();
     let mut pairs = Vec::new();
     let condition = match constraint {
@@ -284,12 +294,16 @@ fn run_join(
         }
         _ => return Err(SqlError::not_modelled("NATURAL JOIN")),
     };
+
+    // With an equality in the condition, an index narrows the candidates for each left row. The
+    // whole condition is still checked on each candidate.
     let index = equi_join_columns(&condition, left_side.fields.len())
         .map(|(left, right)| (left, Index::new(&right_side.rows, &[right], left_side.rows.len())));
     let all: Vec<usize> = (0..right_side.rows.len()).collect();
     if index.is_none() {
         session.spend_steps(left_side.rows.len().saturating_mul(right_side.rows.len()))?;
     }
+
     let null_row = |count: usize| -> Row { vec![Value::Null; count].into() };
     let mut rows = Vec::new();
     let mut right_matched = vec![false; right_side.rows.len()];
@@ -308,12 +322,15 @@ fn run_join(
             rows.push(concat_rows(row, &null_row(right_side.fields.len())));
         }
     }
+
+    // `RIGHT` and `FULL` joins also keep the right rows that matched nothing.
     let unmatched = right_side
         .rows
         .iter()
         .zip(right_matched)
         .filter(|(_, right_matched)| keeps_right && !right_matched);
     rows.extend(unmatched.map(|(row, _)| concat_rows(&null_row(left_side.fields.len()), row)));
+
     let found = Relation { fields, rows };
     Ok(if pairs.is_empty() { found } else { merge_using_columns(found, &pairs) })
 }

@@ -25,6 +25,7 @@ impl Planner<'_, '_> {
         if function.over.is_some() || function.filter.is_some() {
             return Err(SqlError::not_modelled("OVER and FILTER").at(location));
         }
+
         let mut arguments = Vec::new();
         let mut is_distinct = false;
         let mut is_star = false;
@@ -44,9 +45,11 @@ impl Planner<'_, '_> {
                 }
             }
         }
+
         if let Some(name) = aggregate::lookup(&name) {
             return self.plan_aggregate(name, &arguments, is_distinct, is_star, location);
         }
+
         let planned =
             arguments.iter().map(|argument| self.plan(argument)).collect::<Result<Vec<_>, _>>()?;
         if ["coalesce", "greatest", "least", "nullif"].contains(&name.as_str())
@@ -54,6 +57,7 @@ impl Planner<'_, '_> {
         {
             return self.plan_conditional(&name, planned, &arguments);
         }
+
         let name = match name.as_str() {
             "ceiling" => "ceil",
             "substring" => "substr",
@@ -68,6 +72,7 @@ impl Planner<'_, '_> {
         let Some((name, wanted, kind)) = functions::lookup(name, &kinds) else {
             return Err(unknown_function_error(name, &kinds).at(location));
         };
+
         let mut nodes = Vec::new();
         for ((own, wanted), expression) in planned.into_iter().zip(wanted).zip(arguments) {
             let wanted = match wanted {
@@ -88,6 +93,8 @@ impl Planner<'_, '_> {
         is_star: bool,
         location: Location,
     ) -> Result<TypedExpr, SqlError> {
+        // The arguments see the input rows, not the groups. Taking the grouping away also rejects a
+        // nested aggregate.
         let Some(grouping) = self.grouping.take() else {
             return Err(SqlError::new("aggregate functions are not allowed here").at(location));
         };
@@ -95,6 +102,7 @@ impl Planner<'_, '_> {
             arguments.iter().map(|argument| self.plan(argument)).collect::<Result<Vec<_>, _>>();
         self.grouping = Some(grouping);
         let planned = planned?;
+
         let kinds: Vec<SqlType> = planned.iter().map(|own| own.kind).collect();
         if planned.is_empty() && !is_star && name == "count" {
             let text = "count(*) must be used to call a parameterless aggregate function";
@@ -103,6 +111,7 @@ impl Planner<'_, '_> {
         if !(aggregate::accepts_arguments(name, &kinds) || is_star && name == "count") {
             return Err(unknown_function_error(name, &kinds).at(location));
         }
+
         let mut planned = planned.into_iter();
         let argument = planned.next();
         let separator = planned.next().map(|own| own.node);
@@ -135,6 +144,7 @@ impl Planner<'_, '_> {
             _ if planned.len() != 2 => return Err(SqlError::new("syntax error at or near \")\"")),
             _ => ConditionalFn::NullIf,
         };
+
         let locations: Vec<Location> =
             arguments.iter().map(|argument| argument.span().start).collect();
         let (nodes, kind) = self.unify_types(&name.to_uppercase(), planned, &locations)?;

@@ -89,6 +89,7 @@ pub(crate) fn lookup(
     if arg_types.len() < *min_args || arg_types.len() > kinds.len() && !is_variadic {
         return None;
     }
+
     let wanted = (0..arg_types.len())
         .map(|index| kinds.get(index).or(kinds.last()).copied().unwrap_or(SqlType::Unknown));
     // `abs` returns the type of its argument.
@@ -113,18 +114,21 @@ pub(crate) fn eval(
     arguments: &[Value],
     session: &mut Session<'_>,
 ) -> Result<Value, SqlError> {
+    // `concat` ignores NULL; every other function returns NULL if an argument is NULL.
     if name == "concat" {
         return join_texts(&arguments.iter().map(Value::text).collect::<Vec<_>>(), "");
     }
     if arguments.iter().any(Value::is_null) {
         return Ok(Value::Null);
     }
+
     if let Some(text) =
         arguments.first().filter(|first| matches!(first, Value::Text(_))).map(Value::text)
         && let Some(result) = eval_text_function(name, text, &arguments[1..])
     {
         return result;
     }
+
     let number = |index: usize| arguments.get(index).and_then(Value::to_integer).unwrap_or(0);
     let text = |text: &str| Value::Text(text.into());
     Ok(match name {
@@ -156,6 +160,7 @@ pub(crate) fn eval(
             let high = session.random();
             let low = session.random();
             let digits = format!("{high:016x}{low:016x}");
+            // A version 4 UUID: the version digit is 4, and the variant digit is 8 to b.
             let variant = 8 + (low >> 62);
             let one = &digits[..8];
             let two = &digits[8..12];
@@ -216,6 +221,7 @@ fn eval_text_function(name: &str, text: &str, rest: &[Value]) -> Option<Result<V
         let count = usize::try_from(number(0).unsigned_abs()).unwrap_or(usize::MAX);
         if number(0) < 0 { char_count().saturating_sub(count) } else { count.min(char_count()) }
     };
+
     let text: String = match name {
         // The C library maps each character to exactly one character.
         "upper" => {

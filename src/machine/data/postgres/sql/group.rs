@@ -21,6 +21,7 @@ pub(super) fn contains_aggregate(expression: &Expr) -> bool {
         return false;
     };
     tokens.retain(|token| !matches!(token, Token::Whitespace(_)));
+
     let mut depth = 0;
     let mut subquery_depth = None;
     for (at, token) in tokens.iter().enumerate() {
@@ -60,6 +61,7 @@ pub(super) fn resolve_output_reference<'e>(key: &'e Expr, items: &'e [SelectItem
             _ => None,
         })
     };
+
     let found = match key {
         Expr::Value(value) => match &value.value {
             Literal::Number(digits, _) => digits
@@ -90,6 +92,8 @@ pub(super) fn group_rows(
             .collect::<Result<Vec<_>, _>>()?;
         keyed.push((key, row));
     }
+
+    // Sorting puts the rows of a group next to each other.
     keyed.sort_by(|(one, _), (other, _)| compare_rows(one, other));
     let mut groups: Vec<(Vec<Value>, Vec<Row>)> = Vec::new();
     for (key, row) in keyed {
@@ -98,9 +102,12 @@ pub(super) fn group_rows(
             None => groups.push((key, vec![row])),
         }
     }
+
+    // Without `GROUP BY` there is one group even of no rows: `count(*)` of an empty table is 0.
     if groups.is_empty() && grouping.keys.is_empty() {
         groups.push((Vec::new(), Vec::new()));
     }
+
     let mut result = Vec::new();
     for (mut key, rows) in groups {
         for aggregate in &grouping.aggregates {

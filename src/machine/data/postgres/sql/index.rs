@@ -78,10 +78,12 @@ impl Index {
         if wanted.key().any(Value::is_null) {
             return Vec::new();
         }
+
         if let Some(entries) = &self.entries {
             let last = Entry { at: usize::MAX, ..wanted.clone() };
             return entries.range(wanted..=last).map(|entry| entry.at).collect();
         }
+
         let is_same = |own: &Row| {
             let own = self.columns.iter().map(|at| own.get(*at).unwrap_or(&Value::Null));
             wanted.key().zip(own).all(|(one, two)| one.sql_cmp(two).is_eq())

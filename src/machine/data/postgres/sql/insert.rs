@@ -30,6 +30,7 @@ pub(super) fn insert(statement: &Insert, session: &mut Session<'_>) -> Result<Ou
         return Err(SqlError::not_modelled("INSERT into a function"));
     };
     let (name, table) = resolve_table(target, session)?;
+
     let mut columns = Vec::new();
     for column in &statement.columns {
         let Some(ident) = column.0.last().and_then(|part| part.as_ident()) else { continue };
@@ -37,6 +38,7 @@ pub(super) fn insert(statement: &Insert, session: &mut Session<'_>) -> Result<Ou
     }
     let targets: Vec<usize> =
         if columns.is_empty() { (0..table.columns.len()).collect() } else { columns.clone() };
+
     let new = match &statement.source {
         None => vec![vec![]],
         Some(query) => match &*query.body {
@@ -66,11 +68,13 @@ pub(super) fn insert(statement: &Insert, session: &mut Session<'_>) -> Result<Ou
             }
         },
     };
+
     let positions: Vec<Option<usize>> = (0..table.columns.len())
         .map(|column| targets.iter().position(|own| *own == column))
         .collect();
     let defaults = (0..table.columns.len()).map(|column| plan_default(&table, column, session));
     let defaults = defaults.collect::<Result<Vec<_>, _>>()?;
+
     let mut rows = Vec::new();
     for mut values in new {
         let mut made = Vec::new();
@@ -84,6 +88,7 @@ pub(super) fn insert(statement: &Insert, session: &mut Session<'_>) -> Result<Ou
         }
         rows.push(Row::from(made));
     }
+
     let touched = insert_rows(&name, &table, rows, statement.on.as_ref(), session)?;
     let tag = format!("INSERT 0 {}", touched.len());
     apply_returning(tag, statement.returning.as_deref(), &name, &table, touched, session)
@@ -122,6 +127,7 @@ fn eval_values(
             is_named,
             first_extra.map_or(Location { line: 0, column: 0 }, |own| own.span().start),
         )?;
+
         let mut nodes = Vec::new();
         let mut planner = Planner::new(session, &[], &ctes);
         for (expression, column) in row.iter().zip(columns) {
@@ -131,6 +137,7 @@ fn eval_values(
                 false => Some(plan_assignment(&mut planner, expression, &own.name, own.kind)?),
             });
         }
+
         let eval = |node: Option<ExprNode>| node.map(|node| node.eval(&[], session)).transpose();
         made.push(nodes.into_iter().map(eval).collect::<Result<_, _>>()?);
     }
@@ -151,6 +158,7 @@ fn insert_rows(
     let mut touched = Vec::new();
     let mut old_rows = Vec::new();
     let mut affected: BTreeSet<usize> = BTreeSet::new();
+
     for row in rows {
         checker.check(&table, &row, session)?;
         let conflicts = checker.find_conflicts(&table, &row, None);
@@ -160,6 +168,7 @@ fn insert_rows(
         let (at, new) = match (handled, conflicts.first(), &conflict) {
             (Some((_, at)), _, Some(conflict)) => {
                 let OnConflictAction::DoUpdate(update) = conflict.action else { continue };
+                // The result would depend on the order of the proposed rows.
                 if affected.contains(at) {
                     let text = "ON CONFLICT DO UPDATE command cannot affect row a second time";
                     let hint = "Ensure that no rows proposed for insertion within the same command have duplicate constrained values.";
@@ -175,6 +184,7 @@ fn insert_rows(
             }
             _ => (table.rows.len(), row),
         };
+
         let old = table.rows.get(at).cloned();
         if let Some(old) = &old {
             checker.check(&table, &new, session)?;
@@ -186,10 +196,12 @@ fn insert_rows(
         } else {
             table.rows.push(Arc::clone(&new));
         }
+
         checker.record_write(old.as_ref(), &new, at);
         affected.insert(at);
         touched.push(new);
     }
+
     store_table(name, table, session);
     constraints::check_not_referenced(name, &old_rows, session)?;
     Ok(touched)
@@ -210,6 +222,7 @@ impl<'i> ConflictClause<'i> {
             Some(OnInsert::OnConflict(own)) => own,
             Some(_) => return Err(SqlError::new("syntax error at or near \"DUPLICATE\"")),
         };
+
         let mut made = Self { columns: None, constraint: None, action: &clause.action };
         match &clause.conflict_target {
             None if matches!(clause.action, OnConflictAction::DoUpdate(_)) => {
@@ -237,6 +250,8 @@ impl<'i> ConflictClause<'i> {
                 made.constraint = Some(unqualified_name(name))
             }
         }
+
+        // The target has to match a unique key, or no conflict could ever be found.
         let mut keys = table.keys.iter().filter(|key| key.sort != KeyKind::Index);
         if keys.any(|key| made.applies_to(key)) {
             return Ok(Some(made));
@@ -269,6 +284,7 @@ fn apply_do_update(
         table_fields(table, "excluded").into_iter().map(|field| Field { is_hidden: true, ..field }),
     );
     let both: Row = old.iter().chain(new.iter()).cloned().collect();
+
     if let Some(selection) = &update.selection {
         let condition =
             Planner::new(session, &scope, &Ctes::new()).plan_condition("WHERE", selection)?;
@@ -276,6 +292,7 @@ fn apply_do_update(
             return Ok(None);
         }
     }
+
     let set = plan_assignments(&update.assignments, name, table, &scope, session)?;
     apply_assignments(old, &both, &set, table, session).map(Some)
 }

@@ -89,6 +89,7 @@ impl Interval {
             Unit::Days(days) => (0, parts.checked_mul(days)?, 0),
             Unit::Micros(micros) => (0, 0, parts.checked_mul(micros)?),
         };
+
         let days = days + months % FIXED_POINT_ONE * MONTH_DAYS;
         let micros = micros + days % FIXED_POINT_ONE * i128::from(MICROS_PER_DAY);
         Self::checked_new(
@@ -104,10 +105,12 @@ impl Interval {
             || SqlError::new(format!("invalid input syntax for type interval: \"{text}\""));
         let out_of_range =
             || SqlError::new(format!("interval field value out of range: \"{text}\""));
+
         let lower = text.trim().to_lowercase();
         if lower.starts_with('p') {
             return Err(SqlError::not_modelled("intervals as ISO 8601 writes them"));
         }
+
         let (body, is_ago) =
             lower.strip_suffix("ago").map_or((lower.as_str(), false), |body| (body, true));
         let mut total = Self::default();
@@ -115,6 +118,7 @@ impl Interval {
         if rest.is_empty() {
             return Err(invalid());
         }
+
         while !rest.is_empty() {
             let is_of_number = |c: char| c.is_ascii_digit() || matches!(c, '.' | ':' | '-' | '+');
             let (count, behind) =
@@ -122,6 +126,7 @@ impl Interval {
             let behind = behind.trim_start();
             let (name, after) =
                 behind.split_at(behind.find(|c: char| !c.is_alphabetic()).unwrap_or(behind.len()));
+
             let own = match count.contains(':') {
                 true => Self::from_units(
                     parse_clock(count).ok_or_else(invalid)?,
@@ -174,6 +179,7 @@ impl Interval {
 impl fmt::Display for Interval {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut parts = Vec::new();
+        // After a negative field, a positive one is written with a plus sign.
         let mut is_before = false;
         for (count, name) in
             [(self.months / 12, "year"), (self.months % 12, "mon"), (self.days, "day")]
@@ -184,6 +190,7 @@ impl fmt::Display for Interval {
                 is_before = count < 0;
             }
         }
+
         if self.micros != 0 || parts.is_empty() {
             let size = self.micros.unsigned_abs();
             let sign = if self.micros < 0 { "-" } else { "" };

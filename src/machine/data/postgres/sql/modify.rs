@@ -51,6 +51,7 @@ pub(super) fn plan_default(
 ) -> Result<ExprNode, SqlError> {
     let definition = &table.columns[column];
     let Some(text) = &definition.default else { return Ok(ExprNode::Value(Value::Null)) };
+
     let expression = parse::expression(text)?;
     let ctes = Ctes::new();
     let mut planner = Planner::new(session, &[], &ctes);
@@ -97,6 +98,7 @@ pub(super) fn plan_assignment(
         let hint = "You will need to rewrite or cast the expression.";
         return Err(SqlError::new(text).with_hint(hint).at(expression.span().start));
     }
+
     // The length is checked when the value is stored.
     let loose = if kind.is_text() { SqlType::Text } else { kind };
     Ok(planner.coerce(planned, loose, expression.span().start)?.node)
@@ -116,6 +118,7 @@ pub(super) fn plan_assignments(
 ) -> Result<Vec<(usize, Option<ExprNode>)>, SqlError> {
     let ctes = Ctes::new();
     let mut planner = Planner::new(session, scope, &ctes);
+
     let mut set = Vec::new();
     for assignment in items {
         let AssignmentTarget::ColumnName(target) = &assignment.target else {
@@ -192,6 +195,7 @@ pub(super) fn update(statement: &Update, session: &mut Session<'_>) -> Result<Ou
     if statement.from.is_some() {
         return Err(SqlError::not_modelled("UPDATE … FROM"));
     }
+
     let (name, range_name, table) = resolve_target(&statement.table, session)?;
     let set = plan_assignments(
         &statement.assignments,
@@ -201,12 +205,15 @@ pub(super) fn update(statement: &Update, session: &mut Session<'_>) -> Result<Ou
         session,
     )?;
     let condition = plan_where(statement.selection.as_ref(), &table, &range_name, session)?;
+
+    // All rows are matched before any is changed, so the condition sees the table as it was.
     let mut matched = Vec::new();
     for (at, row) in table.rows.iter().enumerate() {
         if condition.eval(row, session)? == Value::Boolean(true) {
             matched.push(at);
         }
     }
+
     let mut checker = ConstraintChecker::new(&name, &table, matched.len(), session)?;
     let (mut new, mut touched, mut old_rows) = (Table::clone(&table), Vec::new(), Vec::new());
     for at in matched {
@@ -223,10 +230,12 @@ pub(super) fn update(statement: &Update, session: &mut Session<'_>) -> Result<Ou
         touched.push(new_row);
         old_rows.push(Arc::clone(row));
     }
+
     if !touched.is_empty() {
         store_table(&name, new, session);
         constraints::check_not_referenced(&name, &old_rows, session)?;
     }
+
     let tag = format!("UPDATE {}", touched.len());
     apply_returning(tag, statement.returning.as_deref(), &range_name, &table, touched, session)
 }
@@ -239,18 +248,22 @@ pub(super) fn delete(statement: &Delete, session: &mut Session<'_>) -> Result<Ou
     if statement.using.is_some() {
         return Err(SqlError::not_modelled("DELETE … USING"));
     }
+
     let (name, range_name, table) = resolve_target(only, session)?;
     let condition = plan_where(statement.selection.as_ref(), &table, &range_name, session)?;
+
     let mut remaining = Vec::new();
     let mut old_rows = Vec::new();
     for row in &table.rows {
         let is_match = condition.eval(row, session)? == Value::Boolean(true);
         if is_match { old_rows.push(Arc::clone(row)) } else { remaining.push(Arc::clone(row)) }
     }
+
     if !old_rows.is_empty() {
         store_table(&name, Table { rows: remaining, ..Table::clone(&table) }, session);
         constraints::check_not_referenced(&name, &old_rows, session)?;
     }
+
     let tag = format!("DELETE {}", old_rows.len());
     apply_returning(tag, statement.returning.as_deref(), &range_name, &table, old_rows, session)
 }
@@ -263,6 +276,8 @@ pub(super) fn truncate(
     for target in &statement.table_names {
         names.push(resolve_table(&target.name, session)?.0);
     }
+
+    // The list grows while it is read: `CASCADE` adds the tables that reference one of its members.
     let database = session.current_database();
     let mut next = 0;
     while let Some(name) = names.get(next).cloned() {
@@ -285,11 +300,13 @@ pub(super) fn truncate(
                 "Truncate table \"{other}\" at the same time, or use TRUNCATE ... CASCADE."
             )));
         }
+
         for other in others {
             session.notice(format!("truncate cascades to table \"{other}\""));
             names.push(other);
         }
     }
+
     for name in names {
         let table = session.table(&name)?;
         if statement.identity == Some(TruncateIdentityOption::Restart) {
@@ -320,6 +337,7 @@ pub(super) fn apply_returning(
     let scope = table_fields(table, name);
     let ctes = Ctes::new();
     let outputs = select::projection(items, &mut Planner::new(session, &scope, &ctes))?;
+
     let project = |row: &Row| {
         outputs.iter().map(|(_, node)| node.eval(row, session)).collect::<Result<Row, _>>()
     };

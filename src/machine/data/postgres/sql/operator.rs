@@ -25,6 +25,7 @@ impl Planner<'_, '_> {
                 return Err(no_operator(one.kind, operator, other.kind).at(operator_location(left)));
             }
         };
+
         let one = self.coerce(one, kind, left.span().start)?;
         let other = self.coerce(other, kind, right.span().start)?;
         Ok((one.node, other.node, kind))
@@ -46,7 +47,10 @@ impl Planner<'_, '_> {
                     .at(*location)
             })?;
         }
+
+        // Untyped literals alone resolve to `text`.
         let kind = if kind == SqlType::Unknown { SqlType::Text } else { kind };
+
         let mut nodes = Vec::new();
         for (own, location) in planned.into_iter().zip(locations) {
             nodes.push(self.coerce(own, kind, *location)?.node);
@@ -91,10 +95,12 @@ impl Planner<'_, '_> {
             BinaryOperator::GtEq => Some(Operator::GreaterOrEqual),
             _ => None,
         };
+
         if let Some(compare) = compare {
             let (one, other, kind) = self.plan_operands(left, right, &operator.to_string())?;
             return Ok(boolean(ExprNode::Binary(compare, kind, pair(one, other))));
         }
+
         let arithmetic = match operator {
             BinaryOperator::Plus => Operator::Add,
             BinaryOperator::Minus => Operator::Subtract,
@@ -119,6 +125,7 @@ impl Planner<'_, '_> {
     ) -> Result<TypedExpr, SqlError> {
         let one = self.plan(left)?;
         let other = self.plan(right)?;
+
         if is_time(one.kind) || is_time(other.kind) {
             let known = time_operator_types(operator, one.kind, other.kind);
             let Some((left_type, right_type, kind)) = known else {
@@ -135,14 +142,19 @@ impl Planner<'_, '_> {
                 kind,
             });
         }
+
         let (mut one, mut other, mut kind) = self.plan_operands(left, right, &name.to_string())?;
+        // `^` is computed in `double precision`, whatever the operands.
         if operator == Operator::Power {
             let cast = |node| ExprNode::Cast(Box::new(node), kind, SqlType::Double);
             (one, other, kind) = (cast(one), cast(other), SqlType::Double);
         }
+
         if !kind.is_number() {
             return Err(no_operator(kind, &name.to_string(), kind).at(operator_location(left)));
         }
+
+        // The result of arithmetic has no declared precision or scale.
         let kind = if let SqlType::Numeric(_) = kind { SqlType::Numeric(None) } else { kind };
         Ok(TypedExpr { node: ExprNode::Binary(operator, kind, pair(one, other)), kind })
     }

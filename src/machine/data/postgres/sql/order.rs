@@ -44,9 +44,12 @@ pub(super) fn plan_order_by(
     let OrderByKind::Expressions(list) = &order.kind else {
         return Err(SqlError::not_modelled("ORDER BY ALL"));
     };
+
     let mut orders = Vec::new();
     for item in list {
         let is_descending = item.options.sort == Some(OrderBySort::Desc);
+        // A bare name or a number means an output column; anything else is an expression over the
+        // input.
         let by_name = |name: &str| outputs.iter().position(|(field, _)| field.name == name);
         let output = match &item.expr {
             Expr::Identifier(ident) => by_name(&fold_case(ident)),
@@ -64,6 +67,7 @@ pub(super) fn plan_order_by(
             },
             _ => None,
         };
+
         let by = match output {
             Some(index) => SortSource::Output(index),
             None => {
@@ -75,6 +79,8 @@ pub(super) fn plan_order_by(
                     .map_or(SortSource::Expr(node), SortSource::Output)
             }
         };
+
+        // NULL sorts as the largest value, so it comes first in descending order.
         let nulls_first = item.options.nulls_first.unwrap_or(is_descending);
         orders.push(SortKey { by, is_descending, nulls_first, location: item.expr.span().start });
     }
@@ -113,6 +119,7 @@ pub(super) fn sort_relation(
         .collect();
     let orders =
         plan_order_by(order, &[], &outputs, &mut Planner::new(session, &relation.fields, ctes))?;
+
     let mut keyed_rows = Vec::new();
     for row in relation.rows {
         let keys = orders.iter().map(|order| match &order.by {
@@ -121,6 +128,7 @@ pub(super) fn sort_relation(
         });
         keyed_rows.push((keys.collect::<Result<Vec<_>, _>>()?, Arc::clone(&row)));
     }
+
     sort(&mut keyed_rows, &orders);
     Ok(Relation {
         fields: relation.fields,
@@ -145,6 +153,7 @@ pub(super) fn apply_limit(
                 .with_hint("Use separate LIMIT and OFFSET clauses."));
         }
     };
+
     let mut number = |name: &str, expression: Option<&Expr>| -> Result<Option<usize>, SqlError> {
         let Some(expression) = expression else { return Ok(None) };
         let mut planner = Planner::new(session, &[], ctes);
@@ -153,11 +162,13 @@ pub(super) fn apply_limit(
             .coerce(planned, SqlType::Big, expression.span().start)?
             .node
             .eval(&[], session)?;
+        // `LIMIT NULL` means no limit.
         let Some(number) = value.to_integer() else { return Ok(None) };
         usize::try_from(number)
             .map(Some)
             .map_err(|_| SqlError::new(format!("{name} must not be negative")))
     };
+
     if let Some(offset) = number("OFFSET", offset)? {
         relation.rows.drain(..offset.min(relation.rows.len()));
     }

@@ -25,6 +25,7 @@ fn check_depth(sql: &str) -> Result<(), SqlError> {
     // The parser reports tokenizer errors later.
     let tokens = Tokenizer::new(&PostgreSqlDialect {}, sql).tokenize().unwrap_or_default();
     let mut tokens = tokens.iter().filter(|token| !matches!(token, Token::Whitespace(_)));
+
     // A comma resets the count to its value at the enclosing bracket.
     let mut chain = 0;
     let mut open = vec![0];
@@ -41,6 +42,7 @@ fn check_depth(sql: &str) -> Result<(), SqlError> {
         }
         chain > CHAIN_MAX || open.len() > BRACKETS_MAX
     });
+
     let hint = "Increase the configuration parameter \"max_stack_depth\" (currently 2048kB), after ensuring the platform's stack depth \
                 limit is adequate.";
     if is_too_deep {
@@ -77,10 +79,13 @@ fn syntax_error(error: &ParserError, sql: &str) -> SqlError {
             return SqlError::not_modelled("statements as deep as this one");
         }
     };
+
+    // The parser gives the location only as part of its message.
     let location = text.rsplit_once(" at Line: ").and_then(|(_, rest)| {
         let (line, column) = rest.split_once(", Column: ")?;
         Some((line.trim().parse().ok()?, column.trim().trim_end_matches('.').parse().ok()?))
     });
+
     let is_end = text.contains("found: EOF");
     let Some((line, column)) = location.filter(|_| !is_end) else {
         if !is_end {
@@ -93,6 +98,7 @@ fn syntax_error(error: &ParserError, sql: &str) -> SqlError {
             ..SqlError::new("syntax error at end of input")
         };
     };
+
     let column = adjust_error_column(sql.lines().nth(line - 1).unwrap_or_default(), column);
     let rest: String =
         sql.split_inclusive('\n').skip(line - 1).flat_map(str::chars).skip(column - 1).collect();

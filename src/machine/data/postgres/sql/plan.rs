@@ -51,6 +51,7 @@ impl<'p, 'c> Planner<'p, 'c> {
 
     pub(crate) fn plan(&mut self, expression: &Expr) -> Result<TypedExpr, SqlError> {
         self.session.spend_steps(PLAN_STEPS)?;
+
         // An expression that equals a grouping key refers to that key.
         let has_keys = self.grouping.as_ref().is_some_and(|grouping| !grouping.keys.is_empty());
         if has_keys && let Some(grouping) = self.grouping.take() {
@@ -63,6 +64,7 @@ impl<'p, 'c> Planner<'p, 'c> {
                 return Ok(TypedExpr { node: ExprNode::Column(key), kind });
             }
         }
+
         self.plan_ungrouped(expression)
     }
 
@@ -230,6 +232,7 @@ impl<'p, 'c> Planner<'p, 'c> {
     }
 
     fn plan_column(&mut self, parts: &[Ident]) -> Result<TypedExpr, SqlError> {
+        // `current_user` and the like are function calls without parentheses.
         if let [ident] = parts
             && ident.quote_style.is_none()
             && let Some((name, _, kind)) = Some(fold_case(ident))
@@ -238,10 +241,12 @@ impl<'p, 'c> Planner<'p, 'c> {
         {
             return Ok(TypedExpr { node: ExprNode::Call(name, Vec::new()), kind });
         }
+
         let index = match find_column(self.fields, parts) {
             Ok(index) => index,
             Err(error) => return self.outer_column(parts).ok_or(error),
         };
+
         let field = &self.fields[index];
         if self.grouping.is_some() {
             if self.is_grouped_by_primary_key(&field.table) {
@@ -255,6 +260,7 @@ impl<'p, 'c> Planner<'p, 'c> {
             );
             return Err(SqlError::new(text).at(parts[0].span.start));
         }
+
         Ok(TypedExpr { node: ExprNode::Column(index), kind: field.kind })
     }
 
@@ -317,6 +323,7 @@ impl<'p, 'c> Planner<'p, 'c> {
         location: Location,
     ) -> Result<TypedExpr, SqlError> {
         let node = match typed.node {
+            // A constant is converted now, so that a bad literal is reported at its location.
             ExprNode::Value(value) => {
                 ExprNode::Value(super::expr::cast(value, typed.kind, kind).map_err(|error| {
                     // Only errors of untyped literals have a location; numeric overflow is a
@@ -377,10 +384,12 @@ impl<'p, 'c> Planner<'p, 'c> {
                 None => self.plan_condition("CASE/WHEN", &branch.condition)?,
             });
         }
+
         for expression in branches.iter().map(|branch| &branch.result).chain(otherwise) {
             results.push(self.plan(expression)?);
             locations.push(expression.span().start);
         }
+
         let (mut nodes, kind) = self.unify_types("CASE", results, &locations)?;
         let otherwise = otherwise.and_then(|_| nodes.pop()).unwrap_or(ExprNode::Value(Value::Null));
         Ok(TypedExpr {
@@ -397,6 +406,7 @@ fn literal(value: &ValueWithSpan) -> Result<TypedExpr, SqlError> {
     };
     Ok(match &value.value {
         Literal::Number(digits, _) => {
+            // A number has the narrowest of `integer`, `bigint` and `numeric` that holds it.
             let whole = digits.parse::<i64>().ok();
             let kind = match whole {
                 Some(number) if i32::try_from(number).is_ok() => SqlType::Integer,

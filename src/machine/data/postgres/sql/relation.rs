@@ -87,11 +87,13 @@ pub(crate) fn find_column(fields: &[Field], parts: &[Ident]) -> Result<usize, Sq
         [.., table, name] => (Some(table), name),
         [] => return Err(SqlError::new("no column is named")),
     };
+
     let is_match = |(_, field): &&(usize, &Field)| {
         field.name == *name && table.map_or(!field.is_hidden, |table| field.table == *table)
     };
     let all: Vec<(usize, &Field)> = fields.iter().enumerate().collect();
     let found: Vec<&(usize, &Field)> = all.iter().filter(is_match).collect();
+
     match (found.as_slice(), table) {
         ([(index, _)], _) => Ok(*index),
         ([], Some(table)) if !fields.iter().any(|field| field.table == *table) => {

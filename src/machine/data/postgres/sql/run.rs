@@ -60,6 +60,8 @@ pub(crate) fn run(
             return (outcomes, Some(error));
         }
     };
+
+    // The state to return to after an error. It moves on at `BEGIN`, `COMMIT` and `ROLLBACK`.
     let mut before = session.cluster.clone();
     for statement in &statements {
         let has_failed = transaction.as_ref().is_some_and(|own| own.has_failed);
@@ -140,6 +142,7 @@ fn run_transaction_control(
             if *begin { "BEGIN" } else { "START TRANSACTION" }
         }
         Statement::Commit { .. } => match transaction.take() {
+            // `COMMIT` of a failed transaction rolls it back, and says so in its tag.
             Some(own) if own.has_failed => {
                 roll_back(session, own.before);
                 "ROLLBACK"

@@ -33,6 +33,7 @@ pub(crate) fn run(
     ctes: &Ctes,
 ) -> Result<Relation, SqlError> {
     session.spend_steps(1)?;
+
     let mut local_ctes;
     let mut ctes = ctes;
     if let Some(with) = &query.with {
@@ -49,6 +50,7 @@ pub(crate) fn run(
         }
         ctes = &local_ctes;
     }
+
     let order = query.order_by.as_ref();
     let mut relation = match &*query.body {
         SetExpr::Select(select) => self::select(select, order, session, ctes)?,
@@ -57,6 +59,7 @@ pub(crate) fn run(
             sort_relation(relation, order, session, ctes)?
         }
     };
+
     apply_limit(&mut relation, query.limit_clause.as_ref(), session, ctes)?;
     Ok(relation)
 }
@@ -99,6 +102,7 @@ fn values(rows: &[&[Expr]], session: &mut Session<'_>, ctes: &Ctes) -> Result<Re
             other.first().map_or(Location { line: 0, column: 0 }, |own| own.span().start);
         return Err(SqlError::new("VALUES lists must all be the same length").at(location));
     }
+
     let mut planner = Planner::new(session, &[], ctes);
     let mut fields = Vec::new();
     let mut result_rows = vec![Vec::new(); rows.len()];
@@ -127,6 +131,7 @@ fn union_all(
     if one.fields.len() != other.fields.len() {
         return Err((SqlError::new("each UNION query must have the same number of columns"), 0));
     }
+
     let from: Vec<SqlType> = one.fields.iter().map(|field| field.kind).collect();
     for (own, their) in one.fields.iter_mut().zip(&other.fields) {
         // A column of string literals takes the other side's type.
@@ -136,11 +141,13 @@ fn union_all(
             own.kind
         });
     }
+
     let to: Vec<SqlType> = one.fields.iter().map(|field| field.kind).collect();
     let theirs: Vec<SqlType> = other.fields.iter().map(|field| field.kind).collect();
     session
         .spend_steps((one.rows.len() + other.rows.len()) * to.len())
         .map_err(|error| (error, 0))?;
+
     let mut rows = Vec::new();
     for (own, from) in [(one.rows, from), (other.rows, theirs)] {
         for row in own {
@@ -232,10 +239,12 @@ fn select(
         }
         relation.rows = kept;
     }
+
     if let Some(series) = find_generate_series(&statement.projection) {
         // The select list contains a set-returning function.
         return expand_series(statement, series, order, &relation, session, ctes);
     }
+
     let keys: &[Expr] = match &statement.group_by {
         GroupByExpr::Expressions(keys, _) => keys,
         GroupByExpr::All(_) => return Err(SqlError::not_modelled("GROUP BY ALL")),
@@ -251,6 +260,7 @@ fn select(
             .collect::<Result<Vec<_>, _>>()?;
         planner.grouping = Some(Grouping { keys: planned, aggregates: Vec::new() });
     }
+
     let outputs = projection(&statement.projection, &mut planner)?;
     let having = statement
         .having
@@ -258,6 +268,9 @@ fn select(
         .map(|having| planner.plan_condition("HAVING", having))
         .transpose()?;
     let orders = plan_order_by(order, &statement.projection, &outputs, &mut planner)?;
+
+    // Grouping runs last, because planning the select list, `HAVING` and `ORDER BY` collects the
+    // aggregates that it has to compute.
     if let Some(grouping) = planner.grouping.take() {
         relation.rows = group_rows(&grouping, relation.rows, session)?;
     }
@@ -275,6 +288,7 @@ fn project_and_sort(
     if outputs.len() > COLUMNS_MAX {
         return Err(SqlError::new(format!("target lists can have at most {COLUMNS_MAX} entries")));
     }
+
     let mut result_rows: Vec<(Vec<Value>, Row)> = Vec::new();
     for row in rows {
         if let Some(having) = having
@@ -290,6 +304,7 @@ fn project_and_sort(
         });
         result_rows.push((sort_values.collect::<Result<_, _>>()?, projected));
     }
+
     match &statement.distinct {
         Some(Distinct::Distinct) => {
             if let Some(order) = orders.iter().find(|order| matches!(order.by, SortSource::Expr(_)))
@@ -303,6 +318,7 @@ fn project_and_sort(
         Some(Distinct::On(_)) => return Err(SqlError::not_modelled("DISTINCT ON")),
         _ => {}
     }
+
     sort(&mut result_rows, orders);
     let fields = outputs.iter().map(|(field, _)| field.clone()).collect();
     Ok(Relation { fields, rows: result_rows.into_iter().map(|(_, row)| row).collect() })
@@ -341,6 +357,7 @@ pub(crate) fn projection(
             }
             other => return Err(SqlError::not_modelled(&format!("the column {other}"))),
         };
+
         let fields = planner.fields.iter().enumerate();
         for (index, own) in fields
             .filter(|(_, own)| table.as_ref().map_or(!own.is_hidden, |table| own.table == *table))
@@ -372,10 +389,12 @@ fn expand_series(
     let Some(Expr::Function(function)) = expression_of(&statement.projection[series]) else {
         return Ok(Relation::default());
     };
+
     let numbers = from_clause::series(function, session, ctes)?;
     session.spend_steps(
         relation.rows.len().saturating_mul(numbers.len()).saturating_mul(relation.fields.len() + 1),
     )?;
+
     let mut outputs = Vec::new();
     for (index, item) in statement.projection.iter().enumerate() {
         if index == series {
@@ -389,12 +408,14 @@ fn expand_series(
             outputs.extend(projection(std::slice::from_ref(item), &mut planner)?);
         }
     }
+
     let orders = plan_order_by(
         order,
         &statement.projection,
         &outputs,
         &mut Planner::new(session, &relation.fields, ctes),
     )?;
+
     let with = |row: &Row, number: &Value| row.iter().chain([number]).cloned().collect::<Row>();
     let rows = relation
         .rows

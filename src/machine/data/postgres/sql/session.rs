@@ -49,6 +49,7 @@ impl<'c> Session<'c> {
         let slept_micros = 0;
         let steps_spent = 0;
         let outer_rows = Vec::new();
+
         Self {
             cluster,
             user,
@@ -109,6 +110,7 @@ impl<'c> Session<'c> {
         if !self.current_database().sequences.contains_key(name) {
             return Err(SqlError::new(format!("relation \"{name}\" does not exist")));
         }
+
         let last = self.current_database_mut().sequences.entry(name.to_owned()).or_default();
         let text =
             || format!("nextval: reached maximum value of sequence \"{name}\" ({})", i64::MAX);

@@ -89,6 +89,8 @@ pub(super) fn is_member<'v>(needle: &Value, values: impl Iterator<Item = &'v Val
             return Value::Boolean(true);
         }
     }
+    // Without a match, a NULL on either side makes the result unknown. An empty list is always
+    // false.
     if has_null && has_any { Value::Null } else { Value::Boolean(false) }
 }
 
@@ -100,6 +102,7 @@ impl Planner<'_, '_> {
             Ok(found) => return Ok(PlannedSubquery::Uncorrelated(found)),
             Err(error) => error,
         };
+
         let mentions =
             |name: &str| !name.is_empty() && error.message.contains(&format!("\"{name}\""));
         if !error.is_missing_name()
@@ -110,6 +113,7 @@ impl Planner<'_, '_> {
         if self.grouping.is_some() {
             return Err(SqlError::not_modelled("queries inside a query that look at its groups"));
         }
+
         let subquery = CorrelatedSubquery {
             query: query.clone(),
             ctes: self.ctes.clone(),

@@ -27,6 +27,7 @@ pub(crate) fn table(
     let names =
         |own: &[&'static str]| own.iter().map(|own| (*own, SqlType::Name)).collect::<Vec<_>>();
     let database = session.current_database();
+
     Ok(Some(match (schema, name) {
         (None | Some("pg_catalog"), "pg_database") => {
             let rows = session.cluster.databases.keys().map(|name| vec![text(name)]).collect();

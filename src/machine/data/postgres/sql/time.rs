@@ -48,6 +48,7 @@ fn parse_date(text: &str) -> Result<Date, ParseError> {
         false => text.split(['-', '/']).collect(),
     };
     let [year, month, day] = parts.as_slice() else { return Err(ParseError::Syntax) };
+
     let number = |text: &str| match text.bytes().all(|byte| byte.is_ascii_digit()) {
         true => text.parse::<i16>().map_err(|_| ParseError::Syntax),
         false => Err(ParseError::Syntax),
@@ -55,6 +56,7 @@ fn parse_date(text: &str) -> Result<Date, ParseError> {
     let year = number(year)?;
     let month = number(month)?;
     let day = number(day)?;
+
     let made = i8::try_from(month).ok().zip(i8::try_from(day).ok());
     let made = made.filter(|_| year > 0).and_then(|(month, day)| Date::new(year, month, day).ok());
     made.ok_or(ParseError::Range(month > 12))
@@ -73,6 +75,7 @@ fn parse_time(text: &str) -> Result<Time, ParseError> {
         [hour, minute, second] => (*hour, *minute, *second),
         _ => return Err(ParseError::Syntax),
     };
+
     let nanos = if rest.is_empty() { Ok(0) } else { format!("{rest:0<9.9}").parse::<i32>() };
     Time::new(hour, minute, second, nanos.map_err(|_| ParseError::Syntax)?)
         .map_err(|_| ParseError::Range(false))
@@ -98,6 +101,7 @@ fn parse_timestamp(text: &str, has_zone: bool) -> Result<i64, ParseError> {
         rest.find(|c: char| !c.is_ascii_digit() && !matches!(c, ':' | '.')).unwrap_or(rest.len());
     let (hours, zone_text) = rest.split_at(end);
     let hours = if hours.is_empty() { Time::midnight() } else { parse_time(hours)? };
+
     // Types without a time zone ignore the offset.
     let offset = parse_offset(zone_text.trim())? * i32::from(has_zone);
     let offset = Offset::from_seconds(offset).map_err(|_| ParseError::Range(false))?;
@@ -115,6 +119,7 @@ pub(crate) fn parse(kind: SqlType, text: &str) -> Result<Value, SqlError> {
     if SPECIAL_VALUES.contains(&trimmed.to_lowercase().as_str()) {
         return Err(SqlError::not_modelled(&format!("the {name} '{trimmed}'")));
     }
+
     let micros =
         parse_timestamp(trimmed, kind == SqlType::Timestamptz).map_err(|cause| match cause {
             ParseError::Syntax => {
@@ -129,6 +134,7 @@ pub(crate) fn parse(kind: SqlType, text: &str) -> Result<Value, SqlError> {
                 }
             }
         })?;
+
     if kind == SqlType::Date {
         checked_date(Some(timestamp_to_date(micros)))
     } else {

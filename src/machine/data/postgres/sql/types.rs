@@ -171,6 +171,7 @@ impl SqlType {
             .map(Value::Integer)
             .ok_or_else(|| SqlError::new(format!("{} out of range", self.name())))
     }
+
     /// The type to which both convert implicitly, if any. `Unknown` takes the other type.
     pub(crate) fn common_type(self, other: Self) -> Option<Self> {
         Some(match (self, other) {
@@ -210,11 +211,13 @@ fn precision(info: &ExactNumberInfo) -> Result<Option<(u32, u32)>, SqlError> {
         ExactNumberInfo::Precision(precision) => (*precision, 0),
         ExactNumberInfo::PrecisionAndScale(precision, scale) => (*precision, *scale),
     };
+
     if !(1..=PRECISION_MAX).contains(&precision) {
         return Err(SqlError::new(format!(
             "NUMERIC precision {precision} must be between 1 and {PRECISION_MAX}"
         )));
     }
+
     let known = u32::try_from(scale).ok().filter(|scale| u64::from(*scale) <= PRECISION_MAX);
     let scale =
         known.ok_or_else(|| SqlError::not_modelled(&format!("the numeric scale {scale}")))?;

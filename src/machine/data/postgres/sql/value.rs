@@ -34,6 +34,7 @@ impl SqlType {
         let out_of_range =
             || SqlError::new(format!("\"{text}\" is out of range for type {}", self.name()));
         let trimmed = text.trim();
+
         Ok(match self {
             Self::Boolean => match trimmed.to_lowercase().as_str() {
                 "t" | "true" | "yes" | "on" | "1" | "y" => Value::Boolean(true),
@@ -108,12 +109,14 @@ impl SqlType {
             (Self::Varchar(Some(length)) | Self::Char(length), Value::Text(text)) => {
                 let count = text.chars().count();
                 let length = length as usize;
+                // Excess characters that are all spaces are cut off without an error.
                 if count > length
                     && !is_cast
                     && text.chars().skip(length).any(|letter| letter != ' ')
                 {
                     return Err(SqlError::new(format!("value too long for type {}", self.name())));
                 }
+
                 check_length(if let Self::Char(_) = self { length } else { text.len() })?;
                 let mut stored: String = text.chars().take(length).collect();
                 if let Self::Char(_) = self {
@@ -148,6 +151,7 @@ fn format_jsonb(value: &serde_json::Value) -> String {
         }
         serde_json::Value::Object(map) => {
             let mut pairs: Vec<_> = map.iter().collect();
+            // `jsonb` orders keys by length first.
             pairs.sort_by_key(|(name, _)| (name.len(), name.as_str()));
             let pair = |(name, value): &(&String, &serde_json::Value)| {
                 format!("{}: {}", serde_json::Value::from(name.as_str()), format_jsonb(value))
@@ -294,6 +298,7 @@ impl Value {
                 one.type_rank().cmp(&two.type_rank())
             }
             (Self::Float(_), _) | (_, Self::Float(_)) => {
+                // Adding zero turns -0 into 0, which `total_cmp` would tell apart.
                 (self.to_float() + 0.0).total_cmp(&(other.to_float() + 0.0))
             }
             _ => self.to_decimal().cmp(&other.to_decimal()),
