@@ -80,6 +80,7 @@ pub(super) fn bgsave(
         [_, how] if lower(how) == "schedule" => {}
         _ => return Err(SYNTAX.into()),
     }
+
     if redis.is_saving() {
         return Err("ERR Background save already in progress".into());
     }
@@ -127,6 +128,7 @@ pub(super) fn shutdown(
             _ => return Err(SYNTAX.into()),
         }
     }
+
     if redis.prepare_shutdown(saves, ctx) || is_forced {
         redis.stage = Stage::Exited;
         return Ok(Reply::Nil);
@@ -188,6 +190,8 @@ pub(super) fn config(
             let pairs = || {
                 args[2..].chunks_exact(2).map(|pair| (lower(&pair[0]), to_string_lossy(&pair[1])))
             };
+
+            // Several settings are changed all together or not at all.
             let before = redis.settings.clone();
             for (name, value) in pairs() {
                 if let Err(error) = config_set(redis, &name, &value, ctx) {
@@ -226,6 +230,7 @@ fn config_set(
             "ERR CONFIG SET failed (possibly related to argument '{name}') - {reason}"
         ))
     };
+
     if !redis.settings.iter().any(|(own, _)| own == name) {
         return Err(RedisError(format!(
             "ERR Unknown option or number of arguments for CONFIG SET - '{name}'"
@@ -240,6 +245,7 @@ fn config_set(
     if is_one_of(STARTUP_ONLY, name) {
         return Err(reject("podlab takes it only at the start"));
     }
+
     redis.settings.set(name, value).map_err(|reason| reject(&reason))?;
     let limit = redis.settings.number("maxmemory");
     let used = redis.used_memory();
@@ -250,6 +256,7 @@ result in key eviction and/or the inability to accept new write commands dependi
         );
         redis.log(ctx, &text);
     }
+
     if name == "appendonly" {
         redis.set_aof_enabled(value == "yes", ctx).map_err(|error| reject(&error.to_string()))?;
     }

@@ -45,16 +45,20 @@ impl Redis {
         if !self.aof.is_open {
             return;
         }
+
         let out = &mut self.aof.pending;
         if self.aof.database != Some(database) {
             write_command(&["SELECT", &database.to_string()], out);
             self.aof.database = Some(database);
         }
+
         let key = args.get(1).cloned().unwrap_or_default();
         let entry = self.databases.get(&database).and_then(|db| db.get(&key));
         let expires_at =
             entry.and_then(|entry| entry.expires_at).map(|expires_at| expires_at.to_string());
         let arg = |text: &str| Text::from(text.as_bytes());
+        // Relative expiry times become absolute ones, and computed or random results are spelled
+        // out.
         let command = match (name, entry.map(|entry| &entry.value), expires_at) {
             ("set" | "setex" | "psetex", Some(Value::Text(text)), Some(expires_at)) => {
                 vec![arg("SET"), key, Arc::clone(text), arg("PXAT"), arg(&expires_at)]
@@ -84,6 +88,7 @@ impl Redis {
             }
             _ => args.to_vec(),
         };
+
         write_command(&command, out);
     }
 
@@ -91,6 +96,7 @@ impl Redis {
         if self.aof.pending.is_empty() {
             return;
         }
+
         let file = self.aof_path(&self.aof_file_name("incr.aof"));
         match ctx.append(&file, &self.aof.pending) {
             Ok(()) => {
@@ -99,12 +105,14 @@ impl Redis {
                 self.aof.write_error = None;
             }
             Err(error) => {
+                // The commands stay pending for the next flush; the error is logged only once.
                 if self.aof.write_error.is_none() {
                     self.log(ctx, &format!("# Error writing to the AOF file: {error}"));
                 }
                 self.aof.write_error = Some(error);
             }
         }
+
         if self.aof.length > REWRITE_THRESHOLD {
             self.rewrite_aof(ctx);
         }
@@ -140,6 +148,7 @@ impl Redis {
                 }
             }
         }
+
         self.aof.is_open = true;
         Ok(())
     }
@@ -153,6 +162,7 @@ impl Redis {
     ) -> Result<(), Errno> {
         let folder = self.file_path(self.settings.text("appenddirname"));
         ctx.make_directory(&folder, 0o755)?;
+
         let base = self.aof_file_name("base.rdb");
         let incr = self.aof_file_name("incr.aof");
         let (keys, bytes) = self.encode_rdb(ctx, true);
@@ -162,13 +172,16 @@ impl Redis {
         let text =
             format!("* BGSAVE done, {keys} keys saved, 0 keys skipped, {length} bytes written.");
         self.log_as(pid, role, ctx, &text);
+
         ctx.replace_file(&self.aof_path(&incr), &scratch, Vec::new())?;
+
         let number = self.aof.sequence;
         let text = format!(
             "file {base} seq {number} type b\nfile {incr} seq {number} type i startoffset 0\n"
         );
         let manifest = format!("{}.manifest", self.settings.text("appendfilename"));
         ctx.replace_file(&self.aof_path(&manifest), &scratch, text.into_bytes())?;
+
         (self.aof.length, self.aof.database) = (0, None);
         Ok(())
     }
@@ -177,6 +190,7 @@ impl Redis {
         let base = self.aof_file_name("base.rdb");
         let incr = self.aof_file_name("incr.aof");
         self.log(ctx, "* Reading RDB base file on AOF loading...");
+
         let files = ctx
             .read(&self.aof_path(&base))
             .and_then(|base_bytes| Ok((base_bytes, ctx.read(&self.aof_path(&incr))?)));
@@ -190,12 +204,16 @@ impl Redis {
                 return Err(ExitStatus::Code(1));
             }
         };
+
         self.load_rdb(&base_bytes, true, ctx)?;
         self.log(ctx, &format!("* DB loaded from base file {base}: 0.000 seconds"));
+
         let mut connection = Connection::trusted();
         let mut reader = Reader::new(&incr_bytes);
         while !reader.is_done() {
             let before = reader.offset;
+            // A crash can cut off the last command. As with `aof-load-truncated yes`, the rest is
+            // dropped and the server starts.
             let Ok(args) = reader.command() else {
                 self.log(
                     ctx,
@@ -217,6 +235,7 @@ impl Redis {
             };
             self.handle_command(&mut connection, &args, ctx);
         }
+
         self.expire(ctx);
         self.aof.length = incr_bytes.len();
         if !incr_bytes.is_empty() {
@@ -234,8 +253,11 @@ impl Redis {
         self.aof.sequence += 1;
         let base = self.aof_file_name("base.rdb");
         let incr = self.aof_file_name("incr.aof");
+
         self.log(ctx, &format!("* Creating AOF incr file {incr} on background rewrite"));
         self.log(ctx, &format!("* Background append only file rewriting started by pid {child}"));
+
+        // The new base file holds all data, including what is not flushed yet.
         self.aof.pending.clear();
         if let Err(error) = self.create_aof(child, 'C', ctx) {
             self.aof.sequence -= 1;
@@ -243,12 +265,14 @@ impl Redis {
             self.log(ctx, "# Background AOF rewrite terminated with error");
             return;
         }
+
         let scratch = format!("temp-rewriteaof-bg-{child}.aof");
         self.log(ctx, "* Background AOF rewrite terminated with success");
         self.log(
             ctx,
             &format!("* Successfully renamed the temporary AOF base file {scratch} into {base}"),
         );
+
         for name in old {
             self.log(ctx, &format!("* Removing the history file {name} in the background"));
             ctx.remove(&self.aof_path(&name));

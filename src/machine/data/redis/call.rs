@@ -62,6 +62,7 @@ pub(crate) fn format_float(number: f64) -> String {
     if number.is_infinite() {
         return if number > 0.0 { "inf".into() } else { "-inf".into() };
     }
+
     let size = number.abs();
     if size != 0.0 && !(1e-5..1e17).contains(&size) {
         let text = format!("{number:e}");
@@ -117,6 +118,7 @@ pub(crate) fn glob_matches(mut pattern: &[u8], mut text: &[u8]) -> bool {
             (pattern, backtrack) = (rest, Some((text, rest)));
             continue;
         }
+
         match (pattern.is_empty(), text.split_first()) {
             (true, None) => return true,
             (false, Some((byte, after))) if let Some(rest) = match_one(pattern, *byte) => {
@@ -190,6 +192,7 @@ pub(crate) fn random_members<'m>(
     let mut left: Vec<Text> = members.into_iter().cloned().collect();
     let mut drawn = Vec::new();
     let mut seed = seed;
+
     while drawn.len() < count && !left.is_empty() {
         seed = seed.wrapping_mul(0x5851_f42d_4c95_7f2d).wrapping_add(0x1405_7b7e_f767_814f);
         let index = usize::try_from((seed >> 33) % left.len() as u64).unwrap_or(0);

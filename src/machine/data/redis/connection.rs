@@ -62,6 +62,7 @@ fn find_command(args: &[Text]) -> Result<&'static Command, RedisError> {
             )
         }));
     };
+
     if !command.accepts_arg_count(args.len()) || name == "ping" && args.len() > 2 {
         return Err(RedisError(format!("ERR wrong number of arguments for '{name}' command")));
     }
@@ -80,6 +81,7 @@ impl Redis {
             if !connection.is_authenticated && !["auth", "quit"].contains(&command.name) {
                 return Err("NOAUTH Authentication required.".into());
             }
+
             let runs_at_once =
                 ["exec", "discard", "multi", "watch", "quit"].contains(&command.name);
             if let Some((queue, _)) = connection.queue.as_mut().filter(|_| !runs_at_once) {
@@ -88,8 +90,11 @@ impl Redis {
             }
             self.run(command, connection, args, ctx)
         });
+
         result.unwrap_or_else(|RedisError(text)| {
             self.stats.errors += 1;
+            // A command that cannot be queued makes `EXEC` abort. A misplaced `MULTI` or `WATCH`
+            // does not.
             if let Some((_, has_error)) = &mut connection.queue {
                 *has_error |= !text.starts_with("ERR MULTI") && !text.starts_with("ERR WATCH");
             }
@@ -113,6 +118,9 @@ impl Redis {
             Handler::Shrink(handler) => (handler, Some(false)),
             Handler::Grow(handler) => (handler, Some(true)),
         };
+
+        // The checks that only writes have to pass. Eviction runs for every write, but a full
+        // memory rejects only those that can grow the data.
         if let Some(is_growing) = is_growing {
             if self.replication.master.is_some() {
                 return Err("READONLY You can't write against a read only replica.".into());
@@ -130,6 +138,7 @@ impl Redis {
                 return Err(RedisError(format!("MISCONF Errors writing to the AOF file: {error}")));
             }
         }
+
         let now = ctx.unix_millis();
         let seed = self.random_seed();
         let db = self.databases.entry(connection.database).or_default();
@@ -137,6 +146,8 @@ impl Redis {
         let mut call = Call { name: command.name, args, db, now, seed };
         let reply = handler(&mut call)?;
         let has_changed = db.changes > before;
+
+        // Reads of a key count as hits or misses, and refresh it for LRU eviction.
         if is_growing.is_none()
             && args.len() > 1
             && !matches!(command.name, "scan" | "keys" | "object" | "memory")
@@ -150,6 +161,7 @@ impl Redis {
                 db.touch(&args[1]);
             }
         }
+
         if has_changed {
             self.feed_aof(connection.database, command.name, args, &reply);
         }
@@ -227,6 +239,7 @@ impl Redis {
             [user, password] => (&**user, password),
             _ => return Err(super::error::SYNTAX.into()),
         };
+
         // A user without a password accepts any password.
         if user == b"default" && (wanted.is_empty() || **password == *wanted.as_bytes()) {
             connection.is_authenticated = true;
@@ -262,14 +275,17 @@ impl Redis {
                 }
                 _ => entry.last_used,
             };
+
             let Some((index, key, _)) = keys.min_by_key(|(_, key, entry)| order(entry, key)) else {
                 return false;
             };
+
             let key = key.clone();
             if let Some(db) = self.databases.get_mut(&index) {
                 db.remove(&key);
             }
             self.stats.evicted += 1;
+            // The eviction is logged, or a replay would bring the key back.
             self.feed_aof(index, "del", &[b"DEL".as_slice().into(), key], &Reply::Integer(1));
         }
         true

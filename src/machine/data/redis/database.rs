@@ -70,14 +70,18 @@ impl Database {
         update: impl FnOnce(&mut S) -> (usize, T),
     ) -> Result<T, RedisError> {
         let mut collection = self.read::<S>(key)?;
+        // The entry's own reference is dropped first, so that `make_mut` below need not copy the
+        // collection.
         let old = Arc::make_mut(&mut self.entries).remove(key);
         let (expires_at, before) = old.map_or((None, 0), |entry| {
             drop(entry.value);
             (entry.expires_at, entry.size)
         });
+
         let (changes, result) = update(Arc::make_mut(&mut collection));
         self.bytes -= before;
         self.changes += changes as u64;
+
         if !collection.has_no_items() {
             self.insert(key, collection.into_value(), expires_at);
         }
@@ -145,6 +149,7 @@ impl Database {
         if self.next_expiry.is_none_or(|expiry| expiry >= now) {
             return 0;
         }
+
         let is_expired = |entry: &Entry| entry.expires_at.is_some_and(|expiry| expiry < now);
         let expired: Vec<Text> = self
             .entries
@@ -157,6 +162,7 @@ impl Database {
             // Expiry does not count towards save points.
             self.changes -= 1;
         }
+
         self.next_expiry = self.entries.values().filter_map(|entry| entry.expires_at).min();
         expired.len() as u64
     }

@@ -23,6 +23,7 @@ pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
             call.name
         )));
     }
+
     let is_old_form = call.name == "hmset";
     call.db.modify(call.key(), |hash: &mut Hash| {
         let count = pairs.len();
@@ -99,6 +100,7 @@ pub(super) fn incrby(call: &mut Call<'_>) -> CommandResult {
         call.db.read::<Hash>(call.key())?.get(name).map_or(Some(0), |value| parse_integer(value));
     let old = old.ok_or(RedisError::from("ERR hash value is not an integer"))?;
     let new = old.checked_add(step).ok_or(RedisError::from(OVERFLOW))?;
+
     call.db.modify(call.key(), |hash: &mut Hash| {
         put(hash, name, &new.to_string().as_bytes().into());
         (1, Reply::Integer(new))
@@ -113,6 +115,7 @@ pub(super) fn incrbyfloat(call: &mut Call<'_>) -> CommandResult {
     let old = old.ok_or(RedisError::from("ERR hash value is not a float"))?;
     let new = add_floats(old, step)
         .ok_or(RedisError::from("ERR increment would produce NaN or Infinity"))?;
+
     call.db.modify(call.key(), |hash: &mut Hash| {
         put(hash, name, &new);
         (1, Reply::Text(Arc::clone(&new)))

@@ -28,6 +28,7 @@ impl Redis {
                     own == name || ["all", "default", "everything"].contains(&own.as_str())
                 })
         };
+
         let mut text = String::new();
         for name in SECTIONS.into_iter().filter(|name| is_wanted(name)) {
             if !text.is_empty() {

@@ -35,6 +35,7 @@ pub(super) fn scan(call: &mut Call<'_>) -> CommandResult {
     let cursor = std::str::from_utf8(call.key()).ok().and_then(|text| text.parse::<u32>().ok());
     let cursor = cursor.ok_or(RedisError::from("ERR invalid cursor"))?;
     let (pattern, count, kind) = scan_options(call, 2)?;
+
     let mut ahead: Vec<(u32, &Text, &str)> = call
         .db
         .iter()
@@ -42,11 +43,13 @@ pub(super) fn scan(call: &mut Call<'_>) -> CommandResult {
         .filter(|(position, ..)| *position >= cursor)
         .collect();
     ahead.sort_unstable();
+
     let mut end = count.min(ahead.len());
     // Keys with the same hash stay on the same page.
     while end > 0 && ahead.get(end).is_some_and(|(position, ..)| *position == ahead[end - 1].0) {
         end += 1;
     }
+
     let next = ahead.get(end).map_or(0, |(next, ..)| *next);
     let found = ahead[..end].iter().filter(|(_, key, found)| {
         pattern.as_ref().is_none_or(|pattern| glob_matches(pattern, key))
@@ -63,6 +66,7 @@ pub(super) fn scan_options(call: &Call<'_>, from: usize) -> Result<ScanOptions, 
     let mut wanted = None;
     let mut count = DEFAULT_SCAN_COUNT;
     let mut kind = None;
+
     for index in (from..call.args.len()).step_by(2) {
         let value = call.arg(index + 1)?;
         match call.option(index).as_str() {
@@ -96,6 +100,7 @@ pub(super) fn rename(call: &mut Call<'_>) -> CommandResult {
     if is_nx && call.db.get(to).is_some() {
         return Ok(Reply::Integer(0));
     }
+
     if let Some(entry) = call.db.remove(from) {
         call.db.put(to, entry.value, entry.expires_at);
     }
@@ -111,9 +116,11 @@ pub(super) fn copy(call: &mut Call<'_>) -> CommandResult {
         (_, "db") => return Err("ERR podlab does not model COPY between databases".into()),
         _ => return Err(SYNTAX.into()),
     };
+
     if from == to {
         return Err("ERR source and destination objects are the same".into());
     }
+
     let found = call.db.get(from).filter(|_| replaces || call.db.get(to).is_none()).cloned();
     let is_copied = found.is_some();
     if let Some(entry) = found {
@@ -132,9 +139,11 @@ pub(super) fn expire(call: &mut Call<'_>) -> CommandResult {
         .checked_mul(unit)
         .and_then(|duration| duration.checked_add(base))
         .ok_or_else(invalid)?;
+
     let Some(old) = call.db.get(call.key()).map(|entry| entry.expires_at) else {
         return Ok(Reply::Integer(0));
     };
+
     for index in 3..call.args.len() {
         let applies = match call.option(index).as_str() {
             "nx" => old.is_none(),
@@ -148,6 +157,8 @@ pub(super) fn expire(call: &mut Call<'_>) -> CommandResult {
             return Ok(Reply::Integer(0));
         }
     }
+
+    // A time that has passed deletes the key at once.
     if expires_at <= call.now {
         call.db.remove(call.key());
     } else {

@@ -13,6 +13,7 @@ pub(super) fn push(call: &mut Call<'_>) -> CommandResult {
     if call.name.ends_with('x') && call.db.read::<List>(call.key())?.is_empty() {
         return Ok(Reply::Integer(0));
     }
+
     let is_left = call.name.starts_with('l');
     let texts = call.args_from(2);
     call.db.modify(call.key(), |list: &mut List| {
@@ -35,10 +36,12 @@ pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
             call.name
         )));
     }
+
     let count = optional_count(call, 2)?;
     if call.db.read::<List>(call.key())?.is_empty() {
         return Ok(Reply::Nil);
     }
+
     let is_left = call.name == "lpop";
     let taken = call.db.modify(call.key(), |list: &mut List| {
         let take = |_| if is_left { list.pop_front() } else { list.pop_back() };
@@ -63,6 +66,7 @@ pub(super) fn blocking_pop(call: &mut Call<'_>) -> CommandResult {
         9.2e15.. => return Err("ERR timeout is out of range".into()),
         _ => {}
     }
+
     for key in keys {
         if call.db.read::<List>(key)?.is_empty() {
             continue;
@@ -114,6 +118,7 @@ pub(super) fn rem(call: &mut Call<'_>) -> CommandResult {
     } else {
         usize::try_from(count.unsigned_abs()).unwrap_or(usize::MAX)
     };
+
     call.db.modify(call.key(), |list: &mut List| {
         let mut positions: Vec<usize> = (0..list.len()).filter(|at| list[*at] == *text).collect();
         if count < 0 {
@@ -121,6 +126,7 @@ pub(super) fn rem(call: &mut Call<'_>) -> CommandResult {
         }
         positions.truncate(limit);
         positions.sort_unstable();
+
         let mut at = 0;
         let mut ahead = positions.iter().peekable();
         list.retain(|_| {
@@ -150,6 +156,7 @@ pub(super) fn insert(call: &mut Call<'_>) -> CommandResult {
         "after" => 1,
         _ => return Err(SYNTAX.into()),
     };
+
     let list = call.db.read::<List>(call.key())?;
     if list.is_empty() {
         return Ok(Reply::Integer(0));
@@ -157,6 +164,8 @@ pub(super) fn insert(call: &mut Call<'_>) -> CommandResult {
     let Some(at) = list.iter().position(|text| *text == call.args[3]) else {
         return Ok(Reply::Integer(-1));
     };
+
+    // With this reference gone, `modify` need not copy the list.
     drop(list);
     let text = Arc::clone(&call.args[4]);
     call.db.modify(call.key(), |list: &mut List| {
@@ -174,12 +183,16 @@ pub(super) fn lmove(call: &mut Call<'_>) -> CommandResult {
     };
     let (from_left, to_left) =
         if call.name == "lmove" { (side(3)?, side(4)?) } else { (false, true) };
+
     let from = call.key();
     let to = &call.args[2];
     if call.db.read::<List>(from)?.is_empty() {
         return Ok(Reply::Nil);
     }
+
+    // The destination's type is checked before anything is taken from the source.
     call.db.read::<List>(to)?;
+
     let text = call.db.modify(from, |list: &mut List| {
         (1, if from_left { list.pop_front() } else { list.pop_back() }.unwrap_or_default())
     })?;

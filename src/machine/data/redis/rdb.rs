@@ -55,6 +55,7 @@ pub(super) fn write<'d>(
         text(name.as_bytes(), &mut out);
         text(value.as_bytes(), &mut out);
     }
+
     for (index, database) in databases.filter(|(_, database)| database.len() > 0) {
         out.push(OPCODE_SELECTDB);
         length(index, &mut out);
@@ -69,6 +70,7 @@ pub(super) fn write<'d>(
             write_entry(key, &entry.value, &mut out);
         }
     }
+
     out.push(OPCODE_EOF);
     // Eight zeros: there is no checksum.
     out.extend_from_slice(&[0; 8]);
@@ -83,6 +85,7 @@ fn write_entry(key: &Text, value: &Value, out: &mut Vec<u8>) {
             length(count, out);
         }
     };
+
     match value {
         Value::Text(item) => {
             write_header(0, None);
@@ -114,6 +117,7 @@ fn write_entry(key: &Text, value: &Value, out: &mut Vec<u8>) {
 }
 
 fn length(length: usize, out: &mut Vec<u8>) {
+    // The top two bits of the first byte say how long the length is: 6, 14 or 32 bits.
     match (u8::try_from(length), u16::try_from(length), u32::try_from(length)) {
         (Ok(small @ ..64), ..) => out.push(small),
         (_, Ok(middle @ ..0x4000), _) => out.extend_from_slice(&(middle | 0x4000).to_be_bytes()),
@@ -229,10 +233,12 @@ pub(super) fn read(
     if !bytes.starts_with(b"REDIS") {
         return Err(RdbError::Signature);
     }
+
     let mut input = RdbReader { bytes, at: HEADER.len() };
     let mut metadata = RdbMetadata::default();
     let mut database = 0;
     let mut expires_at = None;
+
     loop {
         match input.byte()? {
             OPCODE_AUX => {

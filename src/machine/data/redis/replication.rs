@@ -55,12 +55,14 @@ impl Redis {
     ) -> (Vec<u8>, SimDuration) {
         let request = String::from_utf8_lossy(request);
         let (known, password) = request.split_once('\n').unwrap_or_default();
+        // The revision names this process as well, so a restarted master never looks unchanged.
         let revision = format!(
             "{} {} {:?}",
             ctx.hostname(),
             ctx.started_at().as_micros(),
             self.replication.announced
         );
+
         let reply = if password != self.settings.text("requirepass") {
             Reply::Error(
                 if password.is_empty() {
@@ -74,10 +76,12 @@ impl Redis {
         {
             Reply::Error("NOMASTERLINK Can't SYNC while not connected with my master".into())
         } else if known == revision {
+            // Nothing new: the answer is held back until the heartbeat, or until there is news.
             return (Vec::new(), HEARTBEAT);
         } else {
             Reply::List(vec![Reply::text(revision), Reply::text(self.encode_rdb(ctx, false).1)])
         };
+
         let mut bytes = Vec::new();
         reply.write(&mut bytes);
         (bytes, SimDuration::ZERO)
@@ -106,6 +110,8 @@ impl Redis {
                 }
             }
         }
+
+        // A change here, or a snapshot from our own master, wakes the replicas that wait.
         let current = (self.changes(), self.replication.snapshots_loaded);
         if std::mem::replace(&mut self.replication.announced, current) != current {
             long_poll::announce_news(ctx);
@@ -117,6 +123,7 @@ impl Redis {
         let now = ctx.unix_millis();
         let changes = self.changes();
         self.databases.clear();
+        // The change count survives, since save points are measured against it.
         self.databases.entry(0).or_default().changes = changes;
         self.replication.snapshots_loaded += 1;
         if rdb::read(snapshot, |index, key, value, expires_at| {
@@ -126,6 +133,7 @@ impl Redis {
         {
             self.log(ctx, "# Failed trying to load the MASTER synchronization DB from disk");
         }
+
         if self.is_aof_enabled() {
             self.rewrite_aof(ctx);
         }

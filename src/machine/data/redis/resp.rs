@@ -140,9 +140,11 @@ impl<'b> Reader<'b> {
                 split_args(&String::from_utf8_lossy(line)).ok_or("unbalanced quotes in request")?;
             return Ok(args.into_iter().map(Text::from).collect());
         };
+
         let count = parse_integer(count)
             .filter(|count| *count <= ARGS_MAX)
             .ok_or("invalid multibulk length")?;
+
         let mut args = Vec::new();
         for _ in 0..count {
             let line = self.line().ok_or(RespError::Incomplete)?;

@@ -39,6 +39,7 @@ impl Redis {
         if is_quiet && !text.starts_with('#') {
             return;
         }
+
         let millis = ctx.unix_millis();
         let time = format_time(millis, "%d %b %Y %H:%M:%S");
         ctx.println(&format!("{pid}:{role} {time}.{:03} {text}", millis % 1_000));
@@ -72,6 +73,7 @@ impl Redis {
         let scratch = format!("temp-{pid}.rdb");
         let file = self.file_path(self.settings.text("dbfilename"));
         let scratch_file = self.file_path(&scratch);
+
         match ctx.replace_file(&file, &scratch_file, bytes) {
             Ok(()) => {
                 let text = format!(
@@ -150,13 +152,16 @@ impl Redis {
             };
             self.log(ctx, message);
         }
+
         if let Some(at) = self.saving.child_ends_at {
             return Some(at);
         }
+
         let (at, seconds, changes) = self.next_save()?;
         if at > now {
             return Some(at);
         }
+
         self.log(ctx, &format!("* {changes} changes in {seconds} seconds. Saving..."));
         self.background_save(ctx);
         self.saving.child_ends_at
@@ -170,6 +175,7 @@ impl Redis {
             .save_points()
             .into_iter()
             .filter(|(_, wanted)| changes >= *wanted && changes > 0);
+
         let retry = self
             .saving
             .failed_at

@@ -71,6 +71,8 @@ pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
     let set = call.db.read::<Set>(call.key())?;
     let taken = random_members(&*set, count.unwrap_or(1), false, call.seed);
     let removed: BTreeSet<&Text> = taken.iter().collect();
+
+    // With this reference gone, `modify` need not copy the set.
     drop(set);
     call.db.modify(call.key(), |set: &mut Set| {
         set.retain(|member| !removed.contains(member));
@@ -91,6 +93,7 @@ pub(super) fn random(call: &mut Call<'_>) -> CommandResult {
             random_members(&*set, 1, false, call.seed).into_iter().next(),
         ));
     }
+
     let count = call.number(2)?;
     let amount = usize::try_from(count.unsigned_abs()).unwrap_or(usize::MAX);
     if count < 0 && amount > 1 << 20 {
@@ -106,6 +109,7 @@ pub(super) fn combine(call: &mut Call<'_>) -> CommandResult {
     let sets =
         keys.iter().map(|key| call.db.read::<Set>(key)).collect::<Result<Vec<_>, RedisError>>()?;
     let (first, others) = sets.split_first().ok_or(RedisError::from(super::error::SYNTAX))?;
+
     let mut result = Set::clone(first);
     match call.name.trim_end_matches("store") {
         "sinter" => result.retain(|member| others.iter().all(|set| set.contains(member))),
@@ -116,9 +120,12 @@ pub(super) fn combine(call: &mut Call<'_>) -> CommandResult {
             }
         }
     }
+
     if !stores {
         return Ok(Reply::list(result));
     }
+
+    // An empty result only deletes the destination.
     let count = result.len();
     call.db.remove(call.key());
     if count > 0 {
@@ -131,10 +138,13 @@ pub(super) fn smove(call: &mut Call<'_>) -> CommandResult {
     let from = call.key();
     let to = &call.args[2];
     let member = &call.args[3];
+
+    // The destination's type is checked before anything is taken from the source.
     call.db.read::<Set>(to)?;
     if !call.db.read::<Set>(from)?.contains(member) {
         return Ok(Reply::Integer(0));
     }
+
     call.db.modify(from, |set: &mut Set| {
         set.retain(|own| own != member);
         (1, ())

@@ -94,6 +94,7 @@ impl Settings {
         let mut lines: Vec<(usize, String, Vec<String>)> = Vec::new();
         let mut settings = Self::default();
         let mut options = argv.get(1..).unwrap_or_default();
+
         if let Some((file, rest)) =
             options.split_first().filter(|(first, _)| !first.starts_with('-'))
         {
@@ -115,6 +116,9 @@ impl Settings {
             }
             (settings.file, options) = (Some(file.clone()), rest);
         }
+
+        // Options count as further lines of the file, so they override it, and errors have line
+        // numbers.
         let mut number = lines.last().map_or(1, |(index, ..)| index + 1);
         for arg in options {
             match (arg.strip_prefix("--"), lines.last_mut()) {
@@ -129,6 +133,7 @@ impl Settings {
                 (None, None) => {}
             }
         }
+
         settings.apply_lines(lines)
     }
 
@@ -147,6 +152,7 @@ impl Settings {
                 unknown.push(line);
                 continue;
             };
+
             let takes_many = ["save", "bind", "client-output-buffer-limit", "oom-score-adj-values"]
                 .contains(&name);
             let value = match values {
@@ -155,6 +161,7 @@ impl Settings {
                 _ if takes_many || name == "replicaof" || name == "slaveof" => values.join(" "),
                 _ => return Err(line_error("wrong number of arguments")),
             };
+
             let value = if name == "save" {
                 normalize_value(name, "", &value).map_err(|reason| line_error(&reason))?;
                 // Each line adds a save point; an empty one clears them all.
@@ -167,6 +174,7 @@ impl Settings {
             } else {
                 value
             };
+
             self.set(name, &value).map_err(|reason| line_error(&reason))?;
             if !SUPPORTED.split(' ').any(|supported| supported == name) {
                 ignored.push(name);
@@ -183,6 +191,7 @@ fn normalize_value(name: &str, default: &str, value: &str) -> Result<String, Str
             .map(|bytes| bytes.to_string())
             .ok_or_else(|| "argument must be a memory value".into());
     }
+
     match (name, default) {
         ("save", _) => {
             let numbers: Vec<&str> = value.split(' ').filter(|arg| !arg.is_empty()).collect();

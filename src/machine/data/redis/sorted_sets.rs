@@ -99,6 +99,7 @@ impl ZaddOptions {
             }
             index += 1;
         }
+
         if options.only_new && options.only_existing {
             return Err("ERR XX and NX options at the same time are not compatible".into());
         }
@@ -126,9 +127,11 @@ pub(super) fn add(call: &mut Call<'_>) -> CommandResult {
     if options.increments && pairs.len() > 1 {
         return Err("ERR INCR option supports a single increment-element pair".into());
     }
+
     let scores = pairs.map(|pair| parse_float(&pair[0]).map(|score| (score, &pair[1])));
     let scores: Vec<(f64, &Text)> =
         scores.collect::<Option<_>>().ok_or(RedisError::from("ERR value is not a valid float"))?;
+
     call.db.modify(call.key(), |set: &mut Sorted| {
         let mut added = 0;
         let mut changed = 0;
@@ -149,6 +152,7 @@ pub(super) fn add(call: &mut Call<'_>) -> CommandResult {
             known.put(new, member);
         }
         known.finish();
+
         let reply = match options.increments {
             true => last.map_or(Reply::Nil, float_reply),
             false => Reply::count(if options.counts_changed { changed } else { added }),
@@ -213,6 +217,7 @@ pub(super) fn rank(call: &mut Call<'_>) -> CommandResult {
         (4, "withscore") => true,
         _ => return Err(SYNTAX.into()),
     };
+
     let Some(at) = position_of(&set, &call.args[2]) else { return Ok(Reply::Nil) };
     let rank = Reply::count(if call.name == "zrank" { at } else { set.len() - 1 - at });
     Ok(if with_score { Reply::List(vec![rank, float_reply(set[at].0)]) } else { rank })
@@ -226,6 +231,7 @@ fn score_range(set: &Sorted, low: &[u8], high: &[u8]) -> Result<Range<usize>, Re
             .map(|score| (score, is_open))
             .ok_or(RedisError::from("ERR min or max is not a float"))
     };
+
     let (low, is_above) = bound(low)?;
     let (high, is_below) = bound(high)?;
     let start = set.partition_point(|(score, _)| *score < low || is_above && *score <= low);
@@ -256,24 +262,30 @@ pub(super) fn zrange(call: &mut Call<'_>) -> CommandResult {
         }
         index += 1;
     }
+
     if limit.is_some() && !by_score {
         return Err(
             "ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX"
                 .into(),
         );
     }
+
     let set = call.db.read::<Sorted>(call.key())?;
     let found = if by_score {
+        // A reversed range by score is given as maximum, then minimum.
         let (low, high) = if is_backwards { (3, 2) } else { (2, 3) };
         score_range(&set, &call.args[low], &call.args[high])?
     } else {
         let found = resolve_range(call.number(2)?, call.number(3)?, set.len());
         if is_backwards { set.len() - found.end..set.len() - found.start } else { found }
     };
+
     let mut found: Vec<&(f64, Text)> = set[found].iter().collect();
     if is_backwards {
         found.reverse();
     }
+
+    // A negative offset selects nothing, and a negative count selects all that remain.
     let (skipped, max_count) = limit.unwrap_or((0, -1));
     let skipped = usize::try_from(skipped).unwrap_or(usize::MAX);
     let max_count = usize::try_from(max_count).unwrap_or(usize::MAX);

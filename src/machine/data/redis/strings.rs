@@ -60,6 +60,7 @@ pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
         }
         index += 1;
     }
+
     let key = call.key();
     let old = if gets { call.db.text(key)? } else { None };
     let exists = call.db.get(key).is_some();
@@ -72,6 +73,7 @@ pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
         };
         call.db.put(key, Value::Text(Arc::clone(&call.args[2])), expires_at);
     }
+
     Ok(if gets {
         Reply::text_or_nil(old)
     } else if writes {
@@ -120,6 +122,7 @@ pub(super) fn getex(call: &mut Call<'_>) -> CommandResult {
         (4, _) => Some(parse_expiry_option(call, 2).ok_or(RedisError::from(SYNTAX))??),
         _ => return Err(SYNTAX.into()),
     };
+
     if text.is_some() {
         call.db.set_expiry(call.key(), expires_at);
     }
@@ -135,6 +138,7 @@ pub(super) fn mset(call: &mut Call<'_>) -> CommandResult {
             call.name
         )));
     }
+
     let is_nx = call.name == "msetnx";
     if is_nx && pairs.clone().any(|pair| call.db.get(&pair[0]).is_some()) {
         return Ok(Reply::Integer(0));
@@ -160,6 +164,7 @@ pub(super) fn incr(call: &mut Call<'_>) -> CommandResult {
         true => step.checked_neg().ok_or(RedisError::from("ERR decrement would overflow"))?,
         false => step,
     };
+
     let old = call.db.text(call.key())?.map_or(Some(0), |text| parse_integer(&text));
     let new = old
         .ok_or(RedisError::from(super::error::NOT_A_NUMBER))?
@@ -218,10 +223,12 @@ pub(super) fn setrange(call: &mut Call<'_>) -> CommandResult {
     if piece.is_empty() {
         return Ok(Reply::count(text.len()));
     }
+
     let end = offset.saturating_add(piece.len());
     if end > BULK_MAX {
         return Err("ERR string exceeds maximum allowed size (proto-max-bulk-len)".into());
     }
+
     if end <= LENGTH_MAX {
         text.resize(text.len().max(end), 0);
         text[offset..end].copy_from_slice(piece);
