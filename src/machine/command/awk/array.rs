@@ -50,6 +50,7 @@ impl Array {
             *old = value;
             return;
         }
+
         self.last_sequence += 1;
         self.bytes += key.len() + 64;
         self.values.insert(key, (self.last_sequence, value));
@@ -77,6 +78,8 @@ impl Array {
                 .find(|buckets| *buckets as usize * 10 >= self.len())
                 .unwrap_or(BUSYBOX_BUCKETS[5]),
         };
+
+        // Bucket by bucket, and within a bucket the newest key first.
         let bucket_of = |key: &str| hash(key, flavour) % buckets;
         let mut keys: Vec<(u32, std::cmp::Reverse<u64>, &Arc<str>)> = self
             .values

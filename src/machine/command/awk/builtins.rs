@@ -63,6 +63,7 @@ impl Awk {
             }
             _ => None,
         };
+
         let values = self.stack.split_off(self.stack.len().saturating_sub(count));
         let value = match blocking_status {
             Some(status) => Value::Number(status),
@@ -82,6 +83,7 @@ impl Awk {
         let text =
             |index: usize| values.get(index).map_or_else(|| "".into(), |value| self.text(value));
         let seconds = || START_UNIX_SECONDS + i64::try_from(kernel.now.as_secs()).unwrap_or(0);
+
         Ok(match function {
             "length" => {
                 let length = match values.first() {
@@ -172,9 +174,11 @@ impl Awk {
         } else {
             self.field_separator()?
         };
+
         let text = self.pop();
         let text = self.text(&text);
         self.charge_string(&text)?;
+
         let array = self.array(array);
         self.arrays[array].clear();
         let parts = split(&text, &separator);
@@ -182,6 +186,7 @@ impl Awk {
         for (index, part) in (1_usize..).zip(parts) {
             self.arrays[array].set(index.to_string().into(), part);
         }
+
         self.push(Value::Number(count as f64));
         Ok(())
     }
@@ -193,13 +198,17 @@ impl Awk {
         let replacement = self.text(&replacement);
         let pattern = self.text(&pattern);
         let pattern = self.regexes.get(&pattern, self.flavour).map_err(Interrupt::RuntimeError)?;
+
+        // `load` and `store` each pop the field number or key, so each gets a copy.
         if let Some(key) = &key {
             self.push(key.clone());
         }
         let before = self.load(target);
         let before = self.text(&before);
+
         let (text, count) = replace_matches(&before, &pattern, &replacement, is_global, MEMORY_MAX);
         self.charge_string(&text)?;
+        // Without a match nothing is assigned, so that `$0` is not rebuilt.
         if count > 0 {
             if let Some(key) = key {
                 self.push(key);
@@ -214,6 +223,8 @@ impl Awk {
     fn system(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<f64, Interrupt> {
         self.flush_stdout()?;
         self.streams.flush(0, kernel)?;
+
+        // A retry after the wait must not start the command again.
         let child = match self.child {
             Some(child) => child,
             None => {
@@ -226,6 +237,7 @@ impl Awk {
                 child
             }
         };
+
         let exit_status = kernel.try_wait(child).ok_or(Step::Wait(WaitReason::Child, None))?;
         self.child = None;
         Ok(f64::from(exit_status.code()))

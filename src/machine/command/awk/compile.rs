@@ -31,19 +31,23 @@ pub(super) fn compile(program: &Program) -> Result<Code, String> {
         loops: Vec::new(),
         undefined_function: None,
     };
+
     compiler.rules(program, |pattern| matches!(pattern, Pattern::Begin));
     compiler.emit(Instruction::Done);
+
     let is_rule = |pattern: &Pattern| !matches!(pattern, Pattern::Begin | Pattern::End);
     if program.rules.iter().any(|(pattern, _)| is_rule(pattern)) {
         compiler.code.rules = Some(compiler.next_address());
         compiler.rules(program, is_rule);
         compiler.emit(Instruction::Next);
     }
+
     if program.rules.iter().any(|(pattern, _)| matches!(pattern, Pattern::End)) {
         compiler.code.end = Some(compiler.next_address());
         compiler.rules(program, |pattern| matches!(pattern, Pattern::End));
         compiler.emit(Instruction::Done);
     }
+
     for function in &program.functions {
         let entry = FunctionEntry {
             address: compiler.next_address(),
@@ -52,10 +56,12 @@ pub(super) fn compile(program: &Program) -> Result<Code, String> {
         compiler.code.functions.push(entry);
         compiler.locals.clone_from(&function.parameters);
         compiler.block(&function.body);
+        // A function that runs off its end returns an unset value.
         compiler.emit(Instruction::Push(Value::Unset));
         compiler.emit(Instruction::Return);
         compiler.locals.clear();
     }
+
     // The interpreter jumps to this last instruction when it has no code to run.
     compiler.emit(Instruction::Done);
     compiler.undefined_function.map_or(Ok(compiler.code), Err)
@@ -115,12 +121,14 @@ impl Compiler {
                 }
                 Pattern::Range(first, last) => Some(self.range(first, last)),
             };
+
             match body {
                 Some(body) => self.block(body),
                 None => {
                     drop(self.emit(Instruction::Print { count: 0, is_formatted: false, to: None }))
                 }
             }
+
             if let Some(skip) = skip {
                 self.patch_to_here(skip);
             }
@@ -131,11 +139,15 @@ impl Compiler {
     fn range(&mut self, first: &Expression, last: &Expression) -> usize {
         let number = self.code.range_count;
         self.code.range_count += 1;
+
+        // The last pattern is also tested on the record that matched the first, so a range can be
+        // one record long.
         self.emit(Instruction::IsInRange(number));
         let inside = self.emit(Instruction::JumpIf(0));
         self.expression(first);
         let skip = self.emit(Instruction::JumpUnless(0));
         self.emit(Instruction::SetInRange(number, true));
+
         self.patch_to_here(inside);
         self.expression(last);
         let continue_at = self.emit(Instruction::JumpUnless(0));
@@ -246,6 +258,7 @@ impl Compiler {
                 self.emit(Instruction::Pop);
                 self.statement(body);
                 self.emit(Instruction::Jump(top));
+                // `break` lands before `IterEnd`, so that it drops the iterator too.
                 self.end_loop(top);
                 self.patch_to_here(top);
                 self.emit(Instruction::IterEnd);
@@ -264,16 +277,19 @@ impl Compiler {
         if let Some(first) = first {
             self.statement(first);
         }
+
         let top = self.next_address();
         let end = condition.map(|condition| {
             self.expression(condition);
             self.emit(Instruction::JumpUnless(0))
         });
+
         self.statement(body);
         let continue_at = self.next_address();
         if let Some(step) = step {
             self.statement(step);
         }
+
         self.emit(Instruction::Jump(top));
         self.end_loop(continue_at);
         if let Some(end) = end {

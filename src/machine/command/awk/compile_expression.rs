@@ -16,6 +16,7 @@ impl Compiler {
                 drop(self.emit(Instruction::Push(Value::from_text(text.as_str()))))
             }
             Expression::Regex(_) => {
+                // A bare regex means `$0 ~ /…/`.
                 self.emit(Instruction::Push(Value::Number(0.0)));
                 self.emit(Instruction::Load(Target::Field));
                 self.pattern(expression);
@@ -101,6 +102,8 @@ impl Compiler {
     fn assign(&mut self, place: &Lvalue, operator: Option<Operator>, value: &Expression) {
         let target = self.target(place);
         if let Some(operator) = operator {
+            // `Load` and `Store` each pop the field number or key, which must be evaluated only
+            // once.
             if !matches!(target, Target::Variable(_)) {
                 self.emit(Instruction::Duplicate);
             }
@@ -110,6 +113,7 @@ impl Compiler {
         } else {
             self.expression(value);
         }
+
         self.emit(Instruction::Store(target));
     }
 
@@ -117,6 +121,7 @@ impl Compiler {
         let function = self.function_index(name);
         for argument in arguments {
             match argument {
+                // A bare name may be an array, which is passed by reference.
                 Expression::Lvalue(Lvalue::Name(name)) => {
                     let slot = self.slot(name);
                     self.emit(Instruction::PassVariable(slot));

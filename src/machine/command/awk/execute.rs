@@ -86,6 +86,7 @@ impl Awk {
                 return self.end_section(instruction, host, kernel);
             }
         }
+
         self.pc = here + 1;
         Ok(())
     }
@@ -178,6 +179,7 @@ impl Awk {
         let left = self.pop();
         let one = left.number();
         let two = right.number();
+
         let result = match operator {
             Operator::Concatenate => {
                 let text = self.text(&left).to_string() + &self.text(&right);
@@ -197,6 +199,7 @@ impl Awk {
             Operator::Power => Value::Number(super::builtins::power(one, two)),
             comparison => {
                 let order = left.compare(&right, self.flavour, &self.global_text(slot::CONVFMT));
+                // NaN is unordered: of all comparisons only `!=` holds.
                 Value::from_bool(order.map_or(comparison == Operator::NotEqual, |order| {
                     match comparison {
                         Operator::Less => order.is_lt(),
@@ -209,6 +212,7 @@ impl Awk {
                 }))
             }
         };
+
         self.push(result);
         Ok(())
     }
@@ -226,6 +230,7 @@ impl Awk {
 
     fn execute_array_instruction(&mut self, instruction: &Instruction) -> ExecResult {
         self.pc += 1;
+
         match instruction {
             Instruction::JoinSubscripts(1) => {}
             Instruction::JoinSubscripts(count) => {
@@ -275,7 +280,9 @@ impl Awk {
         if !self.may_call() {
             return Err(Interrupt::RuntimeError("function call nesting too deep".to_owned()));
         }
+
         let base = self.stack.len() - count.min(self.stack.len());
+        // Parameters without an argument are the function's local variables.
         self.stack.resize(base + entry.parameters, Value::Unset);
         self.frames.push(Frame {
             return_address: self.pc + 1,
@@ -293,6 +300,7 @@ impl Awk {
         let Some(frame) = self.frames.pop() else {
             return Err(Interrupt::RuntimeError("return outside a function".to_owned()));
         };
+
         self.stack.truncate(frame.base);
         self.iterators.truncate(frame.iterator_count);
         self.release_arrays(frame.arrays);
@@ -317,6 +325,7 @@ impl Awk {
                         .unwrap_or(0)
                         & 0xff;
                 }
+                // `exit` runs the `END` rules, unless it comes from one of them.
                 match self.code.end.filter(|_| phase != Phase::End) {
                     Some(end) => self.enter_phase(Phase::End, end),
                     None => self.start_closing(),
@@ -330,6 +339,7 @@ impl Awk {
             (Instruction::NextFile, _) => self.skip_file(),
             _ => {}
         }
+
         // Input is read only if there are main rules or an `END`.
         let rules = self.code.rules;
         if rules.is_some() || self.code.end.is_some() {
@@ -345,6 +355,7 @@ impl Awk {
                 return Ok(());
             }
         }
+
         match self.code.end {
             Some(end) => self.enter_phase(Phase::End, end),
             None => self.start_closing(),
@@ -368,6 +379,8 @@ impl Awk {
         let line = match from {
             GetlineSource::Input => self.read_input(host, kernel)?,
             GetlineSource::File | GetlineSource::Command => {
+                // The name stays on the stack until the read is done, since a read that blocks is
+                // retried.
                 let name = self.peek(0).clone();
                 let name = self.text(&name);
                 let is_command = from == GetlineSource::Command;
@@ -387,15 +400,18 @@ impl Awk {
                 }
             }
         };
+
         if from != GetlineSource::Input {
             self.pop();
         }
         let Some(line) = line else {
             return self.getline_without_record(target, Value::Number(0.0));
         };
+
         if from != GetlineSource::File {
             self.count_record(from == GetlineSource::Input);
         }
+
         match target {
             Some(target) => self.store(target, Value::StrNum(line))?,
             None => self.set_record(line)?,

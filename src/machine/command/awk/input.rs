@@ -86,14 +86,17 @@ impl Awk {
         let file = loop {
             match self.files.pop_front() {
                 Some(operand) => match parse_assignment(&operand) {
+                    // An assignment among the operands takes effect when its turn comes.
                     Some((name, value)) => self.assign(name, value),
                     None if operand.is_empty() => {}
                     None => break operand,
                 },
                 None if self.has_read => return Ok(false),
+                // Without any file operand, the input is stdin.
                 None => break "-".to_owned(),
             }
         };
+
         self.has_read = true;
         let opened = open(&file, OpenMode::Read, host, kernel);
         match opened {

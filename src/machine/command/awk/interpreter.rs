@@ -127,6 +127,7 @@ impl Awk {
             work: 0,
             needs_flush: false,
         };
+
         for (index, text) in [
             (slot::FS, " "),
             (slot::OFS, " "),
@@ -139,6 +140,7 @@ impl Awk {
             awk.stack[index] = Value::from_text(text);
         }
         (awk.stack[slot::NR], awk.stack[slot::FNR]) = (Value::Number(0.0), Value::Number(0.0));
+
         let environment = awk.array(Slot::Global(slot::ENVIRON));
         for (name, value) in env.iter() {
             awk.arrays[environment].set(name.into(), Value::StrNum(value.as_str().into()));
@@ -198,6 +200,8 @@ impl Awk {
                     self.arrays.push(Array::default());
                     self.arrays.len() - 1
                 });
+                // A local array belongs to the call whose frame holds the variable, and is released
+                // on its return.
                 let owner = self.frames.iter_mut().rev().find(|frame| frame.base <= index);
                 if let Some(owner) = owner.filter(|_| index >= self.code.globals.len()) {
                     owner.arrays.push(array);
@@ -205,6 +209,7 @@ impl Awk {
                 array
             }
         };
+
         self.stack[index] = Value::Array(array);
         array
     }
@@ -241,7 +246,7 @@ impl Awk {
                     Ok(()) => {}
                     Err(Interrupt::OutOfMemory) => return Err(self.run_out_of_memory(host, kernel)),
                     Err(Interrupt::Wait(step)) => {
-                        // `Step::Again` requests a flush of stdout.
+                        // `Step::Exec` requests a flush of stdout.
                         if step == Step::Exec {
                             out[0].append(&mut self.stdout_buffer);
                         }
@@ -256,15 +261,18 @@ impl Awk {
                     Err(Interrupt::End) => return Ok(self.status),
                 }
             }
+
             if self.memory_used() > MEMORY_MAX {
                 return Err(self.run_out_of_memory(host, kernel));
             }
+
             let work = std::mem::take(&mut self.work) as u64;
             if let Some(until) =
                 kernel.charge_cpu(host, work * SLICE_COST_MICROS / SLICE_WORK as u64)
             {
                 return Err(Step::Wait(WaitReason::Time, Some(until)));
             }
+
             let buffer_limit = if self.flavour == Flavour::Busybox || is_terminal(host, kernel) {
                 0
             } else {
@@ -304,6 +312,7 @@ impl Awk {
         if self.flavour == Flavour::Busybox {
             return format!("awk: cmd. line:1: {text}\n");
         }
+
         let place = format!(
             "\tFILENAME=\"{}\" FNR={} NR={}\n",
             self.global_text(slot::FILENAME),

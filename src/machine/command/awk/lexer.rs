@@ -65,6 +65,7 @@ impl Lexer<'_> {
     fn scan_token(&mut self) -> Result<bool, (usize, String)> {
         let rest = &self.text[self.at..];
         let Some(first) = rest.chars().next() else { return Ok(false) };
+
         match first {
             '\n' => {
                 self.at += 1;
@@ -135,6 +136,7 @@ impl Lexer<'_> {
         let body = &self.text[self.at + 1..];
         let mut is_escaped = false;
         let mut is_in_brackets = false;
+
         for (index, c) in body.char_indices() {
             match c {
                 _ if is_escaped => is_escaped = false,

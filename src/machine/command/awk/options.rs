@@ -30,6 +30,7 @@ impl Awk {
             return Err((if flavour == Flavour::Gnu { 2 } else { 1 }, usage(flavour).to_owned()));
         };
         let code = compile_program(&program, flavour)?;
+
         let mut awk = Self::with_code(code, flavour, Arc::clone(&context.env));
         if let Some(separator) = options.separator {
             let text = if separator == "t" { "\t".to_owned() } else { unescape(&separator) };
@@ -38,6 +39,7 @@ impl Awk {
         for (name, value) in options.variables {
             awk.assign(&name, &value);
         }
+
         let args: Vec<String> =
             [context.name().to_owned()].into_iter().chain(options.operands.clone()).collect();
         awk.set_arguments(&args);
@@ -57,11 +59,13 @@ fn parse_options(context: &mut Context<'_, '_>) -> Result<Options, CommandError>
         if option == "-" {
             break;
         }
+
         let letter = &option[..option.chars().next().map_or(0, char::len_utf8)];
         let value = Some(option[letter.len()..].to_owned()).filter(|value| !value.is_empty());
         if !["F", "v", "f", "e"].contains(&letter) {
             return Err((2, format!("not an option: {word}")));
         }
+
         let value = value.or_else(|| args.next().cloned()).unwrap_or_default();
         match letter {
             "F" => options.separator = Some(value),
@@ -81,6 +85,8 @@ fn parse_options(context: &mut Context<'_, '_>) -> Result<Options, CommandError>
             _ => options.program = Some(value),
         }
     }
+
+    // Without `-f` or `-e`, the first operand is the program.
     if options.program.is_none() {
         options.program = args.next().cloned();
     }

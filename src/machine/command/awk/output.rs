@@ -25,6 +25,8 @@ impl Awk {
         let name = match to {
             Some(redirection) => {
                 let name = self.text(&self.peek(0).clone());
+                // What was printed before has to appear ahead of the command's output. The flush
+                // may suspend, so it comes before anything is popped.
                 if redirection == Redirection::Command && !self.streams.is_open(&name) {
                     self.flush_stdout()?;
                 }
@@ -33,6 +35,7 @@ impl Awk {
             }
             None => None,
         };
+
         let values = self.stack.split_off(self.stack.len().saturating_sub(count));
         let text = if is_formatted {
             self.sprintf(&values, "printf").map_err(|(partial, format_error)| {
@@ -43,6 +46,7 @@ impl Awk {
             self.format_record(&values)
         };
         self.charge_string(&text)?;
+
         match name {
             None => self.stdout_buffer.extend_from_slice(text.as_bytes()),
             Some((_, name)) if &*name == "/dev/stdout" || &*name == "-" => {
@@ -63,6 +67,7 @@ impl Awk {
                 }
             }
         }
+
         if self.flavour == Flavour::Busybox {
             // busybox does not buffer output.
             self.request_flush();
@@ -75,6 +80,7 @@ impl Awk {
         if values.is_empty() {
             return format!("{}{end}", self.record_text());
         }
+
         let separator = self.global_text(slot::OFS);
         let format = self.global_text(slot::OFMT);
         let texts: Vec<Arc<str>> =
@@ -98,6 +104,7 @@ impl Awk {
                 "not enough arguments passed to {function}(\"{format}\")"
             ))
         };
+
         let mut text = String::new();
         match format_into(
             &format,

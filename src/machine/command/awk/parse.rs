@@ -55,6 +55,7 @@ pub(super) fn parse(text: &str, flavour: Flavour) -> ParseResult<Program> {
         loop_depth: 0,
         flavour,
     };
+
     let mut program = Program::default();
     loop {
         parser.skip_terminators();
@@ -184,6 +185,7 @@ impl Parser {
                 self.skip_newlines();
             }
         }
+
         self.skip_newlines();
         self.expect_symbol("{")?;
         self.scope = Scope::Function;
@@ -207,6 +209,7 @@ impl Parser {
                 Pattern::When(first)
             }
         };
+
         if self.eat("{") {
             self.scope = if matches!(pattern, Pattern::Begin | Pattern::End) {
                 Scope::BeginOrEnd
@@ -285,6 +288,7 @@ impl Parser {
             self.expect_terminator()?;
             return Ok(Statement::Do(body, condition));
         }
+
         let statement = self.simple_statement()?;
         self.expect_terminator()?;
         Ok(statement)
@@ -300,6 +304,9 @@ impl Parser {
     fn if_statement(&mut self) -> ParseResult<Statement> {
         let condition = self.condition()?;
         let yes = self.substatement()?;
+
+        // `else` may follow after newlines or a semicolon. If it does not, they belong to the
+        // enclosing block.
         let before = self.at;
         self.skip_terminators();
         if self.eat("else") {
@@ -311,6 +318,7 @@ impl Parser {
 
     fn for_statement(&mut self) -> ParseResult<Statement> {
         self.expect_symbol("(")?;
+        // `for (k in a)`, unless `k in a` only begins a longer expression.
         if let (Token::Name(name), Token::Symbol("in")) = (self.peek().clone(), self.peek_second())
         {
             let before = self.at;
@@ -323,6 +331,7 @@ impl Parser {
             }
             self.at = before;
         }
+
         let first = if self.is_at(";") { None } else { Some(Box::new(self.simple_statement()?)) };
         self.expect_symbol(";")?;
         self.skip_newlines();
@@ -358,6 +367,7 @@ impl Parser {
         if let Some(error) = self.check_placement(symbol) {
             return Err(error);
         }
+
         let plain = match symbol {
             "next" => Statement::Next,
             "nextfile" => Statement::NextFile,
@@ -398,6 +408,7 @@ impl Parser {
             matches!(parser.peek(), Token::Newline | Token::End)
                 || [";", "}", ">", ">>", "|"].iter().any(|symbol| parser.is_at(symbol))
         };
+
         while !ends(self) {
             values.push(self.expression()?);
             if !self.eat(",") {
@@ -405,9 +416,12 @@ impl Parser {
             }
             self.skip_newlines();
         }
+
+        // `print (a, b)` is an argument list in parentheses.
         if let [Expression::Group(group)] = values.as_slice() {
             values = group.clone();
         }
+
         let mut to = None;
         for (symbol, redirection) in
             [(">>", Redirection::Append), (">", Redirection::File), ("|", Redirection::Command)]
@@ -417,6 +431,7 @@ impl Parser {
             }
         }
         self.is_printing = false;
+
         if is_formatted && values.is_empty() {
             return Err(self.syntax_error());
         }
@@ -425,6 +440,7 @@ impl Parser {
 
     /// Comma-separated expressions up to `end`.
     pub(super) fn expression_list(&mut self, end: &str) -> ParseResult<Vec<Expression>> {
+        // Inside brackets `>` is a comparison again.
         let was_printing = std::mem::take(&mut self.is_printing);
         let mut list = Vec::new();
         self.skip_newlines();

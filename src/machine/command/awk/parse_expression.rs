@@ -53,6 +53,7 @@ impl Parser {
         if !self.eat("?") {
             return Ok(condition);
         }
+
         self.skip_newlines();
         let yes = self.expression()?;
         self.skip_newlines();
@@ -203,6 +204,7 @@ impl Parser {
                 return Ok(Expression::Increment { place, by, is_prefix: true });
             }
         }
+
         let value = self.primary()?;
         if let Expression::Lvalue(place) = &value {
             for (symbol, by) in [("++", 1.0), ("--", -1.0)] {
@@ -226,6 +228,7 @@ impl Parser {
             Token::Regex(pattern) => Ok(self.consume_as(Expression::Regex(pattern))),
             Token::Name(name) => {
                 self.next();
+                // A call has no space before its parenthesis; `f (x)` is a concatenation.
                 if is_called {
                     self.expect_symbol("(")?;
                     return Ok(Expression::Call(name, self.expression_list(")")?));
@@ -265,6 +268,7 @@ impl Parser {
             Token::Symbol(function) if BUILTINS.contains(&function) => {
                 self.next();
                 let arguments = if self.eat("(") { self.expression_list(")")? } else { Vec::new() };
+                // Only `length` may be used without parentheses.
                 if !is_called && arguments.is_empty() && function != "length" {
                     return Err(self.syntax_error());
                 }

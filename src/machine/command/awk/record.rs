@@ -41,6 +41,7 @@ pub(super) fn split(text: &str, separator: &FieldSeparator) -> Vec<Value> {
     if text.is_empty() {
         return Vec::new();
     }
+
     let part = |part: &str| Value::StrNum(part.into());
     match separator {
         FieldSeparator::Whitespace => {

@@ -24,10 +24,12 @@ impl RegexCache {
         if let Some(cached) = self.0.get(text) {
             return Ok(Arc::clone(cached));
         }
+
         let compiled =
             RegexBuilder::new(&translate_regex(text, syntax(flavour))).size_limit(SIZE_MAX).build();
         let compiled =
             Arc::new(compiled.map_err(|_| format!("regular expression compile failed\n{text}"))?);
+
         if self.0.len() == CACHED_MAX {
             self.0.clear();
         }

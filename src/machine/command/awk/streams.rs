@@ -71,6 +71,7 @@ impl Reader {
             if self.is_eof {
                 return Ok(None);
             }
+
             match kernel.read(self.open, usize::MAX) {
                 Ok(ReadOutcome::Bytes(bytes)) => {
                     self.bytes.drain(..self.at);
@@ -89,6 +90,7 @@ impl Reader {
         if let RecordSeparator::Paragraph = separator {
             self.at += self.bytes[self.at..].iter().take_while(|byte| **byte == b'\n').count();
         }
+
         let rest = &self.bytes[self.at..];
         let found = match separator {
             RecordSeparator::Byte(delimiter) => {
@@ -105,8 +107,10 @@ impl Reader {
                     .filter(|(_, end)| *end < rest.len() || self.is_eof)
             }
         };
+
         let (end, next) = match found {
             Some(found) => found,
+            // The last record needs no separator.
             None if self.is_eof && !rest.is_empty() => {
                 let is_ended =
                     !matches!(separator, RecordSeparator::Byte(_)) && rest.ends_with(b"\n");
@@ -114,6 +118,7 @@ impl Reader {
             }
             None => return None,
         };
+
         let record = rest[..end].to_vec();
         self.at += next;
         Some(record)
@@ -174,6 +179,7 @@ impl Streams {
             let descriptor = kernel.install_descriptor(host, open);
             self.writers.insert(key.clone(), Writer { descriptor, open, child, bytes: Vec::new() });
         }
+
         if let Some(writer) = self.writers.get_mut(&key) {
             writer.bytes.extend_from_slice(bytes);
         }
@@ -221,6 +227,7 @@ impl Streams {
             writer.flush(kernel)?;
             status = close_and_wait(&mut writer.descriptor, writer.child, host, kernel)?;
         }
+
         for reader in self
             .readers
             .iter_mut()
@@ -229,6 +236,7 @@ impl Streams {
         {
             status = close_and_wait(&mut reader.descriptor, reader.child, host, kernel)?;
         }
+
         self.writers.retain(|(_, known), _| **known != *name);
         self.readers.retain(|(_, known), _| **known != *name);
         Ok(status)

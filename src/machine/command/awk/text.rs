@@ -22,8 +22,10 @@ pub(super) fn format_into(
 ) -> Result<(), FormatError> {
     let mut rest = format;
     let mut values = values.iter();
+    // busybox treats a missing argument as unset; in mawk it is an error.
     let mut next =
         || values.next().cloned().or((flavour == Flavour::Busybox).then_some(Value::Unset));
+
     while let Some(at) = rest.find('%') {
         *out += &rest[..at];
         rest = &rest[at + 1..];
@@ -32,22 +34,27 @@ pub(super) fn format_into(
             rest = after;
             continue;
         }
+
         let flags = rest.find(|c: char| !"-+ 0#".contains(c)).unwrap_or(rest.len());
         let mut spec = Spec { flags: rest[..flags].to_owned(), ..Spec::default() };
         rest = &rest[flags..];
+        // A negative width from `*` means left alignment.
         if let Some(width) = parse_count(&mut rest, &mut next).ok_or(FormatError::TooFewValues)? {
             spec.width = width.unsigned_abs();
             spec.flags.push_str(if width < 0 { "-" } else { "" });
         }
+
         if let Some(after) = rest.strip_prefix('.') {
             rest = after;
             let places =
                 parse_count(&mut rest, &mut next).ok_or(FormatError::TooFewValues)?.unwrap_or(0);
             spec.precision = Some(usize::try_from(places).unwrap_or(0));
         }
+
         if spec.is_too_wide() {
             return Err(FormatError::TooWide);
         }
+
         rest = rest.trim_start_matches(['l', 'h']);
         let Some(letter) = rest.chars().next() else { break };
         rest = &rest[letter.len_utf8()..];
@@ -56,6 +63,7 @@ pub(super) fn format_into(
             &spec,
         );
     }
+
     *out += rest;
     Ok(())
 }
@@ -66,6 +74,7 @@ fn parse_count(rest: &mut &str, next: &mut impl FnMut() -> Option<Value>) -> Opt
         *rest = after;
         return Some(isize::try_from(to_integer(next()?.number())).ok());
     }
+
     let digits = rest.bytes().take_while(u8::is_ascii_digit).count();
     let number = rest[..digits].parse().ok();
     *rest = &rest[digits..];

@@ -106,10 +106,12 @@ pub(super) fn format_number(number: f64, flavour: Flavour, format: &str) -> Stri
     if number.is_infinite() {
         return if number > 0.0 { "inf" } else { "-inf" }.to_owned();
     }
+
     let integer_max = if flavour == Flavour::Gnu { MAWK_INTEGER_MAX } else { BUSYBOX_INTEGER_MAX };
     if number.trunc() == number && number.abs() <= integer_max {
         return format!("{}", to_integer(number));
     }
+
     let spec = Spec::default();
     let (places, letter) = parse_number_format(format);
     zero_pad(sign_prefix(number < 0.0, &spec), &format_float(number.abs(), letter, places), &spec)
@@ -143,6 +145,7 @@ pub(super) fn leading_number(text: &str) -> (f64, usize, bool) {
     let sign = usize::from(matches!(bytes.get(start), Some(b'+' | b'-')));
     let first = start + sign;
     let is_all = |end: usize| end > start && bytes[end..].iter().all(u8::is_ascii_whitespace);
+
     if matches!(bytes.get(first..first + 2), Some(b"0x" | b"0X")) {
         let end = first
             + 2
@@ -152,6 +155,7 @@ pub(super) fn leading_number(text: &str) -> (f64, usize, bool) {
             return (if bytes[start] == b'-' { -number } else { number }, end, is_all(end));
         }
     }
+
     let mut end = digits(first);
     let mut count = end - first;
     if bytes.get(end) == Some(&b'.') {
@@ -159,9 +163,12 @@ pub(super) fn leading_number(text: &str) -> (f64, usize, bool) {
         count += after - end - 1;
         end = after;
     }
+
     if count == 0 {
         return (0.0, 0, false);
     }
+
+    // An `e` is an exponent only if digits follow.
     if matches!(bytes.get(end), Some(b'e' | b'E')) {
         let sign = usize::from(matches!(bytes.get(end + 1), Some(b'+' | b'-')));
         let after = digits(end + 1 + sign);
