@@ -77,10 +77,12 @@ impl Arguments {
                 parsed.operands.push(arg.clone());
                 continue;
             };
+
             if option == "-" {
                 parsed.operands.extend(args.cloned());
                 break;
             }
+
             if let Some(long) = option.strip_prefix('-') {
                 let (name, value) =
                     long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value)));
@@ -101,11 +103,13 @@ impl Arguments {
                 }
                 continue;
             }
+
             // `head -3`. In other tools digits are ordinary options, as in `comm -12`.
             if with_value.contains('n') && option.chars().all(|c| c.is_ascii_digit()) {
                 parsed.values.push(('n', option.to_owned()));
                 continue;
             }
+
             let mut letters = option.chars();
             while let Some(letter) = letters.next() {
                 if with_value.contains(letter) {

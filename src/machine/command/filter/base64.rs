@@ -33,6 +33,7 @@ impl Base64 {
             out.extend(decoded.iter().flatten());
             return i32::from(decoded.is_err());
         }
+
         let encoded = STANDARD.encode(&self.bytes).into_bytes();
         if self.width == 0 {
             out.extend(encoded);

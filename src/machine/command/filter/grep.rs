@@ -62,6 +62,7 @@ impl Grep {
         if patterns.is_empty() {
             return Err("no pattern".to_owned());
         }
+
         let has = |letter: char| arguments.letters.contains(letter);
         let syntax = if has('E') || has('P') { Syntax::Extended } else { Syntax::Basic };
         let one = |pattern: &str| match has('F') {
@@ -80,6 +81,7 @@ impl Grep {
         let case = if has('i') { "(?i)" } else { "" };
         let regex = Regex::new(&format!("{case}{pattern}"))
             .map_err(|_| format!("bad regex '{}'", patterns.join("\n")))?;
+
         let around = arguments.number('C').unwrap_or(0);
         let mode = match () {
             () if has('q') => OutputMode::Quiet,
@@ -89,6 +91,7 @@ impl Grep {
             () if has('o') => OutputMode::Matches,
             () => OutputMode::Lines,
         };
+
         Ok(Self {
             regex,
             is_inverted: has('v'),
@@ -122,6 +125,7 @@ impl Grep {
         if !std::mem::take(&mut self.has_file) {
             return;
         }
+
         let name = if self.shows_file_names { format!("{}:", self.file) } else { String::new() };
         match self.mode {
             OutputMode::Count => {
@@ -143,11 +147,13 @@ impl Grep {
     /// Returns `false` if no more input is needed.
     pub fn feed_line(&mut self, line: &str, out: &mut Vec<u8>) -> bool {
         self.line_number += 1;
+
         if self.match_count >= self.max_count {
             // The `-m` limit is reached, but trailing context is still printed.
             self.print_after_context(line, out);
             return self.after_context_left > 0 || self.shows_file_names;
         }
+
         if self.regex.is_match(line) == self.is_inverted {
             if !self.print_after_context(line, out) && self.before > 0 {
                 self.before_context.push_back((self.line_number, line.to_owned()));
@@ -157,6 +163,7 @@ impl Grep {
             }
             return true;
         }
+
         self.match_count += 1;
         let had_found = std::mem::replace(&mut self.has_found, true);
         match self.mode {
@@ -187,6 +194,8 @@ impl Grep {
             }
             _ => {}
         }
+
+        // With several files, reaching `-m` in one must not end the input.
         self.match_count < self.max_count || self.after_context_left > 0 || self.shows_file_names
     }
 

@@ -58,6 +58,7 @@ impl Layout {
         let integer = |letter: char, fallback: i64| {
             arguments.value(letter).and_then(|text| text.parse().ok()).unwrap_or(fallback)
         };
+
         let mode = match name {
             "fold" => Mode::Fold {
                 width: number('w', 80, "number of columns")?,
@@ -96,6 +97,7 @@ impl Layout {
         if let Mode::Tac = self.mode {
             return;
         }
+
         let complete_len =
             self.buffer.iter().rposition(|byte| *byte == b'\n').map_or(0, |at| at + 1);
         let lines: Vec<u8> = self.buffer.drain(..complete_len).collect();
@@ -120,6 +122,7 @@ impl Layout {
     fn write_line(&mut self, line: &[u8], out: &mut Vec<u8>) {
         let (text, end) =
             line.strip_suffix(b"\n").map_or((line, &b""[..]), |text| (text, &b"\n"[..]));
+
         match &mut self.mode {
             Mode::Fold { width, at_spaces } => fold_line(text, *width, *at_spaces, out),
             Mode::Nl { next, step, width, separator, body_style, format } => {
@@ -164,10 +167,12 @@ fn fold_line(text: &[u8], width: usize, at_spaces: bool, out: &mut Vec<u8>) {
     let mut at = 0;
     while at < text.len() {
         let next = column_after(column, text[at]);
+        // A character that is wider than the line still gets a line of its own.
         if next <= width || at == from {
             (column, at) = (next, at + 1);
             continue;
         }
+
         let space = text[from..at]
             .iter()
             .rposition(|byte| matches!(byte, b' ' | b'\t'))

@@ -190,10 +190,12 @@ impl Filter {
             }
             _ => return out.extend_from_slice(bytes),
         };
+
         let changed = String::from_utf8_lossy(bytes)
             .chars()
             .filter_map(|c| {
                 let found = from.iter().position(|from| *from == c);
+                // With `-c`, every character outside the first set maps to the last of the second.
                 let found = if *is_inverted {
                     if found.is_none() { Some(usize::MAX) } else { None }
                 } else {
@@ -201,6 +203,7 @@ impl Filter {
                 };
                 let translated = match found {
                     Some(_) if *deletes => return None,
+                    // A second set that is too short is padded with its last character.
                     Some(at) => to.get(at).or(to.last()).copied().unwrap_or(c),
                     None => c,
                 };
@@ -222,6 +225,7 @@ impl Filter {
             out.extend_from_slice(text.as_bytes());
             out.push(b'\n');
         };
+
         match self {
             Self::Head(left) => {
                 if *left > 0 {
@@ -290,6 +294,7 @@ impl Filter {
             out.extend_from_slice(text.as_bytes());
             out.push(b'\n');
         };
+
         match self {
             Self::Tail(_, buffered) => {
                 buffered.drain(..).for_each(|line| print(&String::from_utf8_lossy(&line)))

@@ -70,11 +70,13 @@ impl Od {
                 is_starred = true;
                 continue;
             }
+
             (last, is_starred) = (Some(row), false);
             self.write_offset(number * BYTES_PER_ROW, &mut text);
             self.write_row(row, &mut text);
             text.push('\n');
         }
+
         if self.shows_offsets {
             self.write_offset(self.bytes.len(), &mut text);
             text.push('\n');

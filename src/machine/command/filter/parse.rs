@@ -75,6 +75,7 @@ pub fn parse_filter(argv: &[String], flavour: Flavour) -> Result<Option<FilterCo
     let name = base_name(argv.first().map_or("", String::as_str));
     let values = match name {
         "head" | "tail" => "nc",
+        // `&`, `!` and `/` stand for `--include`, `--exclude` and `--exclude-dir`.
         "grep" | "egrep" | "fgrep" if flavour == Flavour::Gnu => "emABC&!/",
         "grep" | "egrep" | "fgrep" => "emABC",
         "fold" => "w",
@@ -86,6 +87,7 @@ pub fn parse_filter(argv: &[String], flavour: Flavour) -> Result<Option<FilterCo
         "base64" => "w",
         _ => "",
     };
+
     let mut arguments = Arguments::parse(&argv[1..], values);
     let mut files = arguments.operands.clone();
     let filter = match name {
@@ -144,6 +146,7 @@ pub fn parse_filter(argv: &[String], flavour: Flavour) -> Result<Option<FilterCo
                 only_delimited: arguments.letters.contains('s'),
             }
         }
+        // The operands of `tr` are sets, not files.
         "tr" => tr(&arguments.letters, &std::mem::take(&mut files))?,
         "sed" => {
             let (script, is_extended) = sed_script(&arguments, &mut files)?;
@@ -156,6 +159,7 @@ pub fn parse_filter(argv: &[String], flavour: Flavour) -> Result<Option<FilterCo
         }
         _ => return Ok(None),
     };
+
     let has = |letters: &[char]| arguments.letters.contains(letters);
     let follows = name == "tail" && has(&['f', 'F']);
     let is_grep = matches!(filter, Filter::Grep(_));
@@ -183,6 +187,7 @@ pub fn sed_script(
         .filter(|(letter, _)| *letter == 'e')
         .map(|(_, text)| text.as_str())
         .collect();
+
     let script = match given.is_empty() {
         false => given.join("\n"),
         true if files.is_empty() => return Err("no script".to_owned()),
@@ -238,6 +243,7 @@ fn expand_set(set: &str) -> Vec<char> {
     let chars: Vec<char> = set.chars().collect();
     let mut out = Vec::new();
     let mut at = 0;
+
     while at < chars.len() {
         if let Some((class, length)) = character_class(&chars[at..]) {
             out.extend(class);

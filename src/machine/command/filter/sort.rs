@@ -35,6 +35,7 @@ impl Sort {
             let key_flags = flags(first) + &last.map(flags).unwrap_or_default();
             Key { first: field(first).unwrap_or(1), last: last.and_then(field), flags: key_flags }
         };
+
         let keys = arguments
             .values
             .iter()
@@ -63,6 +64,7 @@ impl Sort {
             };
             order.then(if self.flags.contains('r') { tie_break.reverse() } else { tie_break })
         });
+
         if is_unique {
             lines.dedup_by(|right, left| self.compare(left, right) == Ordering::Equal);
         }
@@ -73,7 +75,9 @@ impl Sort {
         if self.keys.is_empty() {
             return compare_with_flags(left, right, &self.flags);
         }
+
         let orders = self.keys.iter().map(|key| {
+            // A key with flags of its own ignores the global ones.
             let flags = if key.flags.is_empty() { &self.flags } else { &key.flags };
             compare_with_flags(self.key_text(left, key), self.key_text(right, key), flags)
         });
@@ -102,6 +106,7 @@ impl Sort {
             }
         }
         fields.push((from, line.len()));
+
         let Some((start, _)) = fields.get(key.first.saturating_sub(1)) else { return "" };
         let end = key
             .last

@@ -67,6 +67,7 @@ impl Wc {
         let all = [('l', counts.lines), ('w', counts.words), ('c', counts.bytes)];
         let shown: Vec<u64> =
             all.into_iter().filter(|(letter, _)| wanted(*letter)).map(|(_, count)| count).collect();
+
         let width = self.width(shown.len());
         let columns: Vec<String> = shown.iter().map(|count| format!("{count:>width$}")).collect();
         let name = name.map(|name| format!(" {name}")).unwrap_or_default();

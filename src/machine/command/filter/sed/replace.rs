@@ -58,6 +58,7 @@ pub(super) fn parse(text: &str, delimiter: char) -> Vec<Piece> {
         }
         pieces.push(piece);
     }
+
     if !literal.is_empty() {
         pieces.push(Piece::Text(literal));
     }
@@ -100,6 +101,7 @@ pub(super) fn substitute(
     let mut out = String::with_capacity(text.len());
     let mut from = 0;
     let mut has_replaced = false;
+
     for (count, found) in (1..).zip(regex.captures_iter(text)) {
         let Some(whole) = found.get(0).filter(|_| count >= occurrence) else { continue };
         if has_replaced && !is_global || out.len() > SPACE_MAX {

@@ -67,6 +67,7 @@ impl Sed {
             command.first.as_ref().is_some_and(is_last)
                 || matches!(&command.until, Some(RangeEnd::Address(address)) if is_last(address))
         });
+
         Ok(Self {
             ranges: script.iter().map(|command| initial_range_state(command, flavour)).collect(),
             script: Arc::new(script),
@@ -101,6 +102,7 @@ impl Sed {
         if self.quit_code.is_some() {
             return false;
         }
+
         let line = if self.looks_ahead { self.lookahead.replace(line) } else { Some(line) };
         if let Some(line) = line {
             self.process_line(line, out);
@@ -142,6 +144,7 @@ impl Sed {
                 0
             }
         };
+
         self.resume_at = Some(from);
         self.resume(out);
     }
@@ -151,6 +154,7 @@ impl Sed {
         let script = Arc::clone(&self.script);
         let Some(mut at) = self.resume_at.take() else { return };
         let printed_before = out.len();
+
         for _ in 0..COMMANDS_PER_SLICE {
             let Some(command) = script.get(at) else { return self.end_cycle(out) };
             let applies = self.applies(command, at) != command.is_negated;
@@ -163,6 +167,7 @@ impl Sed {
                     None => return,
                 },
             }
+
             if self.is_out_of_memory() {
                 return;
             }
@@ -171,6 +176,8 @@ impl Sed {
                 break;
             }
         }
+
+        // The slice is used up; the cycle goes on at the next `resume`.
         self.resume_at = Some(at);
     }
 
@@ -189,6 +196,7 @@ impl Sed {
     fn applies(&mut self, command: &Command, at: usize) -> bool {
         let Some(first) = &command.first else { return true };
         let Some(until) = &command.until else { return self.matches(first) };
+
         match self.ranges[at] {
             RangeState::Outside => {
                 if !self.matches(first) {
@@ -202,6 +210,7 @@ impl Sed {
                     RangeEnd::Address(Address::Line(line)) => {
                         RangeState::To((*line).max(self.line_number))
                     }
+                    // A pattern that ends the range is not tested on the line that began it.
                     RangeEnd::Address(_) => RangeState::Inside,
                 };
             }
@@ -212,6 +221,7 @@ impl Sed {
             }
             RangeState::To(_) => {}
         }
+
         if let RangeState::To(line) = self.ranges[at]
             && self.line_number >= line
         {

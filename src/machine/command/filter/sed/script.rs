@@ -89,6 +89,7 @@ impl<'t> Parser<'t> {
         if self.eat('$') {
             return Ok(Some(Address::Last));
         }
+
         let mut delimiter = '/';
         if !self.eat(delimiter) {
             if !self.eat('\\') {
@@ -98,6 +99,7 @@ impl<'t> Parser<'t> {
             delimiter = self.rest.chars().next().unwrap_or(delimiter);
             self.eat(delimiter);
         }
+
         let pattern = self.read_delimited(delimiter)?;
         let ignores_case = self.eat('I');
         self.regex(&pattern, ignores_case).map(|regex| Some(Address::Match(regex)))
@@ -133,17 +135,20 @@ impl<'t> Parser<'t> {
                 }
             }
         }
+
         self.rest = "";
         self.error("unterminated address regex", &format!("unmatched '{delimiter}'"))
     }
 
     fn regex(&mut self, pattern: &str, ignores_case: bool) -> ParseResult<Regex> {
+        // An empty regex stands for the previous one.
         if pattern.is_empty() {
             return match &self.last_regex {
                 Some(last_regex) => Ok(last_regex.clone()),
                 None => self.error("no previous regular expression", "no previous regexp"),
             };
         }
+
         let case = if ignores_case { "(?i)" } else { "" };
         let Ok(regex) = Regex::new(&format!("{case}{}", translate_regex(pattern, self.syntax)))
         else {
@@ -156,6 +161,7 @@ impl<'t> Parser<'t> {
     fn command(&mut self) -> ParseResult<()> {
         let first = self.address()?;
         self.skip(|c| c == ' ');
+
         let mut until = None;
         if first.is_some() && self.eat(',') {
             self.skip(|c| c == ' ');
@@ -168,9 +174,11 @@ impl<'t> Parser<'t> {
                 return self.error("unexpected `,'", "no address after comma");
             }
         }
+
         self.skip(|c| c == ' ');
         let is_negated = self.eat('!');
         self.skip(|c| c == ' ' || c == '!');
+
         let Some(letter) = self.rest.chars().next() else {
             return self.error("missing command", "missing command");
         };
@@ -289,12 +297,14 @@ impl<'t> Parser<'t> {
             this.error("unterminated `s' command", &format!("unmatched '{delimiter}'"))
         };
         let Ok(pattern) = self.read_delimited(delimiter) else { return unterminated(self) };
+
         let Some(end) = super::replace::find_end(self.rest, delimiter) else {
             self.rest = "";
             return unterminated(self);
         };
         let replacement = super::replace::parse(&self.rest[..end], delimiter);
         self.rest = &self.rest[end + delimiter.len_utf8()..];
+
         let mut number = 1;
         let mut is_global = false;
         let mut prints = false;
@@ -312,6 +322,7 @@ impl<'t> Parser<'t> {
                 break;
             }
         }
+
         if self.rest.starts_with(|c: char| !c.is_whitespace() && !";}#".contains(c)) {
             return self.error_at_offset(
                 1,
@@ -319,6 +330,7 @@ impl<'t> Parser<'t> {
                 "bad option in substitution expression",
             );
         }
+
         let regex = self.regex(&pattern, ignores_case)?;
         Ok(Action::Substitute { regex, replacement, occurrence: number, is_global, prints })
     }
@@ -331,6 +343,7 @@ impl<'t> Parser<'t> {
             |text: &str| crate::shell::escape::unescape(text, false).0.chars().collect::<Vec<_>>();
         let from = characters(&from);
         let to = characters(&to);
+
         if from.len() != to.len() {
             return self.error(
                 "strings for `y' command are different lengths",
@@ -344,6 +357,8 @@ impl<'t> Parser<'t> {
         if !self.open_groups.is_empty() {
             return self.error("unmatched `{'", "unmatched '{'");
         }
+
+        // Labels are resolved last, since a jump may go forward.
         for (at, label) in std::mem::take(&mut self.jumps) {
             let Some(to) = self.labels.get(&label).copied() else {
                 return Err(match self.flavour {
