@@ -5,16 +5,19 @@ use crate::image::executable::Flavour;
 
 pub(super) fn cmp(tool: &TextTool) -> Output {
     let [one, two] = tool.inputs.as_slice() else { return Output::default() };
+
     let skipped = |at: usize| {
         tool.arguments.operands.get(at).and_then(|text| text.parse::<usize>().ok()).unwrap_or(0)
     };
     let rest = |bytes: &'_ [u8], at: usize| bytes.get(skipped(at)..).unwrap_or_default().to_vec();
     let first = rest(&one.bytes, 2);
     let second = rest(&two.bytes, 3);
+
     let is_gnu = tool.flavour == Flavour::Gnu;
     let differing = first.iter().zip(&second).enumerate().filter(|(_, (one, two))| one != two);
     let shorter = first.len().min(second.len());
     let line_at = |end: usize| first[..end].iter().filter(|byte| **byte == b'\n').count();
+
     let mut output = Output::default();
     if tool.has('l') {
         let width = if is_gnu { shorter.to_string().len() } else { 1 };
@@ -36,6 +39,8 @@ pub(super) fn cmp(tool: &TextTool) -> Output {
         }
         return Output { code: 1, ..output };
     }
+
+    // One file is a prefix of the other, or `-l` has listed the differences in their common length.
     if first.len() != second.len() {
         output.code = 1;
         let name = if first.len() < second.len() { &one.name } else { &two.name };

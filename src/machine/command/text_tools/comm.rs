@@ -9,6 +9,7 @@ pub(super) fn comm(tool: &TextTool) -> Output {
     let [one, two] = tool.inputs.as_slice() else { return Output::default() };
     let one = lines(&one.bytes);
     let two = lines(&two.bytes);
+
     let mut at = [0, 0];
     let mut output = Output::default();
     let mut warned = [false; 2];
@@ -21,17 +22,20 @@ pub(super) fn comm(tool: &TextTool) -> Output {
             (Some(one), Some(two)) => one.cmp(two),
         };
         has_unpaired |= order.is_ne();
+
         let (column, line) = match order {
             Ordering::Less => ('1', one[at[0]]),
             Ordering::Greater => ('2', two[at[1]]),
             Ordering::Equal => ('3', one[at[0]]),
         };
         if !tool.has(column) {
+            // A line is indented by one tab for each column before it that is shown.
             let before = ('1'..column).filter(|other| !tool.has(*other)).count();
             output.out.extend_from_slice("\t".repeat(before).as_bytes());
             output.out.extend_from_slice(line);
             output.out.push(b'\n');
         }
+
         for (side, text) in [&one, &two].into_iter().enumerate() {
             if order.is_eq() || (side == 0) == order.is_lt() {
                 at[side] += 1;
@@ -47,6 +51,7 @@ pub(super) fn comm(tool: &TextTool) -> Output {
             }
         }
     }
+
     if !output.err.is_empty() {
         output.err += "input is not in sorted order\n";
         output.code = 1;

@@ -33,15 +33,18 @@ fn comparison_key(line: &[u8], tool: &TextTool) -> Vec<u8> {
 }
 
 fn operations(one: &[Vec<u8>], two: &[Vec<u8>]) -> Vec<DiffOp> {
+    // Only what lies between the common start and the common end counts against the limit.
     let first = one.iter().zip(two).take_while(|(one, two)| one == two).count();
     let rest = (&one[first..], &two[first..]);
     let last =
         rest.0.iter().rev().zip(rest.1.iter().rev()).take_while(|(one, two)| one == two).count();
     let old_len = rest.0.len() - last;
     let new_len = rest.1.len() - last;
+
     if old_len + new_len <= LINES_MAX {
         return capture_diff_slices(Algorithm::Myers, one, two);
     }
+
     let same = |old_index, new_index, len| DiffOp::Equal { old_index, new_index, len };
     let change = DiffOp::Replace { old_index: first, old_len, new_index: first, new_len };
     let mut all = vec![same(0, 0, first), change, same(first + old_len, first + new_len, last)];
@@ -85,11 +88,14 @@ fn format_changes(one: &Input, two: &Input, headers: [String; 2], tool: &TextToo
         lines[side].iter().map(|line| comparison_key(line, tool)).collect::<Vec<_>>()
     });
     let all = operations(&keys[0], &keys[1]);
+
     let mut out = Vec::new();
     if all.iter().all(|operation| matches!(operation, DiffOp::Equal { .. })) {
         return out;
     }
+
     let context = tool.arguments.number('U').unwrap_or(CONTEXT);
+    // GNU defaults to the normal format; busybox only has the unified one.
     if tool.flavour == Flavour::Gnu && !tool.has('u') && tool.arguments.value('U').is_none() {
         for operation in all {
             let old = operation.old_range();
@@ -111,6 +117,7 @@ fn format_changes(one: &Input, two: &Input, headers: [String; 2], tool: &TextToo
         }
         return out;
     }
+
     out.extend_from_slice(format!("--- {}\n+++ {}\n", headers[0], headers[1]).as_bytes());
     for group in group_diff_ops(all, context) {
         let (Some(first), Some(last)) = (group.first(), group.last()) else { continue };
@@ -122,6 +129,7 @@ fn format_changes(one: &Input, two: &Input, headers: [String; 2], tool: &TextToo
             unified_range(new.start, new.len())
         );
         out.extend_from_slice(head.as_bytes());
+
         for operation in group {
             let old = operation.old_range();
             let new = operation.new_range();
@@ -158,6 +166,7 @@ fn compare(
 ) -> bool {
     let found = format_changes(one, two, headers, tool);
     let differs = !found.is_empty();
+
     if tool.has('q') {
         if differs {
             out.extend_from_slice(
@@ -167,6 +176,7 @@ fn compare(
     } else {
         out.extend(found);
     }
+
     if !differs && tool.has('s') {
         out.extend_from_slice(
             format!("Files {} and {} are identical\n", one.name, two.name).as_bytes(),
@@ -178,6 +188,7 @@ fn compare(
 pub(super) fn diff(tool: &TextTool, kernel: &mut Kernel<'_>, host: HostPid) -> Output {
     let [one, two] = tool.inputs.as_slice() else { return Output::default() };
     let now = unix_millis(kernel.now);
+
     let at = kernel
         .sandbox
         .processes
@@ -185,6 +196,7 @@ pub(super) fn diff(tool: &TextTool, kernel: &mut Kernel<'_>, host: HostPid) -> O
         .and_then(|process| Some((process.container?, process.user)));
     let view = at.and_then(|(container, user)| kernel.view(container, user));
     let headers = [one, two].map(|text| file_header(text, view.as_ref(), now, tool));
+
     let mut out = Vec::new();
     let code = i32::from(compare(one, two, headers, tool, &mut out));
     Output { out, code, ..Output::default() }
@@ -202,12 +214,14 @@ pub(super) fn diff_directories(
         tool.arguments.operands.get(at).map(|file| absolute_path(file, host, kernel))
     });
     let [Some(one), Some(two)] = paths else { return None };
+
     let at = kernel
         .sandbox
         .processes
         .get(&host)
         .and_then(|process| Some((process.container?, process.user)))?;
     let view = kernel.view(at.0, at.1)?;
+
     let is_directory = |path: &str| matches!(view.find(path), Ok(NodeRef::Directory(_)));
     let names = tool.arguments.operands.clone();
     let within = |folder: &str, file: &str| {
@@ -226,6 +240,7 @@ pub(super) fn diff_directories(
         }
         _ => return None,
     }
+
     let mut tree = DirectoryDiff {
         tool,
         view: &view,
@@ -235,6 +250,7 @@ pub(super) fn diff_directories(
         differs: false,
     };
     tree.compare_directories([&one, &two], "");
+
     let out = tree.out;
     let code = i32::from(tree.differs);
     Some(Output { out, code, ..Output::default() })
@@ -268,6 +284,7 @@ impl DirectoryDiff<'_> {
             let is_directory = [0, 1].map(|side: usize| {
                 matches!(self.view.find(&full[side]), Ok(NodeRef::Directory(_)))
             });
+
             let takes_missing = self.tool.has('N') && !is_directory.contains(&true);
             if exists != [true, true] && !takes_missing {
                 self.differs = true;
@@ -282,6 +299,7 @@ impl DirectoryDiff<'_> {
                 self.print_line(&text);
                 continue;
             }
+
             match is_directory {
                 [true, true] if self.tool.has('r') => {
                     self.compare_directories([&full[0], &full[1]], &format!("{inner}/"))
@@ -315,12 +333,14 @@ impl DirectoryDiff<'_> {
         });
         let headers =
             [&one, &two].map(|text| file_header(text, Some(self.view), self.now, self.tool));
+
         let mut found = Vec::new();
         let differs = compare(&one, &two, headers, self.tool, &mut found);
         if differs && self.tool.flavour == Flavour::Gnu && !self.tool.has('q') {
             let options = &self.tool.options;
             self.print_line(&format!("diff {options}{} {}", one.name, two.name));
         }
+
         self.differs |= differs;
         self.out.extend(found);
     }

@@ -29,6 +29,7 @@ impl Options {
                     _ => Err(format!("invalid field number: '{text}'")),
                 },
             };
+
         let parse_field_spec = |text: &str| match text.split_once('.') {
             None if text == "0" => Ok((0, 0)),
             Some((file @ ("1" | "2"), field)) => match field.parse::<usize>() {
@@ -37,12 +38,14 @@ impl Options {
             },
             _ => Err(format!("invalid field specifier: '{text}'")),
         };
+
         let format = tool.arguments.value('o').map(|text| {
             text.split([',', ' '])
                 .filter(|part| !part.is_empty())
                 .map(parse_field_spec)
                 .collect::<Result<Vec<_>, _>>()
         });
+
         Ok(Self {
             separator: tool.arguments.value('t').and_then(|text| text.chars().next()),
             keys: [field('1')?, field('2')?],
@@ -73,6 +76,7 @@ impl Options {
         let field = |side: usize, at: usize| {
             rows[side].and_then(|row| row.fields.get(at)).cloned().unwrap_or_default()
         };
+
         let mut parts: Vec<String> = match &self.format {
             Some(format) => format
                 .iter()
@@ -94,6 +98,7 @@ impl Options {
                 [key].into_iter().chain(others).collect()
             }
         };
+
         parts
             .iter_mut()
             .filter(|part| part.is_empty())
@@ -107,13 +112,16 @@ pub(super) fn join(tool: &TextTool) -> Output {
         Ok(options) => options,
         Err(err) => return Output { err, code: 1, ..Output::default() },
     };
+
     let [one, two] = tool.inputs.as_slice() else { return Output::default() };
     let rows = [options.rows(one, 0), options.rows(two, 1)];
+
     let has_option = |letter: char, side: &str| {
         tool.arguments.values.iter().any(|(option, text)| *option == letter && text == side)
     };
     let shows_unpaired = ["1", "2"].map(|side| has_option('a', side) || has_option('v', side));
     let only_unpaired = tool.arguments.value('v').is_some();
+
     let mut at = [0, 0];
     let mut output = Output::default();
     let mut has_unpaired = false;
@@ -124,6 +132,7 @@ pub(super) fn join(tool: &TextTool) -> Output {
         let run =
             |side: usize| rows[side][at[side]..].iter().take_while(|row| row.key == least).count();
         let runs = [run(0), run(1)];
+
         for (side, other) in [(0, 1), (1, 0)] {
             if runs[other] == 0 && runs[side] > 0 {
                 has_unpaired = true;
@@ -135,7 +144,9 @@ pub(super) fn join(tool: &TextTool) -> Output {
                 }
             }
         }
+
         if !only_unpaired {
+            // Every line with this key in one file pairs with every line with it in the other.
             for row in &rows[0][at[0]..][..runs[0]] {
                 for other in &rows[1][at[1]..][..runs[1]] {
                     output.out.extend_from_slice(
@@ -144,6 +155,7 @@ pub(super) fn join(tool: &TextTool) -> Output {
                 }
             }
         }
+
         for side in [0, 1] {
             at[side] += runs[side];
             let next = at[side];
@@ -157,6 +169,7 @@ pub(super) fn join(tool: &TextTool) -> Output {
             }
         }
     }
+
     if !output.err.is_empty() {
         output.err += "input is not in sorted order\n";
         output.code = 1;

@@ -83,6 +83,7 @@ impl TextTool {
             "cmp" => 1..=4,
             _ => 2..=2,
         };
+
         let mut pending = operands.clone();
         match &*name {
             // The second operand is the output prefix.
@@ -90,10 +91,12 @@ impl TextTool {
             "cmp" => pending.truncate(2),
             _ => {}
         }
+
         let may_be_fewer = matches!(&*name, "paste" | "split");
         if pending.is_empty() && may_be_fewer || pending.len() == 1 && name == "cmp" {
             pending.push("-".to_owned());
         }
+
         if !operand_counts.contains(&operands.len().max(usize::from(may_be_fewer))) {
             let last = operands.last().map(|last| format!(" after '{last}'")).unwrap_or_default();
             let extra = operands.get(2).map(|extra| format!("extra operand '{extra}'"));
@@ -106,6 +109,7 @@ impl TextTool {
                 format!("{why}\n{prefix}Try '{name} --help' for more information."),
             ));
         }
+
         pending.reverse();
         let options = diff::option_args(&context.argv[1..]);
         Ok(Self {
@@ -132,6 +136,7 @@ impl TextTool {
         {
             return Ok(self.emit(output, out));
         }
+
         loop {
             if let Some((name, lines)) = &mut self.reading {
                 let bytes = lines.read_to_end(host, kernel)?;
@@ -139,6 +144,7 @@ impl TextTool {
                 self.inputs.push(Input { name: std::mem::take(name), path, bytes });
                 self.reading = None;
             }
+
             let Some(name) = self.pending.pop() else { break };
             let opened = match name.as_str() {
                 // Stdin can be read only once.
@@ -149,6 +155,7 @@ impl TextTool {
                 "-" => Ok(LineReader::default()),
                 file => open(&absolute_path(file, host, kernel), host, kernel),
             };
+
             match opened {
                 Ok(lines) => self.reading = Some((name, lines)),
                 Err(error) => {
@@ -161,6 +168,7 @@ impl TextTool {
                 }
             }
         }
+
         let output = match &*self.name {
             "paste" => paste::paste(self),
             "comm" => comm::comm(self),
@@ -217,6 +225,7 @@ fn open(full: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<LineReader
     if is_directory {
         return Err(Errno::IsDirectory);
     }
+
     let open = kernel.open_path(host, full, OpenMode::Read)?;
     let number = kernel.install_descriptor(host, open).ok_or(Errno::BadDescriptor)?;
     Ok(LineReader::from_fd(number))

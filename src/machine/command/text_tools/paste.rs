@@ -10,12 +10,14 @@ pub(super) fn paste(tool: &TextTool) -> Output {
     if delimiters.is_empty() && tool.flavour == Flavour::Busybox {
         return Output { err: "-d '' is not supported".into(), code: 1, ..Output::default() };
     }
+
     let separators: Vec<char> = delimiters.chars().collect();
     let separator = |at: usize| match separators.get(at % separators.len().max(1)) {
         // `\0` is the empty delimiter.
         None | Some('\0') => String::new(),
         Some(separator) => separator.to_string(),
     };
+
     let mut out = Vec::new();
     if tool.has('s') {
         for text in &tool.inputs {
@@ -29,6 +31,7 @@ pub(super) fn paste(tool: &TextTool) -> Output {
         }
         return Output { out, ..Output::default() };
     }
+
     let mut texts: Vec<_> = tool.inputs.iter().map(|text| lines(&text.bytes).into_iter()).collect();
     // Several `-` operands take lines from stdin in turn.
     let first = tool.inputs.iter().position(|text| text.name == "-");
@@ -41,6 +44,7 @@ pub(super) fn paste(tool: &TextTool) -> Output {
         if row.iter().all(Option::is_none) {
             return Output { out, ..Output::default() };
         }
+
         for (at, line) in row.iter().enumerate() {
             out.extend_from_slice(line.unwrap_or_default());
             let is_last = at + 1 == row.len();

@@ -27,6 +27,7 @@ fn parse_size(tool: &TextTool) -> Result<PieceSize, String> {
             }
         }
     };
+
     if let Some(bytes) = number('b', "bytes")? {
         return Ok(PieceSize::Bytes(bytes));
     }
@@ -76,16 +77,19 @@ pub(super) fn split(tool: &TextTool, host: HostPid, kernel: &mut Kernel<'_>) -> 
         Ok(size) => size,
         Err(err) => return failed(err),
     };
+
     let prefix = tool.arguments.operands.get(1).map_or("x", String::as_str);
     let length = tool.arguments.number('a').filter(|length| (1..=16).contains(length)).unwrap_or(2);
     let pieces = tool.inputs.first().map(|text| pieces(&text.bytes, &size)).unwrap_or_default();
     if pieces.len() > PIECES_MAX {
         return failed("podlab makes at most 10000 pieces".into());
     }
+
     for (number, piece) in pieces.into_iter().enumerate() {
         let Some(suffix) = suffix(number, length, tool.has('d')) else {
             return failed("output file suffixes exhausted".into());
         };
+
         let name = format!("{prefix}{suffix}");
         let path = absolute_path(&name, host, kernel);
         let Some((container, user)) = kernel
@@ -96,6 +100,7 @@ pub(super) fn split(tool: &TextTool, host: HostPid, kernel: &mut Kernel<'_>) -> 
         else {
             return Output::default();
         };
+
         let written = kernel.view(container, user).map(|mut view| {
             view.truncate(&path)?;
             view.write(&path, None, &piece).map(|_| ())
