@@ -21,6 +21,7 @@ impl Psql {
     ) -> Option<Query> {
         let (name, argument) = command.split_once(char::is_whitespace).unwrap_or((command, ""));
         let argument = argument.trim();
+
         match name {
             "q" | "quit" => self.stage = Stage::Done,
             "x" => {
@@ -61,6 +62,7 @@ impl Psql {
                 }
                 self.options.user =
                     words.next().map_or_else(|| self.options.user.clone(), str::to_owned);
+                // A new connection has no open transaction.
                 self.transaction = None;
                 return Some(Query::Describe("c".into(), self.options.database.clone()));
             }

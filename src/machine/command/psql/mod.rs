@@ -67,6 +67,7 @@ impl Psql {
         let options = Options::parse(context, os_user, release(&major))?;
         let is_terminal = terminal(0, context.host, context.kernel).is_some();
         let host = options.host.clone().unwrap_or_else(|| "127.0.0.1".into());
+
         Ok(Self {
             connection: Connection::new(&host, options.port, PROTOCOL),
             stage: Stage::Ready,
@@ -97,6 +98,7 @@ impl Psql {
             if !is_flushed {
                 return Err(Step::Exec);
             }
+
             match std::mem::replace(&mut self.stage, Stage::Ready) {
                 Stage::Ready => self.advance(host, kernel)?,
                 Stage::AwaitingInput => {
@@ -130,10 +132,12 @@ impl Psql {
 
     /// Sends pending statements, starts the next task, or prompts.
     fn advance(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Step> {
+        // An empty request checks the login, so that a failure shows before the first prompt.
         if self.is_interactive && !self.is_greeted {
             self.send_queries(Vec::new(), host, kernel);
             return Ok(());
         }
+
         let mut queries = Vec::new();
         while let Some(piece) = self.pending.pop_front() {
             match piece {
@@ -157,15 +161,19 @@ impl Psql {
                 break;
             }
         }
+
         if !queries.is_empty() {
             self.send_queries(queries, host, kernel);
             return Ok(());
         }
+
         if self.is_interactive {
             prompt(&self.prompt(), host, kernel);
             self.stage = Stage::AwaitingInput;
             return Ok(());
         }
+
+        // Without `-c` or `-f`, the script is stdin, which is read once.
         if self.options.tasks.is_empty() {
             if self.is_greeted {
                 self.stage = Stage::Done;
@@ -176,6 +184,7 @@ impl Psql {
             self.is_greeted = true;
             return Ok(());
         }
+
         match self.options.tasks.remove(0) {
             Task::Command(text) => match text.strip_prefix('\\') {
                 Some(command) => self.pending.push_back(ScriptItem::Command(command.to_owned())),
@@ -198,6 +207,7 @@ impl Psql {
             self.pending.clear();
             return Ok(());
         }
+
         let text = if file == "-" {
             self.input
                 .read_to_end(host, kernel)
@@ -212,8 +222,10 @@ impl Psql {
                 }
             }
         };
+
         self.file = Some(if file == "-" { "<stdin>".into() } else { file.to_owned() });
         let pieces = ScriptSplitter::split(&String::from_utf8_lossy(&text));
+        // The file's statements go ahead of the rest of the script that includes it.
         pieces.into_iter().rev().for_each(|piece| self.pending.push_front(piece));
         Ok(())
     }
@@ -234,6 +246,7 @@ impl Psql {
             self.stage = Stage::Done;
             return;
         };
+
         if self.script.prompt_char() == '=' {
             match line.trim().trim_end_matches(';') {
                 "exit" | "quit" => {
@@ -251,6 +264,7 @@ impl Psql {
             self.output.print("Query buffer reset (cleared).\n");
             return;
         }
+
         self.pending.extend(self.script.push_line(&line));
     }
 
@@ -267,6 +281,7 @@ impl Psql {
         let (replayed, moments): (Vec<Query>, Vec<ReplayState>) =
             self.transaction.iter().flat_map(|(queries, _)| queries.iter().cloned()).unzip();
         let skipped = replayed.len();
+
         let request = PgRequest {
             user: self.options.user.clone(),
             password: self.options.password.clone(),
@@ -279,6 +294,7 @@ impl Psql {
                 .collect(),
             moments,
         };
+
         // Serializing a request cannot fail.
         self.connection.send(serde_json::to_vec(&request).unwrap_or_default(), host, kernel);
         self.stage = Stage::AwaitingResponse(queries, skipped);

@@ -74,6 +74,7 @@ impl Options {
             style: Style::default(),
             tasks: Vec::new(),
         };
+
         let mut operands = Vec::new();
         let mut args = context.argv[1..].iter();
         while let Some(word) = args.next() {
@@ -109,6 +110,7 @@ impl Options {
             } else {
                 operands.push(word.clone());
             }
+
             for (letter, value) in letters {
                 let value = match value {
                     None if OPTIONS_WITH_VALUE.contains(letter) => {
@@ -122,6 +124,8 @@ impl Options {
                 options.apply_option(letter, value.unwrap_or_default(), version)?;
             }
         }
+
+        // The operands are the database and the user.
         let mut operands = operands.into_iter();
         if let Some(database) = operands.next() {
             options.apply_connection_string(&database);
@@ -129,6 +133,8 @@ impl Options {
         if let Some(user) = operands.next() {
             options.user = user;
         }
+
+        // The user defaults to the system's user, and the database to the user's name.
         if options.user.is_empty() {
             options.user = os_user.to_owned();
         }
@@ -204,6 +210,7 @@ impl Options {
             let (user, password) =
                 login.split_once(':').map_or((login, None), |(user, own)| (user, Some(own)));
             let (host, port) = authority.split_once(':').unwrap_or((authority, ""));
+
             for (own, given) in [(&mut self.user, user), (&mut self.database, database)] {
                 if !given.is_empty() {
                     *own = given.to_owned();

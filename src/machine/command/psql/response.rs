@@ -77,11 +77,13 @@ impl Psql {
                 ));
             }
         };
+
         let Ok(response) = serde_json::from_slice::<PgResponse>(&bytes) else {
             let why = "received invalid response to SSL negotiation: H";
             return self
                 .fail_connection(&format!("connection to {} failed: {why}", self.server_label()));
         };
+
         if response.wants_password {
             let can_prompt = !self.options.never_prompts && terminal(0, host, kernel).is_some();
             if can_prompt {
@@ -94,10 +96,12 @@ impl Psql {
                 self.server_label()
             ));
         }
+
         if let Some(why) = &response.refusal {
             return self
                 .fail_connection(&format!("connection to {} failed: {why}", self.server_label()));
         }
+
         if self.is_interactive && !self.is_greeted {
             self.is_greeted = true;
             let major = kernel
@@ -108,10 +112,12 @@ impl Psql {
             let version = release(major.as_deref().unwrap_or("18")).to_owned();
             self.output.print(format!("psql ({version})\nType \"help\" for help.\n\n"));
         }
+
         for ((query, line), outcome) in queries.iter().zip(response.answers.iter().skip(skipped)) {
             self.print_outcome(query, *line, outcome);
             self.track_transaction(query, outcome);
         }
+
         if self.code != 0
             && (self.options.stops_on_error
                 || !self.options.tasks.is_empty() && self.file.is_none())
@@ -129,6 +135,7 @@ impl Psql {
                 format!("You are now connected to database \"{database}\" as user \"{user}\".\n");
             return self.output.print(text);
         }
+
         for result in &outcome.results {
             for notice in &result.notices {
                 let text = self.location_prefix(line) + notice;
@@ -137,6 +144,7 @@ impl Psql {
             let text = self.format_result(result);
             self.output.print(text);
         }
+
         if let Some(error) = &outcome.error {
             let text = self.location_prefix(line) + error;
             self.output.print_error(&text);
@@ -156,6 +164,7 @@ impl Psql {
 
     fn format_result(&self, result: &StatementResult) -> String {
         let table = table::format_table(result, &self.options.style);
+        // The tag follows the rows of a statement with `RETURNING`, but not those of a query.
         let prints_tag = result.columns.is_none()
             || !result.tag.starts_with("SELECT") && !result.tag.starts_with("SHOW");
         match prints_tag && !self.options.is_quiet && !result.tag.is_empty() {

@@ -43,6 +43,7 @@ pub(crate) fn format_table(table: &StatementResult, style: &Style) -> String {
     let cell = |cell: &Option<String>| cell.clone().unwrap_or_else(|| style.null.clone());
     let rows: Vec<Vec<String>> =
         table.rows.iter().map(|row| row.iter().map(cell).collect()).collect();
+
     let footer = match &table.footer {
         _ if style.is_tuples_only => String::new(),
         Some(lines) => {
@@ -52,6 +53,7 @@ pub(crate) fn format_table(table: &StatementResult, style: &Style) -> String {
         None if rows.len() == 1 => "(1 row)\n".into(),
         None => format!("({} rows)\n", rows.len()),
     };
+
     match style.format {
         OutputFormat::Csv => csv(columns, &rows, style),
         OutputFormat::Unaligned if style.is_expanded => expanded_unaligned(columns, &rows, style),
@@ -90,6 +92,7 @@ fn aligned(title: &str, columns: &Columns, rows: &[Vec<String>], style: &Style) 
     let widest = |index: usize| rows.iter().map(|row| width(&row[index])).max().unwrap_or(0);
     let widths: Vec<usize> =
         columns.iter().enumerate().map(|(at, (name, _))| width(name).max(widest(at))).collect();
+
     let mut text = String::new();
     if !style.is_tuples_only {
         if !title.is_empty() {
@@ -104,6 +107,7 @@ fn aligned(title: &str, columns: &Columns, rows: &[Vec<String>], style: &Style) 
         text += &(widths.iter().map(|width| "-".repeat(width + 2)).collect::<Vec<_>>().join("+")
             + "\n");
     }
+
     for row in rows {
         text += &aligned_row(columns, &widths, row);
     }
@@ -114,6 +118,7 @@ fn aligned(title: &str, columns: &Columns, rows: &[Vec<String>], style: &Style) 
 fn aligned_row(columns: &Columns, widths: &[usize], row: &[String]) -> String {
     let cells: Vec<Vec<&str>> = row.iter().map(|cell| cell.split('\n').collect()).collect();
     let height = cells.iter().map(Vec::len).max().unwrap_or(1);
+
     let mut text = String::new();
     for at in 0..height {
         let mut parts = Vec::new();
@@ -124,6 +129,7 @@ fn aligned_row(columns: &Columns, widths: &[usize], row: &[String]) -> String {
             let is_last = index + 1 == columns.len();
             parts.push(match (is_right, continues) {
                 (true, _) => format!(" {padding}{cell_line}{}", if is_last { "" } else { " " }),
+                // A `+` marks a cell that continues on the next line.
                 (false, true) => format!(" {cell_line}{padding}+"),
                 (false, false) if is_last => format!(" {cell_line}"),
                 (false, false) => format!(" {cell_line}{padding} "),
@@ -137,6 +143,7 @@ fn aligned_row(columns: &Columns, widths: &[usize], row: &[String]) -> String {
 fn expanded(columns: &Columns, rows: &[Vec<String>]) -> String {
     let names = columns.iter().map(|(name, _)| width(name)).max().unwrap_or(0);
     let values = rows.iter().flatten().map(|cell| width(cell)).max().unwrap_or(0);
+
     let mut text = String::new();
     for (row, number) in rows.iter().zip(1..) {
         let head = format!("-[ RECORD {number} ]");
