@@ -64,6 +64,7 @@ impl RedisCli {
         let format =
             options.format.unwrap_or(if is_terminal(1) { Format::Pretty } else { Format::Raw });
         let reads_commands = options.command.is_empty() && !options.reads_last_arg;
+
         Ok(Self {
             format,
             connection: Connection::new(&options.host, options.port, PROTOCOL),
@@ -94,11 +95,13 @@ impl RedisCli {
                 "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.",
             );
         }
+
         loop {
             // A prompt is written directly, so all other output must be flushed first.
             if self.is_interactive && !out.iter().all(Vec::is_empty) {
                 return Err(Step::Exec);
             }
+
             match std::mem::replace(&mut self.stage, Stage::Ready) {
                 Stage::Ready => self.advance(host, kernel)?,
                 Stage::AwaitingInput => {
@@ -141,6 +144,7 @@ impl RedisCli {
             self.send(command, host, kernel);
             return Ok(());
         }
+
         if self.is_interactive {
             if !self.is_handshake_done {
                 // It connects before it shows its first prompt.
@@ -149,6 +153,7 @@ impl RedisCli {
             }
             prompt(&self.prompt(), host, kernel);
         }
+
         self.stage = Stage::AwaitingInput;
         Ok(())
     }
@@ -200,6 +205,7 @@ impl RedisCli {
             (None, Some(password)) => preamble.push(args(&["auth", password])),
             _ => {}
         }
+
         if self.database != "0" {
             preamble.push(args(&["select", &self.database]));
         }
@@ -214,6 +220,7 @@ impl RedisCli {
             .iter()
             .chain(Some(&command).filter(|args| !args.is_empty()))
             .for_each(|args| write_command(args, &mut bytes));
+
         self.connection.send(bytes, host, kernel);
         self.stage = Stage::AwaitingReply(command, preamble.len());
     }
@@ -232,6 +239,7 @@ impl RedisCli {
             self.is_handshake_done = true;
             self.transaction.clear();
             match received {
+                // A server that shuts down closes the connection instead of replying.
                 Received::Closed if name == b"shutdown" => {}
                 Received::Closed => {
                     print_error(out, "Error: Server closed the connection");
@@ -252,6 +260,8 @@ impl RedisCli {
             self.stage = if self.is_interactive { Stage::Ready } else { Stage::Done };
             return;
         };
+
+        // The replies to the preamble come first.
         self.is_connected = true;
         let mut reader = Reader::new(&bytes);
         for args in self.preamble().iter().take(skipped) {
@@ -267,6 +277,7 @@ impl RedisCli {
             }
         }
         self.is_handshake_done = true;
+
         if command.is_empty() {
             return;
         }
@@ -275,21 +286,25 @@ impl RedisCli {
             (self.stage, self.code) = (Stage::Done, 1);
             return;
         };
+
         if reply == Reply::Nil && self.keeps_blocking(&name, &command, now) {
             self.stage = Stage::Sleeping(command, now + BLOCKING_POLL_INTERVAL);
             return;
         }
+
         self.blocked_until = None;
         self.update_session(&name, &command, &reply);
         if let (true, Reply::List(parts)) = (self.options.scans, &reply) {
             return self.continue_scan(parts, command, out);
         }
+
         out[0].extend(match &reply {
             // `INFO` is printed verbatim.
             Reply::Text(text) if name == b"info" && self.format != Format::Csv => text.to_vec(),
             reply => printer::format_reply(reply, self.format),
         });
         self.code = i32::from(self.options.fails_on_error && matches!(reply, Reply::Error(_)));
+
         if !self.reads_commands {
             self.options.repeats = self.options.repeats.saturating_sub(1);
             self.stage = match self.options.repeats {
@@ -304,6 +319,7 @@ impl RedisCli {
         if !matches!(name, b"blpop" | b"brpop") || !self.transaction.is_empty() {
             return false;
         }
+
         let until = *self.blocked_until.get_or_insert_with(|| {
             let limit =
                 command.last().and_then(|arg| std::str::from_utf8(arg).ok()?.parse::<f64>().ok());
@@ -346,6 +362,7 @@ impl RedisCli {
             self.stage = Stage::Done;
             return;
         };
+
         keys.iter().for_each(|key| out[0].extend(printer::format_reply(key, Format::Raw)));
         self.stage = if **cursor == *b"0" {
             Stage::Done

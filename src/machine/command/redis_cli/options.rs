@@ -57,6 +57,7 @@ impl Options {
             scans: false,
             command: Vec::new(),
         };
+
         let mut allows_warning = true;
         let mut pattern = None;
         let mut args = context.argv[1..].iter();
@@ -65,6 +66,7 @@ impl Options {
                 let message = format!("Unrecognized option or bad number of args for: '{word}'");
                 args.next().cloned().ok_or((1, message))
             };
+
             match word.as_str() {
                 "-h" => options.host = value()?,
                 "-p" => {
@@ -78,6 +80,7 @@ impl Options {
                 "--no-auth-warning" => allows_warning = false,
                 "-n" => options.database = Some(value()?),
                 "-u" => options.apply_uri(&value()?)?,
+                // A negative count repeats forever.
                 "-r" => {
                     let count = value()?;
                     options.repeats =
@@ -110,12 +113,14 @@ impl Options {
                         format!("Unrecognized option or bad number of args for: '{word}'"),
                     ));
                 }
+                // The first operand ends the options: the rest belongs to the command.
                 word => {
                     options.command =
                         [word.to_owned()].into_iter().chain(args.by_ref().cloned()).collect();
                 }
             }
         }
+
         options.warns_about_password &= allows_warning;
         if options.scans {
             options.command = vec!["scan".into(), "0".into()];
@@ -134,11 +139,13 @@ impl Options {
         let (login, authority) = rest
             .rsplit_once('@')
             .map_or((None, rest), |(login, authority)| (Some(login), authority));
+
         if let Some(login) = login {
             let (user, password) = login.split_once(':').unwrap_or((login, ""));
             self.user = Some(user.to_owned()).filter(|user| !user.is_empty());
             (self.password, self.warns_about_password) = (Some(password.to_owned()), true);
         }
+
         let (host, port) = authority.split_once(':').unwrap_or((authority, "6379"));
         self.host = host.to_owned();
         self.port = port.parse().map_err(|_| (1, "Invalid server port.".to_owned()))?;
