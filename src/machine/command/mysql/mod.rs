@@ -62,6 +62,7 @@ impl Mysql {
             };
             return Err((0, format!("{name}  Ver {version} for Linux on x86_64 ({edition})")));
         }
+
         let setting = |letter, variable: &str, default: &str| {
             options.get(letter).or(env.get(variable)).map_or(default, String::as_str).to_owned()
         };
@@ -74,6 +75,7 @@ impl Mysql {
             session.database =
                 options.operands.first().or(options.get('D')).cloned().unwrap_or_default();
         }
+
         let mut output = OutputQueue::default();
         if options.has('p') && !session.password.is_empty() && !env.contains_key("MARIADB_VERSION")
         {
@@ -81,6 +83,7 @@ impl Mysql {
                 "{name}: [Warning] Using a password on the command line interface can be insecure."
             ));
         }
+
         Ok(Self {
             name: name.to_owned(),
             connection: Connection::new(
@@ -111,6 +114,7 @@ impl Mysql {
             if !self.output.flush(out) || out.iter().any(|bytes| !bytes.is_empty()) {
                 return Err(Step::Exec);
             }
+
             self.stage = match self.stage.clone() {
                 Stage::New => self.connect(host, kernel)?,
                 Stage::Connecting => match self.receive(host, kernel)? {
@@ -146,9 +150,11 @@ impl Mysql {
     }
 
     fn connect(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Stage, Step> {
+        // `-p` without a value asks for the password.
         if self.options.get('p').is_some_and(String::is_empty) {
             self.session.password = self.ask("Enter password: ", host, kernel)?.unwrap_or_default();
         }
+
         match self.first_command() {
             Ok(command) => self.connection.send(self.session.encode(&command), host, kernel),
             Err(text) => {
@@ -172,6 +178,7 @@ impl Mysql {
                 Err("Usage: mysqldump [OPTIONS] database [tables]")
             };
         }
+
         Ok(match names.iter().map(String::as_str).collect::<Vec<_>>()[..] {
             _ if !self.name.ends_with("admin") => Command::Ping,
             ["ping" | "status" | "version"] => Command::Ping,
@@ -191,6 +198,7 @@ impl Mysql {
         kernel: &mut Kernel<'_>,
     ) -> Result<Result<Answer, MysqlError>, Step> {
         let received = self.connection.receive(host, kernel)?;
+
         let Connection { name, port, .. } = &self.connection;
         let unreachable = |errno: u8| {
             Err(MysqlError::general(
@@ -198,6 +206,7 @@ impl Mysql {
                 format!("Can't connect to MySQL server on '{name}:{port}' ({errno})"),
             ))
         };
+
         let response = match received {
             Received::Bytes(bytes) => decode(&bytes),
             Received::Closed => decode(&[]),
@@ -212,6 +221,7 @@ impl Mysql {
             Received::Refused => unreachable(111),
             Received::NoRoute => unreachable(113),
         };
+
         Ok(response.map(|(session, answer)| {
             self.session = session;
             answer
@@ -257,6 +267,7 @@ impl Mysql {
         } else {
             (error.format(None), 1)
         };
+
         self.output.print_error(&text);
         Stage::Done(exit_code)
     }
@@ -267,6 +278,7 @@ impl Mysql {
                 self.output.print(if self.is_interactive() { "Bye\n" } else { "" });
                 return Ok(Stage::Done(0));
             }
+
             self.connection.send(
                 self.session.encode(&Command::Query(statement.sql.clone())),
                 host,
@@ -274,9 +286,11 @@ impl Mysql {
             );
             return Ok(Stage::Querying(statement));
         }
+
         if self.is_interactive() {
             return self.read_typed_line(host, kernel);
         }
+
         let Some(input) = &mut self.input else { return Ok(Stage::Done(0)) };
         let (statements, last) = match self.options.get('e') {
             Some(script) => split(script),
@@ -292,6 +306,8 @@ impl Mysql {
         else {
             return Ok(Stage::Done(0));
         };
+
+        // The client's own commands need no semicolon.
         let word = line.split_whitespace().next().unwrap_or_default().to_lowercase();
         let end = if self.unfinished.is_empty()
             && ["use", "exit", "quit", "\\q"].contains(&word.as_str())
@@ -300,6 +316,7 @@ impl Mysql {
         } else {
             "\n"
         };
+
         let (statements, last) = split(&format!("{}{line}{end}", self.unfinished));
         (self.statements, self.unfinished) =
             (statements.into(), last.map(|it| it.sql).unwrap_or_default());
@@ -333,6 +350,7 @@ impl Mysql {
             Ok(Answer::Done(count)) => format!("Query OK, {} affected (0.00 sec)\n", rows(count)),
             Ok(Answer::Text(text)) => text,
         };
+
         if self.is_interactive() {
             self.output.print(summary + "\n");
         }

@@ -40,6 +40,7 @@ impl Options {
                 let value = value.ok_or_else(|| format!("option '{arg}' requires an argument."));
                 value.map(|value| _ = options.values.insert(letter, value.to_owned()))
             };
+
             if let Some(long) = arg.strip_prefix("--").filter(|long| *long != "password=") {
                 let (name, value) =
                     long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value)));
@@ -54,6 +55,8 @@ impl Options {
                         letter,
                         Some(&letters[at + letter.len_utf8()..]).filter(|rest| !rest.is_empty()),
                     )?;
+                    // The rest of the argument was the value. A password can only be given this
+                    // way.
                     if needs_value(letter) || letter == 'p' {
                         break;
                     }

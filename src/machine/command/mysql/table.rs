@@ -39,9 +39,11 @@ pub(super) fn boxed(set: &ResultSet, has_titles: bool) -> String {
             .min(WIDTH_MAX)
     };
     let widths: Vec<usize> = (0..set.columns.len()).map(width_of).collect();
+
     let rule =
         widths.iter().fold("+".to_owned(), |rule, width| rule + &"-".repeat(width + 2) + "+")
             + "\n";
+
     let mut text = rule.clone();
     for (index, line) in lines.iter().enumerate() {
         let is_title = has_titles && index == 0;
