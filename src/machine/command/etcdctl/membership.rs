@@ -54,6 +54,7 @@ pub(super) fn format_change(call: &Call, id: u64, cluster: u64, members: &[Membe
             if matches!(call, Call::RemoveMember(_)) { "removed from" } else { "promoted in" };
         return format!("Member {id:x} {verb} cluster {cluster:x}\n");
     };
+
     let peer = |member: &Member| {
         format!(
             "{}=https://{}:{PEER_PORT}",

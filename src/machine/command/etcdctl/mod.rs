@@ -69,12 +69,16 @@ impl Etcdctl {
             }
             return Ok(i32::from(result.is_err()));
         }
+
         if !self.is_started {
             self.is_started = true;
             let call = if self.options.all_members { Call::Members } else { self.call() };
             self.send_requests(&self.options.endpoints.clone(), &call, host, kernel);
         }
         self.poll_responses(host, kernel)?;
+
+        // With `--cluster`, the first call only listed the members. The real call goes to each that
+        // has started.
         if self.options.all_members {
             self.options.all_members = false;
             if let Some(Ok(EtcdResponse::Members(members))) =
@@ -92,6 +96,7 @@ impl Etcdctl {
                 self.poll_responses(host, kernel)?;
             }
         }
+
         Ok(self.finish(host, kernel, out))
     }
 
@@ -117,6 +122,7 @@ impl Etcdctl {
         let is_for_each =
             matches!(call, Call::Status | Call::Defragment | Call::Health | Call::MoveLeader(_));
         let count = if is_for_each && !self.options.all_members { endpoints.len() } else { 1 };
+
         let request =
             EtcdRequest { has_certificate: self.options.has_certificate, call: call.clone() };
         self.calls = endpoints
@@ -140,6 +146,7 @@ impl Etcdctl {
     fn poll_responses(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Step> {
         let deadline = self.started_at + self.options.timeout;
         let has_certificate = self.options.has_certificate;
+
         let mut wait = None;
         for member_call in
             self.calls.iter_mut().filter(|member_call| member_call.response.is_none())
@@ -169,9 +176,11 @@ impl Etcdctl {
                 Err(step) => wait = Some(step),
             }
         }
+
         if let Some(step) = wait {
             return Err(step);
         }
+
         // The real client retries unavailable endpoints until the deadline.
         let is_retrying = self.calls.iter().any(|member_call| {
             matches!(&member_call.response, Some((Err(CallError::Unavailable(_)), _)))
@@ -199,14 +208,17 @@ impl Etcdctl {
                 return 128;
             }
         }
+
         for member_call in &calls {
             if let Some((Err(error), _)) = &member_call.response {
                 print_error(out, &retry_warning(member_call, error, kernel.now));
             }
         }
+
         if self.options.subcommand == Subcommand::Health {
             return self.report_health(&calls, out);
         }
+
         let mut statuses = Vec::new();
         let mut code = 0;
         for MemberCall { endpoint, call, response, .. } in &calls {
@@ -255,6 +267,7 @@ impl Etcdctl {
                 }
             }
         }
+
         if self.call() == Call::Status {
             out[0].extend_from_slice(
                 printer::format_statuses(&statuses, self.options.format).as_bytes(),
@@ -275,6 +288,7 @@ impl Etcdctl {
                 Err(_) => Some("context deadline exceeded".to_owned()),
             };
             is_healthy &= error.is_none();
+
             if self.options.format == Format::Table {
                 rows.push(vec![
                     endpoint.clone(),
@@ -297,6 +311,7 @@ impl Etcdctl {
                 ),
             }
         }
+
         if self.options.format == Format::Table {
             out[0].extend_from_slice(
                 printer::table(&["endpoint", "health", "took", "error"], &rows).as_bytes(),
@@ -318,6 +333,7 @@ impl Etcdctl {
         out: &mut [Vec<u8>; 2],
     ) -> i32 {
         let Subcommand::SnapshotSave(file) = &self.options.subcommand else { return 0 };
+
         let text = serde_json::to_vec(snapshot).unwrap_or_default();
         let rest = snapshot.size.saturating_sub(text.len() as u64);
         let written = with_view(host, kernel, file, |view, full| {
@@ -332,6 +348,7 @@ impl Etcdctl {
             );
             return 5;
         }
+
         let time = format_time(unix_millis(kernel.now), "%Y-%m-%dT%H:%M:%S.%3fZ");
         let size = printer::human_size(snapshot.size);
         print_error(
@@ -393,6 +410,7 @@ fn retry_warning(member_call: &MemberCall, error: &CallError, now: SimTime) -> S
         Call::Snapshot => "Maintenance/Snapshot",
         Call::Status => "Maintenance/Status",
     };
+
     let why = match error {
         CallError::DeadlineExceeded => "context deadline exceeded".to_owned(),
         CallError::Unavailable(why) => {

@@ -70,6 +70,7 @@ impl Options {
                 operands.push(arg.as_str());
                 continue;
             };
+
             let (name, value) = flag
                 .split_once('=')
                 .map_or((flag, None), |(name, value)| (name, Some(value.to_owned())));
@@ -87,6 +88,8 @@ impl Options {
             };
             flags.push((name, value));
         }
+
+        // The last occurrence of a flag wins; without one, its `ETCDCTL_` variable applies.
         let flag = |name: &str| {
             let given = flags
                 .iter()
@@ -98,6 +101,7 @@ impl Options {
         };
         let is_on = |name: &str| flag(name).is_some_and(|value| value != "false");
         let number = |name: &str| flag(name).and_then(|value| value.parse().ok()).unwrap_or(0);
+
         let format = match flag("write-out").as_deref() {
             None | Some("simple") => Format::Simple,
             Some("table") => Format::Table,
@@ -109,6 +113,7 @@ impl Options {
                 )));
             }
         };
+
         let range = |key: &str| Call::Range {
             key: key.to_owned(),
             is_prefix: is_on("prefix"),
@@ -116,6 +121,7 @@ impl Options {
             revision: number("rev"),
             is_serializable: flag("consistency").as_deref() == Some("s"),
         };
+
         let endpoints = flag("endpoints").unwrap_or_else(|| "127.0.0.1:2379".into());
         let subcommand = match &operands[..] {
             ["snapshot", "restore", files @ ..] if context.name() == "etcdutl" => {
@@ -126,6 +132,7 @@ impl Options {
             }
             _ => parse_subcommand(&operands, range, context.name())?,
         };
+
         Ok(Self {
             subcommand,
             endpoints: endpoints.split(',').map(str::to_owned).collect(),

@@ -14,6 +14,7 @@ pub(super) fn human_size(bytes: u64) -> String {
     while size >= 1_000.0 && unit + 1 < units.len() {
         (size, unit) = (size / 1_000.0, unit + 1);
     }
+
     let size = libm::floor(size * 10.0 + 0.5) / 10.0;
     if size < 10.0 && unit > 0 {
         format!("{size:.1} {}", units[unit])
@@ -41,6 +42,7 @@ pub(super) fn table(header: &[&str], rows: &[Vec<String>]) -> String {
     let widest = |at: usize| rows.iter().map(|row| row[at].chars().count()).max().unwrap_or(0);
     let widths: Vec<usize> =
         header.iter().enumerate().map(|(at, name)| name.len().max(widest(at))).collect();
+
     let rule: String =
         widths.iter().map(|width| format!("+{}", "-".repeat(width + 2))).collect::<String>()
             + "+\n";
@@ -55,6 +57,7 @@ pub(super) fn table(header: &[&str], rows: &[Vec<String>]) -> String {
             .collect::<String>()
             + "|\n"
     };
+
     let names = names.collect::<String>() + "|\n";
     format!("{rule}{names}{rule}{}{rule}", rows.iter().map(line).collect::<String>())
 }
@@ -77,6 +80,7 @@ pub(super) fn format_statuses(found: &[(String, MemberStatus)], format: Format) 
         };
         return format!("{}\n", Value::from(found.iter().map(one).collect::<Vec<_>>()));
     }
+
     let header = [
         "endpoint",
         "ID",
@@ -95,6 +99,7 @@ pub(super) fn format_statuses(found: &[(String, MemberStatus)], format: Format) 
         "downgrade target version",
         "downgrade enabled",
     ];
+
     let row = |(endpoint, item): &(String, MemberStatus)| {
         let (size, used) = item.size;
         let free = 100 - (used * 100).checked_div(size).unwrap_or(100).min(100);
@@ -142,13 +147,16 @@ pub(super) fn format_response(call: &Call, said: &EtcdResponse, options: &Option
 fn members(members: &[Member], format: Format) -> String {
     let peers = |item: &Member| format!("https://{}:2380", item.address);
     let clients = |item: &Member| format!("https://{}:2379", item.address);
+
     if format == Format::Json {
         let one = |item: &Member| json!({"ID": item.id, "name": item.name, "peerURLs": [peers(item)], "clientURLs": [clients(item)]});
         return format!("{}\n", json!({"members": members.iter().map(one).collect::<Vec<_>>()}));
     }
+
     let header = ["ID", "Status", "Name", "Peer Addrs", "Client Addrs", "Is Learner"];
     let row = |item: &Member| {
         let id = format!("{:x}", item.id);
+        // A member that was added but has not started has no name yet.
         let (status, clients) = if item.name.is_empty() {
             ("unstarted", String::new())
         } else {

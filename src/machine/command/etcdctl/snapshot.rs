@@ -25,6 +25,7 @@ impl RestoreOptions {
         let [file] = files else {
             return Err((128, "Error: snapshot restore requires exactly one argument".into()));
         };
+
         let bump = flag("bump-revision")
             .map_or(Some(0), |text| text.parse().ok())
             .filter(|bump| *bump <= Restore::BUMP_MAX);
@@ -34,6 +35,7 @@ impl RestoreOptions {
         if (bump > 0) != flag("mark-compacted").is_some_and(|value| value != "false") {
             return Err((128, "Error: --mark-compacted required if --revision-bump > 0".into()));
         }
+
         let name = flag("name").unwrap_or_else(|| "default".into());
         let cluster =
             flag("initial-cluster").unwrap_or_else(|| "default=http://localhost:2380".into());
@@ -47,6 +49,7 @@ impl RestoreOptions {
                 ),
             ));
         }
+
         let mut peers =
             members().map(|(_, url)| peer_address(url)).collect::<Result<Vec<_>, _>>()?;
         peers.sort();
@@ -63,6 +66,7 @@ impl RestoreOptions {
         {
             return Err(format!("data-dir {data_dir:?} not empty or could not be read"));
         }
+
         let restore = Restore {
             snapshot: read(file, "open", host, kernel)?,
             peers: self.peers.clone(),
@@ -74,6 +78,7 @@ impl RestoreOptions {
             create(view, full, &bytes)
         })
         .map_err(|error| format!("mkdir {data_dir}: {}", error.to_string().to_lowercase()))?;
+
         let time = format_time(unix_millis(kernel.now), "%Y-%m-%dT%H:%M:%SZ");
         Ok(format!(
             "{time}\tinfo\trestored snapshot\t{{\"path\": {file:?}, \"data-dir\": {data_dir:?}}}\n"
@@ -91,6 +96,8 @@ pub(super) fn read(
     let bytes = with_view(host, kernel, file, |view, full| view.read(full));
     let bytes = bytes
         .map_err(|error| format!("{operation} {file}: {}", error.to_string().to_lowercase()))?;
+
+    // The file is the snapshot's metadata, padded with zeros.
     let text = bytes.split(|byte| *byte == 0).next().unwrap_or_default();
     serde_json::from_slice(text)
         .map_err(|_| "snapshot file integrity check failed. invalid database".into())
@@ -102,6 +109,7 @@ fn create(view: &mut View<'_>, file: &str, bytes: &[u8]) -> Result<(), Errno> {
             view.make_directory(&file[..end], 0o700)?;
         }
     }
+
     view.truncate(file)?;
     view.write(file, None, bytes).map(drop)
 }
