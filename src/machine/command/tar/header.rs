@@ -31,6 +31,7 @@ impl Header {
             if let Node::File(file) = node { usize::try_from(file.len()).unwrap_or(0) } else { 0 };
         let name = if kind == b'5' { format!("{member}/") } else { member.to_owned() };
         let modified = time::timestamp(meta.modified);
+
         Some(Self {
             name,
             mode: meta.mode,
@@ -49,6 +50,7 @@ impl Header {
             let count = bytes.len().min(field_len);
             block[at..at + count].copy_from_slice(&bytes[..count]);
         };
+
         let (prefix, name) = self.split_name();
         put(0, 100, name.as_bytes());
         put(100, 8, format!("{:07o}\0", self.mode).as_bytes());
@@ -56,11 +58,13 @@ impl Header {
         put(116, 8, format!("{:07o}\0", self.group).as_bytes());
         put(124, 12, format!("{:011o}\0", self.size).as_bytes());
         put(136, 12, format!("{:011o}\0", self.modified.as_second().max(0)).as_bytes());
+        // The checksum is computed with its own field filled with spaces.
         put(148, 8, b"        ");
         put(156, 1, &[self.kind]);
         put(157, 100, self.link.as_bytes());
         put(257, 8, b"ustar\x0000");
         put(345, 155, prefix.as_bytes());
+
         let sum: u32 = block.iter().map(|byte| u32::from(*byte)).sum();
         block[148..156].copy_from_slice(format!("{sum:06o}\0 ").as_bytes());
         block
@@ -89,6 +93,7 @@ impl Header {
             let digits = digits.trim();
             if digits.is_empty() { Some(0) } else { u64::from_str_radix(digits, 8).ok() }
         };
+
         let sum: u64 = block
             .iter()
             .enumerate()
@@ -97,6 +102,7 @@ impl Header {
         if number(148, 8) != Some(sum) {
             return None;
         }
+
         let prefix = if block[257..262] == *b"ustar" { text(345, 155) } else { String::new() };
         let name = text(0, 100);
         Some(Self {

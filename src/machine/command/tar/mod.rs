@@ -47,6 +47,7 @@ impl Tar {
         let mut operands = Vec::new();
         let mut rest = arguments.iter();
         let mut is_first = true;
+
         while let Some(word) = rest.next() {
             let letters = match word.strip_prefix('-') {
                 Some(long) if long.starts_with('-') => {
@@ -59,12 +60,14 @@ impl Tar {
                     continue;
                 }
                 Some(letters) if !letters.is_empty() => letters,
+                // The first argument is options even without a dash, as in `tar cf`.
                 _ if is_first => word,
                 _ => {
                     operands.push(word.clone());
                     continue;
                 }
             };
+
             is_first = false;
             for letter in letters.chars() {
                 match letter {
@@ -86,6 +89,7 @@ impl Tar {
                 }
             }
         }
+
         let mode = mode.ok_or(
             "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options",
         )?;
@@ -121,6 +125,7 @@ impl Tar {
             }
             return 1;
         }
+
         match self.mode {
             Mode::Create => self.create(&working_directory, context),
             Mode::Extract | Mode::List => self.extract(input, &working_directory, context),
@@ -134,6 +139,7 @@ impl Tar {
             context.print_error("empty archive");
             return if context.flavour == Flavour::Gnu { 2 } else { 1 };
         }
+
         for operand in &self.operands {
             if operand.starts_with('/') {
                 match context.flavour {
@@ -143,6 +149,7 @@ impl Tar {
                     Flavour::Gnu => context.print_error("Removing leading `/' from member names"),
                 }
             }
+
             let file = path::absolute(working_directory, operand);
             let member = operand.trim_start_matches('/').trim_end_matches('/');
             let node = match context.view().and_then(|view| node_at(&view, &file)) {
@@ -160,8 +167,11 @@ impl Tar {
             let member = if member.is_empty() { "." } else { member };
             self.pack(member, &file, &node, &mut archive, context);
         }
+
+        // Two blocks of zeros end the archive.
         archive.resize(archive.len() + 2 * BLOCK_SIZE, 0);
         archive.resize(archive.len().div_ceil(RECORD_SIZE) * RECORD_SIZE, 0);
+
         if status != 0 {
             match context.flavour {
                 Flavour::Busybox => context.print_error("error exit delayed from previous errors"),
@@ -170,10 +180,12 @@ impl Tar {
                 }
             }
         }
+
         if self.archive == "-" {
             context.out.extend(archive);
             return status;
         }
+
         let target = context.path(&self.archive);
         let file = Node::File(File::new(archive, 0o644));
         if let Err(error) = context.view().and_then(|mut view| view.put_node(&target, file)) {
@@ -196,6 +208,7 @@ impl Tar {
         if self.is_verbose {
             context.err.extend(format!("{}\n", header.name).into_bytes());
         }
+
         archive.extend(header.to_block());
         match node {
             Node::File(file) => {
@@ -234,10 +247,12 @@ impl Tar {
                 });
                 return if context.flavour == Flavour::Gnu { 2 } else { 1 };
             };
+
             let size = header.size;
             let Some(bytes) = rest.get(BLOCK_SIZE..BLOCK_SIZE + size) else { break };
             rest =
                 rest.get(BLOCK_SIZE + size.div_ceil(BLOCK_SIZE) * BLOCK_SIZE..).unwrap_or_default();
+
             let is_wanted = self.operands.is_empty()
                 || self.operands.iter().any(|one| {
                     header.name.trim_end_matches('/').starts_with(one.trim_end_matches('/'))
@@ -245,6 +260,7 @@ impl Tar {
             if !is_wanted {
                 continue;
             }
+
             if self.is_verbose || self.mode == Mode::List {
                 context.print_line(&header.name);
             }
@@ -262,9 +278,12 @@ impl Tar {
                 }
             }
         }
+
+        // An archive that stops after a whole member is accepted without its end blocks.
         if rest.is_empty() && !input.is_empty() {
             return status;
         }
+
         context.print_error(match context.flavour {
             Flavour::Busybox => "short read",
             Flavour::Gnu => "Unexpected EOF in archive",
@@ -287,6 +306,7 @@ impl Tar {
         let user =
             context.kernel.sandbox.processes.get(&context.host).map_or(0, |process| process.user);
         let mut view = context.view()?;
+
         let parts = path::parts("/", &file);
         for length in 1..parts.len() {
             let parent = format!("/{}", parts[..length].join("/"));
@@ -294,6 +314,7 @@ impl Tar {
                 view.make_directory(&parent, 0o755)?;
             }
         }
+
         match header.kind {
             b'5' => {
                 if !matches!(view.find(&file), Ok(NodeRef::Directory(_))) {
