@@ -85,6 +85,7 @@ fn expand(word: Word, words_left: &mut usize) -> Result<Vec<Word>, TooLarge> {
         };
         word.parts.iter().map(in_part).sum()
     };
+
     let braces = count("{");
     if braces == 0 || count(",") + count("..") == 0 {
         return Ok(vec![word]);
@@ -134,6 +135,7 @@ fn expand_units(units: &[Unit]) -> Result<Vec<Vec<Part>>, TooLarge> {
     let mut words = Words::default();
     let mut add =
         |middle: &[Part]| tails.iter().try_for_each(|tail| words.push(join([&head, middle, tail])));
+
     match choices {
         Choices::List(choices) => {
             for choice in choices {
@@ -207,15 +209,18 @@ fn sequence(units: &[Unit]) -> Option<Sequence> {
         [first, last, step] => (*first, *last, step.parse::<i64>().ok()?.saturating_abs().max(1)),
         _ => return None,
     };
+
     let numbers = first.parse::<i64>().ok().zip(last.parse::<i64>().ok());
     let letters = |text: &str| {
         text.chars().next().filter(|c| text.len() == 1 && c.is_ascii_alphabetic()).map(|c| c as i64)
     };
     let (from, to) = numbers.or_else(|| letters(first).zip(letters(last)))?;
+
     let is_padded = |text: &str| {
         text.trim_start_matches('-').len() > 1 && text.trim_start_matches('-').starts_with('0')
     };
     let width = if is_padded(first) || is_padded(last) { first.len().max(last.len()) } else { 0 };
+
     Some(Sequence {
         first: from,
         step: if to < from { -step } else { step },

@@ -22,6 +22,7 @@ impl Parser<'_> {
             let is_background = self.take_operator("&")?;
             let has_separator = is_background || self.take_operator(";")?;
             items.push(Item { chain, is_background });
+
             match self.peek()? {
                 // Consume the newline, and its here-documents, before the next line is parsed.
                 Token::Newline | Token::Eof => {
@@ -53,6 +54,7 @@ impl Parser<'_> {
             if is_over {
                 return Ok(items.into());
             }
+
             let chain = Arc::new(self.chain()?);
             let is_background = self.take_operator("&")?;
             let has_separator =
@@ -91,6 +93,7 @@ impl Parser<'_> {
                 break;
             }
         }
+
         // bash lets `!` and `time` stand alone.
         if self.is_bash()
             && (is_negated || is_timed)
@@ -98,12 +101,14 @@ impl Parser<'_> {
         {
             return Ok(Pipeline { is_negated, commands: vec![true_command()] });
         }
+
         let mut commands = vec![self.command()?];
         loop {
             let both = matches!(self.peek()?, Token::Operator("|&"));
             if !both && !matches!(self.peek()?, Token::Operator("|")) {
                 return Ok(Pipeline { is_negated, commands });
             }
+
             self.take()?;
             if both && let Some(last) = commands.pop() {
                 commands.push(with_stderr_piped(last));
@@ -124,11 +129,14 @@ impl Parser<'_> {
         let mut end = self.at;
         let mut line = self.line;
         let mut declares = false;
+
         loop {
             match self.peek()? {
                 Token::Word(_) => {
                     let Token::Word(word) = self.take()? else { break };
                     start = start.or(Some(word.start));
+                    // Assignments come before the command's name, or are arguments of `export` and
+                    // the like.
                     if words.is_empty() || declares {
                         let assignment = self.parse_assignment(&word)?;
                         end = self.at;
@@ -146,6 +154,7 @@ impl Parser<'_> {
                             _ => {}
                         }
                     }
+
                     end = word.end;
                     if words.is_empty() {
                         line = word.line;
@@ -153,6 +162,7 @@ impl Parser<'_> {
                             word.plain.as_deref().is_some_and(|it| DECLARATIONS.contains(&it));
                         first = Some(word.clone());
                     }
+
                     let value = word.value.filter(|_| declares);
                     if let (Some(value), Some(length)) = (value, word.assignment_prefix_len) {
                         let mut parts = vec![Part::Quoted(
@@ -182,9 +192,11 @@ impl Parser<'_> {
                 _ => break,
             }
         }
+
         if words.is_empty() && assignments.is_empty() && redirects.is_empty() {
             return self.unexpected(None);
         }
+
         let text = self.text[start.unwrap_or(end).min(end)..end].trim().into();
         let redirects = redirects.into();
         Ok(Command::Simple(Arc::new(Simple { assignments, words, lists, redirects, line, text })))
@@ -197,6 +209,7 @@ impl Parser<'_> {
         let name = &source[..name_length(source)];
         let Some(length) = word.assignment_prefix_len else { return Ok(None) };
         let is_append = source[..length].ends_with("+=");
+
         let value = if self.is_bash()
             && length == source.len()
             && self.rest().starts_with('(')
@@ -228,12 +241,14 @@ impl Parser<'_> {
                 self.at += 1;
                 return Ok(elements);
             }
+
             if assignment_subscript_length(rest).is_some() {
                 let subscript = self.subscript()?;
                 self.at += 1;
                 elements.push((Some(subscript), Word::new(self.parts(Until::Blank)?)));
                 continue;
             }
+
             let Token::Word(word) = self.peek()?.clone() else { return self.unexpected(None) };
             self.peeked = None;
             elements.extend(self.expand_braces(word.word)?.into_iter().map(|word| (None, word)));
@@ -246,6 +261,7 @@ impl Parser<'_> {
         if !self.take_operator(")")? {
             return self.unexpected(Some(")"));
         }
+
         let name = self.text[name.start..name.end].to_owned();
         if self.dialect == Dialect::Dash && name_length(&name) != name.len() {
             return Err(self.error(SyntaxErrorKind::BadFunctionName));
@@ -266,6 +282,7 @@ impl Parser<'_> {
                 }
                 return self.unexpected(None);
             };
+
             let Token::Word(target) = self.take()? else { break };
             redirects
                 .push(Redirect { descriptor, action: self.redirect_action(operator, target)? });
@@ -307,6 +324,7 @@ impl Parser<'_> {
                 RedirectAction::Duplicate { is_input: operator == "<&", target: word }
             }
             _ => {
+                // `<<` or `<<-`. The text begins on the next line, and the lexer fills it in there.
                 let source = &self.text[start..end];
                 let text = Arc::new(OnceLock::new());
                 self.pending_heredocs.push(PendingHeredoc {
@@ -361,6 +379,7 @@ fn with_stderr_piped(command: Command) -> Command {
             target: Word::new(vec![Part::Text("1".into())]),
         },
     };
+
     let and_both =
         |redirects: &Arc<[Redirect]>| redirects.iter().cloned().chain([both.clone()]).collect();
     match command {

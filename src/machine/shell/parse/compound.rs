@@ -25,6 +25,7 @@ impl Parser<'_> {
             },
             _ => None,
         };
+
         match compound {
             Some(Command::Compound(node, _)) => Ok(Command::Compound(node, self.redirects()?)),
             Some(other) => Ok(other),
@@ -106,6 +107,7 @@ impl Parser<'_> {
                 Arc::new([]),
             ));
         }
+
         let items = self.list(false)?;
         if !self.take_operator(")")? {
             return self.unexpected(Some(")"));
@@ -125,6 +127,7 @@ impl Parser<'_> {
                 break;
             }
         }
+
         let otherwise = if self.take_keyword("else")? { Some(self.list(false)?) } else { None };
         self.expect("fi")?;
         Ok(Compound::If(arms, otherwise))
@@ -139,6 +142,7 @@ impl Parser<'_> {
         {
             return self.arithmetic_for();
         }
+
         let Token::Word(name) = self.peek()?.clone() else {
             return if self.is_bash() {
                 self.unexpected(None)
@@ -150,6 +154,7 @@ impl Parser<'_> {
         if !self.is_bash() && name_length(&name) != name.len() {
             return Err(self.error(SyntaxErrorKind::BadLoopVariable));
         }
+
         self.take()?;
         self.skip_newlines()?;
         let mut words = None;
@@ -170,6 +175,7 @@ impl Parser<'_> {
         } else {
             self.take_operator(";")?;
         }
+
         self.skip_newlines()?;
         let body = if self.is_bash() && self.take_keyword("{")? {
             let body = self.list(false)?;
@@ -192,16 +198,20 @@ impl Parser<'_> {
             return self.unexpected(None);
         }
         self.at += 2;
+
         let pieces: Vec<&str> = inside.split(';').collect();
         let [first, condition, step] = pieces.as_slice() else {
             return Err(self.error(SyntaxErrorKind::NotModelled("such a for ((…))")));
         };
+        // An empty condition is true.
         let first = self.arithmetic_command(first, "0")?;
         let step = self.arithmetic_command(step, "0")?;
         let condition = self.arithmetic_command(condition, "1")?;
+
         self.take_operator(";")?;
         self.skip_newlines()?;
         let body = self.body()?;
+
         let run = Compound::Loop { is_until: false, condition, body, step: Some(step) };
         let items: Vec<Item> = first
             .iter()
@@ -225,6 +235,7 @@ impl Parser<'_> {
         self.take()?;
         self.skip_newlines()?;
         self.expect("in")?;
+
         let mut branches = Vec::new();
         loop {
             self.skip_newlines()?;
@@ -250,13 +261,16 @@ impl Parser<'_> {
                 break;
             }
         }
+
         if !self.take_operator(")")? {
             return self.unexpected(Some(")"));
         }
+
         self.skip_newlines()?;
         let is_empty = matches!(self.peek()?, Token::Operator(";;" | ";&" | ";;&"))
             || self.peek_plain()? == Some("esac");
         let body = if is_empty { None } else { Some(self.list(false)?) };
+
         if self.peek_plain()? == Some("esac") {
             return Ok(CaseBranch { patterns, body, next: CaseTerminator::End });
         }

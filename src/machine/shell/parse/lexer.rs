@@ -125,6 +125,7 @@ impl Parser<'_> {
             }
         };
         let mut error = self.error(SyntaxErrorKind::Unexpected { found, expecting });
+        // Peeking at the newline has moved on to the next line; bash names the line that it ends.
         error.line -= usize::from(
             matches!(self.peeked, Some(Token::Newline)) && error.line > 1 && self.is_bash(),
         );
@@ -138,12 +139,14 @@ impl Parser<'_> {
             self.read_heredocs();
             return Ok(Token::Eof);
         };
+
         if first == '\n' {
             self.at += 1;
             self.line += 1;
             self.read_heredocs();
             return Ok(Token::Newline);
         }
+
         if let Some(token) = self.redirect(rest) {
             return Ok(token);
         }
@@ -153,6 +156,7 @@ impl Parser<'_> {
             self.at += operator.len();
             return Ok(Token::Operator(operator));
         }
+
         self.word().map(Token::Word)
     }
 
@@ -168,12 +172,14 @@ impl Parser<'_> {
             self.at += length;
             subscript = Some(self.subscript()?);
         }
+
         let head = self.at - start;
         let after = &self.rest()[if subscript.is_some() { 0 } else { length }..];
         let sign = if after.starts_with('=') { 1 } else { 2 };
         let is_assigned =
             length > 0 && (after.starts_with('=') || (self.is_bash() && after.starts_with("+=")));
         let assignment_prefix_len = is_assigned.then_some(length.max(head) + sign);
+
         let mut parts = Vec::new();
         let mut value = None;
         if let Some(length) = assignment_prefix_len {
@@ -191,6 +197,7 @@ impl Parser<'_> {
         } else {
             parts = self.parts(Until::Blank)?;
         }
+
         let plain = match parts.as_slice() {
             [Part::Text(text)] => Some(text.clone()),
             _ => None,
@@ -233,15 +240,19 @@ impl Parser<'_> {
         // dash knows descriptors of one digit only.
         let digits = if self.is_bash() || digits <= 1 { digits } else { 0 };
         let after = &rest[digits..];
+
         if !after.starts_with(['<', '>']) && (digits > 0 || !after.starts_with("&>")) {
             return None;
         }
+
+        // `<(` and `>(` begin a process substitution, which is part of a word.
         if self.has_bashisms()
             && digits == 0
             && (after.starts_with("<(") || after.starts_with(">("))
         {
             return None;
         }
+
         let supports = |operator: &str| match operator {
             "&>" | "&>>" => self.has_bashisms(),
             "<<<" => self.is_bash(),
@@ -270,6 +281,7 @@ impl Parser<'_> {
                 }
                 body.push_str(line);
             }
+
             if !is_ended {
                 let PendingHeredoc { line, delimiter: end, .. } = &document;
                 let text = format!(
@@ -278,6 +290,7 @@ impl Parser<'_> {
                 let last = self.line - usize::from(self.text.ends_with('\n') && self.line > 1);
                 self.warnings.push((last, text));
             }
+
             let word = if document.is_quoted {
                 Word::new(vec![Part::Quoted(body)])
             } else {

@@ -118,6 +118,7 @@ impl<'t> Parser<'t> {
     /// The text of the current line.
     fn line_text(&self) -> String {
         let start = self.text[..self.at].rfind('\n').map_or(0, |end| end + 1);
+        // If the newline has been peeked, the line in question is the one before.
         let start = if start == self.at && start > 0 && self.peeked.is_some() {
             self.text[..start - 1].rfind('\n').map_or(0, |end| end + 1)
         } else {

@@ -11,6 +11,7 @@ impl Parser<'_> {
         if rest.starts_with('{') {
             return self.braced(quotes).map(Some);
         }
+
         let length = name_length(rest);
         let (name, length) = if length > 0 {
             (Name::Variable(rest[..length].to_owned()), length)
@@ -29,6 +30,7 @@ impl Parser<'_> {
         let line = self.line;
         self.at += 1;
         let parameter = self.inside_braces(quotes)?;
+
         if self.rest().trim().is_empty() {
             return Err(super::SyntaxError { line, ..self.unclosed('}') });
         }
@@ -36,6 +38,7 @@ impl Parser<'_> {
             self.at += 1;
             return Ok(Part::Parameter(parameter, quotes));
         }
+
         // A bad substitution is reported on expansion, not here.
         (self.at, self.line) = (start + 1, line);
         self.parts(if quotes == Quotes::Inside { Until::QuotedBrace } else { Until::Brace })?;
@@ -49,12 +52,14 @@ impl Parser<'_> {
     /// `None` for a bad substitution.
     fn inside_braces(&mut self, quotes: Quotes) -> ParseResult<Option<Parameter>> {
         let rest = self.rest();
+        // `${#x}` is a length, but `${#}` and `${#:-0}` are about the parameter `#`.
         let is_length = rest.starts_with('#')
             && !rest[1..].starts_with(['}', ':', '-', '=', '+', '%', '#'])
             || rest.starts_with("#-}")
             || rest.starts_with("##}");
         let is_indirect = self.is_bash() && rest.starts_with('!') && name_length(&rest[1..]) > 0;
         self.at += usize::from(is_length || is_indirect);
+
         let Some(name) = self.braced_name()? else { return Ok(None) };
         if is_length {
             return Ok(Some(Parameter { name, operation: Operation::Length }));
@@ -67,6 +72,7 @@ impl Parser<'_> {
             };
             return Ok(Some(Parameter { name, operation }));
         }
+
         let operation = self.operation(quotes)?;
         Ok(operation.map(|operation| Parameter { name, operation }))
     }
@@ -84,11 +90,13 @@ impl Parser<'_> {
                 Err(_) => rest.chars().next().and_then(special_parameter),
             });
         }
+
         let name = rest[..length].to_owned();
         self.at += length;
         if !self.is_bash() || !self.rest().starts_with('[') {
             return Ok(Some(Name::Variable(name)));
         }
+
         for (all, is_joined) in [("[@]", false), ("[*]", true)] {
             if self.rest().starts_with(all) {
                 self.at += all.len();
@@ -116,6 +124,7 @@ impl Parser<'_> {
         let colon = if rest.starts_with(':') { Colon::With } else { Colon::Without };
         let after = rest.strip_prefix(':').unwrap_or(rest);
         let length = rest.len() - after.len() + 1;
+
         Ok(Some(match after.chars().next() {
             Some('}') if colon == Colon::Without => Operation::Value,
             Some('-') => {
@@ -140,6 +149,7 @@ impl Parser<'_> {
                 let is_long = after[1..].starts_with(trim);
                 take(self, 1 + usize::from(is_long));
                 let extent = if is_long { Extent::Longest } else { Extent::Shortest };
+                // A pattern keeps its special characters even if the expansion is in double quotes.
                 let pattern = self.operand(Quotes::Outside)?;
                 if trim == '#' {
                     Operation::TrimPrefix(extent, pattern)
@@ -172,6 +182,7 @@ impl Parser<'_> {
         if !self.has_bashisms() {
             return Ok(None);
         }
+
         self.at += 1;
         let offset = Word::new(self.parts(Until::Colon)?);
         let mut length = None;
@@ -188,6 +199,7 @@ impl Parser<'_> {
         let mark = self.rest().chars().next().filter(|c| matches!(c, '/' | '#' | '%'));
         self.at += usize::from(mark.is_some());
         let pattern = Word::new(self.parts(Until::Slash)?);
+
         let mut replacement = Word::default();
         if self.rest().starts_with('/') {
             self.at += 1;

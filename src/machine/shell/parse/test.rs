@@ -69,6 +69,7 @@ impl Parser<'_> {
             }
             return Ok(inner);
         }
+
         let first = self.test_word(Until::Blank)?;
         if let [Part::Text(operator)] = first.parts.as_slice()
             && operator.len() == 2
@@ -78,14 +79,17 @@ impl Parser<'_> {
             let operator = operator.clone();
             return Ok(Test::Unary(operator, self.test_word(Until::Blank)?));
         }
+
         self.skip_lines();
         let rest = self.rest();
         let is_whole = |operator: &&&str| {
             rest.starts_with(**operator) && rest[operator.len()..].starts_with([' ', '\t', '\n'])
         };
         let Some(operator) = BINARY.iter().find(is_whole) else {
+            // A word alone is true if it is not empty.
             return Ok(Test::Unary("-n".into(), first));
         };
+
         self.at += operator.len();
         let right = self.test_word(if *operator == "=~" && self.is_bash() {
             Until::Regex

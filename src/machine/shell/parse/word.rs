@@ -114,12 +114,14 @@ impl Parser<'_> {
         let start = self.at;
         let mut parts = PartsBuilder::default();
         let mut open = 0;
+
         if until == Until::Blank {
             self.process_substitution(&mut parts)?;
         }
         if matches!(until, Until::Blank | Until::Brace | Until::Regex) {
             self.tilde(&mut parts);
         }
+
         loop {
             let rest = self.rest();
             let Some(c) = rest.chars().next() else { break };
@@ -130,6 +132,7 @@ impl Parser<'_> {
                 open += usize::from(c == opening);
                 open -= usize::from(c == closing && open > 0);
             }
+
             match c {
                 '\\' => self.backslash(until, &mut parts),
                 '\'' if quotes == Quotes::Outside => {
@@ -166,6 +169,7 @@ impl Parser<'_> {
                 }
             }
         }
+
         parts.finish();
         Ok(parts.done)
     }
@@ -174,11 +178,13 @@ impl Parser<'_> {
         let rest = self.rest();
         self.at += 1;
         let Some(next) = rest[1..].chars().next() else { return parts.add("\\", Quotes::Inside) };
+        // A line continuation disappears.
         if next == '\n' {
             self.at += 1;
             self.line += 1;
             return;
         }
+
         let is_special = match until {
             _ if until.quotes() == Quotes::Outside => true,
             Until::End => matches!(next, '$' | '`' | '\\'),
@@ -242,6 +248,7 @@ impl Parser<'_> {
         if !self.has_bashisms() || !(is_input || self.rest().starts_with(">(")) {
             return Ok(());
         }
+
         self.at += 2;
         let list = self.inner_list()?;
         parts.push(Part::Process(list, is_input));
@@ -256,6 +263,7 @@ impl Parser<'_> {
             return Ok(());
         };
         match next {
+            // bash falls back to a command substitution that begins with a subshell.
             '(' if after.starts_with("((") => {
                 if let Some(part) = self.arithmetic(quotes)? {
                     parts.push(part);
@@ -296,6 +304,7 @@ impl Parser<'_> {
         if self.is_bash() && !closes_together(&self.rest()[3..]) {
             return Ok(None);
         }
+
         self.at += 3;
         let line = self.line;
         let inner = self.parts(Until::Parentheses)?;
@@ -309,6 +318,7 @@ impl Parser<'_> {
 
     /// Parses commands up to and including a closing parenthesis.
     pub(super) fn inner_list(&mut self) -> ParseResult<List> {
+        // Here-documents and the peeked token of the outer line wait until the substitution ends.
         let outer = (std::mem::take(&mut self.pending_heredocs), self.peeked.take());
         let list = self.nested(|this| {
             let list = this.list(true)?;
@@ -317,6 +327,7 @@ impl Parser<'_> {
             }
             Ok(list)
         });
+
         let list = list.map_err(|mut error| {
             if self.is_bash() && matches!(error.kind, SyntaxErrorKind::UnexpectedEof(_)) {
                 error.kind = SyntaxErrorKind::Unclosed(')');
@@ -336,16 +347,19 @@ impl Parser<'_> {
             is_end
         });
         let Some(end) = end else { return Err(self.unclosed('`')) };
+
         let text = escape::unescape_backquoted(
             &inside[..end],
             quotes == Quotes::Inside && until != Until::End,
         );
+
         let mut parser = Parser::new(&text, 0, self.line, self.dialect);
         parser.depth = self.depth;
         let list = parser.nested(|parser| parser.list(true))?;
         if !matches!(parser.peek()?, Token::Eof) {
             return parser.unexpected(None);
         }
+
         self.at += end + 2;
         self.line += inside[..end].matches('\n').count();
         Ok(Part::Substitution(list, quotes))
@@ -364,6 +378,7 @@ fn file_content(list: &List) -> Option<List> {
     else {
         return None;
     };
+
     let mut item = item.clone();
     let mut simple = Arc::clone(simple);
     Arc::make_mut(&mut simple).words.push(Word::new(vec![Part::Text("/bin/cat".into())]));
