@@ -90,10 +90,12 @@ impl Alerts {
                 .map(|(name, text)| (Arc::clone(name), expand_template(text, &labels, value)))
                 .collect();
             labels.extend(added);
+
             let summary =
                 rule.annotations.get("summary").or_else(|| rule.annotations.values().next());
             let summary =
                 summary.map(|text| expand_template(text, &labels, value)).unwrap_or_default();
+
             let key = (Arc::clone(&rule.name), labels.clone());
             seen.insert(key.clone());
             let alert = self.active.entry(key).or_insert_with(|| AlertInstance {
@@ -106,11 +108,14 @@ impl Alerts {
                 value,
             });
             (alert.summary, alert.value) = (summary, value);
+
             if alert.fired_at.is_none() && now.since(alert.since) >= rule.hold_duration {
                 alert.fired_at = Some(now);
                 changed.push(alert.clone());
             }
         }
+
+        // An alert whose series is no longer in the result has ended.
         let ended = |(key, _): &(&(Arc<str>, Labels), &AlertInstance)| {
             key.0 == rule.name && !seen.contains(*key)
         };

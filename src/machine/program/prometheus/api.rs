@@ -23,6 +23,7 @@ impl Monitor {
         let (path, query) = path.split_once('?').unwrap_or((path, ""));
         let success =
             |data: Json| Some((200, json!({"status": "success", "data": data}).to_string()));
+
         match path {
             "/-/healthy" => Some((200, "Prometheus Server is Healthy.\n".into())),
             "/-/ready" => Some((200, "Prometheus Server is Ready.\n".into())),
@@ -71,6 +72,7 @@ impl Monitor {
             }
             values.entry(name).or_default().insert(value);
         }
+
         let largest = |all: BTreeMap<&str, usize>| {
             let mut all: Vec<_> = all.into_iter().collect();
             all.sort_by_key(|(name, count)| (std::cmp::Reverse(*count), *name));
@@ -79,6 +81,7 @@ impl Monitor {
                 .map(|(name, value)| json!({"name": name, "value": value}))
                 .collect::<Vec<_>>()
         };
+
         json!({
             "headStats": {"numSeries": self.store.len()},
             "seriesCountByMetricName": largest(metrics),

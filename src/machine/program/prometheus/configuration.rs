@@ -165,6 +165,7 @@ impl Scrape {
                 return Err(format!("podlab: targets of role {other:?} are not modelled"));
             }
         };
+
         let relabels = self
             .metric_relabel_configs
             .into_iter()
@@ -182,6 +183,7 @@ impl Change {
         {
             return Err(format!("unknown relabel action {action:?}"));
         }
+
         let pattern =
             regex::Regex::new(&format!("^(?:{})$", self.regex.as_deref().unwrap_or("(.*)")));
         Ok(Relabel {
@@ -200,6 +202,7 @@ impl Relabel {
     pub fn apply(&self, mut labels: Labels) -> Option<Labels> {
         let value = |name: &String| labels.get(name.as_str()).map_or("", |value| &**value);
         let joined = self.sources.iter().map(value).collect::<Vec<_>>().join(";");
+
         match self.action.as_str() {
             "keep" if !self.pattern.is_match(&joined) => return None,
             "drop" if self.pattern.is_match(&joined) => return None,
@@ -217,6 +220,7 @@ impl Relabel {
                 if let Some(found) = self.pattern.captures(&joined) {
                     let mut value = String::new();
                     found.expand(&self.replacement, &mut value);
+                    // An empty value means that the label is absent.
                     if value.is_empty() {
                         labels.remove(self.target.as_str());
                     } else {
@@ -239,11 +243,13 @@ pub fn parse_rules(name: &str, text: &str) -> Result<Vec<Rule>, String> {
             (None, Some(name)) => (name, false),
             _ => return Err("one of 'record' or 'alert' must be set".to_owned()),
         };
+
         let query = parse(&rule.expr)
             .map_err(|error| format!("could not parse expression of {name}: {error}"))?;
         let pairs = |map: BTreeMap<String, String>| {
             map.into_iter().map(|(k, v)| (k.as_str().into(), v.as_str().into()))
         };
+
         Ok(Rule {
             name: name.as_str().into(),
             is_alert,

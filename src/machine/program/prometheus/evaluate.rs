@@ -76,6 +76,7 @@ fn eval_call(
             arguments.len()
         ));
     }
+
     if function::takes_range(name) {
         let Query::Range(matchers, range) = &arguments[0] else {
             return Err(format!(
@@ -84,6 +85,7 @@ fn eval_call(
         };
         return Ok(Value::Vector(over_time(name, matchers, *range, store, now)));
     }
+
     Ok(match name {
         "time" => Value::Scalar(podlab_model::time::timestamp(now).as_millisecond() as f64 / 1e3),
         "vector" => Value::Vector(vec![(Labels::new(), eval_scalar(&arguments[0], store, now)?)]),
@@ -143,6 +145,7 @@ fn quantiles(share: f64, buckets: Vec<(Labels, f64)>) -> Vec<(Labels, f64)> {
             if &*bound == "+Inf" { f64::INFINITY } else { bound.parse().unwrap_or(f64::NAN) };
         groups.entry(labels).or_default().push((bound, value));
     }
+
     groups
         .into_iter()
         .filter_map(|(labels, buckets)| Some((labels, function::quantile(share, buckets)?)))
@@ -164,6 +167,8 @@ fn eval_aggregate(aggregate: &Aggregate, store: &Store, now: SimTime) -> Result<
     for (labels, value) in all {
         groups.entry(group_key(&labels, &aggregate.group)).or_default().push((labels, value));
     }
+
+    // Only `topk` has a parameter. It keeps the series with all their labels.
     if let Some(first) = &aggregate.param {
         let count = eval_scalar(first, store, now)?.max(0.0) as usize;
         let largest = groups.into_values().flat_map(|mut members| {
@@ -173,6 +178,7 @@ fn eval_aggregate(aggregate: &Aggregate, store: &Store, now: SimTime) -> Result<
         });
         return Ok(Value::Vector(largest.collect()));
     }
+
     let reduce = |members: Vec<(Labels, f64)>| {
         let values = || members.iter().map(|(_, value)| *value);
         match aggregate.operator.as_str() {
@@ -210,8 +216,11 @@ fn apply_operator(binary: &Binary, left: f64, right: f64) -> Option<f64> {
 fn eval_binary(binary: &Binary, store: &Store, now: SimTime) -> Result<Value, String> {
     let left = evaluate(&binary.left, store, now)?;
     let right = evaluate(&binary.right, store, now)?;
+
+    // Only a comparison that filters keeps the metric name; any other result is a new quantity.
     let keeps_name = binary.operator.is_comparison() && !binary.is_bool;
     let named = |labels: Labels| if keeps_name { labels } else { drop_name(labels) };
+
     match (left, right) {
         (Value::Scalar(left), Value::Scalar(right)) => {
             if keeps_name {
@@ -249,6 +258,7 @@ fn match_vectors(
     let has = |all: &[(Labels, f64)], labels: &Labels| {
         all.iter().any(|(other, _)| key(other) == key(labels))
     };
+
     let is_set = matches!(binary.operator, Operator::Or | Operator::And | Operator::Unless);
     if is_set {
         let mut kept = left.clone();
@@ -261,12 +271,14 @@ fn match_vectors(
         }
         return Ok(Value::Vector(kept));
     }
+
     let mut others: BTreeMap<Labels, f64> = BTreeMap::new();
     for (labels, value) in &right {
         if others.insert(key(labels), *value).is_some() {
             return Err("found duplicate series for the match group on the right hand-side of the operation".into());
         }
     }
+
     let mut seen = std::collections::BTreeSet::new();
     let mut results = Vec::new();
     for (labels, value) in left {

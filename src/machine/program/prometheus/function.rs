@@ -73,6 +73,7 @@ fn extrapolated_rate(
     if values.len() < 2 {
         return None;
     }
+
     let is_counter = name != "delta";
     let mut growth = last.1 - first.1;
     if is_counter {
@@ -83,6 +84,10 @@ fn extrapolated_rate(
             .map(|pair| pair[0].1)
             .sum::<f64>();
     }
+
+    // A gap to the edge of the range is extrapolated in full only if it is about one scrape
+    // interval. A longer one means that the series began or ended there, and counts as half an
+    // interval.
     let sampled = seconds(last.0.since(first.0));
     let mean = sampled / (values.len() - 1) as f64;
     let threshold = mean * 1.1;
@@ -92,12 +97,14 @@ fn extrapolated_rate(
     if to_start >= threshold {
         to_start = mean / 2.0;
     }
+    // A counter is not extrapolated back beyond the time at which it would have been zero.
     if is_counter && growth > 0.0 && first.1 >= 0.0 {
         to_start = to_start.min(sampled * (first.1 / growth));
     }
     if to_end >= threshold {
         to_end = mean / 2.0;
     }
+
     let whole = growth * ((sampled + to_start + to_end) / sampled);
     Some(if name == "rate" { whole / seconds(range) } else { whole })
 }
@@ -111,17 +118,21 @@ pub fn quantile(share: f64, mut buckets: Vec<(f64, f64)>) -> Option<f64> {
     if buckets.len() < 2 || last != f64::INFINITY || total == 0.0 {
         return None;
     }
+
     let rank = share * total;
     let index = buckets.iter().position(|(_, count)| *count >= rank)?;
+    // The `+Inf` bucket has no upper bound, so the result is the bound below it.
     if index == buckets.len() - 1 {
         return Some(buckets[index - 1].0);
     }
+
     let mut start = 0.0;
     let mut before = 0.0;
     if index > 0 {
         (start, before) = buckets[index - 1];
     }
     let (end, count) = buckets[index];
+    // Observations are assumed to be spread evenly within the bucket.
     Some(start + (end - start) * ((rank - before) / (count - before)))
 }
 

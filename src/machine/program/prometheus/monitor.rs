@@ -68,12 +68,14 @@ impl Monitor {
                 return if is_known { Vec::new() } else { vec![log] };
             }
         };
+
         let mut all = vec![(main.0.to_owned(), main.1.to_owned())];
         all.extend(files.iter().cloned());
         if all == self.loaded_files {
             return Vec::new();
         }
         self.loaded_files = all;
+
         let read: Result<Vec<Vec<Rule>>, String> =
             files.iter().map(|(name, text)| parse_rules(name, text)).collect();
         self.config_error = read.as_ref().err().cloned();
@@ -90,6 +92,7 @@ impl Monitor {
             // The previous rules stay in effect.
             Err(error) => log_line(now, "ERROR", &format!("loading groups failed\" err={error:?}")),
         };
+
         self.configuration = Some(configuration);
         vec![log]
     }
@@ -127,6 +130,7 @@ impl Monitor {
                 // Series that are identical after relabeling are summed.
                 *samples.entry(labels).or_default() += value;
             };
+
             let target_labels = labels([("job", &*job.name), ("instance", &target.instance)]);
             let up = target_labels
                 .iter()
@@ -134,6 +138,7 @@ impl Monitor {
                 .map(|(k, v)| (Arc::clone(k), Arc::clone(v)))
                 .collect();
             add(up, f64::from(u8::from(target.is_up)));
+
             for (mut labels, value) in target.samples {
                 for (name, text) in &target_labels {
                     labels.entry(Arc::clone(name)).or_insert_with(|| Arc::clone(text));
@@ -143,6 +148,7 @@ impl Monitor {
                 changed.into_iter().for_each(|labels| add(labels, value));
             }
         }
+
         self.add_internal_series(&mut samples);
         self.store.append(now, samples.into_iter().collect());
         self.evaluate_rules(now)
@@ -154,6 +160,7 @@ impl Monitor {
             labels([(NAME, "prometheus_tsdb_head_series"), ("job", "prometheus")]),
             self.store.len() as f64,
         );
+
         for alert in self.alerts.active() {
             let state = if alert.is_firing() { "firing" } else { "pending" };
             let mut all = alert.labels.clone();
@@ -181,6 +188,7 @@ impl Monitor {
                     continue;
                 }
             };
+
             if !rule.is_alert {
                 // The recorded series can be queried from the next scrape on.
                 self.recorded.extend(result.into_iter().map(|(mut labels, value)| {
@@ -190,6 +198,7 @@ impl Monitor {
                 }));
                 continue;
             }
+
             for alert in self.alerts.update(rule, result, now) {
                 let state = if alert.is_firing() { "firing" } else { "resolved" };
                 let text =

@@ -66,6 +66,7 @@ fn tokenize(text: &str) -> Result<Vec<(usize, Token)>, String> {
     while let Some(first) = text[at..].chars().next() {
         let rest = &text[at..];
         let taken = |more: fn(char) -> bool| rest.find(|c: char| !more(c)).unwrap_or(rest.len());
+
         if first.is_whitespace() {
             at += first.len_utf8();
         } else if first == '#' {
@@ -175,6 +176,7 @@ impl Parser<'_> {
         if self.depth > DEPTH_MAX {
             return self.fail("the question is nested too deeply");
         }
+
         let mut left = self.unary_expr()?;
         while let Some(operator) =
             self.operator().filter(|operator| operator.precedence() > min_precedence)
@@ -191,6 +193,7 @@ impl Parser<'_> {
             let right = self.binary(operator.precedence())?;
             left = Query::Binary(Box::new(Binary { operator, is_bool, matching, left, right }));
         }
+
         self.depth -= 1;
         Ok(left)
     }
@@ -213,6 +216,7 @@ impl Parser<'_> {
             self.expect(")")?;
             return Ok(inner);
         }
+
         match self.peek().cloned() {
             Some(Token::Number(number)) => {
                 self.next += 1;
@@ -277,12 +281,14 @@ impl Parser<'_> {
     }
 
     fn aggregate(&mut self, operator: String) -> Result<Query, String> {
+        // `by` or `without` may come before the arguments or after them.
         let before = self.group()?;
         let mut arguments = self.arguments()?;
         let group = match before {
             Some(group) => group,
             None => self.group()?.unwrap_or_default(),
         };
+
         let wanted = if operator == "topk" { 2 } else { 1 };
         if arguments.len() != wanted {
             return self.fail(&format!(
@@ -301,6 +307,7 @@ impl Parser<'_> {
             is_negated: false,
         };
         let mut matchers: Vec<Matcher> = name.map(is_name).into_iter().collect();
+
         if self.eat("{") {
             while !self.eat("}") {
                 matchers.push(self.matcher()?);
@@ -310,6 +317,7 @@ impl Parser<'_> {
                 }
             }
         }
+
         if !self.eat("[") {
             return Ok(Query::Select(matchers));
         }
@@ -326,6 +334,7 @@ impl Parser<'_> {
             return self.fail("expected the name of a label");
         };
         self.next += 1;
+
         let operators =
             [("=~", true, false), ("!~", true, true), ("=", false, false), ("!=", false, true)];
         let Some((_, is_pattern, is_negated)) =
@@ -333,6 +342,7 @@ impl Parser<'_> {
         else {
             return self.fail("expected one of \"=\", \"!=\", \"=~\", \"!~\"");
         };
+
         let Some(Token::Text(value)) = self.peek().cloned() else {
             return self.fail("expected a string in quotes");
         };
@@ -342,6 +352,7 @@ impl Parser<'_> {
             None => None,
         };
         self.next += 1;
+
         Ok(Matcher {
             name: name.as_str().into(),
             value: value.as_str().into(),

@@ -43,6 +43,7 @@ impl Store {
             }
             !samples.is_empty()
         });
+
         for (labels, value) in scraped {
             self.series.entry(labels).or_default().push_back((now, Some(value)));
         }
