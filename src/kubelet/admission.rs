@@ -95,6 +95,8 @@ pub fn admit<'a>(
     let pod = &worker.pod;
     check_pressure(worker, scope)?;
     check_sysctls(pod)?;
+
+    // `room` can only underestimate what is free, so only a miss needs the exact sum.
     if !scope.shared.room.holds(&worker.requests) {
         fits_allocatable(
             &worker.requests,
@@ -102,9 +104,11 @@ pub fn admit<'a>(
             &with_extended(&scope.shared.config.allocatable, scope),
         )?;
     }
+
     if let Some(node) = scope.node() {
         check_node_affinity(pod, node)?;
         let taints = node.spec.as_ref().and_then(|spec| spec.taints.as_deref()).unwrap_or_default();
+        // Static Pods are exempt from taints.
         let is_static = matches!(worker.source, Source::File { .. });
         let tolerations = pod.spec.tolerations.as_deref().unwrap_or_default();
         let repels = taints
@@ -117,11 +121,13 @@ pub fn admit<'a>(
             ));
         }
     }
+
     check_host_ports(pod, others.map(|other| &other.pod))?;
     if scope.shared.is_shutting_down {
         let message = "Pod was rejected as the node is shutting down.".to_owned();
         return Err(Rejection { reason: "NodeShutdown".to_owned(), message });
     }
+
     Ok(())
 }
 
@@ -132,6 +138,7 @@ fn check_pressure(worker: &PodWorker, scope: &Scope<'_, '_>) -> Result<(), Rejec
     if short == Pressure::default() || preemption::is_critical(worker) {
         return Ok(());
     }
+
     if !short.disk && !short.pids {
         let taint = Taint {
             key: "node.kubernetes.io/memory-pressure".to_owned(),
@@ -144,6 +151,7 @@ fn check_pressure(worker: &PodWorker, scope: &Scope<'_, '_>) -> Result<(), Rejec
             return Ok(());
         }
     }
+
     let names = [
         ("MemoryPressure", short.memory),
         ("DiskPressure", short.disk),
@@ -160,6 +168,7 @@ fn check_pressure(worker: &PodWorker, scope: &Scope<'_, '_>) -> Result<(), Rejec
 fn check_sysctls(pod: &Pod) -> Result<(), Rejection> {
     let context = pod.spec.security_context.as_ref();
     for sysctl in context.and_then(|context| context.sysctls.as_deref()).unwrap_or_default() {
+        // A name may be written with slashes, as below `/proc/sys`.
         let name = sysctl.name.replace('/', ".");
         let why = match SAFE_SYSCTLS.contains(&name.as_str()) {
             true if name.starts_with("net.") && pod.spec.host_network == Some(true) => {
@@ -171,6 +180,7 @@ fn check_sysctls(pod: &Pod) -> Result<(), Rejection> {
             true => continue,
             false => "not allowlisted",
         };
+
         let message = format!("forbidden sysctl: \"{name}\" {why}");
         return Err(Rejection { reason: "SysctlForbidden".to_owned(), message });
     }
@@ -196,8 +206,10 @@ pub(super) fn fits_allocatable<'a>(
         used.add(&other.requests);
         count += 1;
     }
+
     for (name, text) in allocatable {
         let Some(capacity) = capacity_of(name, text) else { continue };
+        // Every Pod takes one of `pods`, without requesting it.
         let (requested, used) =
             if name == "pods" { (1, count) } else { (wanted.amount(name), used.amount(name)) };
         if requested > 0 && used.saturating_add(requested) > capacity {
@@ -218,6 +230,7 @@ fn check_node_affinity(pod: &Pod, node: &Node) -> Result<(), Rejection> {
     if selector.any(|(key, value)| labels.get(key) != Some(value)) {
         return Err(failure());
     }
+
     let affinity = pod.spec.affinity.as_ref().and_then(|affinity| affinity.node_affinity.as_ref());
     let required = affinity
         .and_then(|affinity| affinity.required_during_scheduling_ignored_during_execution.as_ref());
@@ -253,10 +266,12 @@ fn check_host_ports<'a>(
         });
         taken.collect()
     };
+
     let wanted = ports(pod);
     if wanted.is_empty() {
         return Ok(());
     }
+
     let clash = |one: &(i32, String, String), two: &(i32, String, String)| {
         one.0 == two.0
             && one.1 == two.1
@@ -281,6 +296,7 @@ impl PodWorker {
             &rejection.reason,
             rejection.message.as_str(),
         );
+
         let message = format!("Pod was rejected: {}", rejection.message);
         let reason = rejection.reason.as_str().into();
         let message = message.into();

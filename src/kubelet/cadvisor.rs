@@ -43,6 +43,7 @@ impl Kubelet {
     #[must_use]
     pub fn resource_metrics(&self, machine: &mut Machine, now: SimTime) -> ResourceMetrics {
         machine.settle_cpu(now);
+
         let mut containers = Vec::new();
         for worker in self.workers() {
             for id in worker.slots.iter().filter_map(|slot| slot.current) {
@@ -52,6 +53,7 @@ impl Kubelet {
                 else {
                     continue;
                 };
+
                 let counters = Counters {
                     started_at,
                     cpu: machine.container_cpu_micros(id),
@@ -65,6 +67,7 @@ impl Kubelet {
                 });
             }
         }
+
         let node = Counters {
             started_at: SimTime::ZERO,
             cpu: machine.total_cpu_micros(),

@@ -32,14 +32,18 @@ pub fn pod_conditions(
         .map(|it| (DISRUPTION_TARGET, (true, "TerminationByKubelet", it.message.to_string())));
     let first: Vec<_> = disruption.into_iter().chain(worker.resize.conditions()).collect();
     let last = worker.restart_all_condition(phase, scope.machine);
+
     let is_own = |type_: &str| {
         STANDARD_CONDITIONS.contains(&type_)
             || resize::CONDITIONS.contains(&type_)
             || first.iter().chain(&last).any(|(own, _)| *own == type_)
     };
+
+    // Conditions that others have set, such as those of readiness gates, are passed on.
     extras
         .first_conditions
         .extend(worker.pod.status.other_conditions().filter(|it| !is_own(&it.type_)).cloned());
+
     let expanded = |(type_, value)| {
         condition(worker, type_, value, scope)
             .expand(type_, worker.pod.metadata.common().generation)
@@ -57,6 +61,7 @@ pub fn pod_conditions(
             CompactCondition { since: since(worker, "Ready", false, scope), ..containers.clone() }
         }
     };
+
     [
         condition(worker, "PodReadyToStartContainers", (has_sandbox, "", String::new()), scope),
         condition(worker, "Initialized", initialized(worker, phase, scope.machine), scope),
@@ -92,6 +97,7 @@ fn initialized(worker: &PodWorker, phase: Option<PodPhase>, machine: &Machine) -
     if phase == Some(PodPhase::Succeeded) {
         return (true, "PodCompleted", String::new());
     }
+
     let has_begun =
         worker.slots.iter().any(|slot| slot.role == Role::App && slot.current.is_some());
     let is_missing = |slot: &&super::container_slot::ContainerSlot| match slot.role {
@@ -105,6 +111,8 @@ fn initialized(worker: &PodWorker, phase: Option<PodPhase>, machine: &Machine) -
         .filter(is_missing)
         .map(|slot| slot.spec(&worker.pod).name.as_str())
         .collect();
+
+    // Once an app container exists the Pod stays initialized, even while a sidecar restarts.
     if missing.is_empty() || has_begun {
         return (true, "", String::new());
     }
@@ -125,6 +133,7 @@ fn containers_ready(
         Some(PodPhase::Failed) => return (false, "PodFailed", String::new()),
         _ => {}
     }
+
     let counts = |slot: &&super::container_slot::ContainerSlot| {
         !matches!(slot.role, Role::Init | Role::Ephemeral)
     };
@@ -138,6 +147,7 @@ fn containers_ready(
         .filter(|slot| !is_ready(slot))
         .map(|slot| slot.spec(&worker.pod).name.as_str())
         .collect();
+
     if unready.is_empty() {
         return (true, "", String::new());
     }
@@ -163,6 +173,7 @@ fn gates_ready(worker: &PodWorker) -> ConditionValue {
             Some(_) => {}
         }
     }
+
     if problems.is_empty() {
         (true, "", String::new())
     } else {

@@ -196,6 +196,7 @@ impl KubeletConfig {
             let rest = [("hugepages-2Mi", "0".to_owned()), ("pods", pods.to_string())];
             rows.into_iter().chain(rest).map(|(name, text)| (name.to_owned(), text)).collect()
         };
+
         self.capacity = common(memory, kibi(disk));
         self.allocatable = common(memory.saturating_sub(KEPT_MEMORY), (disk / 10 * 9).to_string());
         self

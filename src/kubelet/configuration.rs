@@ -181,6 +181,7 @@ impl KubeletConfiguration {
                 "crashLoopBackOff.maxContainerRestartPeriod: {longest} must be from 1s to 300s"
             ));
         }
+
         let image_gc = (self.image_gc_high_threshold_percent, self.image_gc_low_threshold_percent);
         if image_gc.0 > 100 || image_gc.1 >= image_gc.0 {
             return Err(format!(
@@ -188,6 +189,7 @@ impl KubeletConfiguration {
                 image_gc.1, image_gc.0
             ));
         }
+
         Ok(Settings {
             thresholds: self.thresholds()?,
             soft_grace: self.eviction_max_pod_grace_period,
@@ -213,6 +215,7 @@ impl KubeletConfiguration {
             "static" => {}
             other => return Err(format!("unknown policy: \"{other}\"")),
         }
+
         let last = self.reserved_system_cpus.rsplit([',', '-']).next().unwrap_or_default();
         let last = last.parse::<u32>().map_err(|_| {
             "the static policy requires systemreserved.cpu + kubereserved.cpu to be greater than zero".to_owned()
@@ -226,6 +229,7 @@ impl KubeletConfiguration {
         for (name, amount) in &self.eviction_hard {
             all.push(threshold("evictionHard", name, amount)?);
         }
+
         for (name, amount) in &self.eviction_soft {
             let mut threshold = threshold("evictionSoft", name, amount)?;
             let Some(grace) = self.eviction_soft_grace_period.get(name) else {
@@ -236,14 +240,17 @@ impl KubeletConfiguration {
             threshold.grace = Some(span("evictionSoftGracePeriod", grace)?);
             all.push(threshold);
         }
+
         for name in self.eviction_soft_grace_period.keys() {
             Signal::parse(name).ok_or_else(|| unsupported(name))?;
         }
+
         for (name, amount) in &self.eviction_minimum_reclaim {
             let more = threshold("evictionMinimumReclaim", name, amount)?;
             let same = all.iter_mut().filter(|threshold| threshold.signal == more.signal);
             same.for_each(|threshold| threshold.reclaim = Some(more.amount));
         }
+
         Ok(all)
     }
 
@@ -260,6 +267,7 @@ impl KubeletConfiguration {
                 self.shutdown_grace_period_critical_pods, self.shutdown_grace_period
             ));
         }
+
         if groups.is_empty() && all > 0 {
             let group = |priority, seconds| ShutdownGroup {
                 priority,
@@ -272,6 +280,7 @@ impl KubeletConfiguration {
                     .into(),
             );
         }
+
         groups.sort_by_key(|group| group.priority);
         Ok(groups)
     }

@@ -63,18 +63,21 @@ impl PodWorker {
         let spec = self.slots[slot].spec(&pod);
         let env = environment::container_variables(self, spec, scope)?;
         let user = self.user(spec, scope)?;
+
         let resources = spec.resources.as_ref();
         let milli = |quantity: Quantity| quantity.milli_value().max(0) as u64;
         let context = spec.security_context.as_ref();
         let expand = |texts: &Option<Vec<String>>| {
             texts.iter().flatten().map(|text| environment::expand(text, &env)).collect::<Vec<_>>()
         };
+
         let attempt = match self.slots[slot].current {
             Some(_) => self.slots[slot].restart_count(scope.machine).wrapping_add(1),
             None => 0,
         };
         let image =
             scope.machine.image_status(spec.image.as_deref().unwrap_or_default()).ok().flatten();
+
         Ok(ContainerConfig {
             name: spec.name.as_str().into(),
             attempt,
@@ -163,6 +166,7 @@ impl PodWorker {
             .and_then(|own| own.run_as_non_root)
             .or_else(|| of_pod.and_then(|pod| pod.run_as_non_root))
             == Some(true);
+
         let container_path = std::fmt::from_fn(|f| {
             write!(f, "(pod: \"{}\", container: {})", self.full_name(), spec.name)
         });
@@ -172,6 +176,7 @@ impl PodWorker {
             info.map(|info| info.user.split(':').next().unwrap_or_default().to_owned())
                 .unwrap_or_default()
         };
+
         let invalid = |text: String| Err(ConfigError::Invalid(text));
         match (non_root, user) {
             (true, Some(0)) => {
@@ -181,6 +186,7 @@ impl PodWorker {
                 "" | "0" | "root" => invalid(format!(
                     "container has runAsNonRoot and image will run as root {container_path}"
                 )),
+                // The kubelet does not read the image's `/etc/passwd`, so a name could be root's.
                 name if name.parse::<u32>().is_err() => invalid(format!(
                     "container has runAsNonRoot and image has non-numeric user ({name}), cannot verify user is non-root {container_path}"
                 )),

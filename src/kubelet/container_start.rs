@@ -22,6 +22,8 @@ impl PodWorker {
             self.activity = Activity::Container(slot, Step::ReadingPullSecrets);
             return true;
         }
+
+        // The images of its image volumes come first, and its own comes last.
         loop {
             match self.ensure_image(slot, scope) {
                 ImageState::Present if self.mount_next_image(slot, scope) => {}
@@ -46,9 +48,11 @@ impl PodWorker {
             self.container_failed(scope);
             return;
         };
+
         let config = match self.container_config(slot, scope) {
             Ok(config) => config,
             Err(ConfigError::NotRead) => {
+                // `on_object` comes back here when the object has been read.
                 self.activity = Activity::Container(slot, Step::ReadingObjects);
                 return;
             }
@@ -58,6 +62,7 @@ impl PodWorker {
                 return;
             }
         };
+
         let now = scope.now();
         let cause = scope.cause();
         match scope.machine.create_container(now, sandbox.id, config, cause) {
@@ -73,6 +78,7 @@ impl PodWorker {
     fn container_created(&mut self, slot: usize, id: ContainerId, scope: &mut Scope<'_, '_>) {
         let now = scope.now();
         let cause = scope.cause();
+
         let field = self.slots[slot].field_path(&self.pod);
         let state = &mut self.slots[slot];
         let oldest = std::mem::replace(&mut state.last, state.current.replace(id));
@@ -80,12 +86,15 @@ impl PodWorker {
         state.is_ready = false;
         state.was_reset = std::mem::take(&mut state.is_reset);
         state.actual_resources = None;
+
         if let Some(oldest) = oldest {
             scope.machine.remove_container(now, oldest, cause);
             scope.shared.owners.containers.remove(&oldest);
         }
+
         scope.shared.owners.containers.insert(id, self.number);
         scope.field_event(&self.pod, field, EventType::Normal, "Created", "Container created");
+
         self.activity = Activity::Container(slot, Step::Starting(id));
         let takes = scope.shared.config.delays.start;
         self.step_after(takes, scope);
@@ -97,11 +106,13 @@ impl PodWorker {
         let cause = scope.ctx.record("start container", self.container_path(slot), image);
         let result = scope.machine.start_container(now, id, cause);
         scope.shared.pleg.mark(self.number, scope.ctx);
+
         if let Err(error) = result {
             self.record_start_failure(slot, "RunContainerError", &error.to_string(), scope);
             self.container_failed(scope);
             return;
         }
+
         let field = self.slots[slot].field_path(&self.pod);
         scope.field_event(&self.pod, field, EventType::Normal, "Started", "Container started");
         self.slots[slot].reason = None;
@@ -120,12 +131,14 @@ impl PodWorker {
             self.post_start_done(slot, scope);
             return;
         };
+
         scope.ctx.record("run postStart", self.container_path(slot), "");
         let began = self.begin_hook(slot, handler, scope);
         let Some(run) = began else {
             self.post_start_failed(slot, String::new(), scope);
             return;
         };
+
         self.activity = Activity::Container(slot, Step::Hook(run));
         if run == HookRun::Sleep {
             let seconds = handler.sleep.as_ref().map_or(0, |sleep| sleep.seconds.max(0) as u64);
@@ -149,10 +162,12 @@ impl PodWorker {
             "FailedPostStartHook",
             "PostStartHook failed",
         );
+
         self.set_waiting_reason(slot, "PostStartHookError", message);
         let grace = self.spec_grace();
         self.begin_kill(slot, "FailedPostStartHook", grace, scope);
         self.retry(scope);
+
         if self.slots[slot].is_running(scope.machine) {
             self.activity = Activity::Container(slot, Step::StoppingAfterHook);
         } else {

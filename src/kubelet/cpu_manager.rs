@@ -62,6 +62,7 @@ impl CpuManager {
     /// The message of the kubelet if too few are free.
     pub fn allocate(&mut self, pod: &Pod, machine: &mut Machine) -> Result<(), String> {
         let Some(reserved) = self.reserved else { return Ok(()) };
+
         let uid: Arc<str> = pod.metadata.uid().into();
         let before = self.entries.clone();
         for container in &pod.spec.containers {
@@ -70,9 +71,11 @@ impl CpuManager {
             if count == 0 || self.entries.contains_key(&key) {
                 continue;
             }
+
             let free: Vec<u32> =
                 self.shared_cpus().into_iter().filter(|cpu| *cpu >= reserved).collect();
             if free.len() < count as usize {
+                // A Pod gets all of its CPUs or none.
                 self.entries = before;
                 return Err(format!(
                     "Allocate failed due to not enough cpus available to satisfy request: requested={count}, available={}, which is unexpected",
@@ -81,6 +84,7 @@ impl CpuManager {
             }
             self.entries.insert(key, free[..count as usize].to_vec());
         }
+
         if self.entries != before {
             self.write_state(machine);
         }
@@ -108,17 +112,20 @@ impl CpuManager {
         if self.reserved.is_none() {
             return;
         }
+
         let mut entries = serde_json::Map::new();
         for ((uid, container), cpus) in &self.entries {
             let of_pod = entries.entry(uid.to_string()).or_insert_with(|| serde_json::json!({}));
             of_pod[&**container] = cpu_list(cpus).into();
         }
+
         let shared = self.shared_cpus();
         let mut state =
             serde_json::json!({"policyName": "static", "defaultCpuSet": cpu_list(&shared)});
         if !entries.is_empty() {
             state["entries"] = entries.into();
         }
+
         let file = Node::File(File::new(state.to_string(), 0o600));
         machine.host_files_mut().put(&STATE, file).map(drop).unwrap_or_default();
         machine.set_shared_cpus(shared);

@@ -56,6 +56,7 @@ impl CsiNodeReporter {
             .collect();
         drivers.sort_by(|one, other| one.name.cmp(&other.name));
         drivers.dedup();
+
         let keys = drivers.iter().flat_map(|driver| driver.topology_keys.iter().flatten());
         let labels: BTreeMap<_, _> = keys.filter_map(|key| Some((key, zone?))).collect();
         let patch = |kind, patch| {
@@ -67,6 +68,7 @@ impl CsiNodeReporter {
             true => patch(Kind::CSINode, json!({"spec": {"drivers": drivers}})),
             false => scope.ctx.request_with(Verb::Create, new_csi_node(&node, drivers)),
         };
+
         scope.ctx.send_and_forget(label);
         scope.shared.calls.insert(scope.ctx.send(write), Call::CsiNode);
     }

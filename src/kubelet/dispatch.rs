@@ -47,6 +47,7 @@ impl Kubelet {
                     static_pods::on_outcome(worker, outcome, scope)
                 });
                 if outcome.is_err() {
+                    // The mirror Pod may exist already.
                     self.adopt_mirror(number, host, ctx);
                 }
             }
@@ -84,6 +85,7 @@ impl Kubelet {
                 let mut scope = scope(&mut self.shared, host, ctx);
                 self.lease.on_timer(&mut scope);
                 self.image_gc.run_if_due(&mut scope);
+                // This timer fires every ten seconds, so the other periodic duties ride on it.
                 self.node_status.report_image_changes(&mut scope);
                 self.check_manifests(host, ctx);
                 self.evict_pods(host, ctx);
@@ -121,6 +123,7 @@ impl Kubelet {
             .map(|(number, at)| (*number, *at))
             .partition(|(_, at)| *at <= ctx.now);
         self.shared.silent = later.into_iter().collect();
+
         for (number, _) in due {
             self.with_worker(number, host, ctx, |worker, scope| {
                 if worker.stage == Stage::Sync {
@@ -138,6 +141,7 @@ impl Kubelet {
         if scope.shared.pressure != before {
             self.node_status.report(&mut scope);
         }
+
         for (number, termination) in victims {
             self.with_worker(number, host, ctx, |worker, scope| {
                 eviction::manager::evict(worker, termination, scope)

@@ -51,10 +51,13 @@ pub fn container_variables(
         let text = "services have not yet been read at least once, cannot construct envvars";
         return Err(ConfigError::Invalid(text.to_owned()));
     }
+
     let links = pod.spec.enable_service_links != Some(false);
     let shared = &mut *scope.shared;
     let services = shared.service_env.variables(&shared.services, pod.metadata.namespace(), links);
     let mut result = Variables { own: Vec::new(), services };
+
+    // `envFrom` comes first, so that `env` can override it and refer to it.
     for source in spec.env_from.as_deref().unwrap_or_default() {
         let prefix = source.prefix.as_deref().unwrap_or_default();
         if let Some(reference) = &source.config_map_ref {
@@ -76,10 +79,13 @@ pub fn container_variables(
             }
         }
     }
+
+    // `$(VAR)` sees only the variables before it.
     for variable in spec.env.as_deref().unwrap_or_default() {
         let Some(value) = value(worker, spec, variable, &result, scope)? else { continue };
         result.set(variable.name.clone(), value);
     }
+
     Ok(result)
 }
 
@@ -121,6 +127,7 @@ fn from_source(
         };
         return found_or(found, is_optional, missing);
     }
+
     if let Some(reference) = &source.secret_key_ref {
         let is_optional = reference.optional == Some(true);
         let Some(secret) = secret(worker, &reference.name, is_optional, scope)? else {
@@ -133,12 +140,14 @@ fn from_source(
         };
         return found_or(found, is_optional, missing);
     }
+
     if let Some(field) = &source.field_ref {
         let addresses = (worker.last_ip, scope.shared.config.address);
         return downward::field(&worker.pod, &field.field_path, addresses)
             .map(Some)
             .map_err(ConfigError::Invalid);
     }
+
     if let Some(resource) = &source.resource_field_ref {
         let allocatable = &scope.shared.config.allocatable;
         let container = resource
@@ -154,6 +163,7 @@ fn from_source(
         );
         return value.map(Some).map_err(ConfigError::Invalid);
     }
+
     Ok(None)
 }
 
@@ -218,6 +228,7 @@ pub fn expand(text: &str, variables: &Variables) -> String {
             result.push('$');
         }
     }
+
     result.push_str(rest);
     result
 }

@@ -85,6 +85,7 @@ impl PodWorker {
         let cause = scope.cause();
         let requester = Requester::Hook(self.number, slot);
         let container = self.slots[slot].current?;
+
         if let Some(command) = &handler.exec {
             let argv = command.command.clone().unwrap_or_default();
             let exec = scope.machine.exec(
@@ -96,6 +97,7 @@ impl PodWorker {
             scope.shared.owners.execs.insert(exec, requester);
             return Some(HookRun::Exec(exec));
         }
+
         if let Some(get) = &handler.http_get {
             let sandbox = self.sandbox?;
             let port = port_number(&get.port, self.slots[slot].spec(&self.pod))?;
@@ -109,6 +111,7 @@ impl PodWorker {
             scope.shared.owners.sockets.insert(socket, requester);
             return Some(HookRun::Http(socket));
         }
+
         handler.sleep.as_ref().map(|_| HookRun::Sleep)
     }
 
@@ -130,6 +133,7 @@ impl PodWorker {
             }
             return;
         }
+
         self.pre_stop_ended(slot, run, result, scope);
     }
 
@@ -139,6 +143,7 @@ impl PodWorker {
         let handler = spec.lifecycle.as_ref().and_then(|hooks| hooks.post_start.as_ref());
         let whose =
             format!("for Container {:?} in Pod {:?} failed - error", spec.name, self.full_name());
+
         if let Some(get) = handler.and_then(|handler| handler.http_get.as_ref()) {
             let path = get.path.as_deref().unwrap_or("/");
             let address = format!(
@@ -153,6 +158,7 @@ impl PodWorker {
                 "HTTP lifecycle hook ({path}) {whose}: Get \"http://{address}{path}\": dial tcp {address}: {error}"
             );
         }
+
         let exec = handler
             .and_then(|handler| handler.exec.as_ref())
             .and_then(|exec| exec.command.as_ref());

@@ -36,8 +36,10 @@ impl ImageGc {
         if self.last_run_at.is_some_and(|at| now.since(at) < PERIOD) {
             return;
         }
+
         self.last_run_at = Some(now);
         self.update_records(scope.machine, now);
+
         let outcome = self.collect_garbage(scope);
         if let Err(error) = &outcome
             && std::mem::replace(&mut self.has_failed, true)
@@ -54,6 +56,7 @@ impl ImageGc {
         let present: BTreeSet<Arc<str>> =
             machine.images().map(|image| Arc::clone(&image.reference)).collect();
         self.records.retain(|name, _| present.contains(name));
+
         for name in present {
             let is_used = used.contains(&name);
             let record = self
@@ -74,11 +77,13 @@ impl ImageGc {
         if percent < high {
             return Ok(());
         }
+
         let wanted = (capacity / 100 * (100 - low)).saturating_sub(available);
         let freed = self.free_space(wanted, scope);
         if freed >= wanted {
             return Ok(());
         }
+
         let error = format!(
             "Insufficient free disk space on the node's image filesystem ({percent}% of {} used). Failed to free sufficient space by deleting unused images (freed {freed} bytes). Investigate disk usage, as it could be used by active images, logs, volumes, or other data.",
             format_size(capacity)
@@ -91,10 +96,12 @@ impl ImageGc {
         let now = scope.now();
         let age = scope.shared.config.settings.image_age;
         let is_old =
+            // An image in use was marked with the present time just before.
             |record: &ImageRecord| record.used_at < now && now.since(record.seen_at) >= age;
         let mut unused: Vec<_> = self.records.iter().filter(|(_, record)| is_old(record)).collect();
         unused.sort_by_key(|(_, record)| (record.used_at, record.seen_at));
         let names: Vec<Arc<str>> = unused.into_iter().map(|(name, _)| Arc::clone(name)).collect();
+
         let mut freed = 0;
         for name in names {
             if freed >= wanted {

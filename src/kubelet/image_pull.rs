@@ -51,6 +51,7 @@ impl PodWorker {
                 );
             }
         };
+
         match policy.as_str() {
             "Never" if !present => {
                 let message =
@@ -73,6 +74,7 @@ impl PodWorker {
             }
             _ => {}
         }
+
         self.pull(slot, &image, field, scope)
     }
 
@@ -124,6 +126,9 @@ impl PodWorker {
                 "Failed",
                 "Error: ImagePullBackOff",
             );
+
+            // The first back-off keeps the error of the pull in its message; later ones leave it as
+            // it is.
             let before = self.slots[slot].reason.as_ref().map(|reason| Arc::clone(&reason.message));
             let error = before.filter(|text| !text.starts_with("Back-off pulling"));
             let message = match error {
@@ -137,6 +142,7 @@ impl PodWorker {
             self.retry(scope);
             return ImageState::Failed;
         }
+
         let (credentials, missing) = pull_secrets::credentials(self.number, &self.pod, scope);
         if scope.ctx.is_fast_start()
             && missing.is_empty()
@@ -144,6 +150,7 @@ impl PodWorker {
         {
             return ImageState::Present;
         }
+
         if !missing.is_empty() {
             let names = missing.join(", ");
             let message = format!(
@@ -156,6 +163,7 @@ impl PodWorker {
                 message,
             );
         }
+
         scope.field_event(
             &self.pod,
             field,
@@ -184,9 +192,11 @@ impl PodWorker {
             return;
         };
         let Activity::Container(slot, Step::Pulling(mine)) = self.activity else { return };
+        // The worker may have moved on since it began this pull.
         if mine != *pull {
             return;
         }
+
         self.activity = Activity::Idle;
         match happening {
             MachineEventKind::ImagePulled { image, took, took_with_waiting, .. } => {
@@ -222,6 +232,7 @@ impl PodWorker {
         let message = format!("Failed to pull image \"{image}\": {error}");
         scope.field_event(&self.pod, field.clone(), EventType::Warning, "Failed", message);
         scope.field_event(&self.pod, field, EventType::Warning, "Failed", "Error: ErrImagePull");
+
         self.slots[slot].pull_backoff.next(now, now);
         self.slots[slot].pull_failed_at = now;
         self.set_waiting_reason(slot, "ErrImagePull", error);

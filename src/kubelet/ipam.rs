@@ -40,6 +40,7 @@ impl Ipam {
         let Some((first, size)) = self.range else {
             return Err("plugin type=\"flannel\" failed (add): loadFlannelSubnetEnv failed: open /run/flannel/subnet.env: no such file or directory".into());
         };
+
         // The range without the network address, the bridge and the broadcast address.
         let count = size - 3;
         let next = (1..=count)
@@ -55,6 +56,7 @@ impl Ipam {
                 "plugin type=\"{plugin}\" failed (add): {delegated}failed to allocate for range 0: no IP addresses available in range set: {low}-{high}"
             ));
         };
+
         self.last = address;
         self.taken.insert(address);
         Ok(Ipv4Addr::from(address).into())

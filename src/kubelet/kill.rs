@@ -53,16 +53,19 @@ impl PodWorker {
         );
         let mut kill = Kill { phase: KillPhase::WaitingForOthers, began_at: now, grace };
         self.slots[slot].kill = Some(kill);
+
         let pod = std::sync::Arc::clone(&self.pod);
         let hook = self.slots[slot]
             .spec(&pod)
             .lifecycle
             .as_ref()
             .and_then(|hooks| hooks.pre_stop.as_ref());
+        // Without a grace period there is no time for a hook.
         let Some(hook) = hook.filter(|_| grace > 0) else {
             self.signal_or_wait(slot, scope);
             return;
         };
+
         scope.ctx.record(
             "run preStop",
             self.container_path(slot),
@@ -72,6 +75,7 @@ impl PodWorker {
             self.pre_stop_failed(slot, scope);
             return;
         };
+
         let pause = hook.sleep.as_ref().map_or(u64::MAX, |sleep| sleep.seconds.max(0) as u64);
         let until = now + SimDuration::from_secs(grace.min(pause));
         kill.phase = KillPhase::Hook(run, until);
@@ -114,6 +118,7 @@ impl PodWorker {
 
     /// Sends the stop signal, unless a sidecar has to wait for other containers.
     fn signal_or_wait(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
+        // When a Pod terminates, its sidecars stop last, in reverse order.
         let must_wait = self.slots[slot].role == Role::Sidecar
             && self.stage != Stage::Sync
             && self.slots[slot + 1..]
@@ -127,6 +132,7 @@ impl PodWorker {
             }
             return;
         }
+
         self.send_stop_signal(slot, scope);
     }
 
@@ -134,11 +140,13 @@ impl PodWorker {
         let now = scope.now();
         let Some(status) = self.slots[slot].status(scope.machine) else { return };
         let Some(kill) = &mut self.slots[slot].kill else { return };
+
         // The grace period includes the time of the hook, but at least two seconds are left.
         let spent = now.since(kill.began_at).as_secs();
         let remaining = kill.grace.saturating_sub(spent).max(MINIMUM_GRACE);
         let kill_at = now + SimDuration::from_secs(remaining);
         kill.phase = KillPhase::Signalled(kill_at);
+
         let custom_signal = self.slots[slot]
             .spec(&self.pod)
             .lifecycle
@@ -146,6 +154,7 @@ impl PodWorker {
             .and_then(|hooks| hooks.stop_signal.as_deref());
         let signal = custom_signal.and_then(|name| name.parse().ok()).unwrap_or(status.stop_signal);
         let name = &self.slots[slot].spec(&self.pod).name;
+
         let text = format!("sent {signal} to PID 1 of {name} (SIGKILL in {remaining}s)");
         let cause = scope.ctx.record("send signal", self.container_path(slot), text);
         // The process may have ended at this very moment.
@@ -183,6 +192,7 @@ impl PodWorker {
         if let Some(kill) = &mut self.slots[slot].kill {
             kill.phase = KillPhase::Killed;
         }
+
         let name = self.slots[slot].spec(&self.pod).name.clone();
         let text = format!("the grace period is over: SIGKILL for {name}");
         let cause = scope.ctx.record("send signal", self.container_path(slot), text);
@@ -194,6 +204,7 @@ impl PodWorker {
         let now = scope.now();
         let Some(kill) = &mut self.slots[slot].kill else { return };
         let ends_at = now + SimDuration::from_secs(grace.max(MINIMUM_GRACE));
+
         match &mut kill.phase {
             KillPhase::Hook(_, until) => *until = (*until).min(now + SimDuration::from_secs(grace)),
             KillPhase::Signalled(at) => *at = (*at).min(ends_at),
@@ -201,6 +212,7 @@ impl PodWorker {
         }
         let spent = now.since(kill.began_at).as_secs();
         kill.grace = kill.grace.min(spent.saturating_add(grace));
+
         scope.wake(self.number, now + SimDuration::from_secs(grace));
         scope.wake(self.number, ends_at);
     }

@@ -120,14 +120,18 @@ impl Kubelet {
     /// Pod is read.
     pub fn start(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         self.pods.start(ctx);
+
         let mut scope = scope(&mut self.shared, host, ctx);
         let phase = scope.ctx.random.between(SimDuration::ZERO, RELIST_PHASE_MAX);
         scope.shared.pleg.set_phase(phase);
         scope.shared.services.start(scope.ctx);
         scope.shared.node.start(scope.ctx);
         scope.shared.cpus.start(scope.machine);
+
         self.node_status.start(&mut scope);
         self.lease.start(&mut scope);
+
+        // Node plugins that outlived the previous kubelet register again.
         let running: Vec<_> = scope
             .machine
             .sandboxes()
@@ -135,6 +139,7 @@ impl Kubelet {
             .map(|one| one.id)
             .collect();
         self.csi_node.update(running.into_iter(), &mut scope);
+
         self.check_manifests(host, ctx);
     }
 
@@ -156,6 +161,7 @@ impl Kubelet {
             }
             _ => {}
         }
+
         if self.pods.expects(&incoming) {
             for delta in self.pods.handle(incoming, ctx) {
                 ctx.cause = delta.cause;
@@ -165,14 +171,17 @@ impl Kubelet {
             }
             return;
         }
+
         if self.shared.services.expects(&incoming) {
             self.shared.services.handle(incoming, ctx);
             return;
         }
+
         if self.shared.node.expects(&incoming) {
             self.on_node(incoming, host, ctx);
             return;
         }
+
         if self.shared.objects.expects(&incoming) {
             self.on_objects(incoming, host, ctx);
         }
@@ -185,15 +194,18 @@ impl Kubelet {
         ctx: &mut Ctx<'_>,
     ) {
         host.volumes.sync_disks(host.machine);
+
         let started = events.iter().filter_map(|event| match event.what {
             podlab_machine::MachineEventKind::ContainerStarted { container } => Some(container),
             _ => None,
         });
         self.csi_node.update(started, &mut scope(&mut self.shared, host, ctx));
+
         for event in events {
             ctx.cause = event.cause;
             self.on_happening(&event.what, host, ctx);
         }
+
         self.check_manifests(host, ctx);
         self.try_resizes(host, ctx);
     }
@@ -236,12 +248,14 @@ impl Kubelet {
         let mut scope = scope(&mut self.shared, host, ctx);
         let result = action(worker, &mut scope);
         worker.take_immediate_steps(&mut scope);
+
         if worker.is_finished() {
             worker.forget(&mut scope);
             if let Some(worker) = self.workers.remove(&number) {
                 self.numbers.swap_remove(worker.pod.metadata.uid());
             }
         }
+
         if std::mem::take(&mut scope.shared.disks_changed) {
             let mounted = self.workers.values().flat_map(|worker| worker.volumes.mounted.values());
             let devices =
@@ -256,6 +270,7 @@ impl Kubelet {
             self.on_mirror(pod, is_gone, host, ctx);
             return;
         }
+
         let cause = ctx.cause;
         match self.numbers.get(pod.metadata.uid()).copied() {
             Some(number) if is_gone => {
@@ -281,22 +296,29 @@ impl Kubelet {
         let number = self.next_number;
         self.next_number += 1;
         let cause = ctx.record("sync pod", TracePath { pod: &pod, container: None }, "");
+
         let others = || {
             self.workers.values().map(Arc::as_ref).filter(|other| !other.has_released_resources())
         };
         let mut worker = PodWorker::new(number, Arc::clone(&pod), source, ctx.now, cause);
         let mut scope = scope(&mut self.shared, host, ctx);
         let is_known = recovery::adopt_running(&mut worker, &mut scope);
+
         if worker.resize.wanted.is_some() {
             scope.shared.resizes.insert(number);
         }
+
         if !scope.shared.room.holds(&worker.requests) {
             scope.shared.room = Room::beside(others(), &scope.shared.config.allocatable);
         }
+
+        // A Pod that already ran here, or that is on its way out, is not admitted again.
         let rejection = match is_known || pod.is_terminal() || pod.metadata.is_terminating() {
             true => None,
             false => admission::admit(&worker, others(), &scope).err(),
         };
+
+        // A critical Pod that does not fit makes room by preempting others.
         let mut victims = Vec::new();
         if rejection.as_ref().is_some_and(|rejection| rejection.reason.starts_with("OutOf")) {
             let others: Vec<&PodWorker> = others().collect();
@@ -307,12 +329,14 @@ impl Kubelet {
             let message = scope.shared.cpus.allocate(&pod, scope.machine).err()?;
             Some(admission::Rejection { reason: "UnexpectedAdmissionError".to_owned(), message })
         });
+
         scope.shared.room.take(&worker.requests);
         self.numbers.insert(pod.metadata.shared_uid(), number);
         self.workers.insert(number, Arc::new(worker));
         for victim in victims {
             self.with_worker(victim, host, ctx, preemption::preempt);
         }
+
         self.with_worker(number, host, ctx, |worker, scope| match rejection {
             Some(rejection) => worker.reject(&rejection, scope),
             None if worker.pod.metadata.is_terminating() => worker.terminate(scope),
@@ -324,6 +348,7 @@ impl Kubelet {
         let deltas = self.shared.node.handle(incoming, ctx);
         self.shared.own_node =
             self.shared.node.store().get("", self.node_name()).and_then(Node::of).cloned();
+
         for delta in deltas {
             let node = delta.new.as_ref().and_then(|object| object.get::<Node>());
             ctx.cause = delta.cause;

@@ -39,11 +39,13 @@ impl Kubelet {
         {
             return;
         }
+
         self.manifests.host = Some(files.clone());
         let folder = folder(host.machine).cloned();
         if !self.manifests.is_waiting && folder == self.manifests.folder {
             return;
         }
+
         self.manifests.has_changed |= folder != self.manifests.folder;
         self.manifests.folder = folder;
         let manifests = self.read_manifests(host, ctx);
@@ -92,6 +94,7 @@ impl Kubelet {
             let scope = scope(&mut self.shared, host, ctx);
             manifests.iter().map(|manifest| static_pods::from_manifest(manifest, &scope)).collect()
         };
+
         let is_wanted = |uid: &str| wanted.iter().any(|pod| pod.metadata.uid() == uid);
         let is_file = |worker: &&PodWorker| matches!(worker.source, Source::File { .. });
         let gone: Vec<PodNumber> = self
@@ -103,6 +106,7 @@ impl Kubelet {
         for number in gone {
             self.with_worker(number, host, ctx, static_pods::on_manifest_removed);
         }
+
         self.manifests.is_waiting = false;
         for pod in wanted {
             let known =
@@ -203,10 +207,12 @@ pub fn read(name: &str, bytes: &[u8]) -> Result<Arc<Pod>, String> {
     let documents =
         yaml::read(name, &String::from_utf8_lossy(bytes)).map_err(|error| error.to_string())?;
     let value = documents.into_iter().next().ok_or("the file is empty")?.value;
+
     let kind = value["kind"].as_str().unwrap_or_default();
     if kind != Kind::Pod.name() {
         return Err(format!("a static Pod is wanted, and this is \"{kind}\""));
     }
+
     let object =
         Object::from_value(Kind::Pod, value, &mut Vec::new()).map_err(|error| error.to_string())?;
     let pod = object.get::<Pod>().map(Arc::clone).ok_or("this is no Pod")?;

@@ -53,6 +53,7 @@ impl PodWorker {
                 format!("cannot find volume \"{name}\" to mount into container \"{}\"", spec.name);
             return Err(ConfigError::Invalid(message));
         };
+
         let sub_path = match (&mount.sub_path, &mount.sub_path_expr) {
             (Some(path), _) if !path.is_empty() => path.clone(),
             (_, Some(expression)) => {
@@ -60,6 +61,7 @@ impl PodWorker {
             }
             _ => String::new(),
         };
+
         let mut source = mounted.source.clone();
         if mounted.is_live && !sub_path.is_empty() {
             let uid = self.pod.metadata.uid();
@@ -69,6 +71,7 @@ impl PodWorker {
         } else if !sub_path.is_empty() {
             make_folder(&source, &sub_path, scope);
         }
+
         let read_only = mounted.read_only || mount.read_only == Some(true);
         Ok(Mount { path: mount.mount_path.clone(), source, sub_path, read_only })
     }
@@ -90,6 +93,7 @@ impl PodWorker {
             );
             return Err(ConfigError::Invalid(message));
         }
+
         if !self.volumes.copies.contains(copy) {
             self.volumes.copies.push(copy.clone());
         }
@@ -106,6 +110,7 @@ fn expand_sub_path(expression: &str, env: &Variables) -> Result<String, String> 
     if !missing.is_empty() {
         return Err(format!("missing value for {}", Vec::from_iter(missing).join(", ")));
     }
+
     let path = environment::expand(expression, env);
     if path.starts_with('/') {
         return Err(format!("error SubPath `{path}` must not be an absolute path"));

@@ -66,6 +66,7 @@ fn ready(scope: &Scope<'_, '_>) -> ObservedCondition {
     if scope.shared.is_shutting_down {
         errors.push("node is shutting down".to_owned());
     }
+
     let (status, reason, message) = match errors.len() {
         0 => ("True", "KubeletReady", "kubelet is posting ready status".into()),
         1 => ("False", "KubeletNotReady", errors.concat().into()),

@@ -53,6 +53,7 @@ impl NodeLease {
             self.send(request, scope);
             return;
         }
+
         let lease = self.renewed_lease(scope);
         let request = scope.ctx.request_with(verb, lease);
         self.send(request, scope);
@@ -69,6 +70,7 @@ impl NodeLease {
         let node = scope.node_name();
         lease.metadata.name.get_or_insert_with(|| node.to_string());
         lease.metadata.namespace.get_or_insert_with(|| NAMESPACE.to_owned());
+
         let is_owner = |uid: &str| matches!(lease.metadata.owners(), [owner] if owner.uid == uid);
         if let Some(object) = scope.node().filter(|object| !is_owner(object.metadata.uid())) {
             let owner = OwnerReference {
@@ -80,6 +82,7 @@ impl NodeLease {
             };
             lease.metadata.owner_references = Some(vec![owner]);
         }
+
         let spec = lease.spec.get_or_insert_with(LeaseSpec::default);
         spec.holder_identity = Some(node.to_string());
         spec.lease_duration_seconds =
@@ -111,6 +114,7 @@ impl NodeLease {
                 }
             }
             Err(status) if status.is(Reason::Conflict) || status.is(Reason::NotFound) => {
+                // The next period reads the Lease again.
                 self.latest = None
             }
             Err(_) => {}

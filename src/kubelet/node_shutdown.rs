@@ -33,8 +33,10 @@ impl NodeShutdown {
         if settings.is_empty() {
             return None;
         }
+
         scope.node_event(EventType::Normal, "Shutdown", "Shutdown manager detected shutdown event");
         scope.shared.is_shutting_down = true;
+
         let mut groups: Vec<_> = settings.into_iter().map(|group| (group, Vec::new())).collect();
         for worker in workers.values().filter(|worker| worker.stage == Stage::Sync) {
             // Pods below the lowest group belong to it. Source: `groupByPriority`.
@@ -44,8 +46,10 @@ impl NodeShutdown {
                 .unwrap_or(0);
             groups[place].1.push(worker.number);
         }
+
         groups.retain(|(_, pods)| !pods.is_empty());
         groups.reverse();
+
         scope.ctx.timer(SimDuration::ZERO, Timer::new(purpose::SHUTDOWN, 0));
         Some(Self { groups, current_group: (Vec::new(), scope.now()), is_done: false })
     }
@@ -59,10 +63,12 @@ impl NodeShutdown {
         if self.current_group.0.iter().any(is_there) && now < self.current_group.1 {
             return Vec::new();
         }
+
         let Some((group, pods)) = self.groups.pop() else {
             self.is_done = true;
             return Vec::new();
         };
+
         let grace = group.shutdown_grace_period_seconds;
         let node = scope.node_name();
         let text = format!(
@@ -71,6 +77,7 @@ impl NodeShutdown {
             group.priority
         );
         scope.ctx.record("shut down", format!("nodes/{node}"), text);
+
         let termination = |number: &PodNumber| {
             workers.get(number).map(|worker| (*number, termination(worker, grace)))
         };

@@ -70,6 +70,7 @@ impl NodeStatusReporter {
                 "Updated Node Allocatable limit across pods",
             );
         }
+
         self.register(scope);
         // Upstream checks every ten seconds and reports only changes. Here a change triggers a
         // report, and the timer only repeats it. Each node has a different moment.
@@ -82,6 +83,7 @@ impl NodeStatusReporter {
         if let Some(preset) = &self.preset {
             scope.shared.ipam.set_range(&preset.pod_cidr);
         }
+
         let node = self.initial_node(scope);
         if self.preset.is_some() {
             self.reported = Some(Arc::new(Node { status: node.status.clone(), ..Node::default() }));
@@ -168,10 +170,12 @@ impl NodeStatusReporter {
         if !self.must_report && before.is_some_and(|before| self.is_current(before, scope)) {
             return;
         }
+
         let status = self.status(scope);
         Self::record_reboot(&status, scope);
         self.record_condition_changes(before, &status, scope);
         self.must_report = false;
+
         // The patch carries the status and the uid.
         let mut node = Node::default();
         node.metadata.name = Some(scope.node_name().to_string());
@@ -179,6 +183,7 @@ impl NodeStatusReporter {
         let attached =
             scope.node().and_then(|known| known.status.as_ref()?.volumes_attached.clone());
         node.status = Some(NodeStatus { volumes_attached: attached, ..status });
+
         let object = Object::from(Arc::clone(self.reported.insert(Arc::new(node))));
         let request = scope
             .ctx
@@ -205,6 +210,7 @@ impl NodeStatusReporter {
                 .map(|(name, amount)| (name, &amount.0))
                 .eq(with_extended(own, scope).iter())
         };
+
         node_conditions::observe(scope).iter().zip(status.conditions.iter().flatten()).all(is_same)
             && has_amounts(&status.capacity, &scope.shared.config.capacity)
             && has_amounts(&status.allocatable, &scope.shared.config.allocatable)
@@ -237,6 +243,7 @@ impl NodeStatusReporter {
             let conditions = status?.conditions.as_ref()?;
             Some(conditions.iter().find(|condition| condition.type_ == type_)?.status.clone())
         };
+
         let node = scope.node_name();
         for (type_, is_true, is_false) in [
             ("MemoryPressure", "NodeHasInsufficientMemory", "NodeHasSufficientMemory"),
@@ -272,6 +279,7 @@ impl NodeStatusReporter {
         ] {
             labels.insert(key.to_owned(), value.to_owned());
         }
+
         let mut node = Node::default();
         node.metadata.name = Some(config.node.to_string());
         node.metadata.labels = Some(labels);
@@ -284,6 +292,7 @@ impl NodeStatusReporter {
                 (Some(pod_cidr.clone()), Some(vec![pod_cidr.clone()]));
         }
         (node.metadata.annotations, node.spec) = (Some(annotations), Some(spec));
+
         node.status = Some(self.status(scope));
         node
     }
@@ -300,6 +309,7 @@ impl NodeStatusReporter {
         };
         let address =
             |type_: &str, address: String| NodeAddress { type_: type_.to_owned(), address };
+
         NodeStatus {
             addresses: Some(vec![
                 address("InternalIP", config.address.to_string()),
@@ -356,11 +366,15 @@ impl NodeStatusReporter {
             self.reported = None;
             return;
         };
+
         set_pod_range(node, scope.shared);
         if self.reported.is_some() && self.reported_status() == node.status.as_ref() {
             // The copy takes 6 KB.
             self.reported = Some(Arc::clone(node));
         }
+
+        // The node controller has overwritten the conditions while the node was silent, so the last
+        // report no longer stands.
         let ready = node.status.as_ref().and_then(|status| status.conditions.as_ref());
         let ready = ready.and_then(|all| all.iter().find(|condition| condition.type_ == "Ready"));
         if ready.is_some_and(|ready| ready.status == "Unknown") {

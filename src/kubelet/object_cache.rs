@@ -44,6 +44,7 @@ impl ObjectCache {
             watched.pods.insert(pod);
             return watched.lookup(namespace, name);
         }
+
         let number = FIRST_NUMBER + self.next_number % (u16::MAX - FIRST_NUMBER);
         self.next_number = self.next_number.wrapping_add(1);
         let selector = format!("metadata.name={name}");
@@ -52,6 +53,7 @@ impl ObjectCache {
         let cause = ctx.cause;
         informer.start(ctx);
         ctx.cause = cause;
+
         self.watched.insert(
             ObjectKey::new(kind, namespace, name),
             WatchedObject { informer, pods: BTreeSet::from([pod]) },
@@ -86,8 +88,10 @@ impl ObjectCache {
         else {
             return (Vec::new(), BTreeSet::new());
         };
+
         let was_known = watched.informer.has_synced();
         let deltas = watched.informer.handle(incoming, ctx);
+        // The end of the first list is news too: it shows that the object is missing.
         let news = !deltas.is_empty() || was_known != watched.informer.has_synced();
         (deltas, if news { watched.pods.clone() } else { BTreeSet::new() })
     }

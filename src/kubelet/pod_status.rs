@@ -47,13 +47,16 @@ impl PodWorker {
         {
             return (self.rejected_status(termination).into(), Some(PodPhase::Failed));
         }
+
         let containers: Box<[_]> =
             self.slots.iter().map(|slot| self.container_status(slot, scope.machine)).collect();
         let mut phase = self.phase(&containers, scope.machine);
         let final_phase = Some(phase).filter(|phase| phase.is_final());
+
         let nominated_node = self.pod.status.nominated_node().map(str::to_owned);
         let mut extras = Extras { nominated_node, ..Extras::default() };
         let conditions = conditions::pod_conditions(self, phase, &mut extras, scope);
+
         // The phase becomes final only when everything has stopped. Source: `mergePodStatus` in
         // `status_manager.go`.
         if final_phase.is_some() && (self.stage == Stage::Sync || self.sandbox.is_some()) {
@@ -64,6 +67,7 @@ impl PodWorker {
             extras.reason = Some(termination.reason.to_string());
             extras.message = Some(termination.message.to_string());
         }
+
         let status = CompactStatus {
             spec: Arc::clone(&self.pod.spec),
             token_volume: self.pod.per_pod_spec().token_volume().cloned(),
@@ -101,6 +105,7 @@ impl PodWorker {
         if let Some(phase) = self.report.final_phase {
             return phase;
         }
+
         let counts = self.phase_counts(containers, machine);
         // A Pod that was ended by the kubelet has failed. An evicted one keeps its phase while
         // containers run.
@@ -111,6 +116,7 @@ impl PodWorker {
         {
             return PodPhase::Failed;
         }
+
         let is_terminating = self.stage != Stage::Sync;
         let has_begun =
             self.slots.iter().any(|slot| slot.role == Role::App && slot.current.is_some());
@@ -155,6 +161,7 @@ impl PodWorker {
                 _ => counts.pending = true,
             }
         }
+
         for (slot, container) in
             self.slots.iter().zip(containers).filter(|(slot, _)| slot.role == Role::App)
         {
@@ -169,6 +176,7 @@ impl PodWorker {
                 }
                 (State::Terminated(ended), _) | (State::Waiting { .. }, Some(ended)) => ended,
             };
+
             counts.stopped += 1;
             counts.succeeded += usize::from(ended.exit_code == 0);
             counts.restarting |= slot.is_reset;
@@ -198,6 +206,7 @@ impl PodWorker {
             is_started: false,
             is_ready: false,
         };
+
         let Some(newest) = slot.current.and_then(|id| machine.container(id)) else { return status };
         status.instance = Some(Instance {
             id: newest.id.0,
@@ -209,6 +218,7 @@ impl PodWorker {
                 .clone()
                 .filter(|actual| Some(&**actual) != spec.resources.as_ref()),
         });
+
         match newest.state {
             _ if slot.is_reset => {
                 status.last_state = terminated(newest, spec, machine).map(ended_by_restart_of_all);
@@ -243,11 +253,14 @@ impl PodWorker {
             Role::App => restart_policy::should_restart(&self.pod, spec, code),
             Role::Ephemeral => false,
         };
+
+        // A container whose restart is held back stays `Waiting`, with this exit as its last state.
         if restarts && slot.reason.is_some() && self.stage == Stage::Sync {
             status.last_state = Some(state);
         } else {
             status.state = State::Terminated(state);
         }
+
         status.is_ready = slot.role == Role::Init && code == 0;
     }
 

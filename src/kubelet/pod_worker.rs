@@ -178,6 +178,7 @@ impl PodWorker {
         let (pod, resize) = resize::restore_allocated(ephemeral::merged(pod));
         // After a restart of the kubelet, the reported start time stays.
         let seen_at = pod.status.start_time().map_or(now, |at| podlab_model::time::sim_time(at.0));
+
         Self {
             number,
             slots: ContainerSlot::of(&pod),
@@ -298,6 +299,7 @@ impl PodWorker {
             self.step_at = Some(scope.now());
             return;
         }
+
         let at = scope.now() + span;
         self.step_at = Some(at);
         scope.wake(self.number, at);
@@ -321,15 +323,18 @@ impl PodWorker {
     pub fn on_wake(&mut self, scope: &mut Scope<'_, '_>) {
         let now = scope.now();
         let is_due = |at: &mut Option<SimTime>| at.take_if(|at| *at <= now).is_some();
+
         if is_due(&mut self.report.retry_at) {
             self.send_status(scope);
         }
         if is_due(&mut self.step_at) {
             self.step_done(scope);
         }
+
         self.process_due_volumes(scope);
         self.process_due_kills(scope);
         self.check_kill_timeout(scope);
+
         if is_due(&mut self.refresh_at) && self.stage == Stage::Sync {
             self.publish(scope);
         }
@@ -372,13 +377,16 @@ impl PodWorker {
         let labels_changed = !self.pod.metadata.has_same_labels(&pod.metadata)
             || (!self.pod.metadata.shares_common(&pod.metadata)
                 && self.pod.metadata.common().annotations != pod.metadata.common().annotations);
+
         self.pod = pod;
         self.add_ephemeral_slots();
         if spec_changed {
             self.update_requests(scope);
             self.has_storage_limits = local_storage::has_limits(&self.pod.spec);
         }
+
         let meta = self.pod.metadata.common();
+        // A second deletion can shorten the grace period.
         if meta.deletion_timestamp.is_some()
             && (!was_terminating || meta.deletion_grace_period_seconds != grace_before)
         {
@@ -397,6 +405,7 @@ impl PodWorker {
             // `NeedToReconcilePodReadiness` in `pkg/kubelet/status/generate.go`.
             self.publish(scope);
         }
+
         self.reconcile_readiness(scope);
     }
 }

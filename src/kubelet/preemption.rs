@@ -32,6 +32,7 @@ pub fn victims(
     if !is_critical(wanted) {
         return Vec::new();
     }
+
     let mut candidates: Vec<&PodWorker> =
         others.iter().filter(|other| !is_critical(other)).copied().collect();
     let class = |worker: &&PodWorker| match qos_class(&worker.pod.spec) {
@@ -40,16 +41,20 @@ pub fn victims(
         QosClass::Guaranteed => 2,
     };
     candidates.sort_by_key(class);
+
     let fits_without = |gone: &[PodNumber]| {
         let left = others.iter().filter(|other| !gone.contains(&other.number)).copied();
         admission::fits_allocatable(&wanted.requests, left, allocatable).is_ok()
     };
+
     let mut gone = Vec::new();
     let mut rest = candidates.iter().map(|worker| worker.number);
     while !fits_without(&gone) {
         let Some(next) = rest.next() else { return Vec::new() };
         gone.push(next);
     }
+
+    // Spare the Pods that turn out not to be needed, those of the highest class first.
     for index in (0..gone.len()).rev() {
         let without: Vec<PodNumber> =
             gone.iter().copied().filter(|number| *number != gone[index]).collect();
@@ -57,6 +62,7 @@ pub fn victims(
             gone = without;
         }
     }
+
     gone
 }
 

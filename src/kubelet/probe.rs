@@ -91,8 +91,10 @@ impl PodWorker {
             result_run: 0,
         });
         self.slots[slot].probes = workers.collect();
+
         self.slots[slot].is_started = !present.contains(&ProbeKind::Startup);
         self.slots[slot].is_ready = !present.contains(&ProbeKind::Readiness);
+
         let started = self.slots[slot].is_started;
         for kind in present {
             if started || kind == ProbeKind::Startup {
@@ -138,16 +140,21 @@ impl PodWorker {
             let output = self.timeout_text(slot, kind);
             self.on_probe_result(slot, kind, ProbeResult::Failure(output), scope);
         }
+
         let is_due = self
             .probe_mut(slot, kind)
             .is_some_and(|worker| worker.next_at.is_some_and(|at| at <= now));
+        // A terminating container is not restarted any more, but it can still become unready.
         if !is_due || (self.stage != Stage::Sync && kind != ProbeKind::Readiness) {
             return;
         }
+
         let pod = Arc::clone(&self.pod);
         let Some(probe) = kind.probe(self.slots[slot].spec(&pod)) else { return };
         let period = seconds(probe.period_seconds, 10);
         self.schedule(slot, kind, now + period, scope);
+
+        // A tick is skipped while the previous attempt is still running.
         let is_free = self.probe_mut(slot, kind).is_some_and(|worker| worker.attempt.is_none());
         if is_free && self.slots[slot].is_running(scope.machine) && self.is_reported_running(slot) {
             self.run_probe(slot, kind, probe, scope);
@@ -168,6 +175,7 @@ impl PodWorker {
                     self.slots[slot].status(scope.machine).and_then(|status| status.started_at);
                 let begins_at =
                     started_at.unwrap_or_default() + seconds(probe.initial_delay_seconds, 0);
+
                 let worker = self.probe_mut(slot, kind).copied();
                 let is_new = worker.is_some_and(|one| {
                     one.last_result.is_none() && one.attempt.is_none() && one.next_at.is_some()
@@ -209,6 +217,7 @@ impl PodWorker {
         let (Some(sandbox), Some(container)) = (self.sandbox, self.slots[slot].current) else {
             return;
         };
+
         let requester = Requester::Probe(self.number, slot, kind);
         let attempt = if let Some(command) = &probe.exec {
             let argv = command.command.clone().unwrap_or_default();
@@ -229,6 +238,7 @@ impl PodWorker {
                 self.on_probe_result(slot, kind, ProbeResult::Unknown(port_error(&target)), scope);
                 return;
             };
+
             let socket = match &probe.http_get {
                 Some(get) => {
                     let mut request = HttpRequest::get(port, get.path.as_deref().unwrap_or("/"));
@@ -255,12 +265,14 @@ impl PodWorker {
                     self.connect(sandbox.id, (host, port), None, scope)
                 }
             };
+
             scope.shared.owners.sockets.insert(socket, requester);
             scope
                 .ctx
                 .timer(timeout, Timer::new(purpose::PROBE, timer_number(self.number, slot, kind)));
             Attempt::Socket(socket, now + timeout)
         };
+
         if let Some(worker) = self.probe_mut(slot, kind) {
             worker.attempt = Some(attempt);
         }
@@ -281,6 +293,7 @@ impl PodWorker {
         let probe_grace = probe.termination_grace_period_seconds;
         let Some(worker) = self.probe_mut(slot, kind) else { return };
         worker.attempt = None;
+
         let is_good = match result {
             ProbeResult::Success => true,
             ProbeResult::Warning(output) => {
@@ -302,6 +315,7 @@ impl PodWorker {
                 return;
             }
         };
+
         worker.result_run = if worker.last_result == Some(is_good) {
             worker.result_run.saturating_add(1)
         } else {
@@ -309,9 +323,11 @@ impl PodWorker {
         };
         worker.last_result = Some(is_good);
         let run = worker.result_run;
+
         if run < if is_good { successes } else { failures } {
             return;
         }
+
         match (kind, is_good) {
             (ProbeKind::Startup, true) => self.startup_passed(slot, scope),
             (ProbeKind::Liveness, true) => {}
@@ -333,6 +349,7 @@ impl PodWorker {
         if self.slots[slot].is_started {
             return;
         }
+
         self.slots[slot].is_started = true;
         if let Some(worker) = self.probe_mut(slot, ProbeKind::Startup) {
             worker.next_at = None;
@@ -340,8 +357,11 @@ impl PodWorker {
         for kind in [ProbeKind::Liveness, ProbeKind::Readiness] {
             self.schedule_first(slot, kind, scope);
         }
+
         self.cause = scope.cause();
         self.publish(scope);
+
+        // The containers after a sidecar have been waiting for it to start.
         if self.slots[slot].role == Role::Sidecar && self.stage == Stage::Sync {
             self.sync(scope);
         }
@@ -372,6 +392,7 @@ impl PodWorker {
         if self.stage != Stage::Sync || state.kill.is_some() || state.restart_reason.is_some() {
             return;
         }
+
         state.probes.iter_mut().for_each(|worker| worker.next_at = None);
         let spec = state.spec(&self.pod);
         let probe = kind.as_str().to_lowercase();
@@ -384,6 +405,7 @@ impl PodWorker {
             (Role::App, false) => format!("Container {} failed {probe} probe", spec.name),
             _ => format!("Init container {} failed {probe} probe", spec.name),
         };
+
         self.slots[slot].restart_reason = Some(message.into());
         self.slots[slot].restart_grace = grace;
         self.cause = scope.cause();

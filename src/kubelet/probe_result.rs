@@ -48,12 +48,14 @@ fn of_socket(
     if probes[kind as usize].is_some_and(|probe| probe.grpc.is_some()) {
         return of_grpc(outcome);
     }
+
     let is_http = probes[kind as usize].is_some_and(|probe| probe.http_get.is_some());
     let address = worker.probe_address(slot, kind);
     let failure = |error: String| match is_http {
         true => ProbeResult::Failure(format!("Get \"{}\": {error}", worker.probe_url(slot, kind))),
         false => ProbeResult::Failure(error),
     };
+
     Some(match outcome {
         SocketOutcome::Connected => ProbeResult::Success,
         SocketOutcome::Answered(response) if redirects_to_other_host(response, &address) => {

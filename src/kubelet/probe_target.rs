@@ -28,6 +28,7 @@ impl PodWorker {
         let other = host
             .and_then(|host| host.parse::<IpAddr>().ok())
             .filter(|ip| !ip.is_loopback() && Some(*ip) != own);
+
         match (other.map(|ip| SocketAddr::new(ip, port)), request) {
             (Some(to), Some(request)) => {
                 scope.machine.dial(now, sandbox, Outgoing::Http { to, request }, cause)
@@ -49,6 +50,7 @@ impl PodWorker {
                 "timeout: failed to connect service {address:?} within {after}: context deadline exceeded"
             );
         }
+
         match probe.and_then(|probe| probe.http_get.as_ref()) {
             Some(_) => format!(
                 "Get \"{}\": context deadline exceeded (Client.Timeout exceeded while awaiting headers)",
@@ -68,6 +70,7 @@ impl PodWorker {
         let host =
             get.and_then(|get| get.host.clone()).or_else(|| tcp.and_then(|tcp| tcp.host.clone()));
         let host = host.or_else(|| self.last_ip.map(|ip| ip.to_string())).unwrap_or_default();
+
         let port = get
             .map(|get| &get.port)
             .or(tcp.map(|tcp| &tcp.port))

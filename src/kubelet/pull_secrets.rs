@@ -51,6 +51,7 @@ pub fn credentials(
             Lookup::Missing | Lookup::Unknown => missing.push(reference.name.clone()),
         }
     }
+
     found.extend(read_from_node(scope.machine.host_files()));
     (found, missing)
 }
@@ -100,6 +101,7 @@ fn credential(registry: &str, entry: &Value) -> Option<Credentials> {
         decoded.split_once(':').map(|(user, password)| (user.to_owned(), password.to_owned()))
     };
     let (username, password) = text("username").zip(text("password")).or_else(from_auth)?;
+
     let host = registry.trim_start_matches("https://").trim_start_matches("http://");
     let host = host.split('/').next().unwrap_or_default();
     // `index.docker.io` is an old name of Docker Hub.

@@ -18,6 +18,7 @@ pub fn adopt_running(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) -> bool 
         .collect();
     let newest = sandboxes.pop();
     worker.old_sandboxes = sandboxes.into_iter().map(|(id, ..)| id).collect();
+
     let Some((id, is_ready, ip)) = newest else { return false };
     match ip.filter(|_| is_ready) {
         Some(ip) => {
@@ -28,6 +29,7 @@ pub fn adopt_running(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) -> bool 
         }
         None => worker.old_sandboxes.push(id),
     }
+
     adopt_containers(worker, scope);
     true
 }
@@ -39,6 +41,7 @@ fn adopt_containers(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
         .flat_map(|sandbox| sandbox.containers.values())
         .map(|container| (container.id, container.config.name.to_string(), container.state))
         .collect();
+
     for (id, name, _) in &found {
         let Some(slot) = worker.slots.iter_mut().find(|slot| slot.spec(&worker.pod).name == *name)
         else {
@@ -47,6 +50,8 @@ fn adopt_containers(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
         slot.last = slot.current.replace(*id);
         scope.shared.owners.containers.insert(*id, worker.number);
     }
+
+    // The results of probes were lost with the previous process, so they start over.
     for slot in 0..worker.slots.len() {
         if worker.slots[slot].is_running(scope.machine) {
             worker.start_probes(slot, scope);

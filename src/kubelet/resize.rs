@@ -109,9 +109,11 @@ pub(super) fn restore_allocated(pod: Arc<Pod>) -> (Arc<Pod>, Resize) {
         allocated_resources(one)
             .is_some_and(|allocated| !is_same(Some(&allocated), one.resources.as_ref()))
     };
+
     if !containers(&pod).any(differs) {
         return (pod, Resize::default());
     }
+
     let mut allocated = Pod::clone(&pod);
     let spec = allocated.spec_mut();
     for one in spec.init_containers.iter_mut().flatten().chain(&mut spec.containers) {
@@ -136,6 +138,7 @@ impl PodWorker {
             allocated_resources(&one.name)
                 .is_some_and(|allocated| !is_same(allocated.as_ref(), one.resources.as_ref()))
         };
+
         let is_wanted = self.stage == Stage::Sync
             && !Arc::ptr_eq(&before.spec, &pod.spec)
             && !pod.metadata.is_terminating()
@@ -148,6 +151,7 @@ impl PodWorker {
             }
             return pod;
         }
+
         scope.shared.resizes.insert(self.number);
         let mut allocated = Pod::clone(&pod);
         let spec = allocated.spec_mut();
@@ -200,6 +204,7 @@ impl PodWorker {
         self.has_storage_limits = local_storage::has_limits(&self.pod.spec);
         self.resize = Resize { is_in_progress: true, ..Resize::default() };
         self.update_requests(scope);
+
         for slot in &mut self.slots {
             let old = slot.spec(&before).resources.as_ref();
             let new = slot.spec(&self.pod).resources.as_ref();
@@ -207,6 +212,7 @@ impl PodWorker {
             let must_resize = slot.is_resizable(scope.machine) && !is_same(has, new);
             slot.actual_resources = must_resize.then(|| Box::new(has.cloned().unwrap_or_default()));
         }
+
         scope.ctx.record("resize granted", self.path(), "");
         if self.is_resizing() {
             let text = format!("Pod resize started: {}", resources_json(&self.pod, ""));
@@ -232,10 +238,12 @@ impl PodWorker {
                 slot.actual_resources = None;
             }
         }
+
         let restarts = self.slots.iter().any(|slot| slot.kill.is_some());
         if !self.resize.is_in_progress || self.is_resizing() || restarts {
             return;
         }
+
         self.resize.is_in_progress = false;
         self.resize.error = None;
         self.update_requests(scope);
@@ -253,6 +261,7 @@ impl PodWorker {
             self.resize_failed(error, scope);
             return;
         }
+
         self.resize.error = None;
         let now = scope.now();
         for index in 0..self.slots.len() {
@@ -260,6 +269,7 @@ impl PodWorker {
             let (Some(id), Some(_)) = (slot.current, slot.actual_resources.take()) else {
                 continue;
             };
+
             let resources = slot.spec(&self.pod).resources.as_ref();
             let milli = |quantity: Quantity| quantity.milli_value().max(0) as u64;
             let cgroup = Cgroup {
@@ -272,6 +282,7 @@ impl PodWorker {
             scope.machine.update_container(now, id, cgroup).unwrap_or_default();
             scope.ctx.record("resize container", self.container_path(index), "without a restart");
         }
+
         scope.shared.pleg.mark(self.number, scope.ctx);
     }
 
@@ -294,6 +305,7 @@ impl PodWorker {
         let usage = |slot: &ContainerSlot| {
             slot.current.map_or(0, |id| machine.container_usage(id).memory_bytes)
         };
+
         let mut errors = Vec::new();
         let mut lowered = false;
         for slot in self.slots.iter().filter(|slot| slot.actual_resources.is_some()) {
@@ -308,6 +320,8 @@ impl PodWorker {
                 ));
             }
         }
+
+        // The limit of the Pod is the sum over its containers, and exists only if each has one.
         let living = self.slots.iter().filter(|slot| slot.is_resizable(machine));
         let limits: Option<Vec<u64>> =
             living.clone().map(|slot| limit(slot.spec(&self.pod).resources.as_ref())).collect();
@@ -321,6 +335,7 @@ impl PodWorker {
                 format!("attempting to set pod memory limit ({new}) below current usage ({used})"),
             );
         }
+
         match errors.as_slice() {
             [] => None,
             [one] => Some(format!("cannot decrease memory limits: {one}")),
@@ -335,6 +350,7 @@ impl Kubelet {
         if self.shared.resizes.is_empty() {
             return;
         }
+
         let rank = |number: &PodNumber| {
             let pod = self.workers.get(number).map(|worker| &worker.pod);
             let class = pod.map_or(QosClass::BestEffort, |pod| qos_class(&pod.spec));
@@ -344,13 +360,16 @@ impl Kubelet {
                 .unwrap_or(2);
             (pod.map_or(0, |pod| -i64::from(pod.priority())), class, *number)
         };
+
         let mut waiting: Vec<PodNumber> = self.shared.resizes.iter().copied().collect();
         waiting.sort_by_key(rank);
         for number in waiting {
             let verdict = self.can_resize(number);
+            // A deferred resize may fit later. An infeasible one never does.
             if !verdict.as_ref().is_some_and(|verdict| matches!(verdict, Err(("Deferred", _)))) {
                 self.shared.resizes.remove(&number);
             }
+
             if let Some(verdict) = verdict {
                 self.with_worker(number, host, ctx, |worker, scope| {
                     worker.apply_verdict(verdict, scope)
@@ -365,6 +384,9 @@ impl Kubelet {
         let worker = self.workers.get(&number).filter(|worker| worker.stage == Stage::Sync)?;
         let wanted = pod_requests(&worker.resize.wanted.as_ref()?.spec);
         let allocatable = &self.shared.config.allocatable;
+
+        // What exceeds the whole node is infeasible; what only does not fit beside the others is
+        // deferred.
         for name in ["memory", "cpu"] {
             let Some(capacity) = allocatable.get(name).and_then(|text| Quantity::parse(text).ok())
             else {
@@ -380,6 +402,7 @@ impl Kubelet {
                 )));
             }
         }
+
         let others = self
             .workers()
             .filter(|other| other.number != number && !other.has_released_resources());

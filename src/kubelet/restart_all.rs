@@ -36,6 +36,7 @@ impl PodWorker {
         if !self.must_restart_all(scope.machine) {
             return;
         }
+
         let is_app = |slot: &ContainerSlot| slot.role != Role::Ephemeral;
         for slot in 0..self.slots.len() {
             let it = &self.slots[slot];
@@ -43,9 +44,11 @@ impl PodWorker {
                 self.begin_kill(slot, "killing", 0, scope);
             }
         }
+
         if self.slots.iter().any(|slot| is_app(slot) && slot.is_running(scope.machine)) {
             return;
         }
+
         scope.ctx.record(
             "restart all containers",
             self.path(),

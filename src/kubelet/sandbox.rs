@@ -51,6 +51,7 @@ impl PodWorker {
                 return;
             }
         };
+
         let ip = match self.address(scope) {
             Ok(ip) => ip,
             Err(error) => {
@@ -62,6 +63,7 @@ impl PodWorker {
                 return;
             }
         };
+
         scope.machine.set_sandbox_ip(id, ip);
         self.set_sandbox(id, ip, scope);
         scope.shared.pleg.mark(self.number, scope.ctx);
@@ -115,6 +117,7 @@ impl PodWorker {
         let name = meta.shared_name();
         let hostname = self.hostname(scope);
         let domain = self.domain(scope);
+
         SandboxConfig {
             namespace: meta.namespace().into(),
             uid: meta.shared_uid(),
@@ -180,6 +183,7 @@ impl PodWorker {
             "ClusterFirst" => !self.is_host_network(),
             _ => false,
         };
+
         let mut dns = match (policy, is_cluster, config.cluster_dns) {
             ("None", ..) => DnsConfig::default(),
             (_, true, Some(server)) => {
@@ -199,6 +203,7 @@ impl PodWorker {
             }
             _ => config.host_dns.clone(),
         };
+
         let Some(wished) = &self.pod.spec.dns_config else { return self.within_limits(dns, scope) };
         let servers =
             wished.nameservers.iter().flatten().filter_map(|server| server.parse::<IpAddr>().ok());
@@ -206,11 +211,13 @@ impl PodWorker {
         dns.searches.extend(wished.searches.iter().flatten().cloned());
         for option in wished.options.iter().flatten() {
             let name = option.name.clone().unwrap_or_default();
+            // An option of the Pod replaces the one of the same name.
             dns.options.retain(|known| known.split(':').next() != Some(name.as_str()));
             dns.options.push(
                 option.value.as_ref().map_or(name.clone(), |value| format!("{name}:{value}")),
             );
         }
+
         self.within_limits(dns, scope)
     }
 
@@ -230,6 +237,7 @@ impl PodWorker {
             );
             scope.pod_event(&self.pod, EventType::Warning, "DNSConfigForming", message);
         }
+
         if dns.nameservers.len() > NAMESERVERS_MAX {
             dns.nameservers.truncate(NAMESERVERS_MAX);
             let line =

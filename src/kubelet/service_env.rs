@@ -31,6 +31,7 @@ impl ServiceEnvCache {
             self.revision = services.revision();
             self.variables.clear();
         }
+
         let make = || {
             let linked = linked_services(services.store(), namespace, links);
             ServiceVariables::new(move || service_variables(&linked))
@@ -60,7 +61,9 @@ fn add_service(service: &Service, variables: &mut Vec<(String, String)>) {
     let Some(spec) = &service.spec else { return };
     let ip = spec.cluster_ip.as_deref().unwrap_or_default();
     let ports = spec.ports.as_deref().unwrap_or_default();
+    // Headless Services get no variables.
     let Some(first) = ports.first().filter(|_| !matches!(ip, "" | "None")) else { return };
+
     let name = env_name(service.metadata.name());
     let mut put = |suffix: &str, value: String| variables.push((format!("{name}_{suffix}"), value));
     put("SERVICE_HOST", ip.to_owned());
@@ -70,6 +73,8 @@ fn add_service(service: &Service, variables: &mut Vec<(String, String)>) {
             put(&format!("SERVICE_PORT_{}", env_name(port_name)), port.port.to_string());
         }
     }
+
+    // The variables of Docker links.
     let url = |number: i32, protocol: &str| {
         format!("{}://{}:{number}", protocol.to_lowercase(), url_host(ip))
     };

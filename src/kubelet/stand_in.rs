@@ -26,12 +26,14 @@ pub(crate) fn expectations(pod: &Pod, container: &Container) -> Expectations {
         ports.extend(probe.grpc.as_ref().map(|grpc| grpc.port));
         commands.extend(probe.exec.as_ref().and_then(|exec| exec.command.clone()));
     }
+
     for hook in
         container.lifecycle.iter().flat_map(|hooks| [&hooks.post_start, &hooks.pre_stop]).flatten()
     {
         ports.extend(hook.http_get.as_ref().and_then(|get| number(&get.port)));
         commands.extend(hook.exec.as_ref().and_then(|exec| exec.command.clone()));
     }
+
     let is_init = pod.spec.init_containers.iter().flatten().any(|init| init.name == container.name);
     let is_batch = ports.is_empty()
         && pod.spec.restart_policy.as_deref().is_some_and(|policy| policy != "Always");

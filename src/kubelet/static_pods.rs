@@ -32,16 +32,20 @@ pub fn from_manifest(manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
     let namespace = Some(pod.metadata.namespace())
         .filter(|namespace| !namespace.is_empty())
         .unwrap_or("default");
+    // The hash covers the spec, so a changed manifest is a new Pod.
     let hash = hash(&format!("{node}/{namespace}/{name}/{:?}", pod.spec));
     pod.metadata.namespace = Some(namespace.to_owned());
     pod.metadata.name = Some(format!("{name}-{node}"));
     pod.metadata.uid = Some(hash.clone());
+
     let annotations = pod.metadata.annotations.get_or_insert_with(BTreeMap::new);
     annotations.insert(HASH_ANNOTATION.to_owned(), hash);
     annotations.insert(SEEN_ANNOTATION.to_owned(), time::timestamp(scope.ctx.now).to_string());
     annotations.insert(SOURCE_ANNOTATION.to_owned(), "file".to_owned());
+
     pod.set_node_name(&*node);
     let spec = pod.spec_mut();
+    // A static Pod tolerates every `NoExecute` taint, so that it is not evicted from its node.
     spec.tolerations.get_or_insert_with(Vec::new).push(Toleration {
         operator: Some("Exists".to_owned()),
         effect: Some("NoExecute".to_owned()),
@@ -68,6 +72,7 @@ pub fn create_mirror(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_
         .annotations
         .get_or_insert_with(BTreeMap::new)
         .insert(MIRROR_ANNOTATION.to_owned(), hash);
+
     if let Some(node) = scope.node() {
         mirror.metadata.owner_references = Some(vec![OwnerReference {
             api_version: "v1".to_owned(),
@@ -78,6 +83,7 @@ pub fn create_mirror(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_
             ..OwnerReference::default()
         }]);
     }
+
     scope.ctx.record(
         "create mirror",
         format!("pods/{}/{}", pod.metadata.namespace(), pod.metadata.name()),
@@ -96,16 +102,19 @@ pub fn is_mirror(pod: &Pod) -> bool {
 /// If a user deletes the mirror Pod, the kubelet creates it again.
 pub fn on_mirror(worker: &mut PodWorker, mirror: Option<Arc<Pod>>, scope: &mut Scope<'_, '_>) {
     let hash = worker.pod.metadata.annotation(HASH_ANNOTATION);
+    // The mirror of an earlier manifest has to go before a new one can be created.
     if let Some(outdated) =
         mirror.as_ref().filter(|mirror| mirror.metadata.annotation(MIRROR_ANNOTATION) != hash)
     {
         return delete_mirror(outdated, scope);
     }
+
     let was_there = matches!(worker.source, Source::File { mirror: Some(_), .. });
     let is_gone = mirror.is_none();
     if let Some(mirror) = mirror.as_ref().filter(|mirror| mirror.metadata.is_terminating()) {
         delete_mirror(mirror, scope);
     }
+
     worker.source = Source::File { mirror, is_mirror_requested: false };
     if is_gone {
         worker.sync(scope);

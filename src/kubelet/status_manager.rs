@@ -22,6 +22,7 @@ impl PodWorker {
         if scope.ctx.is_fast_start() && self.defer_first_status(scope) {
             return;
         }
+
         let (status, final_phase) = self.compute_status(scope);
         self.report.final_phase = final_phase;
         if *self.report.status == status {
@@ -32,6 +33,7 @@ impl PodWorker {
             }
             return;
         }
+
         self.report.status = Arc::new(status);
         self.report.is_stale = true;
         self.report.is_acknowledged = false;
@@ -51,6 +53,7 @@ impl PodWorker {
             scope.shared.silent.remove(&self.number);
             return false;
         }
+
         // The Pods of a batch share one timer.
         if scope.shared.silent.values().all(|other| *other != deadline) {
             scope.ctx.timer(deadline.since(scope.now()), Timer::new(purpose::FIRST_STATUS, 0));
@@ -76,6 +79,7 @@ impl PodWorker {
         if !self.report.is_stale || self.report.in_flight.is_some() || self.is_gone {
             return;
         }
+
         let Some(api) = self.api_pod() else { return };
         // Of the patch, the status and the uid count. Source: `pkg/util/pod/pod.go`,
         // `preparePatchBytesForPodStatus`.
@@ -83,6 +87,7 @@ impl PodWorker {
         let request = scope.ctx.request(Verb::Patch, Kind::Pod, pod.metadata.namespace());
         let request = request.named(pod.metadata.shared_name()).part(Subresource::Status);
         let ticket = scope.ctx.send(request.body(Body::StatusOf(Object::Pod(Arc::new(pod)))));
+
         scope.shared.calls.insert(ticket, Call::Status(self.number));
         self.report.in_flight = Some(ticket);
         self.report.is_stale = false;
@@ -117,6 +122,7 @@ impl PodWorker {
         if !is_done || holds_volumes || self.is_gone || !api.metadata.is_terminating() {
             return;
         }
+
         let uid = api.metadata.uid().into();
         let options = DeleteOptions {
             grace_period_seconds: Some(0),
@@ -127,6 +133,7 @@ impl PodWorker {
             .ctx
             .request(Verb::Delete, Kind::Pod, api.metadata.namespace())
             .named(api.metadata.name());
+
         scope.ctx.record("remove from API", self.path(), "everything has stopped");
         let ticket = scope.ctx.send(request.body(Body::Delete(options)));
         scope.shared.calls.insert(ticket, Call::Delete(self.number));

@@ -124,6 +124,7 @@ impl Streams {
             }
             _ => return,
         };
+
         if piece.exit_code.is_some() {
             self.forget(stream);
         }
@@ -168,6 +169,7 @@ fn find_container<'a>(
             }
         };
     };
+
     let found =
         worker.slots.iter().enumerate().find(|(_, slot)| slot.spec(&worker.pod).name == name);
     found.ok_or_else(|| format!("container {name} is not valid for pod {pod}"))
@@ -185,6 +187,7 @@ fn log_container(
     let (_, slot) = find_container(worker, options.container.as_deref())?;
     let name = &slot.spec(&worker.pod).name;
     let pod = worker.pod.metadata.name.as_deref().unwrap_or_default();
+
     if options.previous {
         // While a container waits for its restart, its last instance is the previous one.
         let waits = slot.reason.is_some() && slot.exit_code(machine).is_some();
@@ -193,6 +196,7 @@ fn log_container(
             format!("previous terminated container \"{name}\" in pod \"{pod}\" not found")
         });
     }
+
     if let Some(id) = slot.current.filter(|id| {
         machine.container(*id).is_some_and(|it| it.started_at.is_some() || it.exit.is_some())
     }) {
@@ -201,6 +205,7 @@ fn log_container(
     if let Some(last) = slot.last {
         return Ok(last);
     }
+
     let status = &worker.report.status;
     let lists = [
         &status.container_statuses,
@@ -219,6 +224,7 @@ fn log_container(
         "ImagePullBackOff" => "trying and failing to pull image",
         reason => reason,
     };
+
     Err(format!("container \"{name}\" in pod \"{pod}\" is waiting to start: {why}"))
 }
 
@@ -240,20 +246,24 @@ pub fn logs(
     if newest.is_some_and(|slot| slot.exit_code(machine).is_some()) {
         return Ok(format!("unable to retrieve container logs for containerd://{id}"));
     }
+
     if machine.container(id).is_some_and(|container| container.log.is_rotated_by(now)) {
         return Ok(String::new());
     }
+
     let since = match options.since_time.as_deref().and_then(|text| text.parse().ok()) {
         Some(at) => Some(time::sim_time(at)),
         None => {
             options.since_seconds.map(|seconds| now.saturating_sub(SimDuration::from_secs(seconds)))
         }
     };
+
     let mut lines: Vec<&LogLine> =
         machine.logs(id).filter(|line| since.is_none_or(|since| line.at >= since)).collect();
     if let Some(tail) = options.tail {
         lines.drain(..lines.len().saturating_sub(tail));
     }
+
     let mut text: String =
         lines.into_iter().map(|line| format_line(line, options.timestamps)).collect();
     if let Some(limit) = options.limit_bytes {
@@ -305,6 +315,7 @@ pub fn on_follow_timer(stream: StreamId, scope: &mut Scope<'_, '_>) {
         );
         follow.lines_sent = container.log.lines_written();
     }
+
     let has_ended =
         machine.container(follow.container).is_none_or(|container| container.exit.is_some());
     if !stdout.is_empty() || has_ended {
@@ -315,6 +326,7 @@ pub fn on_follow_timer(stream: StreamId, scope: &mut Scope<'_, '_>) {
         };
         scope.shared.streams.push(stream, piece);
     }
+
     if has_ended {
         scope.shared.streams.followed_logs.remove(&stream);
     } else {
@@ -339,6 +351,7 @@ pub fn exec_target(
             worker.pod.phase()
         ));
     }
+
     let running = slot.current.filter(|_| slot.is_running(machine));
     running.map(|id| (index, id)).ok_or_else(|| {
         format!("Internal error occurred: unable to upgrade connection: container not found (\"{name}\")")
@@ -360,9 +373,11 @@ pub fn exec(
     let stdin = options.stdin.as_ref().map(|text| text.as_bytes().to_vec()).unwrap_or_default();
     let live =
         options.live.then_some(StreamOptions { stdin: options.takes_stdin, tty: options.tty });
+
     let cause = scope.ctx.record("exec", worker.container_path(index), argv.join(" "));
     let now = scope.now();
     let exec = scope.machine.exec(now, id, ExecConfig { argv, stdin, timeout: None, live }, cause);
+
     scope.shared.owners.execs.insert(exec, Requester::Session(stream));
     scope.shared.streams.sessions.insert(stream, exec);
     Ok(())
@@ -390,19 +405,23 @@ pub fn attach(
         )
     };
     let id = slot.current.filter(|_| slot.is_running(scope.machine)).ok_or_else(absent)?;
+
     let takes_input = options.takes_stdin && spec.stdin == Some(true);
     let cause = scope.ctx.record("attach", worker.container_path(index), "");
     let now = scope.now();
     let exec =
         scope.machine.attach(now, id, takes_input, cause).map_err(|error| error.to_string())?;
+
     scope.shared.owners.execs.insert(exec, Requester::Session(stream));
     scope.shared.streams.sessions.insert(stream, exec);
+
     // The connection ends with the input of the user, unless the container waits for the end of its
     // input (containerd's `internal/cri/io/container_io.go`, `Attach`).
     let closes_input = spec.stdin_once == Some(true) && spec.tty != Some(true);
     if takes_input && !closes_input {
         scope.shared.streams.detachable.insert(stream);
     }
+
     if let Some(text) = options.stdin.as_ref().filter(|_| takes_input) {
         scope.machine.write_stdin(now, exec, text.as_bytes(), cause);
         if closes_input {
@@ -416,6 +435,7 @@ pub fn write_input(stream: StreamId, input: &StreamInput, scope: &mut Scope<'_, 
     if *input == StreamInput::Closed {
         scope.shared.streams.followed_logs.remove(&stream);
     }
+
     let Some(exec) = scope.shared.streams.sessions.get(&stream).copied() else { return };
     let now = scope.now();
     let cause = scope.cause();

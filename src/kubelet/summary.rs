@@ -52,6 +52,7 @@ impl Kubelet {
             })
         };
         let images: u64 = machine.images().map(|image| image.size).sum();
+
         json!({
             "node": {
                 "nodeName": config.name.as_ref(),
@@ -94,6 +95,7 @@ impl Kubelet {
                     "logs": {"time": at, "usedBytes": logs},
                 }));
             }
+
             if containers.is_empty() {
                 continue;
             }
@@ -114,6 +116,7 @@ impl Kubelet {
         let metrics = self.resource_metrics(machine, now);
         let millis = timestamp(now).as_millisecond();
         let mut text = String::new();
+
         write_header(
             &mut text,
             "container_cpu_usage_seconds_total",
@@ -133,6 +136,7 @@ impl Kubelet {
                 millis,
             );
         }
+
         write_header(
             &mut text,
             "container_memory_working_set_bytes",
@@ -152,6 +156,7 @@ impl Kubelet {
                 millis,
             );
         }
+
         write_header(
             &mut text,
             "node_cpu_usage_seconds_total",
@@ -165,6 +170,7 @@ impl Kubelet {
             &seconds(metrics.node.cpu),
             millis,
         );
+
         write_header(
             &mut text,
             "node_memory_working_set_bytes",
@@ -178,6 +184,7 @@ impl Kubelet {
             &metrics.node.memory.to_string(),
             millis,
         );
+
         text
     }
 
@@ -227,6 +234,7 @@ impl Kubelet {
                 |machine, id| machine.container_usage(id).processes.to_string(),
             ),
         ];
+
         let mut text = String::new();
         for (name, kind, help, value) in families {
             write_header(&mut text, name, kind, help);

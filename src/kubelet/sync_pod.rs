@@ -24,17 +24,22 @@ impl PodWorker {
         self.sync_at = None;
         self.retry_after = None;
         scope.ctx.cause = self.cause;
+
         self.check_deadline(scope);
         self.complete_resize(scope);
         self.publish(scope);
+
         if self.stage != Stage::Sync {
             return;
         }
+
+        // All containers have ended for good, so what is left is to clean up.
         if self.report.final_phase.is_some() {
             self.activity = Activity::AwaitingRelist;
             self.terminate(scope);
             return;
         }
+
         if let Some(error) = self.network_error(scope) {
             // Without its Node, the kubelet does not know the Pod CIDR yet. Upstream finds the
             // plugin configuration on the disk.
@@ -46,6 +51,7 @@ impl PodWorker {
             self.sync_after(wait, scope);
             return;
         }
+
         self.ensure_mirror(scope);
         self.begin_mount(scope);
     }
@@ -59,6 +65,7 @@ impl PodWorker {
             self.sync_at = Some(ends_at);
             return;
         }
+
         let message = "Pod was active on the node longer than the specified deadline";
         scope.pod_event(&self.pod, EventType::Normal, "DeadlineExceeded", message);
         let reason = "DeadlineExceeded".into();
@@ -96,16 +103,19 @@ impl PodWorker {
             self.sync_containers(scope);
             return;
         }
+
         if !self.needs_sandbox(scope.machine) {
             self.finish_sync(scope);
             return;
         }
+
         if self.sandbox.is_some() || !self.old_sandboxes.is_empty() {
             let message = "Pod sandbox changed, it will be killed and re-created.";
             scope.pod_event(&self.pod, EventType::Normal, "SandboxChanged", message);
             self.drop_sandbox(scope);
             self.slots.iter_mut().for_each(|slot| slot.is_done = false);
         }
+
         self.activity = Activity::Sandbox;
         let takes = scope.shared.config.delays.sandbox;
         self.step_after(takes, scope);
@@ -155,6 +165,7 @@ impl PodWorker {
             if slot.kill.is_some() || !slot.is_running(scope.machine) {
                 continue;
             }
+
             let spec = slot.spec(&self.pod);
             let name = &spec.name;
             let changed = slot
@@ -169,11 +180,13 @@ impl PodWorker {
                     .resizes_by_restart(spec)
                     .then(|| format!("Container {name} resize requires restart").into()),
             };
+
             if let Some(message) = message {
                 let grace = slot.restart_grace.unwrap_or_else(|| self.spec_grace());
                 self.begin_kill(index, &message, grace, scope);
             }
         }
+
         self.slots.iter().any(|slot| slot.kill.is_some() && slot.is_running(scope.machine))
     }
 
@@ -184,12 +197,16 @@ impl PodWorker {
             let container = slot.current.and_then(|id| machine.container(id));
             !slot.is_reset && container.is_some_and(|container| sandbox == Some(container.sandbox))
         };
+
+        // Once an app container has run in this sandbox, init containers are not run again.
         let has_begun = self.slots.iter().any(|slot| slot.role == Role::App && is_here(slot));
+
         let is_new = |(_, slot): &(usize, &ContainerSlot)| {
             slot.role == Role::Ephemeral && slot.current.is_none()
         };
         let mut start: Vec<usize> =
             self.slots.iter().enumerate().filter(is_new).map(|(index, _)| index).collect();
+
         for index in 0..self.slots.len() {
             let slot = &self.slots[index];
             // After a new sandbox, all containers run again, including init containers.
@@ -199,9 +216,11 @@ impl PodWorker {
             } else {
                 (slot.state(machine), slot.exit_code(machine))
             };
+
             let spec = slot.spec(&self.pod);
             match slot.role {
                 Role::Init if has_begun || slot.is_done => {}
+                // Init containers run one at a time: nothing after an unfinished one is started.
                 Role::Init => match (state, code) {
                     (Some(ContainerState::Exited), Some(0)) => self.slots[index].is_done = true,
                     (Some(ContainerState::Exited), Some(code)) => {
@@ -235,6 +254,7 @@ impl PodWorker {
                 Role::Ephemeral => {}
             }
         }
+
         start
     }
 
@@ -261,12 +281,14 @@ impl PodWorker {
             slot.restart_backoff.next_up_to(longest, ended_at, now);
             return false;
         };
+
         let wait = slot.restart_backoff.wait();
         let name = slot.spec(&self.pod).name.clone();
         let full = self.full_name();
         let message = format!("Back-off restarting failed container {name} in pod {full}");
         let field = self.slots[index].field_path(&self.pod);
         scope.field_event(&self.pod, field, EventType::Warning, "BackOff", message);
+
         let message = format!("back-off {wait} restarting failed container={name} pod={full}");
         self.set_waiting_reason(index, "CrashLoopBackOff", message);
         self.retry_within(remaining);

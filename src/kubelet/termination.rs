@@ -66,6 +66,7 @@ impl PodWorker {
                 self.kill_timeout_at = Some(at);
                 scope.wake(self.number, at);
             }
+
             self.termination = Some(termination);
             self.terminate(scope);
         }
@@ -77,10 +78,13 @@ impl PodWorker {
             self.sync_terminated(scope);
             return;
         }
+
         scope.ctx.cause = self.cause;
         let grace = self.termination_grace();
         let is_quicker = self.grace.is_some_and(|before| grace < before);
+        // The grace period can only get shorter.
         self.grace = Some(self.grace.map_or(grace, |before| before.min(grace)));
+
         if self.stage == Stage::Sync {
             self.stage = Stage::Terminating;
             let is_at_rest = self.activity == Activity::Idle && self.sandbox.is_some();
@@ -94,6 +98,7 @@ impl PodWorker {
         } else if is_quicker {
             (0..self.slots.len()).for_each(|slot| self.shorten_kill(slot, grace, scope));
         }
+
         self.publish(scope);
         if self.activity == Activity::AwaitingRelist {
             scope.shared.pleg.mark(self.number, scope.ctx);
@@ -113,9 +118,11 @@ impl PodWorker {
                 self.begin_kill(slot, &message, grace, scope);
             }
         }
+
         if self.has_running(scope.machine) || self.step_at.is_some() {
             return;
         }
+
         if self.sandbox.is_some() {
             let takes = scope.shared.config.delays.tear_down;
             self.step_after(takes, scope);
@@ -145,6 +152,7 @@ impl PodWorker {
             let period = scope.jittered(BACK_OFF_PERIOD);
             return self.step_after(period, scope);
         }
+
         self.drop_sandbox(scope);
         self.activity = Activity::Idle;
         self.publish(scope);
@@ -156,6 +164,7 @@ impl PodWorker {
         for slot in &mut self.slots {
             slot.probes.clear();
         }
+
         scope.shared.cpus.release(self.pod.metadata.uid(), scope.machine);
         self.publish(scope);
         if self.volumes.mounted.is_empty() {
@@ -176,6 +185,7 @@ impl PodWorker {
         let Some(slot) = self.slots.iter().position(|slot| slot.current == Some(id)) else {
             return;
         };
+
         let state = &mut self.slots[slot];
         state.kill = None;
         state.restart_reason = None;
@@ -185,6 +195,7 @@ impl PodWorker {
         self.stop_probes(slot, scope);
         self.cause = scope.cause();
         scope.shared.pleg.mark(self.number, scope.ctx);
+
         match self.stage {
             Stage::Sync if self.activity == Activity::Container(slot, Step::StoppingAfterHook) => {
                 self.container_failed(scope)

@@ -18,6 +18,7 @@ pub fn of(runtime: &ContainerStatus, exit: &Exit, spec: &Container, machine: &Ma
     if text.is_empty() && falls_back && exit.code != 0 {
         text = log_tail(runtime, machine);
     }
+
     match (exit.message.is_empty(), text.is_empty()) {
         (true, _) => text,
         (false, true) => exit.message.to_string(),

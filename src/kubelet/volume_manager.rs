@@ -57,6 +57,7 @@ impl PodWorker {
             self.on_volumes_mounted(scope);
             return;
         }
+
         self.activity = Activity::Mounting;
         let takes = scope.shared.config.delays.mount;
         self.step_after(takes, scope);
@@ -68,6 +69,7 @@ impl PodWorker {
         if volumes.iter().all(|volume| self.volumes.mounted.contains_key(volume.name.as_str())) {
             return Vec::new();
         }
+
         let wanted = mounted_names(&self.pod);
         let is_missing =
             |name: &str| wanted.contains(name) && !self.volumes.mounted.contains_key(name);
@@ -88,6 +90,7 @@ impl PodWorker {
             {
                 continue;
             }
+
             let result = with_plugins(
                 self.number,
                 &pod,
@@ -98,6 +101,7 @@ impl PodWorker {
             if result.is_err() {
                 self.advise(index, scope);
             }
+
             match result {
                 Ok(mounted) => {
                     scope.ctx.record("mount volume", self.path(), pod.volume_name(&volume.name));
@@ -105,6 +109,7 @@ impl PodWorker {
                     self.volumes.mounted.insert(name, mounted);
                     self.expand_volume(index, scope);
                 }
+                // The plugin waits for an object or for the attachment, whose arrival tries again.
                 Err(VolumeError::Wait) => {}
                 Err(VolumeError::Process(error)) => {
                     invalid.push((pod.volume_name(&volume.name).to_owned(), error))
@@ -112,6 +117,7 @@ impl PodWorker {
                 Err(error) => self.mount_failed(name, &error, scope),
             }
         }
+
         if !invalid.is_empty() {
             self.report_invalid_volumes(&invalid, scope);
         } else if self.missing_volumes().is_empty() {
@@ -144,6 +150,7 @@ impl PodWorker {
             |plugins, request, objects, machine| plugins.expand(request, objects, machine),
         );
         let Some(claim) = claim else { return };
+
         let volume =
             claim.spec.as_ref().and_then(|spec| spec.volume_name.as_deref()).unwrap_or_default();
         let message = format!(
@@ -160,6 +167,7 @@ impl PodWorker {
                 &*message,
             );
         }
+
         let request = scope.ctx.request_with(Verb::Update, claim).part(Subresource::Status);
         scope.ctx.send_and_forget(request);
         // The next refresh repeats the write if it was lost.
@@ -180,10 +188,12 @@ impl PodWorker {
         let errors: Vec<_> = invalid.iter().map(|(_, error)| error.as_str()).collect();
         let errors =
             if errors.len() > 1 { format!("[{}]", errors.join(", ")) } else { errors.concat() };
+
         let message = format!(
             "Unable to attach or mount volumes: unmounted volumes=[{unmounted}], unattached volumes=[], failed to process volumes=[{names}]: {errors}"
         );
         scope.pod_event(&self.pod, EventType::Warning, "FailedMount", message);
+
         self.retry(scope);
         self.finish_sync(scope);
     }
@@ -206,6 +216,7 @@ impl PodWorker {
             }
             VolumeError::Wait | VolumeError::Process(_) => {}
         }
+
         let entry = self.volumes.failures.entry(name).or_insert((SimDuration::ZERO, SimTime::ZERO));
         let wait = if entry.0 == SimDuration::ZERO {
             RETRY_FIRST

@@ -40,8 +40,10 @@ fn empty_dir(worker: &PodWorker, machine: &Machine) -> Option<String> {
         else {
             return None;
         };
+
         let used = machine
             .volume(handle)
+            // A volume in memory takes no disk space.
             .filter(|it| !it.options.in_memory)
             .map_or(0, |volume| volume.used());
         let most = Quantity::parse(&limit.0).map_or(i64::MAX, Quantity::value);
@@ -64,6 +66,7 @@ fn whole_pod(worker: &PodWorker, machine: &Machine) -> Option<String> {
         .filter_map(|container| limit_of(container.resources.as_ref()));
     let limit =
         limits.reduce(|all, one| Quantity::from_bytes(all.value().saturating_add(one.value())))?;
+
     let used = i64::try_from(disk_of(worker, machine)).unwrap_or(i64::MAX);
     let message = || {
         format!("Pod ephemeral local storage usage exceeds the total limit of containers {limit}. ")

@@ -52,29 +52,38 @@ impl EvictionManager {
         let mut met =
             self.thresholds_met(scope.machine, &scope.shared.config.settings.thresholds, now);
         self.update_pressure(scope);
+
+        // Limits of local storage apply whether or not the node is under pressure.
         let over_limit =
             workers.values().filter_map(|worker| local_storage::over_limit(worker, scope.machine));
         let over_limit: Vec<_> = over_limit.collect();
         if !over_limit.is_empty() {
             return over_limit;
         }
+
         if met.is_empty() || self.waits_for_victim(workers, now) {
             return Vec::new();
         }
+
+        // Memory comes before all other resources.
         met.sort_by_key(|(threshold, _)| threshold.signal.resource() != Resource::Memory);
         let (threshold, _) = met[0];
         let resource = threshold.signal.resource();
         let text = format!("Attempting to reclaim {}", resource.as_str());
         scope.node_event(EventType::Warning, "EvictionThresholdMet", text);
+
+        // On the disk, images and dead containers go before any Pod does.
         if matches!(resource, Resource::EphemeralStorage | Resource::Inodes)
             && reclaim(workers, &threshold, scope)
         {
             return Vec::new();
         }
+
         let candidates = workers.values().filter(|worker| ranking::is_evictable(worker));
         let victim = candidates.max_by_key(|worker| ranking::rank(worker, resource, scope.machine));
         let Some(victim) = victim else { return Vec::new() };
         self.victim = Some((victim.number, now));
+
         let grace = match threshold.grace {
             None => HARD_GRACE,
             Some(_) => scope.shared.config.settings.soft_grace.min(victim.spec_grace()),
@@ -97,7 +106,9 @@ impl EvictionManager {
                 self.met_since.remove(&index);
                 continue;
             }
+
             let since = *self.met_since.entry(index).or_insert(now);
+            // The node's condition does not wait for the grace period; only the eviction does.
             self.seen_at.insert(threshold.signal.resource(), now);
             if threshold.grace.is_none_or(|grace| now.since(since) >= grace) {
                 met.push((*threshold, seen));

@@ -29,9 +29,12 @@ pub fn eviction_message(
         let left = quantity(seen.available, is_counted);
         message += &format!("Threshold quantity: {wanted}, available: {left}. ");
     }
+
+    // Containers cannot request these, so none is named.
     if matches!(resource, Resource::Inodes | Resource::Pids) {
         return message;
     }
+
     for slot in &victim.slots {
         let spec = slot.spec(&victim.pod);
         let usage = slot.current.map(|id| machine.container_usage(id)).unwrap_or_default();
@@ -45,6 +48,7 @@ pub fn eviction_message(
             );
         }
     }
+
     message
 }
 

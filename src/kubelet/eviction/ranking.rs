@@ -38,12 +38,14 @@ pub fn rank(worker: &PodWorker, resource: Resource, machine: &Machine) -> Rank {
             (worker.sandbox.map_or(0, |sandbox| machine.sandbox_usage(sandbox.id).processes), "")
         }
     };
+
     let used = i64::try_from(used).unwrap_or(i64::MAX);
     let priority = Reverse(worker.pod.priority());
     if name.is_empty() {
         // Processes and inodes cannot be requested, so only the priority and the usage count.
         return (false, priority, used);
     }
+
     let of = |container| amount(container, false, name).map_or(0, Quantity::value);
     let requests =
         worker.pod.spec.containers.iter().map(|container| of(container.resources.as_ref()));

@@ -131,6 +131,7 @@ impl Amount {
                 )),
             };
         }
+
         let quantity = Quantity::parse(text)
             .map_err(|_| format!("\"{text}\" is no amount; write it like 500Mi or 10%"))?;
         u64::try_from(quantity.value())
