@@ -115,6 +115,7 @@ impl Cluster {
         if sees_everything(&credentials) {
             return all;
         }
+
         let may_list = |namespace: &str| {
             self.check_permission(&credentials, Permission { verb: "list", kind, namespace })
                 .is_ok()

@@ -54,6 +54,7 @@ impl Cluster {
         recording: Recording,
     ) -> Result<Self, SpecError> {
         spec.check()?;
+
         let catalogue =
             if spec.stand_in_images { Arc::new(catalogue.with_stand_ins()) } else { catalogue };
         let mut cluster = Self {
@@ -77,6 +78,7 @@ impl Cluster {
             fast_start: FastStart::default(),
             spec: Arc::new(spec),
         };
+
         cluster.add_control_plane_nodes();
         cluster.add_actor(
             Role::Bootstrap,
@@ -102,6 +104,7 @@ impl Cluster {
             "system:serviceaccount:kube-system:podlab-disk",
             &[],
         );
+
         cluster.add_nodes(&catalogue);
         cluster.write_host_files()?;
         cluster.build_hall();
@@ -114,6 +117,7 @@ impl Cluster {
             "system:apiserver",
             &groups,
         );
+
         cluster.start_everything();
         Ok(cluster)
     }
@@ -126,6 +130,7 @@ impl Cluster {
             ..Settings::default()
         };
         let key = signing_key(&self.spec, self.seed);
+
         for (index, name) in names.iter().enumerate() {
             let scheduler = self.add_leader_elected_actor(
                 Role::Scheduler(ControlPlaneIndex(index)),
@@ -137,14 +142,17 @@ impl Cluster {
                 "kube-controller-manager",
                 name,
             );
+
             let random = self.seed.stream(&format!("kube-apiserver {name}"));
             let mut server = ApiServer::new(name.as_str(), random);
             server.configure(self.spec.server_options().expect("the spec has been validated"));
             let server = server.with_signing_key(key.clone());
             let server = server.with_feature_gates(self.spec.feature_gates);
+
             let mut etcd = Member::bootstrap(ids[index], &ids, Store::new(), settings, self.seed);
             // The spec has been validated.
             etcd.set_quota(self.spec.etcd_quota_bytes().unwrap_or(QUOTA_DEFAULT));
+
             self.control_plane.nodes.push(ControlPlaneNode {
                 name: name.as_str().into(),
                 etcd,
@@ -187,8 +195,10 @@ impl Cluster {
         let user = Arc::new(User { name: user.into(), groups, ..User::default() });
         let identity =
             Identity { actor: actor.into(), user, agent: agent.into(), host: host.into() };
+
         let mut effects = EffectBuffer::default();
         effects.set_fast_start(self.fast_start.is_on);
+
         self.actors.push(Actor {
             id,
             role,
@@ -235,6 +245,7 @@ impl Cluster {
                 );
             }
         }
+
         let mut number = 0;
         for pool in spec.pools() {
             for name in pool.names() {
@@ -262,6 +273,7 @@ impl Cluster {
             &format!("system:node:{name}"),
             &groups,
         );
+
         let mut machine = Machine::new(machine_config(name, pool), Arc::clone(catalogue));
         // kubeadm pulls the images of the control plane before it writes the manifests
         // (`preflight`, `ImagePullCheck`).
@@ -276,6 +288,7 @@ impl Cluster {
             // failure.
             drop(machine.import_image(image));
         }
+
         let network =
             NodeNetwork { is_missing: self.spec.network.is_some(), ..NodeNetwork::default() };
         let cluster_domain = self.spec.dns.domain.as_str().into();
@@ -286,6 +299,7 @@ impl Cluster {
             ..kubelet_config(name, address, pool)
         };
         let config = Arc::new(config);
+
         let node = ClusterNode {
             name: name.into(),
             actor,
@@ -297,6 +311,7 @@ impl Cluster {
             sockets: BTreeMap::new(),
             streams: BTreeMap::new(),
         };
+
         self.nodes.push(node);
         self.raise_limits(pool);
         self.install_host_files(index, pool);
@@ -325,6 +340,7 @@ impl Cluster {
         for control_plane in self.control_plane.nodes.indices() {
             self.boot_server(control_plane);
         }
+
         for index in self.actors.indices() {
             // Stagger the starts, as machines are powered on one after another.
             let actor = &self.actors[index];
@@ -341,18 +357,23 @@ impl Cluster {
     pub(crate) fn on_start(&mut self, id: ActorId, incarnation: u32) {
         let now = self.now;
         let actor = &mut self.actors[id];
+        // The process may have been started, or stopped again, since this start was scheduled.
         if actor.is_up || actor.incarnation != incarnation {
             return;
         }
+
         let host_is_on = |cluster: &Self, host: &str| host.is_empty() || cluster.is_on(host);
         let role = actor.role;
         let host = Arc::clone(&actor.identity.host);
         if !host_is_on(self, &host) {
             return;
         }
+
         let actor = &mut self.actors[id];
         actor.is_up = true;
         actor.started_at = now;
+
+        // A restarted process has lost its memory, and reads its kubeconfig anew.
         if incarnation > 0 {
             self.load_client_certificate(id);
             match role {
@@ -366,6 +387,7 @@ impl Cluster {
                 _ => {}
             }
         }
+
         self.call_actor(id, CauseId::NONE, None);
     }
 

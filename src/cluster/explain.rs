@@ -93,6 +93,7 @@ impl Cluster {
             return Vec::new();
         };
         let Some(object) = self.object(key) else { return Vec::new() };
+
         let (flavor, name) = match (key.kind, object.controller()) {
             (Kind::ReplicaSet, _) => (Flavor::ReplicaSet, key.name.to_string()),
             (Kind::ReplicationController, _) => {
@@ -114,6 +115,7 @@ impl Cluster {
             }
             _ => return Vec::new(),
         };
+
         let Some(rs) = flavor.get(caches, &key.namespace, &name) else { return Vec::new() };
         let order = deletion_order(&rs, caches, self.now);
         order

@@ -43,6 +43,7 @@ impl Cluster {
         if self.steps == 0 {
             self.preset_nodes();
         }
+
         let result = setup(self);
         self.set_fast_start(false);
         self.trace.set_recording(recording);

@@ -165,6 +165,7 @@ impl Cluster {
         let cause = self.record(CauseId::NONE, actor_name, "run", "", &line);
         program.set_versions(self.spec.release(None), self.control_plane.served_version());
         let steps = program.start(self.now);
+
         let running = RunningInvocation {
             actor,
             line,
@@ -193,6 +194,7 @@ impl Cluster {
             running.print(StreamName::Stderr, &message);
             return self.apply_kubectl_steps(number, vec![Step::Exit { code: INTERRUPTED }]);
         }
+
         let reply = match incoming {
             // Translate call IDs to kubectl's own request IDs.
             Some(Incoming::Response { ticket: call_id, outcome }) => {
@@ -213,6 +215,7 @@ impl Cluster {
             Some(Incoming::Timer(timer)) => Some(Reply::Timer { id: timer.number }),
             None => None,
         };
+
         if let Some(reply) = reply {
             self.reply_to_kubectl(number, reply);
         }
@@ -225,6 +228,7 @@ impl Cluster {
         else {
             return;
         };
+
         if matches!(reply, Reply::Edited(_)) {
             running.editing = None;
         }
@@ -303,6 +307,7 @@ impl Cluster {
         if call_id == ssh::CALL {
             return self.type_into_ssh_session(running.actor, &bytes, running.cause);
         }
+
         let stream = StreamId::of(running.actor.0, call_id.0);
         let cause = running.cause;
         if let Some(node_index) = self.nodes.position(|node| node.streams.contains_key(&stream)) {

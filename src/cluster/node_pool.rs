@@ -86,6 +86,7 @@ impl NodePool {
         {
             return Err(SpecError::Name(self.name.clone()));
         }
+
         for (resource, amount) in &self.allocatable {
             if amount.parse::<Quantity>().is_err() {
                 let pool = self.name.clone();
@@ -94,9 +95,11 @@ impl NodePool {
                 return Err(SpecError::Quantity { pool, resource, amount });
             }
         }
+
         if let Some(Err(why)) = self.kubelet.as_ref().map(KubeletConfiguration::settings) {
             return Err(SpecError::Kubelet { pool: self.name.clone(), why });
         }
+
         let invalid = self.taints.iter().find(|taint| parse_taint(taint).is_none());
         invalid.map_or(Ok(()), |taint| {
             Err(SpecError::Taint { pool: self.name.clone(), taint: taint.clone() })

@@ -304,11 +304,13 @@ impl ClusterSpec {
         if self.etcd_quota_bytes().is_none() {
             return Err(SpecError::EtcdQuota(self.etcd_quota.clone()));
         }
+
         self.server_options().map_err(SpecError::ApiServer)?;
         self.check_users()?;
         if let Some(config) = &self.scheduler {
             config.profiles().map_err(SpecError::Scheduler)?;
         }
+
         if let Some(mtu) = self
             .network
             .as_ref()
@@ -323,10 +325,12 @@ impl ClusterSpec {
         if let Some(hall) = &self.hall {
             hall.check(self.control_planes).map_err(SpecError::Hall)?;
         }
+
         let total = self.worker_count();
         if total > 5_000 {
             return Err(SpecError::TooManyNodes(total));
         }
+
         let mut seen: std::collections::BTreeSet<String> = self.control_plane_names().collect();
         for pool in self.pools() {
             pool.check()?;

@@ -17,6 +17,7 @@ impl Cluster {
         let Some((at, signal)) = self.agenda.pop() else { return false };
         self.now = at;
         self.steps += 1;
+
         match signal {
             Signal::Input(input) => self.handle_input(*input),
             Signal::EtcdMessage { from, to, message } => self.on_etcd_message(from, to, *message),
@@ -73,6 +74,7 @@ impl Cluster {
     /// effects.
     pub(crate) fn call_actor(&mut self, id: ActorId, cause: CauseId, incoming: Option<Incoming>) {
         let role = self.actors[id].role;
+        // An add-on stops with the first message after its container has ended.
         if let Role::MetricsServer(index) = role
             && !self.is_metrics_server_up(index)
         {
@@ -88,6 +90,7 @@ impl Cluster {
         {
             return self.stop_actor(id);
         }
+
         let actor = &mut self.actors[id];
         let mut ctx = actor.context(self.now, cause, &mut self.trace);
         match role {
@@ -126,6 +129,7 @@ impl Cluster {
             }
             Role::External => return self.deliver_external(id, incoming),
         }
+
         self.apply_effects(id);
         match role {
             Role::MetricsServer(index) => self.scrape_if_due(index),

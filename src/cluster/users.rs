@@ -68,6 +68,7 @@ impl UserSpec {
             UserRole::ProjectAdmin => ("admin", Some(self.namespace().to_owned())),
             UserRole::Administrator => ("cluster-admin", None),
         };
+
         let metadata = ObjectMeta {
             name: Some(format!("{}-{role}", self.name)),
             namespace,
@@ -80,6 +81,7 @@ impl UserSpec {
             name: self.name.clone(),
             ..Subject::default()
         }]);
+
         Some(match metadata.namespace {
             Some(_) => RoleBinding { metadata, role_ref, subjects }.into(),
             None => ClusterRoleBinding { metadata, role_ref, subjects }.into(),

@@ -157,6 +157,8 @@ impl Cluster {
             self.store().and_then(|store| store.get(&path)).map(|entry| entry.value.cause());
         let stored =
             stored.map(|cause| if cause.is_some() { cause } else { self.fast_start.cause });
+
+        // A deleted object has left only its entries in the trace.
         let named = key.path();
         stored.or_else(|| {
             self.trace.iter().rev().find(|(_, cause)| *cause.object == *named).map(|(id, _)| id)
@@ -224,6 +226,7 @@ impl Cluster {
                 if node.is_empty() { "none" } else { &node }
             ));
         };
+
         let options = LogOptions { previous: is_previous, ..LogOptions::default() };
         cluster_node.kubelet.logs(
             &pod.namespace,
@@ -286,6 +289,7 @@ impl Cluster {
             let actor = |id: ActorId| &self.actors[id];
             let scheduler = actor(control_plane.scheduler.0);
             let manager = actor(control_plane.manager.0);
+
             let is_etcd_leader = control_plane.is_etcd_running() && control_plane.etcd.is_leader();
             states.push(state(
                 ComponentName::Etcd,
@@ -314,6 +318,7 @@ impl Cluster {
                 manager.started_at,
             ));
         }
+
         for node in self.nodes.iter() {
             let actor = &self.actors[node.actor];
             states.push(ComponentState {
@@ -333,6 +338,7 @@ impl Cluster {
                 since: actor.started_at,
             });
         }
+
         states
     }
 }

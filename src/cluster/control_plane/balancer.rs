@@ -45,6 +45,7 @@ impl Balancer {
             backend.streak = 0;
             return false;
         }
+
         backend.streak += 1;
         let changed = backend.streak >= if is_ready { RISE } else { FALL };
         if changed {

@@ -48,6 +48,7 @@ impl Component for Bootstrap {
             Incoming::Response { ticket: call_id, outcome } => {
                 let Some(object) = self.pending.remove(&call_id) else { return };
                 if outcome.is_err_and(|status| !status.is(Reason::AlreadyExists)) {
+                    // One timer serves all failures.
                     if self.failed.is_empty() {
                         ctx.timer(RETRY_INTERVAL, Timer::new(0, 0));
                     }

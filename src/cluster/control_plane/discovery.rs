@@ -31,6 +31,7 @@ pub fn find(cluster: &Cluster, path: &str, accept: &str, encoding: Encoding) -> 
     let parts: Vec<&str> = path.trim_matches('/').split('/').collect();
     let is_aggregated = discovery::is_aggregated(accept);
     let public_key = || cluster.spec.signing_key.as_ref()?.0.public_key();
+
     let (value, content_type) = match parts.as_slice() {
         ["version"] => {
             let bytes =
@@ -50,6 +51,7 @@ pub fn find(cluster: &Cluster, path: &str, accept: &str, encoding: Encoding) -> 
         ["apis", group, version] => (discovery::resources(&catalog, group, version)?, JSON),
         _ => return None,
     };
+
     let bytes = encoding.encode(&value).into_bytes().into();
     Some(Document { content_type: content_type.into(), bytes })
 }
@@ -86,6 +88,7 @@ pub fn resolve_kind(cluster: &Cluster, path: &ResourcePath) -> Option<Kind> {
         .chain(Kind::virtual_kinds())
         .filter(is_named)
         .find(|kind| kind.info().is_served_as(&path.group, &path.version));
+
     let has_group_version =
         |kind: &Kind| (kind.info().group, kind.info().version) == (&*path.group, &*path.version);
     built_in.or_else(|| custom_kinds(cluster).into_iter().filter(is_named).find(has_group_version))

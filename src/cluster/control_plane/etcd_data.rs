@@ -50,6 +50,7 @@ impl ControlPlane {
         {
             return ids.clone();
         }
+
         let group = self.etcd_peers.new_group();
         let ids: Vec<_> =
             restore.peers.iter().map(|address| self.etcd_peers.add(address, group)).collect();
@@ -73,11 +74,13 @@ impl Cluster {
             })?,
             None => self.spec.etcd_quota_bytes().expect("the spec was checked"),
         };
+
         let directory = pod.data_dir();
         if let Some(member) = self.other_member_in(&directory, host, node)? {
             self.replace_member(host, member);
             self.write_etcd_data(host, node, &directory);
         }
+
         let id = self.control_plane[host].etcd.id();
         if pod.flag("force-new-cluster").is_some_and(|value| value != "false") {
             let group = self.control_plane.etcd_peers.new_group();
@@ -86,6 +89,7 @@ impl Cluster {
             self.control_plane[host].etcd_group = group;
             self.control_plane[host].etcd.force_new_cluster();
         }
+
         self.control_plane[host].etcd.set_quota(quota);
         if self.control_plane.etcd_peers.get(id).is_removed { Err(REMOVED.into()) } else { Ok(()) }
     }
@@ -108,9 +112,11 @@ impl Cluster {
         host: ControlPlaneIndex,
         node: NodeIndex,
     ) -> Result<Option<Member<Stored>>, String> {
+        // An empty data directory can only join a group to which the member was added.
         let Some(text) = self.nodes[node].read_file(&format!("{directory}/{DATABASE_FILE}")) else {
             return self.joining_member(host).map(Some);
         };
+
         match serde_json::from_str(&text).map_err(|_| INVALID_DATABASE)? {
             Database::Restored(restore) => self.restored_member(host, restore).map(Some),
             Database::Member(id) if MemberId(id) == self.control_plane[host].etcd.id() => Ok(None),
@@ -138,14 +144,18 @@ impl Cluster {
             snapshot.ok_or(INVALID_DATABASE)?,
             restore.bump.map(|bump| bump.min(Restore::BUMP_MAX)),
         );
+
+        // A restore for a single member counts as this machine's, whatever address it names.
         let address = control_plane_address(host).to_string();
         if let [only] = &mut restore.peers[..] {
             only.clone_from(&address);
         }
+
         let position = restore.peers.iter().position(|peer| *peer == address);
         let position = position.ok_or_else(|| {
             format!("podlab: the --initial-cluster of the restore lacks this machine, {address}")
         })?;
+
         let ids = self.control_plane.restored_group(restore, position);
         Ok(Member::bootstrap(
             ids[position],
@@ -162,12 +172,14 @@ impl Cluster {
         if nodes.len() == 1 {
             return Err("podlab does not model a new, empty etcd; restore a snapshot into the data directory".into());
         }
+
         let running =
             nodes.iter().filter(|node| self.reachable_member(host, node.etcd.id()).is_some());
         let asked = running.max_by_key(|node| (node.etcd.is_leader(), node.etcd.raft().applied()));
         let asked = asked.ok_or(
             "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs",
         )?;
+
         let address = control_plane_address(host).to_string();
         match asked
             .etcd
@@ -188,11 +200,13 @@ impl Cluster {
         // The API server's cache and event lease belong to the old data.
         let has_server = self.control_plane[host].is_server_running();
         self.crash_server(host);
+
         let peer = self.control_plane.etcd_peers.get_mut(member.id());
         peer.host = Some(host);
         self.control_plane[host].etcd_group = peer.group;
         let old = std::mem::replace(&mut self.control_plane[host].etcd, member);
         self.control_plane.etcd_disks.replaced.insert(old.id(), old);
+
         if has_server {
             self.boot_server(host);
         }

@@ -114,6 +114,7 @@ impl Cluster {
                 self.on_server_effect(control_plane, effect, &mut from_etcd);
             }
         }
+
         self.control_plane.effect_buffers = EffectBuffers { from_etcd, from_server };
         self.schedule_wakes(control_plane);
     }
@@ -132,6 +133,7 @@ impl Cluster {
                     self.control_plane.etcd_peers.current_group =
                         self.control_plane[control_plane].etcd_group;
                 }
+
                 let name = format!("etcd {}", self.control_plane[control_plane].name);
                 let leader_text = leader.map_or_else(
                     || "no leader".to_owned(),
@@ -152,6 +154,7 @@ impl Cluster {
                 let id = self.control_plane[control_plane].etcd.id();
                 self.control_plane.etcd_peers.get_mut(id).is_removed = true;
             }
+            // The effects below are for the API server, and are lost while it is down.
             effect if !self.control_plane[control_plane].is_server_running() => drop(effect),
             Effect::TxnDone { request, result } => {
                 self.call_server(control_plane, out, |server, ctx| {
@@ -217,6 +220,7 @@ impl Cluster {
         else {
             return;
         };
+
         let source = &self.control_plane[from].name;
         let target = &self.control_plane[index].name;
         if self.networking.can_reach(source, target) {
@@ -237,6 +241,7 @@ impl Cluster {
         if let Some(at) = update_wake_if_earlier(&mut entry.etcd_wake_at, etcd_at) {
             self.agenda.push(at, Signal::EtcdWake(control_plane.etcd()));
         }
+
         let entry = &mut self.control_plane[control_plane];
         let server_at = entry.server.next_wake().map(|at| at.max(now));
         if let Some(at) = update_wake_if_earlier(&mut entry.server_wake_at, server_at) {

@@ -119,11 +119,13 @@ impl Cluster {
             .max_by_key(|node| (node.etcd_group == current, node.etcd.raft().applied()));
         let configuration =
             newest.expect("a cluster has a control plane").etcd.raft().configuration().clone();
+
         let voters = nodes
             .iter()
             .filter(|node| node.is_etcd_running() && configuration.is_voter(node.etcd.id()));
         let (cut_off, others): (Vec<_>, Vec<_>) =
             voters.partition(|node| self.is_partitioned(&node.name));
+
         EtcdSummary {
             connected: cut_off.len().max(others.len()),
             configuration,
@@ -155,6 +157,7 @@ impl Cluster {
         let configuration = self.control_plane[host].etcd.raft().configuration();
         let group = self.control_plane[host].etcd_group;
         let is_connected = |id| self.reachable_member(host, id).is_some();
+
         Ok(Some(match call {
             Call::AddMember { address, is_learner, .. } => {
                 if !configuration.voters.iter().copied().all(is_connected) {
@@ -166,12 +169,14 @@ impl Cluster {
                 {
                     return Err(EtcdError::PeerUrlExists);
                 }
+
                 let id = self.control_plane.etcd_peers.add(address, group);
                 if *is_learner { Change::AddLearner(id) } else { Change::AddVoter(id) }
             }
             Call::RemoveMember(id) => {
                 let change = Change::Remove(MemberId(*id));
                 let rest = configuration.with_change(change);
+                // Removing a member that is down anyway cannot cost the quorum.
                 if is_connected(MemberId(*id))
                     && !rest.voters.is_empty()
                     && !rest.has_quorum(is_connected)

@@ -138,6 +138,7 @@ impl Cluster {
         else {
             return self.reply_to_etcdctl(origin, control_plane, None);
         };
+
         let response = match self.start_etcd_call(origin, control_plane, call) {
             Ok(None) => return,
             Ok(Some(response)) => response,
@@ -169,6 +170,7 @@ impl Cluster {
             Call::Status | Call::MoveLeader(_) | Call::Range { is_serializable: true, .. } => {}
             _ => return self.ask_quorum(origin, host, call).map(|()| None),
         }
+
         Ok(Some(self.control_plane.local_etcd_response(host, &call)))
     }
 
@@ -179,16 +181,19 @@ impl Cluster {
         call: Call,
     ) -> Result<(), EtcdError> {
         let change = self.membership_change(host, &call)?;
+
         // Only the leader knows how far the others are.
         let host = change
             .and_then(|_| self.reachable_member(host, self.control_plane[host].etcd.leader()?))
             .unwrap_or(host);
+
         let request = self.control_plane.next_etcd_request();
         let alarms = format_alarms(self.control_plane[host].etcd.store().alarms());
         self.control_plane
             .etcdctl_requests
             .pending
             .insert(request.0, Pending { origin, call: call.clone(), change, alarms });
+
         self.with_etcd(host.etcd(), |member, now, out| match (call, change) {
             (_, Some(change)) => member.change_membership(now, request, change, out),
             (Call::Compact(revision), _) => member.compact(now, request, Revision(revision), out),
@@ -213,9 +218,11 @@ impl Cluster {
             }
             _ => return Some(effect),
         };
+
         if number <= REQUEST_ID_BASE {
             return Some(effect);
         }
+
         let Pending { origin, call, change, alarms } =
             self.control_plane.etcdctl_requests.pending.remove(&number)?;
         let response = match result {
@@ -241,6 +248,7 @@ impl Cluster {
             Some(bytes) => OutgoingResult::Http(HttpResponse::plain(200, Vec::new(), bytes.into())),
             None => OutgoingResult::Reset,
         };
+
         let source = self.control_plane[control_plane].name.clone();
         let target = match origin {
             Origin::Process(node_index, _) => self.nodes[node_index].name.clone(),

@@ -78,11 +78,13 @@ impl Cluster {
                 round_trip,
             );
         }
+
         let connection = Connection { server, origin, round_trip };
         let (path, query) = request.path.split_once('?').unwrap_or((&request.path, ""));
         let query = Query::parse(Some(query));
         let user_agent = header(request, "user-agent").to_owned();
         let encoding = Encoding::json(&query, &user_agent);
+
         let result = match path::parse(path) {
             None => self.serve_document(request, path, encoding),
             Some(target) => match self.api_request(
@@ -101,6 +103,7 @@ impl Cluster {
                 Err(status) => Err(status),
             },
         };
+
         self.send_https(connection, result.unwrap_or_else(|status| failure(&status, encoding)));
     }
 
@@ -111,6 +114,7 @@ impl Cluster {
         else {
             return;
         };
+
         match outcome {
             Ok(answer) => {
                 let body = format
@@ -142,10 +146,12 @@ impl Cluster {
         if matches!(path, "/healthz" | "/livez" | "/readyz") {
             return Ok(response(200, TEXT, b"ok"));
         }
+
         let credentials = credentials(request);
         let verb = request.method.to_ascii_lowercase();
         self.authorize(&credentials, &Attributes::path(&credentials.user, &verb, path))
             .unwrap_or(Ok(()))?;
+
         match discovery::find(self, path, header(request, "accept"), encoding) {
             Some(document) => Ok(response(200, &document.content_type, &document.bytes)),
             None if path.starts_with("/openapi/") => Err(not_modelled("OpenAPI")),
@@ -169,6 +175,7 @@ impl Cluster {
         if !header(request, "impersonate-user").is_empty() {
             return Err(not_modelled("impersonation"));
         }
+
         let Some((kind, subresource)) =
             discovery::resolve_kind(self, &route.target).zip(subresource)
         else {
@@ -178,6 +185,7 @@ impl Cluster {
                 "the server could not find the requested resource",
             )));
         };
+
         let (accept, rendering) = route.negotiate(kind, subresource, header(request, "accept"))?;
         let mut request = route.build_request(
             kind,
@@ -186,6 +194,7 @@ impl Cluster {
             header(request, "content-type"),
             &request.body,
         )?;
+
         // Managed fields are costly to compute, and a table without objects does not show them.
         request.options.managed_fields &= (rendering.representation, rendering.include)
             != (Representation::Table, IncludeObjectPolicy::None);
@@ -198,6 +207,7 @@ impl Cluster {
         let actor = known.unwrap_or_else(|| {
             self.add_actor(Role::External, "a program in a Pod", "client", &host, "", &[])
         });
+
         self.control_plane.https_clients.actors.insert(server, actor);
         self.actors[actor].is_up = true;
         self.actors[actor].server = Some(server);
@@ -221,6 +231,7 @@ impl Cluster {
             names,
             valid: (0, self.pki.serving_expiry(connection.server)),
         }));
+
         self.send_result(
             connection.origin,
             OutgoingResult::Http(HttpResponse { certificate, ..response }),

@@ -18,6 +18,7 @@ impl Cluster {
         let mut parts = path.trim_matches('/').splitn(2, '/');
         let endpoint = parts.next().unwrap_or_default().to_owned();
         let single = parts.next();
+
         let has_leader = self
             .control_plane_nodes()
             .iter()
@@ -31,6 +32,7 @@ impl Cluster {
         } else {
             node.server.livez(has_leader)
         };
+
         let excluded: Vec<&str> = query.all("exclude").collect();
         let checks = health.checks.iter().filter(|check| !excluded.contains(&check.name));
         let mut checks =
@@ -38,6 +40,7 @@ impl Cluster {
         if single.is_some() && checks.peek().is_none() {
             return (404, "404 page not found\n".to_owned());
         }
+
         let mut text = String::new();
         let mut passed = true;
         for check in checks {
@@ -46,6 +49,7 @@ impl Cluster {
                 if check.passed { ('+', "ok") } else { ('-', "failed: reason withheld") };
             text.push_str(&format!("[{mark}]{} {verdict}\n", check.name));
         }
+
         if !passed {
             return (500, format!("{text}{endpoint} check failed\n"));
         }
@@ -61,8 +65,10 @@ impl Cluster {
     ) -> Result<String, Failure> {
         let (path, query) = uri.split_once('?').unwrap_or((uri, ""));
         let query = Query::parse(Some(query));
+
         let steps: Vec<&str> = path.trim_matches('/').splitn(6, '/').collect();
         let mut attributes = Attributes::path(&credentials.user, "get", path);
+        // The proxy to a kubelet is authorized as the resource `nodes/proxy`, not as a path.
         if let ["api", "v1", "nodes", name, "proxy", ..] = steps[..] {
             attributes = Attributes {
                 path: "",
@@ -72,9 +78,11 @@ impl Cluster {
                 ..attributes
             };
         }
+
         self.authorize(credentials, &attributes)
             .ok_or_else(connection_refused)?
             .map_err(Failure::Server)?;
+
         match steps[..] {
             ["healthz" | "livez" | "readyz", ..] => match self.health(path, &query) {
                 (200, body) => Ok(body),

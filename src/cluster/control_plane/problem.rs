@@ -98,6 +98,7 @@ impl Cluster {
                 quorum: members.quorum(),
             });
         }
+
         for id in members.members() {
             let peer = self.control_plane.etcd_peers.get(id);
             if peer.host.is_none() {
@@ -107,6 +108,7 @@ impl Cluster {
                 });
             }
         }
+
         if let Some(store) = self.store().filter(|store| store.is_read_only()) {
             problems.push(ControlPlaneProblem::NoSpace {
                 in_use: store.backend().in_use(),
@@ -120,6 +122,7 @@ impl Cluster {
         let node = || Arc::clone(&host.name);
         let settings = host.etcd.raft().settings();
         let mut problems = Vec::new();
+
         for (component, error) in &host.static_pods.failures {
             problems.push(ControlPlaneProblem::CannotStart {
                 component: *component,
@@ -127,6 +130,7 @@ impl Cluster {
                 error: error.clone(),
             });
         }
+
         if host.is_etcd_running() && host.etcd_group != self.control_plane.etcd_peers.current_group
         {
             problems.push(ControlPlaneProblem::SeparateEtcd { node: node() });
@@ -142,6 +146,7 @@ impl Cluster {
         let servers: Vec<Version> =
             self.control_plane.nodes.iter().map(ControlPlaneNode::server_version).collect();
         let mut problems = Vec::new();
+
         let mut check = |component,
                          node: &Arc<str>,
                          version: Version,
@@ -157,6 +162,7 @@ impl Cluster {
                 server,
             }));
         };
+
         for host in self.control_plane.nodes.iter() {
             for (&component, &version) in &host.static_pods.versions {
                 match component {
@@ -168,6 +174,7 @@ impl Cluster {
                 }
             }
         }
+
         for node in self.nodes.iter() {
             check(
                 ComponentName::Kubelet,
@@ -177,6 +184,7 @@ impl Cluster {
                 (KUBELET_SKEW_MAX, 0),
             );
         }
+
         problems
     }
 }

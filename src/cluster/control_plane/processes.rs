@@ -52,6 +52,7 @@ impl Cluster {
             ComponentName::KubeApiserver => self.crash_server(host),
             _ => self.stop_actor(self.actor_of(component, host)),
         }
+
         self.control_plane[host].static_pods.failures.remove(&component);
         self.record(
             cause,
@@ -67,10 +68,12 @@ impl Cluster {
         if !self.control_plane[host].is_on || self.is_process_up(component, host) {
             return;
         }
+
         let Some(pod) = self.control_plane[host].static_pods.pod(component) else { return };
         if let Err(error) = pod.and_then(|pod| self.configure_process(component, host, &pod)) {
             return self.fail_process(component, host, error);
         }
+
         self.control_plane[host].static_pods.failures.remove(&component);
         match component {
             ComponentName::Etcd => self.boot_etcd(host),
@@ -89,6 +92,7 @@ impl Cluster {
         pod: &StaticPod,
     ) -> Result<(), String> {
         let Some(node) = self.machine_of(host) else { return Ok(()) };
+
         let exists = |image: &Reference| {
             image.repository.ends_with(component.as_str())
                 && self.nodes[node].machine.catalogue().get(image).is_some()
@@ -97,9 +101,11 @@ impl Cluster {
         let image = image.ok_or_else(|| {
             format!("podlab has no image {:?} of {}", pod.image(), component.as_str())
         })?;
+
         if component == ComponentName::Etcd {
             return self.open_etcd_data(host, node, pod);
         }
+
         if component == ComponentName::KubeApiserver {
             let args: Vec<String> = pod.words().cloned().collect();
             let options =
@@ -108,6 +114,7 @@ impl Cluster {
                 .server
                 .configure(options.map_err(|error| format!("Error: {error}"))?);
         }
+
         let version = image.tag.unwrap_or_default().parse()?;
         self.control_plane[host].static_pods.versions.insert(component, version);
         Ok(())
@@ -119,11 +126,14 @@ impl Cluster {
             self.nodes[node].machine.exit_component(self.now, container, 1);
             self.schedule_machine_wake(node);
         }
+
+        // Every retry fails again, but the trace gets each error only once.
         if self.control_plane[host].static_pods.failures.get(&component) != Some(&error) {
             let actor = format!("{} {}", component.as_str(), self.control_plane[host].name);
             self.record(CauseId::NONE, &actor, "exit", "", &error);
             self.control_plane[host].static_pods.failures.insert(component, error);
         }
+
         if component == ComponentName::Etcd {
             // Stands for the API server's failing liveness probe, after which its clients connect
             // elsewhere.
@@ -139,6 +149,7 @@ impl Cluster {
                 self.start_process(component, host);
             }
         }
+
         let entry = &self.control_plane[host];
         let fsync = entry.etcd.raft().settings().fsync;
         if entry.is_etcd_running() && self.control_plane.etcd_peers.get(entry.etcd.id()).is_removed

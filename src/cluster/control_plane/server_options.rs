@@ -37,6 +37,7 @@ impl ClusterSpec {
         {
             return extra.clone();
         }
+
         let modes: Vec<_> = self.authorization.iter().map(|mode| mode.as_str()).collect();
         [format!("--authorization-mode={}", modes.join(","))]
             .into_iter()

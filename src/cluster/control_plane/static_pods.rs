@@ -143,12 +143,14 @@ pub(crate) fn manifest(component: ComponentName, version: Version, spec: &Cluste
     let name = component.as_str();
     let tag =
         if component == ComponentName::Etcd { ETCD_TAG.to_owned() } else { version.to_string() };
+
     let mut command = vec![format!("/usr/local/bin/{name}")];
     command.extend((component == ComponentName::Etcd).then(|| format!("--data-dir={DATA_DIR}")));
     if component == ComponentName::KubeApiserver {
         command.extend(spec.server_args());
     }
     let image = format!("registry.k8s.io/{name}:{tag}");
+
     let value: Value = json!({
         "apiVersion": "v1",
         "kind": "Pod",
@@ -192,6 +194,7 @@ impl Cluster {
         let version = self.control_plane[host].server_version();
         let file = manifest_file(component);
         let pods = &mut self.control_plane[host].static_pods;
+
         let present = node.and_then(|node| self.nodes[node].read_file(&file)).map(Arc::from);
         let text = present.or(pods.parked.remove(&component));
         let Some(text) = text.or_else(|| {
@@ -201,6 +204,7 @@ impl Cluster {
             pods.applied.remove(&component);
             return;
         };
+
         if let Some(node) = node {
             self.nodes[node].write_file(&file, &text, self.now);
         }
@@ -223,6 +227,7 @@ impl Cluster {
             if applied.get(&component) == text.as_ref() {
                 continue;
             }
+
             let before = match text {
                 Some(text) => applied.insert(component, text),
                 None => applied.remove(&component),

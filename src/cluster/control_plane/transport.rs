@@ -120,6 +120,8 @@ impl Cluster {
             return self.fail_request(id, cause, call_id, status, self.latency(&host, "") * 2);
         };
         let server_host = self.control_plane[server].name.clone();
+
+        // Across a partition nothing answers, so the client waits for its timeout.
         if !self.networking.can_reach(&host, &server_host) {
             let text = format!(
                 "Get \"https://{server_host}:6443\": context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
@@ -132,6 +134,7 @@ impl Cluster {
                 REQUEST_TIMEOUT,
             );
         }
+
         if !self.control_plane[server].is_server_running() {
             self.actors[id].server = None;
             let status = Status::no_connection(
@@ -145,6 +148,7 @@ impl Cluster {
                 self.latency(&host, &server_host) * 2,
             );
         }
+
         if let Some(status) = self.reject_certificates(id, server) {
             return self.fail_request(
                 id,
@@ -154,12 +158,14 @@ impl Cluster {
                 self.latency(&host, &server_host) * 2,
             );
         }
+
         self.control_plane.track_request(id, cause, call_id, server, &request);
         let read_latency = if matches!(request.verb, Verb::Get | Verb::List) {
             READ_LATENCY
         } else {
             SimDuration::ZERO
         };
+
         let inbound = Inbound {
             caller: id.caller(),
             ticket: call_id,
@@ -176,6 +182,7 @@ impl Cluster {
         let identity = &self.actors[id].identity;
         let host = &identity.host;
         let server_host = &self.control_plane[server].name;
+
         if !self.networking.can_reach(host, server_host) {
             return;
         }
@@ -183,6 +190,7 @@ impl Cluster {
             self.actors[id].server = None;
             return;
         }
+
         let delay = self.latency(host, server_host);
         let inbound = Inbound {
             caller: Caller::NOBODY,
@@ -208,6 +216,7 @@ impl Cluster {
         if let Role::Scheduler(control_plane) | Role::ControllerManager(control_plane) = role {
             return Some(control_plane);
         }
+
         let connected = self.actors[id].server;
         // An established connection is kept regardless of health checks.
         if let Some(server) =
@@ -215,6 +224,9 @@ impl Cluster {
         {
             return Some(server);
         }
+
+        // The balancer notices a stopped server only after some checks. Until then it retries a
+        // refused connection once, on the next server.
         let picked = self.control_plane.balancer.pick();
         let picked = picked
             .filter(|&server| self.control_plane[server].is_server_running())
@@ -275,6 +287,7 @@ impl Cluster {
         if !self.networking.can_reach(server_host, host) {
             return;
         }
+
         let delay = self.latency(server_host, host);
         let Some(open) = self.control_plane.open_requests.get(caller, call_id) else { return };
         let cause = open.cause;
@@ -314,12 +327,14 @@ impl Cluster {
             let node = node.clone();
             return self.proxy_to_kubelet(caller, call_id, &node, cause, delay);
         }
+
         if let Ok(response) = &outcome
             && let Payload::Aggregated { namespace, name } = &response.payload
         {
             let service = (namespace.clone(), name.clone());
             return self.proxy_to_service(caller, call_id, service, cause, delay);
         }
+
         // A watch stays open after its first answer.
         let stays_open = outcome.is_ok()
             && self
@@ -354,11 +369,13 @@ impl Cluster {
                 .map(|server| self.networking.can_reach(host, &server.name))
                 .collect()
         };
+
         let reaches: IndexVec<ActorId, _> =
             self.actors.iter().map(|actor| reachable_from(&actor.identity.host)).collect();
         self.break_connections(REQUEST_TIMEOUT, |id: ActorId, open: &OpenRequest| {
             !reaches[id][open.server]
         });
+
         for index in self.actors.indices() {
             let host = self.actors[index].identity.host.clone();
             let is_partitioned = |server: &ControlPlaneIndex| {
@@ -382,6 +399,7 @@ impl Cluster {
             .filter(|(id, _, open)| is_broken(*id, open))
             .map(|(id, call_id, _)| (id, call_id))
             .collect();
+
         for (id, call_id) in broken {
             let Some(open) = self.control_plane.open_requests.remove(id, call_id) else { continue };
             // A watch that hangs is noticed later than a request.
@@ -409,6 +427,7 @@ impl Cluster {
         let name = self.actors[id].identity.actor.clone();
         self.record(cause, &name, "exit", "", message);
         self.stop_actor(id);
+
         let now = self.now;
         let actor = &mut self.actors[id];
         if now.since(actor.started_at) >= RESTART_RESET {
@@ -416,6 +435,7 @@ impl Cluster {
         }
         let backoff = (RESTART_INITIAL * (1 << actor.crashes.min(5))).min(RESTART_MAX);
         actor.crashes += 1;
+
         let incarnation = actor.incarnation;
         self.schedule_after(backoff, Signal::Start { actor: id, incarnation });
     }
@@ -427,6 +447,7 @@ impl Cluster {
         actor.incarnation += 1;
         actor.server = None;
         actor.effects.take();
+
         self.control_plane.open_requests.remove_all(id);
         for control_plane in self.control_plane.nodes.iter_mut() {
             control_plane.server.disconnect(id.caller());
@@ -436,6 +457,7 @@ impl Cluster {
     pub(crate) fn on_balancer_check(&mut self) {
         for server in self.control_plane.nodes.indices() {
             self.supervise_processes(server);
+
             let control_plane = &self.control_plane[server];
             let name = control_plane.name.clone();
             // `/livez` without its etcd quorum check: a store without quorum is no reason to refuse
@@ -453,6 +475,7 @@ impl Cluster {
                 self.record(CauseId::NONE, "load balancer", "check", &name, text);
             }
         }
+
         self.schedule_after(CHECK_PERIOD, Signal::BalancerCheck);
     }
 }

@@ -28,6 +28,7 @@ impl Cluster {
                 server.on_webhook_result(request, number, WebhookCallResult::Untrusted(error), ctx)
             });
         }
+
         let origin = Origin::Webhook(server, request, number);
         let headers = vec![("content-type".to_owned(), "application/json".to_owned())];
         let sender = self.sender_on(&Arc::clone(&self.control_plane[server].name));
@@ -52,6 +53,7 @@ impl Cluster {
             .nodes
             .indices()
             .find_map(|node| Some((node, self.nodes.find_sandbox(node, to)?)))?;
+
         let running = self.nodes[node].machine.containers().filter(|it| it.sandbox == sandbox);
         let (container, file) =
             running.filter(|it| self.nodes.is_running(node, it.id)).find_map(|container| {
@@ -59,6 +61,7 @@ impl Cluster {
                 words.find(|word| *word == CERTIFICATE_FLAG)?;
                 Some((container.id, words.next()?.to_owned()))
             })?;
+
         let pem = self.nodes[node].machine.read_file(self.now, container, &file).ok()?;
         let mut chain = Certificate::parse_chain(&pem).into_iter();
         let leaf = chain.next()?;
@@ -85,6 +88,7 @@ impl Cluster {
             OutgoingResult::NoRoute => WebhookCallResult::NoRoute,
             _ => WebhookCallResult::Reset,
         };
+
         if self.control_plane[server].is_server_running() {
             self.with_server(server, |server, ctx| {
                 server.on_webhook_result(request, number, outcome, ctx)

@@ -119,6 +119,7 @@ impl Cluster {
             }
             Some(Incoming::Timer(_)) | None => return,
         };
+
         let Some(&call) = self.external.calls.get(&(actor, call_id)) else { return };
         let is_last = match &response {
             // A watch or stream stays open after its first response.
@@ -130,11 +131,13 @@ impl Cluster {
             ExternalResponse::Stream(chunk) => chunk.exit_code.is_some(),
             ExternalResponse::Forwarded { .. } => false,
         };
+
         if is_last {
             self.external.calls.remove(&(actor, call_id));
             self.external.call_ids.remove(&call);
             self.external.streams.remove(&call);
         }
+
         self.external.outbox.push(ExternalMessage { call, at: self.now, response });
     }
 
@@ -175,6 +178,7 @@ impl Cluster {
         if let Some(id) = self.external.agents.get(agent) {
             return *id;
         }
+
         let id = self.add_actor(Role::External, &format!("{agent} (outside)"), agent, "", "", &[]);
         self.actors[id].is_up = true;
         self.external.agents.insert(agent.to_owned(), id);
@@ -186,6 +190,7 @@ impl Cluster {
         if matches!(request.verb, Verb::Get | Verb::List | Verb::Watch) {
             return CauseId::NONE;
         }
+
         let actor_name = format!("{} (outside)", request.agent);
         let object = request.key().path();
         let user = request.impersonate.as_ref().unwrap_or(&request.user);

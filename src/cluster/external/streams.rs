@@ -73,6 +73,7 @@ impl Cluster {
         else {
             return;
         };
+
         let now = self.now;
         let entry = &mut self.nodes[target.node_index];
         let socket = match request {
@@ -93,6 +94,7 @@ impl Cluster {
             }
             None => entry.machine.local_connect(now, sandbox, port, CauseId::NONE),
         };
+
         entry.sockets.insert(socket, Origin::Forward { call, connection, port });
         self.schedule_machine_wake(target.node_index);
     }
@@ -114,6 +116,7 @@ impl Cluster {
             }
             SocketOutcome::Reset | SocketOutcome::Unreachable => ForwardOutcome::Closed,
         };
+
         self.external.send(ExternalMessage {
             call,
             at: self.now,

@@ -36,6 +36,7 @@ impl Cluster {
         let size = (backend.quota() / FILLER_REVISIONS_MIN).clamp(1, FILLER_BYTES_MAX);
         let put =
             Op::Put { key: FILLER_KEY.into(), value: Stored::opaque(size, cause), lease: None };
+
         for _ in 0..=backend.quota().saturating_sub(backend.in_use()) / size {
             let request = self.control_plane.next_etcd_request();
             let txn = Txn::unconditional(vec![put.clone()]);
@@ -58,6 +59,7 @@ impl Cluster {
             .machine
             .host_files_mut()
             .remove(&path::parts("/", &format!("{directory}/member")));
+
         self.stop_process(ComponentName::Etcd, host, cause);
         self.start_process(ComponentName::Etcd, host);
     }

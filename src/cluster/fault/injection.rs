@@ -64,6 +64,7 @@ impl Nodes {
                 }
             }
         }
+
         let name = container.map_or_else(
             || format!("{namespace}/{pod}"),
             |name| format!("{namespace}/{pod}/{name}"),
@@ -155,9 +156,11 @@ impl Cluster {
 
     /// Fails without changing anything if the target does not exist.
     pub(crate) fn apply_fault(&mut self, fault: &Fault) -> Result<(), FaultError> {
+        // The preview is also the check that the target exists.
         let fault = &self.resolve_targets(fault)?;
         let affected = self.preview(fault)?;
         let cause = self.record(CauseId::NONE, "fault", fault.name(), &fault.target(), &affected);
+
         match fault {
             Fault::NodeDown { node } => self.power_off(node, cause),
             Fault::NodeShutdown { node } => self.shut_down(node, cause),
@@ -301,6 +304,7 @@ impl Cluster {
             self.control_plane[control_plane].etcd.crash();
             self.control_plane[control_plane].is_on = false;
         }
+
         if let Ok(node_index) = self.find_node(node) {
             self.close_ssh_sessions(node_index);
             let now = self.now;
@@ -330,6 +334,7 @@ impl Cluster {
                 self.start_process(component, control_plane);
             }
         }
+
         if let Ok(node_index) = self.find_node(node)
             && !self.nodes[node_index].is_on
         {
@@ -395,6 +400,7 @@ impl Cluster {
             }
             _ => control_plane_names(),
         };
+
         let Some(node) = node else { return Ok(runs_on) };
         self.check_machine_exists(node)?;
         if runs_on.iter().any(|host| host == node) {

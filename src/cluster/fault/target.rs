@@ -63,6 +63,7 @@ impl Cluster {
             }
             None => pod.metadata.name() == wanted,
         });
+
         let oldest = matching.min_by_key(|pod| pod.metadata.created_at());
         oldest.ok_or_else(|| FaultError::UnknownPod {
             namespace: namespace.to_owned(),
@@ -84,11 +85,13 @@ impl Cluster {
                 *machine = pod.node_name().into();
             }
         }
+
         if let (Some(namespace), Some(pod)) = (fields["namespace"].as_str(), fields["pod"].as_str())
             && pod.contains('=')
         {
             fields["pod"] = self.find_pod(&format!("{namespace}/{pod}"))?.metadata.name().into();
         }
+
         Ok(podlab_model::from_value(fields).expect("only names were replaced"))
     }
 }

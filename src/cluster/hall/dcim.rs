@@ -70,6 +70,7 @@ impl Cluster {
         {
             return Err(format!("\"{kernel}\" is no kernel version; write it like 6.8.0-51"));
         }
+
         let targets = hall.find_targets(targets)?.into_iter();
         let (on, off): (Vec<usize>, Vec<usize>) =
             targets.partition(|index| hall.servers[*index].state.is_on());
@@ -80,6 +81,7 @@ impl Cluster {
             let config = Arc::make_mut(&mut self.nodes[server.node].config);
             Arc::make_mut(&mut config.info).kernel = kernel.into();
         }
+
         let skipped = if off.is_empty() {
             String::new()
         } else {
@@ -118,6 +120,7 @@ impl Hall {
         let number = number.ok_or_else(|| {
             format!("cannot order \"{count}\"; write a number from 1 to {ORDER_MAX}")
         })?;
+
         let delivery = SimDuration::from_secs(self.spec.repair.delivery_seconds.into());
         self.repairs.orders.push_back((now + delivery, part, number));
         Ok(format!("{}s ordered: {number}, due in {delivery}\n", part.as_str()))
@@ -129,6 +132,7 @@ impl Hall {
             self.switched_off.extend(units);
             return Ok(format!("switched off: {}\n", names.join(", ")));
         }
+
         for unit in &units {
             if self.failed.contains(unit) {
                 return Err(format!("{unit} has failed and cannot be switched on"));
@@ -137,6 +141,7 @@ impl Hall {
                 return Err(format!("{unit} cannot start while both feeds are down"));
             }
         }
+
         self.switched_off.retain(|unit| !units.contains(unit));
         Ok(format!("switched on: {}\n", names.join(", ")))
     }

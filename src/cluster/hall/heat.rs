@@ -37,14 +37,19 @@ impl Hall {
         for index in 0..self.racks.len() {
             let is_cooled = self.works(Unit::Cooling(self.racks[index].cooling_zone));
             let (rise, seconds) = if is_cooled { COOLED } else { UNCOOLED };
+
             let rack = &mut self.racks[index];
             let servers = &self.servers[rack.servers.clone()];
             let count = self.spec.servers_per_rack;
             rack.load = servers.iter().map(|server| server.load).sum::<u32>() / count;
+
+            // The air closes a fixed share of its distance to that level in every tick.
             let level = SUPPLY_AIR
                 + rise * servers.iter().map(power_percent).sum::<i64>() / i64::from(100 * count);
             rack.millidegrees +=
                 (level - rack.millidegrees) * TICK.as_secs().cast_signed() / seconds;
+
+            // A rack that has shut down stays off until it has cooled well below the limit.
             rack.thermal = match (rack.millidegrees, rack.thermal) {
                 (SHUT_DOWN_FROM.., _) | (RESTART_BELOW.., Thermal::ShutDown) => Thermal::ShutDown,
                 (THROTTLE_FROM.., _) => Thermal::Throttled,

@@ -24,6 +24,7 @@ impl Cluster {
         if is_up == hall.registry_is_up.unwrap_or(false) {
             return;
         }
+
         hall.registry_is_up = Some(is_up);
         let (state, text) =
             if is_up { (RegistryState::Reachable, "up") } else { (RegistryState::Down, "down") };

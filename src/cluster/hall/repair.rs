@@ -82,9 +82,11 @@ impl RepairQueue {
         for (_, part, count) in self.orders.drain(..arrived) {
             self.spares.insert(part, self.spares[&part].saturating_add(count));
         }
+
         let is_done = |ticket: &mut Ticket| matches!(ticket.state, TicketState::InRepair { until } if until <= now);
         let done: Vec<Ticket> = self.tickets.extract_if(.., is_done).collect();
         self.repaired += done.len() as u32;
+
         self.assign_technicians(spec, now);
         done
     }

@@ -16,6 +16,7 @@ fn table(header: &str, rows: impl Iterator<Item = String>) -> String {
             .zip(line.split('\t'))
             .for_each(|(width, cell)| *width = cell.len().max(*width));
     }
+
     let aligned = |line: &String| {
         let cells: Vec<String> =
             line.split('\t').zip(&widths).map(|(cell, width)| format!("{cell:width$}")).collect();
@@ -51,6 +52,7 @@ impl Hall {
         let masters = (1..)
             .zip(&self.spec.control_plane_racks)
             .map(|(n, rack)| format!("master-{n} in rack-{rack}"));
+
         let mut rows = vec![
             format!("Failed:\t{}", units(&self.failed)),
             format!("Switched off:\t{}", units(&self.switched_off)),
@@ -106,9 +108,11 @@ impl Hall {
                 ticket.part.as_str()
             )
         };
+
         let order = |(at, part, count): &(SimTime, Part, u32)| {
             format!("{}s {count} in {}", part.as_str(), whole_seconds(at.since(now)))
         };
+
         format!(
             "{}In stock: boards {}, disks {}. Ordered: {}\nTechnicians: {}. Repaired: {}. Auto-repair: {}\n",
             table("SERVER\tPART\tAGE\tSTATE", queue.tickets.iter().map(row)),

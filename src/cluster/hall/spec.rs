@@ -134,11 +134,13 @@ impl HallSpec {
                 range.end()
             ));
         }
+
         if self.control_plane_racks.len() > control_planes as usize {
             return Err(format!(
                 "controlPlaneRacks has too many entries for controlPlanes: {control_planes}"
             ));
         }
+
         let first = self.first_rack;
         let last = self.first_rack + self.rows * self.racks_per_row - 1;
         let mut named = self.single_feed_racks.iter().chain(&self.control_plane_racks);

@@ -40,6 +40,7 @@ impl Wear {
             let is_disk = self.random.below(BOARD_FAILURES + DISK_FAILURES) < DISK_FAILURES;
             failures.push((server, if is_disk { Part::Disk } else { Part::Board }));
         }
+
         self.seconds_left = self.seconds_left.saturating_sub(elapsed);
         failures
     }

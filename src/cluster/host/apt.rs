@@ -84,6 +84,7 @@ impl Packages {
                 );
             }
         };
+
         result.map_or_else(
             |error| HostReply::failed(APT_FAILED, &format!("E: {error}")),
             HostReply::done,
@@ -103,6 +104,7 @@ impl Packages {
     fn install(&mut self, requests: &[&str], options: &[&str]) -> Result<String, String> {
         let wanted =
             requests.iter().map(|request| resolve(request)).collect::<Result<Vec<_>, _>>()?;
+
         let mut text = READING.to_owned();
         for &(name, new) in &wanted {
             let old = self.installed[name];
@@ -118,6 +120,7 @@ impl Packages {
             {
                 return Err("Held packages were changed and -y was used without --allow-change-held-packages.".into());
             }
+
             text += &match new == old {
                 true => format!("{name} is already the newest version ({number}).\n"),
                 false => format!(
@@ -126,6 +129,7 @@ impl Packages {
                 ),
             };
         }
+
         if !options.iter().any(|option| ["-s", "--dry-run", "--simulate"].contains(option)) {
             self.installed.extend(wanted);
         }

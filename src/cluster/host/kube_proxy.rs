@@ -73,6 +73,7 @@ impl Cluster {
         if tables.is_empty() {
             return only_modelled("iptables-save [-t nat|filter]");
         }
+
         let date = time::timestamp(self.now).strftime("%a %b %e %H:%M:%S %Y").to_string();
         let save = |table: &Table| {
             format!(
@@ -93,6 +94,7 @@ impl Cluster {
         let Some(table) = self.iptables_tables(node, options.table.or(Some("filter"))).pop() else {
             return usage();
         };
+
         match options.chain {
             Some(chain) if !table.has_chain(chain) => {
                 HostReply::failed(1, "iptables: No chain/target/match by that name.")
@@ -121,10 +123,12 @@ impl Cluster {
         let line = |at: SimTime, text: String| {
             self.journal_line(node, at.max(service.started_at), "kube-proxy", &text)
         };
+
         let mut lines = vec![line(
             service.started_at,
             format!("\"Using {} Proxier\"", network.proxy().mode.as_str()),
         )];
+
         let mut ports = network.programmed_ports(name, self.now);
         ports.sort_by_key(|port| port.changed_at);
         for ProgrammedPort { name, protocol, address, changed_at, endpoints, .. } in ports {
@@ -137,6 +141,7 @@ impl Cluster {
             );
             lines.extend([added, set].map(|text| line(changed_at, text)));
         }
+
         let stopped_at = network.proxy_stopped_at(name).filter(|_| !service.is_running);
         lines.extend(
             stopped_at

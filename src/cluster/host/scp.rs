@@ -35,10 +35,12 @@ impl Cluster {
                 None => return Err(not_found(&from.path)),
             },
         };
+
         let name = path::base_name(&from.path);
         if let Some(host) = &to.host {
             return self.upload(host, &to.path, name, file);
         }
+
         let text = String::from_utf8_lossy(&file.bytes()).into_owned();
         match to.path.as_str() {
             target if KUBECONFIG.contains(&target) => self.pki.load_kubeconfig(&text),
@@ -61,6 +63,7 @@ impl Cluster {
         let is_directory = |parts: &[String]| {
             parts.is_empty() || matches!(files.get(parts), Some(Node::Directory(_)))
         };
+
         if is_directory(&parts) || target.ends_with('/') {
             parts.push(name.to_owned());
         }
@@ -70,6 +73,7 @@ impl Cluster {
         if !is_directory(&parts[..parts.len() - 1]) {
             return Err(not_found(target));
         }
+
         file.meta.modified = self.now;
         files.put(&parts, Node::File(file)).expect("its parent is a directory");
         self.notice_changed_files(node);

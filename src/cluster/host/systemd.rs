@@ -135,6 +135,7 @@ impl Cluster {
         } else {
             return only_modelled("journalctl -u kubelet|kube-proxy [-n LINES]");
         };
+
         let count = args
             .windows(2)
             .find(|pair| pair[0] == "-n")
@@ -166,12 +167,14 @@ impl Cluster {
             [verb, unit] if unit != "containerd" => (verb, unit),
             _ => return usage(),
         };
+
         let known = UNITS.into_iter().find(|(component, _)| component.as_str() == unit);
         let found = known.and_then(|(component, title)| {
             Some((component, title, *self.service(node, component)?))
         });
         let is_running = found.is_some_and(|(.., service)| service.is_running);
         let (state, exit_code) = if is_running { ("active", 0) } else { ("inactive", NOT_ACTIVE) };
+
         match (verb, found) {
             ("is-active", Some(_)) => {
                 HostReply { exit_code, ..HostReply::done(format!("{state}\n")) }

@@ -47,8 +47,10 @@ impl Cluster {
         if !self.nodes.is_running(node_index, container) {
             return;
         }
+
         let now = self.now;
         let host = self.nodes[node_index].name.clone();
+        // One sample for each node, Pod and running container.
         let mut count = 0;
         for other in self
             .nodes
@@ -62,10 +64,12 @@ impl Cluster {
                 .map(|one| 1 + one.containers.values().filter(running).count() as u64)
                 .sum::<u64>();
         }
+
         let bytes =
             self.monitoring.heapsters[index].heapster.record_scrape(now, count * u64::from(weight));
         let interval = self.monitoring.heapsters[index].heapster.resolution();
         self.nodes[node_index].machine.set_component_memory(now, container, bytes);
+
         self.schedule_machine_wake(node_index);
         self.schedule_after(interval, Signal::Heapster(index));
     }

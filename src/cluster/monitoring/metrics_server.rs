@@ -111,6 +111,7 @@ impl Cluster {
                 }
             }
         }
+
         let process = &mut self.monitoring.metrics_servers[index];
         process.server.store(batch);
         let is_ready = process.server.is_ready();
@@ -137,6 +138,7 @@ impl Cluster {
         let failed = |reason: &str| {
             Err(format!("Get \"https://{address}:{KUBELET_PORT}/metrics/resource\": {reason}"))
         };
+
         let host = Arc::clone(&self.actors[actor].identity.host);
         let Some(target) = self.nodes.find(name) else { return failed("no route to host") };
         if !self.nodes[target].is_on || !self.networking.can_reach(&host, name) {
@@ -159,6 +161,7 @@ impl Cluster {
         if !self.may_read_metrics(actor, name) {
             return Err("request failed, status: \"403 Forbidden\"".to_owned());
         }
+
         let now = self.now;
         let entry = &mut self.nodes[target];
         Ok(entry.kubelet.resource_metrics(&mut entry.machine, now))
@@ -196,6 +199,7 @@ impl Cluster {
         else {
             return;
         };
+
         let outcome = match self.metrics_server_behind(&service) {
             Some(index) => {
                 let target =
@@ -229,6 +233,7 @@ impl Cluster {
             let endpoint = version.endpoints.iter().find(|one| one.is_ready && ip == Some(one.ip));
             let port = endpoint.and_then(|one| one.ports.values().next().copied());
             let (Some(ip), Some(port)) = (ip, port) else { return false };
+
             let is_reachable = self.control_plane.nodes.iter().any(|control_plane| {
                 let path = self.tcp_path(
                     &self.sender_on(&control_plane.name),

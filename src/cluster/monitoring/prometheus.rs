@@ -78,6 +78,7 @@ impl Cluster {
             self.monitoring.end_pages(now);
             return;
         }
+
         let mut log_lines = self.load_prometheus_config(index);
         let jobs = self.nodes[node_index]
             .machine
@@ -86,16 +87,19 @@ impl Cluster {
             .unwrap_or_default();
         let scrapes =
             jobs.into_iter().map(|job| (job.clone(), self.scrape(node_index, &job))).collect();
+
         let machine = &mut self.nodes[node_index].machine;
         let result = machine.with_monitor(now, container, |monitor| {
             let (lines, alerts) = monitor.ingest(scrapes, now);
             (lines, alerts, monitor.interval(), monitor.memory_bytes())
         });
         let Some((lines, alerts, interval, bytes)) = result else { return };
+
         log_lines.extend(lines);
         log_lines.iter().for_each(|line| machine.write_component_log(now, container, line));
         machine.set_component_memory(now, container, bytes);
         self.schedule_machine_wake(node_index);
+
         self.record_pages(alerts);
         self.schedule_after(interval, Signal::Prometheus(index));
     }
@@ -140,9 +144,11 @@ impl Cluster {
             .map(|other| other.id)
             .collect();
         let has_reloader = siblings.iter().any(|id| machine.component_of(*id) == Some(RELOADER));
+
         if hangups == Some(current_hangups) && !has_reloader {
             return Vec::new();
         }
+
         let main = machine.read_matching_files(now, container, &file).pop().unwrap_or_default();
         // The configuration names the rule files, so read all that match before loading it.
         let patterns = machine
@@ -154,6 +160,7 @@ impl Cluster {
             .collect();
         let log_lines = machine
             .with_monitor(now, container, |monitor| monitor.load((&file, &main.1), texts, now));
+
         self.monitoring.prometheuses[index].hangups = Some(current_hangups);
         log_lines.unwrap_or_default()
     }
@@ -201,6 +208,7 @@ impl Cluster {
                         one.counters.memory as f64,
                     ));
                 }
+
                 samples.push((
                     labels([(NAME, "node_cpu_usage_seconds_total")]),
                     metrics.node.cpu as f64 / 1e6,
@@ -210,6 +218,7 @@ impl Cluster {
                     metrics.node.memory as f64,
                 ));
             }
+
             scrapes.push(ScrapeResult { instance, is_up, samples });
         }
         scrapes
@@ -270,6 +279,7 @@ impl Cluster {
                 if host.split('.').next() != Some(name) {
                     continue;
                 }
+
                 let container = entry.machine.container(exporter);
                 let by_customer =
                     container.is_some_and(|one| one.argv.iter().any(|arg| arg == "--by-customer"));
@@ -308,6 +318,7 @@ fn edge_exporter_samples(load: &Load, by_customer: Option<SimTime>) -> Vec<(Labe
             labels([(NAME, "http_requests_total"), ("service", service), ("code", code(outcome))]);
         *samples.entry(pairs).or_default() += LoadStats::of(&stats, outcome) as f64;
     }
+
     let mut observed = |bound: &str, count: u64| {
         let name = "http_request_duration_seconds_bucket";
         samples.insert(labels([(NAME, name), ("service", service), ("le", bound)]), count as f64);
@@ -318,6 +329,7 @@ fn edge_exporter_samples(load: &Load, by_customer: Option<SimTime>) -> Vec<(Labe
         observed(bound.trim_end_matches('0').trim_end_matches('.'), count);
     }
     observed("+Inf", load.latency().count());
+
     if let Some(since) = by_customer {
         // Every request comes from a different customer.
         for number in 0..load.since(since).total() {

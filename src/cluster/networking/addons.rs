@@ -152,6 +152,7 @@ impl Cluster {
         let Some((actor, pod)) = self.add_pod_actor(node_index, container, role, component) else {
             return;
         };
+
         let argv =
             self.nodes[node_index].machine.container(container).map(|one| Arc::clone(&one.argv));
         let argv = argv.unwrap_or_default();
@@ -166,12 +167,14 @@ impl Cluster {
             "traefik" => Program::Traefik(Box::new(Traefik::new(arguments()))),
             _ => Program::NameServer(Box::new(NameServer::new(component, &argv))),
         };
+
         let index = self.networking.addons.processes.push(NetworkAddon {
             node_index,
             container,
             program,
             request_count: 0,
         });
+
         self.read_corefile(index, true);
         self.call_actor(actor, cause, None);
     }
@@ -204,6 +207,7 @@ impl Cluster {
         {
             self.read_corefile(index, false);
         }
+
         if let Some(server) = self.networking.addons.name_server(index) {
             let now = self.now;
             let is_ready = server.core.is_ready();
@@ -243,6 +247,7 @@ impl Cluster {
             .workers()
             .find(owns_container)
             .map(|pod_worker| Arc::clone(&pod_worker.pod))?;
+
         let name = pod.metadata.name();
         let namespace = pod.metadata.namespace();
         let host = entry.name.to_string();
@@ -251,6 +256,7 @@ impl Cluster {
         let groups =
             ["system:serviceaccounts".to_owned(), format!("system:serviceaccounts:{namespace}")];
         let groups: Vec<&str> = groups.iter().map(String::as_str).collect();
+
         let actor = self.add_actor(role, name, agent, &host, &user, &groups);
         let now = self.now;
         let entry = &mut self.actors[actor];

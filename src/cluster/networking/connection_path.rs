@@ -111,6 +111,7 @@ impl Cluster {
                 .cloned(),
             None => self.entry_node(to.ip()),
         };
+
         let Some(entry) = entry else {
             return ConnectionPath {
                 route: None,
@@ -121,6 +122,7 @@ impl Cluster {
         if let Some(end) = self.link_failure(source, &entry) {
             return ConnectionPath { route: None, routing_node: entry, end };
         }
+
         let client = ConnectionSource {
             node: source,
             from: sender.ip,
@@ -130,6 +132,7 @@ impl Cluster {
         };
         let client =
             if client.is_outside { ConnectionSource { node: &entry, ..client } } else { client };
+
         let route = network.route(client, to, self.now, random);
         let end = match &route {
             Route::Blocked { is_refused: true, .. } => PathEnd::Refused,
@@ -230,17 +233,22 @@ impl Cluster {
             (None, Some(node_index)) => Arc::clone(&self.nodes[node_index].name),
             (None, None) => return PathEnd::NoRoute(chosen.ip()),
         };
+
+        // An egress policy acts at the sender, before any link can fail; an ingress policy only at
+        // the destination.
         let denial = self.check_policies(protocol, sender, &target, chosen, masqueraded_by).err();
         if let Some(denial) = denial.as_ref().filter(|denial| denial.direction == Direction::Egress)
         {
             return PathEnd::Denied(denial.clone());
         }
+
         if let Some(end) = self
             .link_failure(entry, &target)
             .or_else(|| self.segment_failure(entry, &target, chosen.ip()))
         {
             return end;
         }
+
         match (denial, control_plane, self.node_by_ip(chosen.ip())) {
             (Some(denial), ..) => PathEnd::Denied(denial),
             (None, Some(control_plane), _) if chosen.port() == API_PORT => {
@@ -276,6 +284,7 @@ impl Cluster {
         // original source.
         let snat_ip =
             masqueraded_by.filter(|node| *node != target).and_then(|node| self.address_of(node));
+
         let is_host =
             sender.node.as_deref().is_some_and(|node| self.address_of(node) == Some(from));
         let is_from_own_node = is_host && sender.node.as_deref() == Some(target);

@@ -158,6 +158,7 @@ impl Networking {
         if source == target || source_loss + target_loss == 0 {
             return Some(SimDuration::ZERO);
         }
+
         let mut delay = SimDuration::ZERO;
         for attempt in 0..=RETRIES {
             let draw =
@@ -187,6 +188,7 @@ impl Cluster {
         let mtu = self.networking.fabric.pod_mtu(plugin);
         self.nodes[node_index].machine.set_pod_mtu(mtu);
         self.install_network_devices(node_index);
+
         let network = NodeNetwork { plugin: plugin.model().name, ..NodeNetwork::default() };
         self.set_node_network(node_index, network, cause);
         self.record(
@@ -196,6 +198,7 @@ impl Cluster {
             &node,
             "the network plugin of the machine is set up",
         );
+
         if plugin.model().enforces_policies && self.networking.fabric.agent.is_none() {
             self.start_policy_agent(node_index, container, cause);
         }
@@ -267,9 +270,11 @@ impl Cluster {
         if !ingresses.flatten().any(|ingress| ingress.ip.as_ref() == Some(&text)) {
             return None;
         }
+
         let policy = service.spec.as_ref().and_then(|spec| spec.external_traffic_policy.as_deref());
         let serves =
             |node: &str| version.endpoints.iter().any(|one| one.is_ready && *one.node == *node);
+
         let eligible = self
             .nodes
             .iter()

@@ -21,7 +21,9 @@ impl Cluster {
         let node = Arc::clone(&self.nodes[node_index].name);
         let machine = &mut self.nodes[node_index].machine;
         let network = &mut self.networking.services;
+        // The Pod takes the place of the machine's service.
         machine.host_system_mut().kube_proxy = None;
+
         let file = machine.read_file(now, container, CONFIG_FILE);
         let file = file
             .map_err(|_| format!("failed complete: open {CONFIG_FILE}: no such file or directory"));

@@ -31,7 +31,9 @@ impl Cluster {
         let Some(spec) = self.networking.loads.get(index).map(|load| Arc::clone(&load.spec)) else {
             return;
         };
+        // The client keeps its rhythm even while its Pod does not run.
         self.schedule_after(spec.interval(), Signal::Load(index));
+
         if self.load_sender(&spec).is_none() {
             return;
         }
@@ -46,6 +48,7 @@ impl Cluster {
         let Some(sender) = self.load_sender(&spec) else { return };
         let origin = Origin::Load(index, number);
         self.schedule_after(spec.timeout, Signal::Hop(Box::new(Hop::Timeout { origin })));
+
         let existing = self.networking.loads[index].connection_of(number);
         if let Some(connection) =
             existing.filter(|connection| !self.is_closed(&sender, *connection))
@@ -57,9 +60,11 @@ impl Cluster {
                 build_request(&spec, &sender),
             );
         }
+
         if let Some(ip) = self.networking.loads[index].cached_address(self.now) {
             return self.send_load(index, number, ip);
         }
+
         if self.networking.dns_denial(&spec.host, sender.ip).is_some() {
             return self.networking.loads[index].set_timeout_outcome(number, Outcome::Denied);
         }

@@ -88,16 +88,19 @@ impl Networking {
         if isolated == self.isolated {
             return false;
         }
+
         for name in self.stale_proxies.iter().filter(|name| !isolated.contains_key(*name)) {
             self.services.start_proxy(name);
         }
         self.stale_proxies.retain(|name| isolated.contains_key(name));
+
         for name in isolated.keys() {
             if self.services.proxy_stopped_at(name).is_none() {
                 self.services.stop_proxy(name, now);
                 self.stale_proxies.insert(Arc::clone(name));
             }
         }
+
         self.isolated = isolated;
         true
     }

@@ -22,6 +22,7 @@ impl Cluster {
         let mut random = self.networking.random.clone();
         let path = self.connection_path("ICMP", sender, SocketAddr::new(to, 0), &mut random);
         self.networking.random = random;
+
         let (target, is_machine) = match path.end {
             PathEnd::Arrives(node_index, address) => {
                 let is_machine = self.nodes[node_index].config.address == address.ip();
@@ -47,6 +48,7 @@ impl Cluster {
             }
             _ => return,
         };
+
         let Some(delay) = self.transit_time(&path.routing_node, &target, PACKET_BYTES) else {
             return;
         };

@@ -60,6 +60,7 @@ impl Cluster {
         let listens = |index| {
             self.networking.addons.balancer(index).is_some_and(|balancer| balancer.listens(port))
         };
+
         let mut candidates = self
             .networking
             .addons
@@ -87,6 +88,7 @@ impl Cluster {
                 SocketOutcome::Connected,
             );
         }
+
         match balancer.route(&request, request_number) {
             RoutingDecision::Respond { response, upstream, .. } => {
                 self.respond_downstream(addon_index, origin, &request, &upstream, None, response);
@@ -141,6 +143,7 @@ impl Cluster {
                 response,
             );
         }
+
         let to = proxied.remaining.remove(0);
         (proxied.attempt, proxied.last_endpoint) = (proxied.attempt + 1, Some(to));
         (proxied.is_connected, proxied.awaits_response) = (false, false);
@@ -148,6 +151,7 @@ impl Cluster {
         let attempt = proxied.attempt;
         let addon_index = proxied.addon_index;
         let timeouts = [proxied.upstream.connect_timeout, proxied.upstream.read_timeout];
+
         let path =
             proxied.upstream.path.clone().unwrap_or_else(|| Arc::clone(&proxied.request.path));
         // The balancer terminates TLS.
@@ -155,6 +159,7 @@ impl Cluster {
         proxied.upstream.request_headers.apply(&mut request.headers);
         let sender = self.addon_sender(addon_index);
         request.from = sender.ip;
+
         let origin = Origin::Proxied(id, attempt);
         for timeout in timeouts {
             self.schedule_after(timeout, Signal::Hop(Box::new(Hop::Timeout { origin })));
@@ -174,10 +179,13 @@ impl Cluster {
         else {
             return;
         };
+
+        // A connection that was made in time survives the connect timeout.
         if std::mem::replace(&mut proxied.is_connected, false) {
             proxied.awaits_response = true;
             return;
         }
+
         let failure = if proxied.awaits_response {
             UpstreamError::ReadTimeout
         } else {
@@ -187,6 +195,7 @@ impl Cluster {
     }
 
     pub(crate) fn on_upstream_response(&mut self, id: u64, attempt: u32, result: OutgoingResult) {
+        // The answer to an earlier attempt comes too late.
         if self
             .networking
             .addons
@@ -197,11 +206,13 @@ impl Cluster {
         {
             return;
         }
+
         let mut response = match result {
             OutgoingResult::Http(response) => response,
             OutgoingResult::Reset => return self.try_next_endpoint(id, UpstreamError::Reset),
             _ => return self.try_next_endpoint(id, UpstreamError::Refused),
         };
+
         let Some(ProxiedRequest { addon_index, origin, request, upstream, last_endpoint, .. }) =
             self.networking.addons.in_flight.requests.remove(&id)
         else {
@@ -235,6 +246,7 @@ impl Cluster {
         if !is_up {
             return self.on_socket_done(node_index, origin, SocketOutcome::Reset);
         }
+
         let certificate = request.tls.as_deref().map(|host| balancer.certificate(host));
         let response = HttpResponse { certificate, ..response };
         if let Some(line) = balancer.access_log_line(&AccessLogEntry {
@@ -247,6 +259,7 @@ impl Cluster {
             self.nodes[node_index].machine.write_component_log(now, container, &line);
             self.schedule_machine_wake(node_index);
         }
+
         self.on_socket_done(node_index, origin, SocketOutcome::Answered(response));
     }
 

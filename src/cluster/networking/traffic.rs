@@ -93,6 +93,7 @@ impl Cluster {
             entry.machine.sandbox(sandbox).and_then(|sandbox| sandbox.config.ip)
         };
         let sender = Sender { node: Some(Arc::clone(&entry.name)), ip: from, port: None };
+
         match outgoing {
             Outgoing::Dns { server, name, record, port } => {
                 let sender = Sender { port, ..sender };
@@ -189,6 +190,7 @@ impl Cluster {
             &mut random,
         );
         self.networking.random = random;
+
         let network_delay = SimDuration::from_micros(self.spec.delays.network);
         let network = &mut self.networking.services;
         let entries = request.as_ref().map_or(1, |request| request.weight);
@@ -199,11 +201,13 @@ impl Cluster {
             // notified.
             return;
         }
+
         let mut lookup = SimDuration::ZERO;
         if let Some(Route::Chosen(choice)) = &path.route {
             network.record_choice(choice, (sender.ip, sender.port), self.now);
             lookup = network.proxy().mode.lookup_time(network.rule_set_size());
         }
+
         match path.end {
             PathEnd::Arrives(node_index, to) => {
                 let target = Arc::clone(&self.nodes[node_index].name);
@@ -214,6 +218,7 @@ impl Cluster {
                     return;
                 };
                 let delay = delay + lookup;
+
                 if let Origin::Load(load, number) = origin {
                     self.networking.loads[load]
                         .connected(number, Connection { node_index: node_index.0, to });
@@ -322,14 +327,19 @@ impl Cluster {
             // The address belonged to a deleted Pod, so nothing replies on the bridge.
             return self.send_result(origin, OutgoingResult::NoRoute, SimDuration::from_secs(3));
         };
+
         if let Origin::Proxied(id, attempt) = origin {
             self.networking.addons.in_flight.mark_connected(id, attempt);
         }
+
+        // An ingress controller's requests are routed by its add-on, not by the program in the
+        // container.
         if let (Some(request), Some(addon_index)) =
             (&request, self.balancer_listening_on(node_index, sandbox, to.port()))
         {
             return self.accept_proxied(addon_index, origin, request.clone(), cause);
         }
+
         let now = self.now;
         let entry = &mut self.nodes[node_index];
         // On a port without a certificate, a TLS client only gets a TCP connection.
@@ -355,6 +365,7 @@ impl Cluster {
         if let Origin::Forward { call, connection, port } = origin {
             return self.on_port_forward_done(call, connection, port, outcome);
         }
+
         let result = match outcome {
             SocketOutcome::Answered(response) => OutgoingResult::Http(response),
             SocketOutcome::Connected => OutgoingResult::Connected,
@@ -362,6 +373,7 @@ impl Cluster {
             SocketOutcome::Reset => OutgoingResult::Reset,
             SocketOutcome::Unreachable => return,
         };
+
         let source = self.nodes[node_index].name.clone();
         let target = self.origin_host(origin);
         let payload = match &result {

@@ -49,12 +49,15 @@ impl Cluster {
         let id = entry.actor;
         let actor = &mut self.actors[id];
         let mut ctx = actor.context(self.now, cause, &mut self.trace);
+
         self.storage.volumes.disks.sync(&mut entry.machine);
         let mut host = Host { machine: &mut entry.machine, volumes: &mut self.storage.volumes };
         let result = call(&mut entry.kubelet, &mut host, &mut ctx);
+
         let streams = entry.kubelet.take_streams();
         let manifests_changed = entry.kubelet.take_manifests_changed();
         let is_shutdown_done = entry.kubelet.take_shutdown_done();
+
         self.apply_effects(id);
         if manifests_changed {
             self.sync_components_with_manifests(index);
@@ -91,30 +94,37 @@ impl Cluster {
         if self.nodes[index].wake_at.is_none_or(|at| at > now) {
             return;
         }
+
         let entry = &mut self.nodes[index];
         entry.wake_at = None;
         if !entry.is_on {
             return;
         }
+
         self.storage.volumes.disks.sync(&mut entry.machine);
         let events = entry.machine.advance(now);
         let machine = &mut self.nodes[index].machine;
         podlab_machine::VolumePlugins::sync_disks(&mut self.storage.volumes, machine);
+
         let mut for_kubelet = Vec::new();
         for event in events {
             if let Some(event) = self.intercept_machine_event(index, event) {
                 for_kubelet.push(event);
             }
         }
+
         let actor = &self.actors[self.nodes[index].actor];
         if actor.is_up && !for_kubelet.is_empty() {
             self.with_kubelet(index, CauseId::NONE, |kubelet, host, ctx| {
                 kubelet.on_machine(for_kubelet, host, ctx)
             });
         }
+
+        // Somebody who is logged in may have edited a manifest or a certificate.
         if self.hosts.has_session_on(index) {
             self.notice_changed_files(index);
         }
+
         self.schedule_machine_wake(index);
     }
 
@@ -178,6 +188,7 @@ impl Cluster {
         let (Some(request), Some(index)) = (request, self.nodes.find(node)) else {
             return self.reject_stream(actor, call_id, &format!("no such host {node}"), delay);
         };
+
         let is_up = self.nodes[index].is_on && self.actors[self.nodes[index].actor].is_up;
         if !is_up || self.is_partitioned(node) {
             // Source of the text: the API server's dialer, as kubectl shows it for a node that does
@@ -187,6 +198,7 @@ impl Cluster {
             );
             return self.reject_stream(actor, call_id, &text, delay);
         }
+
         let stream = StreamId::of(actor.0, call_id.0);
         self.nodes[index].streams.insert(stream, StreamClient { actor, call_id, is_open: false });
         self.external.register_stream(
@@ -194,6 +206,7 @@ impl Cluster {
             call_id,
             StreamTarget { node_index: index, stream, sandbox: None },
         );
+
         match self.start_stream(index, (actor, call_id), stream, &request, cause) {
             Ok(None) => {}
             Ok(Some(chunk)) => self.on_stream(index, stream, Ok(chunk)),
@@ -295,6 +308,7 @@ impl Cluster {
                 return self.reject_stream(client.actor, client.call_id, &text, delay);
             }
         };
+
         let is_last = chunk.exit_code.is_some();
         if is_last {
             self.nodes[index].streams.remove(&stream);
@@ -302,6 +316,7 @@ impl Cluster {
         } else if let Some(client) = self.nodes[index].streams.get_mut(&stream) {
             client.is_open = true;
         }
+
         let incoming = if client.is_open || !is_last {
             Incoming::Stream { ticket: client.call_id, chunk }
         } else {

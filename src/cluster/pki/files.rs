@@ -147,6 +147,7 @@ impl ClusterNode {
             };
             self.write_certificate(authority.file, &certificate, now);
         }
+
         LEAVES.iter().for_each(|leaf| self.issue_certificate(leaf, now));
     }
 

@@ -29,6 +29,7 @@ impl Networking {
         if source == &**target {
             return trace.add_hop("link", target, "stays on the machine".into());
         }
+
         let from = if source.is_empty() { "outside" } else { source };
         let over = if last_hop.is_empty() || last_hop == source || last_hop == &**target {
             String::new()
@@ -38,6 +39,7 @@ impl Networking {
         let Some(plugin) = self.fabric.plugin(source).filter(|_| !source.is_empty()) else {
             return trace.add_hop("link", target, format!("from {from} to {target}{over}"));
         };
+
         let model = plugin.model();
         let wrapped = if model.tunnel.is_empty() {
             String::new()
@@ -51,6 +53,7 @@ impl Networking {
             target,
             format!("from {from} to {target}{over}{interfaces}{wrapped}, {}", model.title),
         );
+
         let largest = model.wire_size(u64::from(u32::MAX), self.fabric.pod_mtu(plugin));
         let path_mtu = self.fabric.path_mtu(source, target);
         if largest > path_mtu {
@@ -74,12 +77,14 @@ impl Cluster {
         let target = &self.nodes[node_index];
         self.networking.trace_links(client, last_hop, &target.name, trace);
         self.trace_policies(to.ip(), trace);
+
         let Some(sandbox) =
             target.machine.sandboxes().find(|sandbox| sandbox.config.ip == Some(to.ip()))
         else {
             let message = format!("{} belongs to no Pod any more", to.ip());
             return trace.fail_at("bridge", &target.name, message, "No route to host");
         };
+
         let pod = format!("pod/{}", sandbox.config.name);
         trace.add_waypoint(&target.name, &pod, false);
         if !sandbox.is_ready {
@@ -90,6 +95,7 @@ impl Cluster {
                 "timeout",
             );
         }
+
         let ports = target.machine.listening_ports(sandbox.id);
         if ports.contains(&to.port()) {
             trace.add_hop("socket", &pod, format!("a process listens on {}", to.port()));
@@ -107,11 +113,13 @@ impl Cluster {
             trace.end = format!("arrives at {pod}, port {}", to.port());
             return;
         }
+
         if sandbox.loopback_ports.contains(&to.port()) {
             let message =
                 format!("the process on {} listens on 127.0.0.1, to its own Pod only", to.port());
             return trace.fail_at("socket", &pod, message, "Connection refused");
         }
+
         let inner = sandbox.loopback_ports.iter().map(|port| format!("127.0.0.1:{port}"));
         let others = ports.iter().map(u16::to_string).chain(inner).collect::<Vec<_>>().join(", ");
         let others = if others.is_empty() {
@@ -131,6 +139,7 @@ impl Cluster {
         let sandbox = machine.container(container).and_then(|one| machine.sandbox(one.sandbox));
         let label =
             sandbox.map_or_else(String::new, |sandbox| format!("pod/{}", sandbox.config.name));
+
         match balancer.route(&request, self.networking.addons.request_count(addon_index)) {
             RoutingDecision::Respond { response, reason, .. } if response.status >= 400 => {
                 trace.fail_at(
@@ -175,9 +184,11 @@ impl Cluster {
         if self.count::<NetworkPolicy>(|_| true) == 0 {
             return;
         }
+
         let pods = self.all::<podlab_model::Pod>();
         let text = ip.to_string();
         let Some(pod) = pods.iter().find(|pod| pod.status.pod_ip() == Some(&text)) else { return };
+
         let selects = |policy: &Arc<NetworkPolicy>| {
             let selector =
                 policy.spec.as_ref().and_then(|spec| spec.pod_selector.clone()).unwrap_or_default();
@@ -185,12 +196,14 @@ impl Cluster {
                 && Selector::from_typed(Some(&selector))
                     .is_ok_and(|one| one.matches(pod.metadata.label_map()))
         };
+
         let names: Vec<String> = self
             .all::<NetworkPolicy>()
             .iter()
             .filter(|policy| selects(policy))
             .map(|policy| policy.metadata.name().to_owned())
             .collect();
+
         if !names.is_empty() {
             let message = format!(
                 "NetworkPolicy {} selects it, but this network plugin enforces none",

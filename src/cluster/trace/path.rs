@@ -24,6 +24,7 @@ impl Cluster {
         if let Some(route) = &path.route {
             self.trace_rule(route, &path.routing_node, to, trace);
         }
+
         let table = &self.networking.services.conntrack;
         let count = table.count(&path.routing_node, self.now);
         if count >= table.max() {
@@ -31,6 +32,7 @@ impl Cluster {
                 format!("nf_conntrack: table full ({count} of {}), dropping packet", table.max());
             return trace.fail_at("conntrack", &path.routing_node, message, "timeout");
         }
+
         let source =
             if path.routing_node.is_empty() { client.location() } else { &*path.routing_node };
         match &path.end {
@@ -49,6 +51,7 @@ impl Cluster {
             }
             _ => {}
         }
+
         match path.end {
             PathEnd::Refused if trace.end.is_empty() => {
                 trace.fail_at(

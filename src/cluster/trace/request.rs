@@ -54,6 +54,7 @@ impl Cluster {
         let request =
             HttpRequest { headers, tls, from: client.sender.ip, ..HttpRequest::get(port, path) };
         let client = TraceClient { request: Some(request), ..client };
+
         let mut trace = Trace::default();
         trace.add_waypoint(client.node(), &client.label, false);
         if let Some(ip) = self.trace_resolution(&client, host, &mut trace) {
@@ -112,7 +113,9 @@ impl Cluster {
         if let Ok(ip) = host.parse() {
             return Some(ip);
         }
+
         let dns = client.sandbox.map(|sandbox| &sandbox.config.dns);
+        // A sender that is no Pod uses the name servers outside the cluster.
         let Some((dns, server)) = dns.and_then(|dns| Some((dns, *dns.nameservers.first()?))) else {
             if let Some(ip) = self.resolve_external(host) {
                 trace.add_hop(
@@ -127,6 +130,7 @@ impl Cluster {
             trace.fail_at("resolver", &client.label, message, SYMPTOM);
             return None;
         };
+
         if self.networking.has_built_in_dns(server)
             && let Some(denial) = self.networking.dns_denial(host, client.sender.ip)
         {
@@ -139,6 +143,7 @@ impl Cluster {
             );
             return None;
         }
+
         for name in dns.search_names(host) {
             let lookup = self.dns_lookup(&client.sender, server, &name, RecordType::A);
             let QueryResult::Response(outcome) = &lookup.result else {
@@ -147,6 +152,7 @@ impl Cluster {
                 trace.fail_resolution(&format!("{server} does not answer the resolver"), SYMPTOM);
                 return None;
             };
+
             let text = match outcome {
                 DnsOutcome::Records(records) => format_records(records),
                 DnsOutcome::NoSuchName(_) => "NXDOMAIN".to_owned(),
@@ -157,12 +163,14 @@ impl Cluster {
                 format!(" ({pod})")
             });
             trace.add_hop("resolver", &client.label, format!("{name} -> {text}{responder}"));
+
             if let DnsOutcome::Records(records) = outcome
                 && let Some(ip) = resolved_address(&name, records)
             {
                 return Some(ip);
             }
         }
+
         trace.fail_at(
             "resolver",
             &client.label,

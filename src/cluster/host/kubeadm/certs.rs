@@ -23,12 +23,14 @@ pub(super) fn check_expiration(node: &ClusterNode, now: SimTime) -> String {
             x509::timestamp(certificate.valid.1).strftime("%b %d, %Y %H:%M UTC")
         )
     };
+
     let leaves: String = LEAVES
         .iter()
         .map(|leaf| row(leaf.name, leaf.file, &format!("{}\tno", leaf.authority.name)))
         .collect();
     let authorities: String =
         AUTHORITIES.iter().map(|authority| row(authority.name, authority.file, "no")).collect();
+
     table(&format!(
         "CERTIFICATE\tEXPIRES\tRESIDUAL TIME\tCERTIFICATE AUTHORITY\tEXTERNALLY MANAGED\n{leaves}\n\
          CERTIFICATE AUTHORITY\tEXPIRES\tRESIDUAL TIME\tEXTERNALLY MANAGED\n{authorities}"
@@ -47,10 +49,12 @@ pub(super) fn renew(node: &mut ClusterNode, name: &str, now: SimTime) -> Result<
             text += &format!("MISSING! {}\n", leaf.about);
             continue;
         }
+
         check_authority(node, leaf.authority)?;
         node.issue_certificate(leaf, now);
         text += &format!("{} renewed\n", leaf.about);
     }
+
     if name == "all" {
         text += "\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler \
                  and etcd, so that they can use the new certificates.\n";
@@ -65,6 +69,7 @@ pub(super) fn user_kubeconfig(
 ) -> Result<String, String> {
     let name = options.client_name.ok_or("required flag(s) \"client-name\" not set")?;
     check_authority(node, CA)?;
+
     let subject: Vec<String> = options
         .groups
         .iter()

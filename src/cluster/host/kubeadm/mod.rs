@@ -64,6 +64,7 @@ impl Cluster {
     pub(super) fn kubeadm(&mut self, node: NodeIndex, args: &[&str], call: &HostCall) -> HostReply {
         let Some(options) = Options::parse(args) else { return only_modelled(USAGE) };
         let own = self.host(node).packages.version("kubeadm");
+
         let result = match options.words[..] {
             ["version"] if options.is_short => Ok(HostReply::done(format!("{own}\n"))),
             ["version"] => Ok(HostReply::done(format!(
@@ -93,6 +94,7 @@ impl Cluster {
             ["upgrade", "node"] => self.upgrade_node(node, &options, call),
             _ => return only_modelled(USAGE),
         };
+
         result.unwrap_or_else(|error| HostReply::failed(1, &format!("error: {error}")))
     }
 }

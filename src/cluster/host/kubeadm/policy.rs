@@ -60,6 +60,7 @@ impl Upgrade {
                 kubeadm.minor
             ));
         }
+
         let old: Vec<String> = kubelets
             .iter()
             .filter(|it| it.minor + KUBELET_SKEW_MAX < target.minor)

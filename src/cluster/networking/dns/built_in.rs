@@ -29,6 +29,7 @@ impl BuiltInDns {
         for (server, names) in &spec.dns.servers {
             external.add(*server, names);
         }
+
         Self {
             kubernetes: (!has_dns_addon).then(|| Kubernetes::for_domain(&spec.dns.domain)),
             external,

@@ -123,6 +123,7 @@ impl<'a> Lookup<'a> {
                 (Some(index), reply)
             }
         };
+
         self.elapsed += round_trip;
         let result = QueryResult::Response(reply.outcome.clone());
         self.exchanges.push(Exchange {
@@ -140,6 +141,7 @@ impl<'a> Lookup<'a> {
         {
             return destination;
         }
+
         if cluster.networking.has_built_in_dns(server) {
             return if cluster.networking.dns_denial(&query.name, self.sender.ip).is_some() {
                 Destination::Dropped
@@ -147,6 +149,7 @@ impl<'a> Lookup<'a> {
                 Destination::BuiltIn
             };
         }
+
         let to = SocketAddr::new(server, PORT);
         if let Some(outcome) =
             cluster.networking.dns.external.resolve(server, &query.name, query.record)
@@ -154,12 +157,16 @@ impl<'a> Lookup<'a> {
             let allowed = cluster.networking.is_egress_allowed(self.sender.ip, to);
             return if allowed { Destination::External(outcome) } else { Destination::Dropped };
         }
+
         let path = cluster.connection_path("UDP", &self.sender, to, &mut self.random);
+        // Only these choices leave something behind on the node: a counter, an affinity or a
+        // conntrack entry.
         if let Some(Route::Chosen(choice)) = path.route
             && (choice.pick == Pick::RoundRobin || choice.is_sticky || self.sender.port.is_some())
         {
             self.routed.push((choice, self.sender.clone()));
         }
+
         match path.end {
             PathEnd::Arrives(node_index, to) => match cluster.name_server_at(node_index, to) {
                 Some(index) => Destination::Addon(index),
@@ -251,6 +258,7 @@ impl Cluster {
             return Some(Destination::Addon(index));
         }
         let exit = self.nodes[node_index].machine.container(container)?.exit.clone()?;
+        // 137 is SIGKILL.
         (exit.code == 137).then_some(Destination::Refused)
     }
 

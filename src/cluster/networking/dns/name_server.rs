@@ -145,6 +145,7 @@ impl Cluster {
         if queried.kind != ServerKind::SkyDns {
             return &queried.core;
         }
+
         let (node_index, container) = self.networking.addons.location(index);
         let machine = &self.nodes[node_index].machine;
         let sandbox = |container| machine.container(container).map(|one| one.sandbox);
@@ -154,6 +155,7 @@ impl Cluster {
                     && location.0 == node_index
                     && sandbox(location.1) == sandbox(container)
             };
+
         let writer = self
             .networking
             .addons
@@ -191,6 +193,7 @@ impl Cluster {
         let argv = Arc::clone(&running.argv);
         let env = running.env.clone();
         let sandbox = running.sandbox;
+
         let file = argv.iter().position(|arg| arg == "-conf").and_then(|index| argv.get(index + 1));
         let file = file.map_or("Corefile", String::as_str);
         // The node-local cache generates its Corefile from a template.
@@ -198,15 +201,18 @@ impl Cluster {
             .read_file(now, container, file)
             .or_else(|_| machine.read_file(now, container, "/etc/coredns/Corefile.base"));
         let text = text.map(|text| String::from_utf8_lossy(&text).into_owned()).unwrap_or_default();
+
         let upstream =
             env.get("KUBE_DNS_UPSTREAM_SERVICE_HOST").map(ToString::to_string).unwrap_or_default();
         let text = text
             .replace("__PILLAR__CLUSTER__DNS__", &upstream)
             .replace("__PILLAR__UPSTREAM__SERVERS__", "/etc/resolv.conf");
+
         let resolv = machine
             .sandbox(sandbox)
             .map(|sandbox| sandbox.config.dns.nameservers.clone())
             .unwrap_or_default();
+
         let Some(server) = self.networking.addons.name_server_mut(index) else { return };
         let text = server.fixed_corefile(&argv).unwrap_or(text);
         if !is_first {
@@ -230,6 +236,7 @@ impl Cluster {
         if lookup.exchanges.iter().all(|exchange| exchange.addon_index.is_none()) {
             return;
         }
+
         let now = self.now;
         for exchange in &lookup.exchanges {
             let Some(index) = exchange.addon_index else { continue };
@@ -244,6 +251,7 @@ impl Cluster {
                 server.core.object_count(),
                 server.core.cache_len(),
             );
+
             if memory_bytes.abs_diff(server.memory_bytes) >= ACCOUNTING_BYTES
                 || now.since(server.accounted_at) >= ACCOUNTING_INTERVAL
             {

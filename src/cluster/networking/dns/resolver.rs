@@ -80,16 +80,19 @@ impl Cluster {
         if self.has_node_local_cache(node, server) {
             return false;
         }
+
         let network = &mut self.networking.services;
         if !network.conntrack.try_insert(node, 1, self.now, UDP_TIMEOUT) {
             return true;
         }
+
         let race_percent = u64::from(network.proxy().dns_race);
         // The race needs parallel A and AAAA queries, and a destination that is subject to DNAT.
         let is_dnat = server == CLUSTER_DNS || network.table().by_ip(server).is_some();
         if race_percent == 0 || !is_dnat || !matches!(record, RecordType::A | RecordType::Aaaa) {
             return false;
         }
+
         let avoids_race =
             options.iter().any(|option| option.starts_with("single-request") || option == "use-vc");
         let is_lost = !avoids_race && self.networking.random.below(100) < race_percent;
@@ -110,6 +113,7 @@ impl Cluster {
         if let Ok(ip) = host.parse() {
             return (Some(ip), SimDuration::ZERO);
         }
+
         let mut elapsed = SimDuration::ZERO;
         for name in dns.search_names(host) {
             let mut response = None;
@@ -128,6 +132,7 @@ impl Cluster {
                         self.dns_lookup_at(sender, addon_index, &name, RecordType::Aaaa);
                     self.record_lookup(&aaaa_lookup);
                 }
+
                 let timed_out = is_lost
                     || matches!(lookup.result, QueryResult::NoResponse)
                     || lookup.elapsed > dns.timeout();
@@ -137,6 +142,7 @@ impl Cluster {
                     break;
                 }
             }
+
             match response {
                 // No server responded, so the remaining search domains are not tried.
                 None => return (None, elapsed),
