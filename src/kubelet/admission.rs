@@ -58,15 +58,16 @@ impl Room {
             allocatable.get(name).and_then(|text| capacity_of(name, text)).unwrap_or(i64::MAX)
         };
         let mut room = Self(Self::NAMES.map(capacity));
-        workers.for_each(|worker| room.take(&worker.requests));
+        for worker in workers {
+            room.take(&worker.requests);
+        }
         room
     }
 
     pub fn take(&mut self, requests: &Resources) {
-        self.0
-            .iter_mut()
-            .zip(Self::amounts(requests))
-            .for_each(|(free, amount)| *free = free.saturating_sub(amount));
+        for (free, amount) in self.0.iter_mut().zip(Self::amounts(requests)) {
+            *free = free.saturating_sub(amount);
+        }
     }
 
     #[must_use]
@@ -134,12 +135,12 @@ pub fn admit<'a>(
 /// A node under pressure rejects new Pods, whatever they tolerate. Memory pressure does not concern
 /// Pods that request memory. Source: `Admit` in `pkg/kubelet/eviction/eviction_manager.go`.
 fn check_pressure(worker: &PodWorker, scope: &Scope<'_, '_>) -> Result<(), Rejection> {
-    let short = scope.shared.pressure;
-    if short == Pressure::default() || preemption::is_critical(worker) {
+    let pressure = scope.shared.pressure;
+    if pressure == Pressure::default() || preemption::is_critical(worker) {
         return Ok(());
     }
 
-    if !short.disk && !short.pids {
+    if !pressure.disk && !pressure.pids {
         let taint = Taint {
             key: "node.kubernetes.io/memory-pressure".to_owned(),
             effect: "NoSchedule".to_owned(),
@@ -153,12 +154,12 @@ fn check_pressure(worker: &PodWorker, scope: &Scope<'_, '_>) -> Result<(), Rejec
     }
 
     let names = [
-        ("MemoryPressure", short.memory),
-        ("DiskPressure", short.disk),
-        ("PIDPressure", short.pids),
+        ("MemoryPressure", pressure.memory),
+        ("DiskPressure", pressure.disk),
+        ("PIDPressure", pressure.pids),
     ];
     let names: Vec<&str> =
-        names.into_iter().filter(|(_, is_short)| *is_short).map(|(name, _)| name).collect();
+        names.into_iter().filter(|(_, has_pressure)| *has_pressure).map(|(name, _)| name).collect();
     let message = format!("The node had condition: [{}]. ", names.join(" "));
     Err(Rejection { reason: "Evicted".to_owned(), message })
 }
@@ -245,40 +246,45 @@ fn check_node_affinity(pod: &Pod, node: &Node) -> Result<(), Rejection> {
     }
 }
 
+/// A port of the node that a container takes.
+struct HostPort<'a> {
+    number: i32,
+    protocol: &'a str,
+    ip: &'a str,
+}
+
+impl HostPort<'_> {
+    const ANY_IP: &'static str = "0.0.0.0";
+
+    fn conflicts_with(&self, other: &Self) -> bool {
+        let shares_ip = self.ip == other.ip || self.ip == Self::ANY_IP || other.ip == Self::ANY_IP;
+        self.number == other.number && self.protocol == other.protocol && shares_ip
+    }
+}
+
+fn host_ports(pod: &Pod) -> Vec<HostPort<'_>> {
+    let ports = pod.spec.containers.iter().flat_map(|container| container.ports.iter().flatten());
+    let taken = ports.filter_map(|port| {
+        Some(HostPort {
+            number: port.host_port.filter(|number| *number > 0)?,
+            protocol: port.protocol.as_deref().unwrap_or("TCP"),
+            ip: port.host_ip.as_deref().filter(|ip| !ip.is_empty()).unwrap_or(HostPort::ANY_IP),
+        })
+    });
+    taken.collect()
+}
+
 fn check_host_ports<'a>(
     pod: &Pod,
     others: impl Iterator<Item = &'a Arc<Pod>>,
 ) -> Result<(), Rejection> {
-    let ports = |pod: &Pod| -> Vec<(i32, String, String)> {
-        let all = pod
-            .spec
-            .containers
-            .iter()
-            .flat_map(|container| container.ports.as_deref().unwrap_or_default());
-        let taken = all.filter_map(|port| {
-            let protocol = port.protocol.clone().unwrap_or_else(|| "TCP".to_owned());
-            let ip = port
-                .host_ip
-                .clone()
-                .filter(|ip| !ip.is_empty())
-                .unwrap_or_else(|| "0.0.0.0".to_owned());
-            Some((port.host_port.filter(|number| *number > 0)?, protocol, ip))
-        });
-        taken.collect()
-    };
-
-    let wanted = ports(pod);
+    let wanted = host_ports(pod);
     if wanted.is_empty() {
         return Ok(());
     }
 
-    let clash = |one: &(i32, String, String), two: &(i32, String, String)| {
-        one.0 == two.0
-            && one.1 == two.1
-            && (one.2 == two.2 || one.2 == "0.0.0.0" || two.2 == "0.0.0.0")
-    };
-    let mut taken = others.flat_map(|other| ports(other));
-    if taken.any(|other| wanted.iter().any(|mine| clash(mine, &other))) {
+    let mut taken = others.flat_map(|other| host_ports(other));
+    if taken.any(|other| wanted.iter().any(|own| own.conflicts_with(&other))) {
         return Err(predicate_failed(
             "NodePorts",
             "node(s) didn't have free ports for the requested pod ports",

@@ -114,7 +114,7 @@ pub struct Limits {
 }
 
 /// Memory reserved by the hard eviction threshold `memory.available`.
-const KEPT_MEMORY: u64 = 100 << 20;
+const RESERVED_MEMORY: u64 = 100 << 20;
 
 impl Default for Delays {
     fn default() -> Self {
@@ -198,7 +198,8 @@ impl KubeletConfig {
         };
 
         self.capacity = common(memory, kibi(disk));
-        self.allocatable = common(memory.saturating_sub(KEPT_MEMORY), (disk / 10 * 9).to_string());
+        self.allocatable =
+            common(memory.saturating_sub(RESERVED_MEMORY), (disk / 10 * 9).to_string());
         self
     }
 }

@@ -151,20 +151,7 @@ pub struct Settings {
 
 impl Default for Settings {
     fn default() -> Self {
-        // A test checks that the defaults are valid.
-        KubeletConfiguration::default().settings().unwrap_or_else(|_| Self {
-            thresholds: Vec::new(),
-            soft_grace: 0,
-            pressure_transition: SimDuration::ZERO,
-            image_gc: (100, 100),
-            image_age: SimDuration::ZERO,
-            shutdown: Vec::new(),
-            longest_restart: SimDuration::from_secs(300),
-            serialize_pulls: true,
-            server_tls_bootstrap: false,
-            pids_limit: None,
-            reserved_cpus: None,
-        })
+        KubeletConfiguration::default().settings().expect("the defaults are valid")
     }
 }
 
@@ -182,11 +169,11 @@ impl KubeletConfiguration {
             ));
         }
 
-        let image_gc = (self.image_gc_high_threshold_percent, self.image_gc_low_threshold_percent);
-        if image_gc.0 > 100 || image_gc.1 >= image_gc.0 {
+        let high = self.image_gc_high_threshold_percent;
+        let low = self.image_gc_low_threshold_percent;
+        if high > 100 || low >= high {
             return Err(format!(
-                "imageGCLowThresholdPercent: {} must be less than imageGCHighThresholdPercent {}",
-                image_gc.1, image_gc.0
+                "imageGCLowThresholdPercent: {low} must be less than imageGCHighThresholdPercent {high}"
             ));
         }
 
@@ -197,7 +184,7 @@ impl KubeletConfiguration {
                 "evictionPressureTransitionPeriod",
                 &self.eviction_pressure_transition_period,
             )?,
-            image_gc,
+            image_gc: (high, low),
             image_age: span("imageMinimumGCAge", &self.image_minimum_gc_age)?,
             shutdown: self.shutdown_groups()?,
             longest_restart,
@@ -247,8 +234,9 @@ impl KubeletConfiguration {
 
         for (name, amount) in &self.eviction_minimum_reclaim {
             let more = threshold("evictionMinimumReclaim", name, amount)?;
-            let same = all.iter_mut().filter(|threshold| threshold.signal == more.signal);
-            same.for_each(|threshold| threshold.reclaim = Some(more.amount));
+            for threshold in all.iter_mut().filter(|threshold| threshold.signal == more.signal) {
+                threshold.reclaim = Some(more.amount);
+            }
         }
 
         Ok(all)

@@ -5,16 +5,13 @@ use podlab_client::{Ctx, EventType, Outcome, Timer};
 use podlab_engine::CauseId;
 use podlab_machine::MachineEventKind;
 
-use super::eviction;
 use super::hook::{HookResult, HookRun};
 use super::host::Host;
 use super::kubelet::{Kubelet, scope};
 use super::pod_worker::Stage;
-use super::probe;
-use super::probe_result;
 use super::shared::{Call, Requester, purpose};
-use super::static_pods;
 use super::streams::{self, StreamId};
+use super::{eviction, probe, probe_result, static_pods};
 
 impl Kubelet {
     pub(super) fn on_outcome(
@@ -92,11 +89,11 @@ impl Kubelet {
             }
             purpose::SHUTDOWN => {
                 let mut scope = scope(&mut self.shared, host, ctx);
-                let endings = self
+                let terminations = self
                     .shutdown
                     .as_mut()
                     .map(|shutdown| shutdown.check(&self.workers, &mut scope));
-                for (number, termination) in endings.unwrap_or_default() {
+                for (number, termination) in terminations.unwrap_or_default() {
                     self.with_worker(number, host, ctx, |worker, scope| {
                         worker.kill_pod(termination, scope)
                     });
@@ -149,20 +146,18 @@ impl Kubelet {
         }
     }
 
-    pub(super) fn on_happening(
+    pub(super) fn on_machine_event(
         &mut self,
-        happening: &MachineEventKind,
+        event: &MachineEventKind,
         host: &mut Host<'_>,
         ctx: &mut Ctx<'_>,
     ) {
         let owners = &mut self.shared.owners;
-        match happening {
+        match event {
             MachineEventKind::ImagePulled { pull, .. }
             | MachineEventKind::ImagePullFailed { pull, .. } => {
                 let Some(number) = owners.pulls.remove(pull) else { return };
-                self.with_worker(number, host, ctx, |worker, scope| {
-                    worker.on_pull(happening, scope)
-                });
+                self.with_worker(number, host, ctx, |worker, scope| worker.on_pull(event, scope));
             }
             MachineEventKind::ContainerExited { container, exit } => {
                 let Some(number) = owners.containers.get(container).copied() else { return };
@@ -174,24 +169,18 @@ impl Kubelet {
             }
             MachineEventKind::ExecOutput { exec, .. } => {
                 if let Some(Requester::Session(stream)) = owners.execs.get(exec).copied() {
-                    self.shared.streams.on_exec(stream, happening);
+                    self.shared.streams.on_exec(stream, event);
                 }
             }
             MachineEventKind::ExecFinished { exec, .. }
             | MachineEventKind::ExecFailed { exec, .. }
             | MachineEventKind::ExecTimedOut { exec, .. } => {
                 let Some(requester) = owners.execs.remove(exec) else { return };
-                self.on_exec_or_socket_done(requester, HookRun::Exec(*exec), happening, host, ctx);
+                self.on_exec_or_socket_done(requester, HookRun::Exec(*exec), event, host, ctx);
             }
             MachineEventKind::SocketDone { socket, .. } => {
                 let Some(requester) = owners.sockets.remove(socket) else { return };
-                self.on_exec_or_socket_done(
-                    requester,
-                    HookRun::Http(*socket),
-                    happening,
-                    host,
-                    ctx,
-                );
+                self.on_exec_or_socket_done(requester, HookRun::Http(*socket), event, host, ctx);
             }
             MachineEventKind::SystemOom { process, .. } => {
                 let message = format!("System OOM encountered, victim process: {process}, pid: 1");
@@ -215,25 +204,25 @@ impl Kubelet {
         &mut self,
         requester: Requester,
         run: HookRun,
-        happening: &MachineEventKind,
+        event: &MachineEventKind,
         host: &mut Host<'_>,
         ctx: &mut Ctx<'_>,
     ) {
         match requester {
             Requester::Probe(number, slot, kind) => {
                 self.with_worker(number, host, ctx, |worker, scope| {
-                    if let Some(found) = probe_result::interpret(worker, slot, kind, happening) {
+                    if let Some(found) = probe_result::interpret(worker, slot, kind, event) {
                         worker.on_probe_result(slot, kind, found, scope);
                     }
                 });
             }
             Requester::Hook(number, slot) => {
-                let result = HookResult::of(happening);
+                let result = HookResult::of(event);
                 self.with_worker(number, host, ctx, |worker, scope| {
                     worker.on_hook(slot, run, result, scope)
                 });
             }
-            Requester::Session(stream) => self.shared.streams.on_exec(stream, happening),
+            Requester::Session(stream) => self.shared.streams.on_exec(stream, event),
         }
     }
 }

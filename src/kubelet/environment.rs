@@ -11,7 +11,6 @@ use podlab_model::core::{ConfigMap, Container, EnvVar, EnvVarSource, Secret};
 use podlab_model::{Kind, Meta, downward};
 
 use super::container_config::ConfigError;
-
 use super::pod_worker::PodWorker;
 use super::shared::Scope;
 
@@ -65,8 +64,9 @@ pub fn container_variables(
             let Some(map) = config_map(worker, &reference.name, is_optional, scope)? else {
                 continue;
             };
-            let data = map.data.iter().flatten();
-            data.for_each(|(key, value)| result.set(format!("{prefix}{key}"), value.clone()));
+            for (key, value) in map.data.iter().flatten() {
+                result.set(format!("{prefix}{key}"), value.clone());
+            }
         }
         if let Some(reference) = &source.secret_ref {
             let is_optional = reference.optional == Some(true);

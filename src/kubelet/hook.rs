@@ -31,12 +31,12 @@ pub enum HookResult {
 impl HookResult {
     /// Any HTTP response counts as a success, whatever its status.
     #[must_use]
-    pub fn of(happening: &MachineEventKind) -> Self {
+    pub fn of(event: &MachineEventKind) -> Self {
         let failed = |error: String, output: &[u8]| {
             let output = String::from_utf8_lossy(output).into_owned();
             Self::Failed { error, output }
         };
-        match happening {
+        match event {
             MachineEventKind::ExecFinished { exit_code: 0, .. } => Self::Done,
             MachineEventKind::ExecFinished { exit_code, stderr, output, .. } => failed(
                 format!("exited with {exit_code}: {}", String::from_utf8_lossy(stderr)),

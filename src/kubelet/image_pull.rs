@@ -185,9 +185,9 @@ impl PodWorker {
         }
     }
 
-    pub fn on_pull(&mut self, happening: &MachineEventKind, scope: &mut Scope<'_, '_>) {
+    pub fn on_pull(&mut self, event: &MachineEventKind, scope: &mut Scope<'_, '_>) {
         let (MachineEventKind::ImagePulled { pull, .. }
-        | MachineEventKind::ImagePullFailed { pull, .. }) = happening
+        | MachineEventKind::ImagePullFailed { pull, .. }) = event
         else {
             return;
         };
@@ -198,7 +198,7 @@ impl PodWorker {
         }
 
         self.activity = Activity::Idle;
-        match happening {
+        match event {
             MachineEventKind::ImagePulled { image, took, took_with_waiting, .. } => {
                 let name = self.next_image(slot).0;
                 let took = in_millis(*took);

@@ -27,13 +27,11 @@ use super::node_status::{NodePreset, NodeStatusReporter};
 use super::object_cache::ObjectCache;
 use super::pleg::Pleg;
 use super::pod_worker::{PodWorker, Source, Workers};
-use super::preemption;
-use super::recovery;
 use super::service_env::ServiceEnvCache;
 use super::shared::{Owners, PodNumber, Scope, Shared};
-use super::static_pods;
 use super::streams::Streams;
 use super::trace_path::TracePath;
+use super::{preemption, recovery, static_pods};
 
 /// The informers of the kubelet.
 const PODS: u16 = 0;
@@ -154,8 +152,8 @@ impl Kubelet {
             Incoming::Timer(timer) if timer.purpose != Timer::INFORMER => {
                 return self.on_timer(timer, host, ctx);
             }
-            Incoming::Response { ticket, ref outcome } => {
-                if let Some(call) = self.shared.calls.remove(&ticket) {
+            Incoming::Response { ticket: call_id, ref outcome } => {
+                if let Some(call) = self.shared.calls.remove(&call_id) {
                     return self.on_outcome(call, outcome, host, ctx);
                 }
             }
@@ -203,7 +201,7 @@ impl Kubelet {
 
         for event in events {
             ctx.cause = event.cause;
-            self.on_happening(&event.what, host, ctx);
+            self.on_machine_event(&event.what, host, ctx);
         }
 
         self.check_manifests(host, ctx);

@@ -1,5 +1,6 @@
 //! What the status of a Node says about its machine: images, versions and identifiers.
 
+use podlab_engine::fnv;
 use podlab_machine::Machine;
 use podlab_model::core::{ContainerImage, NodeSystemInfo};
 
@@ -22,34 +23,36 @@ pub(super) fn images(machine: &Machine) -> Option<Vec<ContainerImage>> {
 }
 
 pub(super) fn info(config: &KubeletConfig, boots: u64) -> NodeSystemInfo {
-    // The identifiers of a machine never change, so they are derived from its name.
-    let hash = |salt: u64| {
-        let fold = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-        config.node.bytes().fold(0xcbf2_9ce4_8422_2325 ^ salt, fold)
-    };
-    let uuid = |salt| {
-        let high = hash(salt);
-        let low = hash(salt + 1);
-        let tail = low & 0xffff_ffff_ffff;
-        format!(
-            "{:08x}-{:04x}-4{:03x}-a{:03x}-{tail:012x}",
-            high >> 32,
-            high >> 16 & 0xffff,
-            high & 0xfff,
-            low >> 52
-        )
-    };
+    let node = &config.node;
     NodeSystemInfo {
         architecture: config.info.architecture.clone(),
-        boot_id: uuid(1 + (boots << 8)),
+        boot_id: uuid(node, 1 + (boots << 8)),
         container_runtime_version: config.info.runtime.clone(),
         kernel_version: config.info.kernel.clone(),
         kube_proxy_version: String::new(),
         kubelet_version: config.version.to_string(),
-        machine_id: format!("{:016x}{:016x}", hash(3), hash(4)),
+        machine_id: format!("{:016x}{:016x}", hash(node, 3), hash(node, 4)),
         operating_system: "linux".to_owned(),
         os_image: config.info.os_image.clone(),
         swap: None,
-        system_uuid: uuid(5),
+        system_uuid: uuid(node, 5),
     }
+}
+
+/// The identifiers of a machine never change, so they are derived from its name.
+fn hash(node: &str, salt: u64) -> u64 {
+    fnv::extend_64a(fnv::BASIS_64 ^ salt, node.as_bytes())
+}
+
+fn uuid(node: &str, salt: u64) -> String {
+    let high = hash(node, salt);
+    let low = hash(node, salt + 1);
+    let tail = low & 0xffff_ffff_ffff;
+    format!(
+        "{:08x}-{:04x}-4{:03x}-a{:03x}-{tail:012x}",
+        high >> 32,
+        high >> 16 & 0xffff,
+        high & 0xfff,
+        low >> 52
+    )
 }

@@ -24,7 +24,7 @@ pub const MANIFEST_DIR: [&str; 3] = ["etc", "kubernetes", "manifests"];
 pub struct Manifests {
     /// All files of the machine, to see quickly that nothing has changed.
     host: Option<Directory>,
-    folder: Option<Directory>,
+    directory: Option<Directory>,
     /// A new static Pod is waiting for the previous one of the same name to end.
     is_waiting: bool,
     has_changed: bool,
@@ -41,13 +41,13 @@ impl Kubelet {
         }
 
         self.manifests.host = Some(files.clone());
-        let folder = folder(host.machine).cloned();
-        if !self.manifests.is_waiting && folder == self.manifests.folder {
+        let directory = manifest_directory(host.machine).cloned();
+        if !self.manifests.is_waiting && directory == self.manifests.directory {
             return;
         }
 
-        self.manifests.has_changed |= folder != self.manifests.folder;
-        self.manifests.folder = folder;
+        self.manifests.has_changed |= directory != self.manifests.directory;
+        self.manifests.directory = directory;
         let manifests = self.read_manifests(host, ctx);
         self.set_static_pods(&manifests, host, ctx);
     }
@@ -66,7 +66,7 @@ impl Kubelet {
 
     fn read_manifests(&self, host: &Host<'_>, ctx: &mut Ctx<'_>) -> Vec<Arc<Pod>> {
         let mut pods = Vec::new();
-        for (name, node) in folder(host.machine).into_iter().flat_map(Directory::iter) {
+        for (name, node) in manifest_directory(host.machine).into_iter().flat_map(Directory::iter) {
             // Hidden files and directories are ignored.
             let Node::File(file) = node else { continue };
             if name.starts_with('.') {
@@ -185,9 +185,9 @@ impl Kubelet {
     }
 }
 
-fn folder(machine: &Machine) -> Option<&Directory> {
+fn manifest_directory(machine: &Machine) -> Option<&Directory> {
     match machine.host_files().get(&MANIFEST_DIR)? {
-        Node::Directory(folder) => Some(folder),
+        Node::Directory(directory) => Some(directory),
         _ => None,
     }
 }

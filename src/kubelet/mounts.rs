@@ -69,7 +69,7 @@ impl PodWorker {
             source =
                 self.copy_sub_path(&mounted, &sub_path, &VolumeHandle::new(&copy), spec, scope)?;
         } else if !sub_path.is_empty() {
-            make_folder(&source, &sub_path, scope);
+            create_sub_path(&source, &sub_path, scope);
         }
 
         let read_only = mounted.read_only || mount.read_only == Some(true);
@@ -122,7 +122,7 @@ fn expand_sub_path(expression: &str, env: &Variables) -> Result<String, String> 
 }
 
 /// Creates the directory of a `subPath` if it does not exist.
-fn make_folder(source: &MountSource, sub_path: &str, scope: &mut Scope<'_, '_>) {
+fn create_sub_path(source: &MountSource, sub_path: &str, scope: &mut Scope<'_, '_>) {
     let folder = || Node::Directory(Directory::with_mode(SUB_PATH_MODE));
     match source {
         MountSource::Volume(handle) => {

@@ -29,8 +29,9 @@ impl ObservedCondition {
 
 /// In the order of the status.
 pub(super) fn observe(scope: &Scope<'_, '_>) -> [ObservedCondition; 4] {
-    let pressure = |type_, is_short: bool, good: (&'static str, &'static str), bad| {
-        let (status, (reason, message)) = if is_short { ("True", bad) } else { ("False", good) };
+    let pressure = |type_, has_pressure: bool, good: (&'static str, &'static str), bad| {
+        let (status, (reason, message)) =
+            if has_pressure { ("True", bad) } else { ("False", good) };
         ObservedCondition { type_, status, reason, message: message.into() }
     };
     let short = scope.shared.pressure;

@@ -46,8 +46,7 @@ impl NodeLease {
     }
 
     fn renew(&mut self, scope: &mut Scope<'_, '_>) {
-        let verb = if self.latest.is_some() { Verb::Update } else { Verb::Get };
-        if verb == Verb::Get {
+        if self.latest.is_none() {
             let request =
                 scope.ctx.request(Verb::Get, Kind::Lease, NAMESPACE).named(scope.node_name());
             self.send(request, scope);
@@ -55,13 +54,13 @@ impl NodeLease {
         }
 
         let lease = self.renewed_lease(scope);
-        let request = scope.ctx.request_with(verb, lease);
+        let request = scope.ctx.request_with(Verb::Update, lease);
         self.send(request, scope);
     }
 
     fn send(&mut self, request: podlab_client::Request, scope: &mut Scope<'_, '_>) {
-        let ticket = scope.ctx.send(request);
-        scope.shared.calls.insert(ticket, Call::Lease);
+        let call_id = scope.ctx.send(request);
+        scope.shared.calls.insert(call_id, Call::Lease);
         self.is_request_pending = true;
     }
 

@@ -18,8 +18,10 @@ const CHECK_PERIOD: SimDuration = SimDuration::from_secs(1);
 pub struct NodeShutdown {
     /// The groups that are still to be stopped, the next one last.
     groups: Vec<(ShutdownGroup, Vec<PodNumber>)>,
-    /// The Pods that are being stopped, and until when to wait for them.
-    current_group: (Vec<PodNumber>, SimTime),
+    /// The Pods that are being stopped.
+    stopping: Vec<PodNumber>,
+    /// Until when to wait for them.
+    deadline: SimTime,
     /// All Pods have ended.
     pub is_done: bool,
 }
@@ -51,7 +53,7 @@ impl NodeShutdown {
         groups.reverse();
 
         scope.ctx.timer(SimDuration::ZERO, Timer::new(purpose::SHUTDOWN, 0));
-        Some(Self { groups, current_group: (Vec::new(), scope.now()), is_done: false })
+        Some(Self { groups, stopping: Vec::new(), deadline: scope.now(), is_done: false })
     }
 
     /// Stops the next group as soon as the current one has ended or its time is over.
@@ -60,7 +62,7 @@ impl NodeShutdown {
         let is_there =
             |number| workers.get(number).is_some_and(|worker| worker.stage != Stage::Terminated);
         scope.ctx.timer(CHECK_PERIOD, Timer::new(purpose::SHUTDOWN, 0));
-        if self.current_group.0.iter().any(is_there) && now < self.current_group.1 {
+        if self.stopping.iter().any(is_there) && now < self.deadline {
             return Vec::new();
         }
 
@@ -81,9 +83,10 @@ impl NodeShutdown {
         let termination = |number: &PodNumber| {
             workers.get(number).map(|worker| (*number, termination(worker, grace)))
         };
-        let endings = pods.iter().filter_map(termination).collect();
-        self.current_group = (pods, now + SimDuration::from_secs(grace));
-        endings
+        let terminations = pods.iter().filter_map(termination).collect();
+        self.stopping = pods;
+        self.deadline = now + SimDuration::from_secs(grace);
+        terminations
     }
 }
 

@@ -93,8 +93,8 @@ impl NodeStatusReporter {
     }
 
     fn send(&mut self, request: podlab_client::Request, scope: &mut Scope<'_, '_>) {
-        let ticket = scope.ctx.send(request);
-        scope.shared.calls.insert(ticket, Call::Node);
+        let call_id = scope.ctx.send(request);
+        scope.shared.calls.insert(call_id, Call::Node);
         self.is_request_pending = true;
     }
 
@@ -105,7 +105,8 @@ impl NodeStatusReporter {
                 if let Payload::Object(object) = &response.payload
                     && let Some(node) = object.get::<Node>()
                 {
-                    (self.is_registered, self.preset) = (true, None);
+                    self.is_registered = true;
+                    self.preset = None;
                     set_pod_range(node, scope.shared);
                 }
                 self.report(scope);
@@ -288,10 +289,11 @@ impl NodeStatusReporter {
         let mut spec = NodeSpec { taints, ..NodeSpec::default() };
         if let Some(NodePreset { pod_cidr, annotation: (key, value) }) = self.preset.as_deref() {
             annotations.insert((*key).to_owned(), value.clone());
-            (spec.pod_cidr, spec.pod_cidrs) =
-                (Some(pod_cidr.clone()), Some(vec![pod_cidr.clone()]));
+            spec.pod_cidr = Some(pod_cidr.clone());
+            spec.pod_cidrs = Some(vec![pod_cidr.clone()]);
         }
-        (node.metadata.annotations, node.spec) = (Some(annotations), Some(spec));
+        node.metadata.annotations = Some(annotations);
+        node.spec = Some(spec);
 
         node.status = Some(self.status(scope));
         node
@@ -369,7 +371,7 @@ impl NodeStatusReporter {
 
         set_pod_range(node, scope.shared);
         if self.reported.is_some() && self.reported_status() == node.status.as_ref() {
-            // The copy takes 6 KB.
+            // Share the informer's object instead of keeping an equal copy of 6 KB.
             self.reported = Some(Arc::clone(node));
         }
 

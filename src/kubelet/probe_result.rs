@@ -17,9 +17,9 @@ pub fn interpret(
     worker: &PodWorker,
     slot: usize,
     kind: ProbeKind,
-    happening: &MachineEventKind,
+    event: &MachineEventKind,
 ) -> Option<ProbeResult> {
-    Some(match happening {
+    Some(match event {
         MachineEventKind::ExecFinished { exit_code: 0, .. } => ProbeResult::Success,
         MachineEventKind::ExecFinished { output, .. } => ProbeResult::Failure(output_text(output)),
         MachineEventKind::ExecTimedOut { .. } => {

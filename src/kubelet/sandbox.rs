@@ -204,12 +204,12 @@ impl PodWorker {
             _ => config.host_dns.clone(),
         };
 
-        let Some(wished) = &self.pod.spec.dns_config else { return self.within_limits(dns, scope) };
+        let Some(custom) = &self.pod.spec.dns_config else { return self.within_limits(dns, scope) };
         let servers =
-            wished.nameservers.iter().flatten().filter_map(|server| server.parse::<IpAddr>().ok());
+            custom.nameservers.iter().flatten().filter_map(|server| server.parse::<IpAddr>().ok());
         dns.nameservers.extend(servers);
-        dns.searches.extend(wished.searches.iter().flatten().cloned());
-        for option in wished.options.iter().flatten() {
+        dns.searches.extend(custom.searches.iter().flatten().cloned());
+        for option in custom.options.iter().flatten() {
             let name = option.name.clone().unwrap_or_default();
             // An option of the Pod replaces the one of the same name.
             dns.options.retain(|known| known.split(':').next() != Some(name.as_str()));

@@ -53,7 +53,9 @@ fn linked_services(services: &Store, namespace: &str, links: bool) -> Vec<Arc<Se
 
 fn service_variables(services: &[Arc<Service>]) -> Vec<(String, String)> {
     let mut variables = Vec::new();
-    services.iter().for_each(|service| add_service(service, &mut variables));
+    for service in services {
+        add_service(service, &mut variables);
+    }
     variables
 }
 

@@ -3,8 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use podlab_client::CallId;
-use podlab_client::{Ctx, EventType, Informer, Recorder, Timer};
+use podlab_client::{CallId, Ctx, EventType, Informer, Recorder, Timer};
 use podlab_engine::{CauseId, SimDuration, SimTime, VecMap};
 use podlab_machine::{
     ContainerId, DnsConfig, ExecId, Machine, PullId, SandboxId, SocketId, VolumePlugins,
@@ -82,9 +81,9 @@ pub struct Shared {
     pub services: Informer,
     pub service_env: ServiceEnvCache,
     pub node: Informer,
-    /// What `node` holds.
+    /// The Node in the store of `node`.
     pub own_node: Option<Arc<Node>>,
-    /// That of the newest sandbox.
+    /// The DNS configuration of the newest sandbox, which the next one shares if it is equal.
     pub last_dns: Option<Arc<DnsConfig>>,
     /// Secrets, claims, volumes and other objects that its Pods refer to.
     pub objects: ObjectCache,

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{Body, DeleteOptions, Outcome, Verb};
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, fnv};
 use podlab_model::core::Toleration;
 use podlab_model::metav1::OwnerReference;
 use podlab_model::{Kind, Meta, Object, Pod, time};
@@ -56,11 +56,9 @@ pub fn from_manifest(manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
 
 /// A hash of 32 hexadecimal digits.
 fn hash(text: &str) -> String {
-    let fold = |basis: u64| {
-        text.bytes()
-            .fold(basis, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
-    };
-    format!("{:016x}{:016x}", fold(0xcbf2_9ce4_8422_2325), fold(0x9e37_79b9_7f4a_7c15))
+    let high = fnv::hash_64a(text.as_bytes());
+    let low = fnv::extend_64a(0x9e37_79b9_7f4a_7c15, text.as_bytes());
+    format!("{high:016x}{low:016x}")
 }
 
 pub fn create_mirror(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) {
@@ -90,8 +88,8 @@ pub fn create_mirror(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_
         "",
     );
     let request = scope.ctx.request_with(Verb::Create, Object::Pod(Arc::new(mirror)));
-    let ticket = scope.ctx.send(request);
-    scope.shared.calls.insert(ticket, Call::Mirror(number));
+    let call_id = scope.ctx.send(request);
+    scope.shared.calls.insert(call_id, Call::Mirror(number));
 }
 
 #[must_use]

@@ -86,10 +86,10 @@ impl PodWorker {
         let pod = Pod::with_status_only(api.metadata.clone(), Arc::clone(&self.report.status));
         let request = scope.ctx.request(Verb::Patch, Kind::Pod, pod.metadata.namespace());
         let request = request.named(pod.metadata.shared_name()).part(Subresource::Status);
-        let ticket = scope.ctx.send(request.body(Body::StatusOf(Object::Pod(Arc::new(pod)))));
+        let call_id = scope.ctx.send(request.body(Body::StatusOf(Object::Pod(Arc::new(pod)))));
 
-        scope.shared.calls.insert(ticket, Call::Status(self.number));
-        self.report.in_flight = Some(ticket);
+        scope.shared.calls.insert(call_id, Call::Status(self.number));
+        self.report.in_flight = Some(call_id);
         self.report.is_stale = false;
     }
 
@@ -135,8 +135,8 @@ impl PodWorker {
             .named(api.metadata.name());
 
         scope.ctx.record("remove from API", self.path(), "everything has stopped");
-        let ticket = scope.ctx.send(request.body(Body::Delete(options)));
-        scope.shared.calls.insert(ticket, Call::Delete(self.number));
+        let call_id = scope.ctx.send(request.body(Body::Delete(options)));
+        scope.shared.calls.insert(call_id, Call::Delete(self.number));
         self.report.is_delete_sent = true;
     }
 

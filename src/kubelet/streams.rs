@@ -10,8 +10,7 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::{
     ContainerId, ExecConfig, ExecId, LogLine, LogStream, Machine, MachineEventKind, StreamOptions,
 };
-use podlab_model::Meta;
-use podlab_model::time;
+use podlab_model::{Meta, time};
 
 use super::container_slot::ContainerSlot;
 use super::pod_worker::PodWorker;
@@ -28,8 +27,8 @@ pub struct StreamId(pub u64);
 impl StreamId {
     /// The stream of a request, from the numbers of caller and request.
     #[must_use]
-    pub fn of(caller: u32, ticket: u64) -> Self {
-        Self(u64::from(caller) << 32 | ticket)
+    pub fn of(caller: u32, call_id: u64) -> Self {
+        Self(u64::from(caller) << 32 | call_id)
     }
 }
 
@@ -102,8 +101,8 @@ impl Streams {
     }
 
     /// A command has written something, or has ended.
-    pub fn on_exec(&mut self, stream: StreamId, happening: &MachineEventKind) {
-        let piece = match happening {
+    pub fn on_exec(&mut self, stream: StreamId, event: &MachineEventKind) {
+        let piece = match event {
             MachineEventKind::ExecOutput { stream: LogStream::Stdout, bytes, .. } => {
                 OutputPiece { stdout: bytes.to_vec(), ..OutputPiece::default() }
             }

@@ -80,9 +80,12 @@ impl Kubelet {
             for (id, name, started) in running(worker, machine) {
                 let usage = machine.container_usage(id);
                 let spent = machine.container_cpu_micros(id);
-                (milli, micros, bytes) =
-                    (milli + usage.cpu_milli, micros + spent, bytes + usage.memory_bytes);
-                (disk, count) = (disk + usage.disk_bytes, count + usage.processes);
+                milli += usage.cpu_milli;
+                micros += spent;
+                bytes += usage.memory_bytes;
+                disk += usage.disk_bytes;
+                count += usage.processes;
+
                 let limit =
                     machine.container(id).and_then(|container| container.config.memory_limit);
                 let logs = machine.container(id).map_or(0, |container| container.log.bytes);

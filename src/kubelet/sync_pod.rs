@@ -113,7 +113,9 @@ impl PodWorker {
             let message = "Pod sandbox changed, it will be killed and re-created.";
             scope.pod_event(&self.pod, EventType::Normal, "SandboxChanged", message);
             self.drop_sandbox(scope);
-            self.slots.iter_mut().for_each(|slot| slot.is_done = false);
+            for slot in &mut self.slots {
+                slot.is_done = false;
+            }
         }
 
         self.activity = Activity::Sandbox;

@@ -35,8 +35,8 @@ impl PodWorker {
             .common()
             .deletion_grace_period_seconds
             .map(|grace| grace.max(0) as u64);
-        let of_ending = self.termination.as_ref().and_then(|termination| termination.grace);
-        of_deletion.or(of_ending).unwrap_or_else(|| self.spec_grace()).max(1)
+        let of_termination = self.termination.as_ref().and_then(|termination| termination.grace);
+        of_deletion.or(of_termination).unwrap_or_else(|| self.spec_grace()).max(1)
     }
 
     /// Reports an evicted Pod that has not ended in time. Source: `killPodNow` in
@@ -96,7 +96,9 @@ impl PodWorker {
             self.step_at = None;
             self.sync_at = None;
         } else if is_quicker {
-            (0..self.slots.len()).for_each(|slot| self.shorten_kill(slot, grace, scope));
+            for slot in 0..self.slots.len() {
+                self.shorten_kill(slot, grace, scope);
+            }
         }
 
         self.publish(scope);

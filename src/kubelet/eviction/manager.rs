@@ -123,11 +123,11 @@ impl EvictionManager {
         let now = scope.now();
         let transition_period = scope.shared.config.settings.pressure_transition;
         self.seen_at.retain(|_, at| *at == now || now.since(*at) < transition_period);
-        let is_short = |resource| self.seen_at.contains_key(&resource);
+        let has_pressure = |resource| self.seen_at.contains_key(&resource);
         scope.shared.pressure = Pressure {
-            memory: is_short(Resource::Memory),
-            disk: is_short(Resource::EphemeralStorage) || is_short(Resource::Inodes),
-            pids: is_short(Resource::Pids),
+            memory: has_pressure(Resource::Memory),
+            disk: has_pressure(Resource::EphemeralStorage) || has_pressure(Resource::Inodes),
+            pids: has_pressure(Resource::Pids),
         };
     }
 
@@ -143,7 +143,9 @@ impl EvictionManager {
 
 /// Removes dead containers and unused images. Returns whether that was enough.
 fn reclaim(workers: &mut Workers, threshold: &Threshold, scope: &mut Scope<'_, '_>) -> bool {
-    workers.values_mut().for_each(|worker| Arc::make_mut(worker).drop_dead_containers(scope));
+    for worker in workers.values_mut() {
+        Arc::make_mut(worker).drop_dead_containers(scope);
+    }
     image_gc::remove_unused(scope);
     !threshold.is_met(threshold.signal.observe(scope.machine), true)
 }
