@@ -9,7 +9,7 @@ use podlab_machine::DnsConfig;
 use podlab_model::core::Taint;
 use podlab_model::version::Version;
 
-use super::configuration::Settings;
+use crate::configuration::Settings;
 
 /// The settings of one kubelet. Kubelets that differ only in name share the rest.
 #[derive(Clone, Debug)]
@@ -147,12 +147,6 @@ impl Default for NodeInfo {
 }
 
 impl KubeletConfig {
-    #[deprecated(note = "renamed to `new`")]
-    #[must_use]
-    pub fn worker(node: &str, address: IpAddr) -> Self {
-        Self::new(node, address)
-    }
-
     /// A node with 2 CPUs, 4 GiB of memory and 110 Pods.
     #[must_use]
     pub fn new(node: &str, address: IpAddr) -> Self {

@@ -11,8 +11,8 @@ use serde::{Deserialize, Serialize};
 use podlab_engine::SimDuration;
 use podlab_machine::image::spec::parse_duration;
 
-use super::eviction::{Amount, Signal, Threshold};
-use super::qos::SYSTEM_CRITICAL;
+use crate::eviction::{Amount, Signal, Threshold};
+use crate::resources::qos::SYSTEM_CRITICAL;
 
 /// Settings of a kubelet, named as in `/var/lib/kubelet/config.yaml`. Spans of time are written
 /// like `1m30s`.

@@ -5,16 +5,16 @@ use podlab_client::{Ctx, EventType, Outcome, Timer};
 use podlab_engine::CauseId;
 use podlab_machine::MachineEventKind;
 
-use super::hook::{HookResult, HookRun};
-use super::host::Host;
-use super::kubelet::{Kubelet, scope};
-use super::pod_worker::Stage;
-use super::shared::{Call, Requester, purpose};
-use super::streams::{self, StreamId};
-use super::{eviction, probe, probe_result, static_pods};
+use crate::container::hook::{HookResult, HookRun};
+use crate::host::Host;
+use crate::kubelet::{Kubelet, scope};
+use crate::pod::worker::Stage;
+use crate::server::streams::{self, StreamId};
+use crate::shared::{Call, Requester, purpose};
+use crate::{eviction, probe, static_pods};
 
 impl Kubelet {
-    pub(super) fn on_outcome(
+    pub(crate) fn on_outcome(
         &mut self,
         call: Call,
         outcome: &Outcome,
@@ -51,7 +51,7 @@ impl Kubelet {
         }
     }
 
-    pub(super) fn on_timer(&mut self, timer: Timer, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+    pub(crate) fn on_timer(&mut self, timer: Timer, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         match timer.purpose {
             purpose::POD => {
                 self.with_worker(timer.number, host, ctx, |worker, scope| {
@@ -146,7 +146,7 @@ impl Kubelet {
         }
     }
 
-    pub(super) fn on_machine_event(
+    pub(crate) fn on_machine_event(
         &mut self,
         event: &MachineEventKind,
         host: &mut Host<'_>,
@@ -211,7 +211,7 @@ impl Kubelet {
         match requester {
             Requester::Probe(number, slot, kind) => {
                 self.with_worker(number, host, ctx, |worker, scope| {
-                    if let Some(found) = probe_result::interpret(worker, slot, kind, event) {
+                    if let Some(found) = result::interpret(worker, slot, kind, event) {
                         worker.on_probe_result(slot, kind, found, scope);
                     }
                 });

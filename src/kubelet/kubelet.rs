@@ -12,26 +12,28 @@ use podlab_machine::MachineEvent;
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, Pod, Resource};
 
-use super::admission::{self, Room};
-use super::config::{KubeletConfig, NodeNetwork};
-use super::cpu_manager::CpuManager;
-use super::csi_node::CsiNodeReporter;
-use super::eviction::{EvictionManager, Pressure};
-use super::host::Host;
-use super::image_gc::ImageGc;
-use super::ipam::Ipam;
-use super::manifests::Manifests;
-use super::node_lease::NodeLease;
-use super::node_shutdown::NodeShutdown;
-use super::node_status::{NodePreset, NodeStatusReporter};
-use super::object_cache::ObjectCache;
-use super::pleg::Pleg;
-use super::pod_worker::{PodWorker, Source, Workers};
-use super::service_env::ServiceEnvCache;
-use super::shared::{Owners, PodNumber, Scope, Shared};
-use super::streams::Streams;
-use super::trace_path::TracePath;
-use super::{preemption, recovery, static_pods};
+use crate::config::{KubeletConfig, NodeNetwork};
+use crate::container::service_env::ServiceEnvCache;
+use crate::eviction::{EvictionManager, Pressure};
+use crate::host::Host;
+use crate::image::gc::ImageGc;
+use crate::node::ipam::Ipam;
+use crate::node::lease::NodeLease;
+use crate::node::shutdown::NodeShutdown;
+use crate::node::status::{NodePreset, NodeStatusReporter};
+use crate::object_cache::ObjectCache;
+use crate::pod::pleg::Pleg;
+use crate::pod::recovery;
+use crate::pod::worker::{PodWorker, Source, Workers};
+use crate::resources::admission::{self, Room};
+use crate::resources::cpu_manager::CpuManager;
+use crate::resources::preemption;
+use crate::server::streams::Streams;
+use crate::shared::{Owners, PodNumber, Scope, Shared};
+use crate::static_pods;
+use crate::static_pods::manifests::Manifests;
+use crate::trace_path::TracePath;
+use crate::volume::csi_node::CsiNodeReporter;
 
 /// The informers of the kubelet.
 const PODS: u16 = 0;
@@ -42,18 +44,18 @@ const RELIST_PHASE_MAX: SimDuration = SimDuration::from_millis(999);
 
 #[derive(Clone, Debug)]
 pub struct Kubelet {
-    pub(super) shared: Shared,
-    pub(super) pods: Informer,
-    pub(super) workers: Workers,
-    pub(super) numbers: FastMap<Arc<str>, PodNumber>,
+    pub(crate) shared: Shared,
+    pub(crate) pods: Informer,
+    pub(crate) workers: Workers,
+    pub(crate) numbers: FastMap<Arc<str>, PodNumber>,
     next_number: PodNumber,
-    pub(super) node_status: NodeStatusReporter,
-    pub(super) csi_node: CsiNodeReporter,
-    pub(super) lease: NodeLease,
-    pub(super) eviction: EvictionManager,
-    pub(super) image_gc: ImageGc,
-    pub(super) shutdown: Option<NodeShutdown>,
-    pub(super) manifests: Manifests,
+    pub(crate) node_status: NodeStatusReporter,
+    pub(crate) csi_node: CsiNodeReporter,
+    pub(crate) lease: NodeLease,
+    pub(crate) eviction: EvictionManager,
+    pub(crate) image_gc: ImageGc,
+    pub(crate) shutdown: Option<NodeShutdown>,
+    pub(crate) manifests: Manifests,
 }
 
 impl Kubelet {
@@ -229,13 +231,8 @@ impl Kubelet {
         self.shutdown.as_mut().is_some_and(|shutdown| std::mem::take(&mut shutdown.is_done))
     }
 
-    #[deprecated(note = "renamed to `take_shutdown_done`")]
-    pub fn take_leave(&mut self) -> bool {
-        self.take_shutdown_done()
-    }
-
     /// Runs `action` for one Pod, and forgets the Pod if it has finished.
-    pub(super) fn with_worker<R>(
+    pub(crate) fn with_worker<R>(
         &mut self,
         number: PodNumber,
         host: &mut Host<'_>,
@@ -284,7 +281,7 @@ impl Kubelet {
         }
     }
 
-    pub(super) fn add_pod(
+    pub(crate) fn add_pod(
         &mut self,
         pod: Arc<Pod>,
         source: Source,
@@ -374,7 +371,7 @@ impl Kubelet {
 }
 
 /// Borrows what the parts of the kubelet need.
-pub(super) fn scope<'a, 'c>(
+pub(crate) fn scope<'a, 'c>(
     shared: &'a mut Shared,
     host: &'a mut Host<'_>,
     ctx: &'a mut Ctx<'c>,

@@ -10,7 +10,7 @@ use podlab_engine::VecMap;
 use podlab_machine::Lookup;
 use podlab_model::{Kind, ObjectKey};
 
-use super::shared::PodNumber;
+use crate::shared::PodNumber;
 
 /// Smaller numbers belong to the informers of Pods, Services and the Node.
 const FIRST_NUMBER: u16 = 16;

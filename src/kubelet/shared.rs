@@ -11,16 +11,16 @@ use podlab_machine::{
 use podlab_model::core::{Node, ObjectReference};
 use podlab_model::{Kind, Pod};
 
-use super::admission::Room;
-use super::config::{KubeletConfig, NodeNetwork};
-use super::cpu_manager::CpuManager;
-use super::eviction::Pressure;
-use super::ipam::Ipam;
-use super::object_cache::ObjectCache;
-use super::pleg::Pleg;
-use super::probe::ProbeKind;
-use super::service_env::ServiceEnvCache;
-use super::streams::Streams;
+use crate::config::{KubeletConfig, NodeNetwork};
+use crate::container::service_env::ServiceEnvCache;
+use crate::eviction::Pressure;
+use crate::node::ipam::Ipam;
+use crate::object_cache::ObjectCache;
+use crate::pod::pleg::Pleg;
+use crate::probe::ProbeKind;
+use crate::resources::admission::Room;
+use crate::resources::cpu_manager::CpuManager;
+use crate::server::streams::{StreamId, Streams};
 
 /// The timers of a kubelet.
 pub mod purpose {
@@ -58,7 +58,7 @@ pub enum Requester {
     Probe(PodNumber, usize, ProbeKind),
     Hook(PodNumber, usize),
     /// A user, with `kubectl exec`.
-    Session(super::streams::StreamId),
+    Session(StreamId),
 }
 
 /// Which Pod or requester each object of the container runtime belongs to.

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use podlab_engine::CauseId;
 use podlab_kubelet::Kubelet;
-use podlab_kubelet::manifests::MANIFEST_DIR;
+use podlab_kubelet::static_pods::manifests::MANIFEST_DIR;
 use podlab_machine::Machine;
 use podlab_machine::fs::{File, Node};
 use podlab_model::version::Version;
@@ -67,8 +67,11 @@ impl StaticPods {
     pub(crate) fn pod(&self, component: ComponentName) -> Option<Result<StaticPod, String>> {
         let text = self.applied.get(&component)?;
         Some(
-            podlab_kubelet::manifests::read(&manifest_file(component), text.as_bytes())
-                .map(StaticPod),
+            podlab_kubelet::static_pods::manifests::read(
+                &manifest_file(component),
+                text.as_bytes(),
+            )
+            .map(StaticPod),
         )
     }
 }

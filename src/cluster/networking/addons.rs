@@ -239,7 +239,7 @@ impl Cluster {
     ) -> Option<(ActorId, Arc<podlab_model::Pod>)> {
         use podlab_model::Meta;
         let entry = &self.nodes[node_index];
-        let owns_container = |pod: &&podlab_kubelet::pod_worker::PodWorker| {
+        let owns_container = |pod: &&podlab_kubelet::pod::worker::PodWorker| {
             pod.slots.iter().any(|slot| slot.current == Some(container))
         };
         let pod = entry

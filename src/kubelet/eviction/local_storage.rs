@@ -8,8 +8,8 @@ use podlab_model::core::PodSpec;
 
 use super::manager;
 use super::ranking::disk_of;
-use crate::container_config::amount;
-use crate::pod_worker::{PodWorker, Stage, Termination};
+use crate::container::config::amount;
+use crate::pod::worker::{PodWorker, Stage, Termination};
 use crate::shared::PodNumber;
 
 #[must_use]

@@ -11,8 +11,8 @@ use podlab_machine::Machine;
 
 use super::threshold::{Observation, Resource, Threshold};
 use super::{local_storage, message, ranking};
-use crate::image_gc;
-use crate::pod_worker::{PodWorker, Stage, Termination, Workers};
+use crate::image::gc;
+use crate::pod::worker::{PodWorker, Stage, Termination, Workers};
 use crate::shared::{PodNumber, Scope};
 
 /// The grace period, in seconds, at a hard threshold. Source:
@@ -146,7 +146,7 @@ fn reclaim(workers: &mut Workers, threshold: &Threshold, scope: &mut Scope<'_, '
     for worker in workers.values_mut() {
         Arc::make_mut(worker).drop_dead_containers(scope);
     }
-    image_gc::remove_unused(scope);
+    gc::remove_unused(scope);
     !threshold.is_met(threshold.signal.observe(scope.machine), true)
 }
 

@@ -6,8 +6,8 @@ use podlab_machine::Machine;
 use podlab_model::Quantity;
 
 use super::threshold::{Amount, Observation, Resource, Threshold};
-use crate::container_config::amount;
-use crate::pod_worker::PodWorker;
+use crate::container::config::amount;
+use crate::pod::worker::PodWorker;
 
 #[must_use]
 pub fn eviction_message(

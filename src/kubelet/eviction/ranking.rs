@@ -9,9 +9,9 @@ use podlab_machine::{Machine, VolumeCleanup};
 use podlab_model::Quantity;
 
 use super::threshold::Resource;
-use crate::container_config::amount;
-use crate::pod_worker::{PodWorker, Source, Stage};
-use crate::qos::SYSTEM_CRITICAL;
+use crate::container::config::amount;
+use crate::pod::worker::{PodWorker, Source, Stage};
+use crate::resources::qos::SYSTEM_CRITICAL;
 
 /// The Pod with the highest rank is evicted first: usage above its requests, then low priority,
 /// then how much it exceeds them.

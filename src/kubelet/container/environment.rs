@@ -1,0 +1,254 @@
+//! The environment variables of a container: Services, `envFrom`, `env`, and the expansion of
+//! `$(VAR)`.
+//!
+//! Models `makeEnvironmentVariables` in `pkg/kubelet/kubelet_pods.go` and
+//! `third_party/forked/golang/expansion`.
+
+use std::sync::Arc;
+
+use podlab_machine::{Lookup, ServiceVariables};
+use podlab_model::core::{ConfigMap, Container, EnvVar, EnvVarSource, Secret};
+use podlab_model::{Kind, Meta, downward};
+
+use crate::container::config::ConfigError;
+use crate::pod::worker::PodWorker;
+use crate::shared::Scope;
+
+#[derive(Debug)]
+pub struct Variables {
+    /// Those of the spec, which take precedence.
+    pub own: Vec<(String, String)>,
+    pub services: ServiceVariables,
+}
+
+impl Variables {
+    #[must_use]
+    pub fn get(&self, name: &str) -> Option<&str> {
+        let own = self.own.iter().find(|(known, _)| known == name).map(|(_, value)| value);
+        own.or_else(|| self.services.get(name)).map(String::as_str)
+    }
+
+    fn set(&mut self, name: String, value: String) {
+        match self.own.iter_mut().find(|(known, _)| *known == name) {
+            Some(known) => known.1 = value,
+            None => self.own.push((name, value)),
+        }
+    }
+}
+
+/// The environment of a container at this moment.
+///
+/// # Errors
+/// If an object or key is missing, or an object has not been read yet.
+pub fn container_variables(
+    worker: &PodWorker,
+    spec: &Container,
+    scope: &mut Scope<'_, '_>,
+) -> Result<Variables, ConfigError> {
+    let pod = Arc::clone(&worker.pod);
+    if !scope.shared.services.has_synced() {
+        let text = "services have not yet been read at least once, cannot construct envvars";
+        return Err(ConfigError::Invalid(text.to_owned()));
+    }
+
+    let links = pod.spec.enable_service_links != Some(false);
+    let shared = &mut *scope.shared;
+    let services = shared.service_env.variables(&shared.services, pod.metadata.namespace(), links);
+    let mut result = Variables { own: Vec::new(), services };
+
+    // `envFrom` comes first, so that `env` can override it and refer to it.
+    for source in spec.env_from.as_deref().unwrap_or_default() {
+        let prefix = source.prefix.as_deref().unwrap_or_default();
+        if let Some(reference) = &source.config_map_ref {
+            let is_optional = reference.optional == Some(true);
+            let Some(map) = config_map(worker, &reference.name, is_optional, scope)? else {
+                continue;
+            };
+            for (key, value) in map.data.iter().flatten() {
+                result.set(format!("{prefix}{key}"), value.clone());
+            }
+        }
+        if let Some(reference) = &source.secret_ref {
+            let is_optional = reference.optional == Some(true);
+            let Some(secret) = secret(worker, &reference.name, is_optional, scope)? else {
+                continue;
+            };
+            for (key, value) in secret.data.iter().flatten() {
+                result
+                    .set(format!("{prefix}{key}"), String::from_utf8_lossy(&value.0).into_owned());
+            }
+        }
+    }
+
+    // `$(VAR)` sees only the variables before it.
+    for variable in spec.env.as_deref().unwrap_or_default() {
+        let Some(value) = value(worker, spec, variable, &result, scope)? else { continue };
+        result.set(variable.name.clone(), value);
+    }
+
+    Ok(result)
+}
+
+/// The value of one entry of `env`, or `None` if its optional source is missing.
+fn value(
+    worker: &PodWorker,
+    spec: &Container,
+    variable: &EnvVar,
+    earlier: &Variables,
+    scope: &mut Scope<'_, '_>,
+) -> Result<Option<String>, ConfigError> {
+    match &variable.value_from {
+        None => {
+            let text = variable.value.as_deref().unwrap_or_default();
+            Ok(Some(expand(text, earlier)))
+        }
+        Some(source) => from_source(worker, spec, source, scope),
+    }
+}
+
+fn from_source(
+    worker: &PodWorker,
+    spec: &Container,
+    source: &EnvVarSource,
+    scope: &mut Scope<'_, '_>,
+) -> Result<Option<String>, ConfigError> {
+    let namespace = worker.pod.metadata.namespace();
+    if let Some(reference) = &source.config_map_key_ref {
+        let is_optional = reference.optional == Some(true);
+        let Some(map) = config_map(worker, &reference.name, is_optional, scope)? else {
+            return Ok(None);
+        };
+        let found = map.data.as_ref().and_then(|data| data.get(&reference.key)).cloned();
+        let missing = || {
+            format!(
+                "couldn't find key {} in ConfigMap {namespace}/{}",
+                reference.key, reference.name
+            )
+        };
+        return found_or(found, is_optional, missing);
+    }
+
+    if let Some(reference) = &source.secret_key_ref {
+        let is_optional = reference.optional == Some(true);
+        let Some(secret) = secret(worker, &reference.name, is_optional, scope)? else {
+            return Ok(None);
+        };
+        let bytes = secret.data.as_ref().and_then(|data| data.get(&reference.key));
+        let found = bytes.map(|bytes| String::from_utf8_lossy(&bytes.0).into_owned());
+        let missing = || {
+            format!("couldn't find key {} in Secret {namespace}/{}", reference.key, reference.name)
+        };
+        return found_or(found, is_optional, missing);
+    }
+
+    if let Some(field) = &source.field_ref {
+        let addresses = (worker.last_ip, scope.shared.config.address);
+        return downward::field(&worker.pod, &field.field_path, addresses)
+            .map(Some)
+            .map_err(ConfigError::Invalid);
+    }
+
+    if let Some(resource) = &source.resource_field_ref {
+        let allocatable = &scope.shared.config.allocatable;
+        let container = resource
+            .container_name
+            .as_deref()
+            .and_then(|name| downward::container(&worker.pod, name));
+        let container = container.unwrap_or(spec);
+        let value = downward::resource(
+            container,
+            &resource.resource,
+            resource.divisor.as_ref(),
+            allocatable,
+        );
+        return value.map(Some).map_err(ConfigError::Invalid);
+    }
+
+    Ok(None)
+}
+
+fn found_or(
+    found: Option<String>,
+    is_optional: bool,
+    missing: impl FnOnce() -> String,
+) -> Result<Option<String>, ConfigError> {
+    if found.is_none() && !is_optional { Err(ConfigError::Invalid(missing())) } else { Ok(found) }
+}
+
+fn config_map(
+    worker: &PodWorker,
+    name: &str,
+    is_optional: bool,
+    scope: &mut Scope<'_, '_>,
+) -> Result<Option<Arc<ConfigMap>>, ConfigError> {
+    let namespace = worker.pod.metadata.namespace();
+    match scope.shared.objects.lookup(worker.number, Kind::ConfigMap, namespace, name, scope.ctx) {
+        Lookup::Found(object) => Ok(object.get::<ConfigMap>().map(Arc::clone)),
+        Lookup::Unknown => Err(ConfigError::NotRead),
+        Lookup::Missing if is_optional => Ok(None),
+        Lookup::Missing => Err(ConfigError::Invalid(format!("configmap \"{name}\" not found"))),
+    }
+}
+
+fn secret(
+    worker: &PodWorker,
+    name: &str,
+    is_optional: bool,
+    scope: &mut Scope<'_, '_>,
+) -> Result<Option<Arc<Secret>>, ConfigError> {
+    let namespace = worker.pod.metadata.namespace();
+    match scope.shared.objects.lookup(worker.number, Kind::Secret, namespace, name, scope.ctx) {
+        Lookup::Found(object) => Ok(object.get::<Secret>().map(Arc::clone)),
+        Lookup::Unknown => Err(ConfigError::NotRead),
+        Lookup::Missing if is_optional => Ok(None),
+        Lookup::Missing => Err(ConfigError::Invalid(format!("secret \"{name}\" not found"))),
+    }
+}
+
+/// Replaces every `$(NAME)` by its value. An unknown one stays as it is. `$$` becomes `$`.
+#[must_use]
+pub fn expand(text: &str, variables: &Variables) -> String {
+    let mut result = String::with_capacity(text.len());
+    let mut rest = text;
+    while let Some((before, after)) = rest.split_once('$') {
+        result.push_str(before);
+        rest = after;
+        if let Some(after) = rest.strip_prefix('$') {
+            result.push('$');
+            rest = after;
+        } else if let Some((name, after)) =
+            rest.strip_prefix('(').and_then(|inner| inner.split_once(')'))
+        {
+            match variables.get(name) {
+                Some(value) => result.push_str(value),
+                None => result.push_str(&format!("$({name})")),
+            }
+            rest = after;
+        } else {
+            result.push('$');
+        }
+    }
+
+    result.push_str(rest);
+    result
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn references_are_expanded_unless_escaped_or_unknown() {
+        let own = vec![("A".to_owned(), "1".to_owned()), ("B".into(), "$(A)".into())];
+        let variables = Variables { own, services: ServiceVariables::default() };
+        for (text, expanded) in [
+            ("$(A)-$(B)", "1-$(A)"),
+            ("$$(A)", "$(A)"),
+            ("$(NONE) $A $", "$(NONE) $A $"),
+            ("cost: 5$", "cost: 5$"),
+            ("$(A", "$(A"),
+        ] {
+            assert_eq!(expand(text, &variables), expanded, "{text}");
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! Ephemeral containers. They are started once, when they are added to a running Pod, and never
+//! restarted.
+//!
+//! The kubelet adds them to the end of the Pod's `containers`, with the role `Ephemeral`. Models
+//! `EphemeralContainersToStart` in `pkg/kubelet/kuberuntime/kuberuntime_manager.go`.
+
+use std::sync::Arc;
+
+use podlab_machine::ContainerId;
+use podlab_model::Pod;
+use podlab_model::core::{Container, EphemeralContainer};
+
+use crate::container::slot::{ContainerSlot, Role};
+use crate::pod::worker::PodWorker;
+
+/// Adds the ephemeral containers of a Pod to the end of its `containers`.
+#[must_use]
+pub fn merged(pod: Arc<Pod>) -> Arc<Pod> {
+    let Some(ephemeral) = pod.spec.ephemeral_containers.as_ref().filter(|all| !all.is_empty())
+    else {
+        return pod;
+    };
+    let added: Vec<Container> = ephemeral.iter().map(as_container).collect();
+    let mut pod = Pod::clone(&pod);
+    pod.spec_mut().containers.extend(added);
+    Arc::new(pod)
+}
+
+/// The number of ephemeral containers in a merged Pod.
+#[must_use]
+pub fn count(pod: &Pod) -> usize {
+    pod.spec.ephemeral_containers.as_ref().map_or(0, Vec::len)
+}
+
+fn as_container(from: &EphemeralContainer) -> Container {
+    let from = from.clone();
+    Container {
+        name: from.name,
+        image: from.image,
+        command: from.command,
+        args: from.args,
+        working_dir: from.working_dir,
+        env: from.env,
+        env_from: from.env_from,
+        volume_mounts: from.volume_mounts,
+        image_pull_policy: from.image_pull_policy,
+        security_context: from.security_context,
+        stdin: from.stdin,
+        stdin_once: from.stdin_once,
+        tty: from.tty,
+        termination_message_path: from.termination_message_path,
+        termination_message_policy: from.termination_message_policy,
+        // Ephemeral containers are never restarted.
+        restart_policy: Some("Never".to_owned()),
+        ..Container::default()
+    }
+}
+
+impl PodWorker {
+    pub(crate) fn add_ephemeral_slots(&mut self) {
+        let known = self.slots.iter().filter(|slot| slot.role == Role::Ephemeral).count();
+        let all = self.pod.spec.containers.len();
+        self.slots.extend(
+            (all - count(&self.pod) + known..all)
+                .map(|index| ContainerSlot::new(Role::Ephemeral, index)),
+        );
+    }
+
+    /// The container whose processes an ephemeral container can see.
+    pub(crate) fn target_of(&self, slot: &ContainerSlot) -> Option<ContainerId> {
+        let name = &slot.spec(&self.pod).name;
+        let mut ephemeral = self.pod.spec.ephemeral_containers.iter().flatten();
+        let target = ephemeral.find(|one| one.name == *name)?.target_container_name.clone()?;
+        self.slots.iter().find(|other| other.spec(&self.pod).name == target)?.current
+    }
+}

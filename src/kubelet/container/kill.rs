@@ -1,0 +1,228 @@
+//! Stops a container: preStop hook, stop signal, grace period, SIGKILL.
+//!
+//! Models `killContainer` in
+//! `pkg/kubelet/kuberuntime/kuberuntime_container.go` and containerd's `container_stop.go`.
+
+use podlab_client::EventType;
+use podlab_engine::{SimDuration, SimTime};
+use podlab_machine::Signal;
+
+use crate::container::hook::{HookResult, HookRun};
+use crate::container::slot::Role;
+use crate::pod::worker::{PodWorker, Stage};
+use crate::shared::Scope;
+
+/// The shortest grace period, in seconds, after a preStop hook. Source:
+/// `minimumGracePeriodInSeconds`.
+const MINIMUM_GRACE: u64 = 2;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Kill {
+    pub phase: KillPhase,
+    began_at: SimTime,
+    /// In seconds, from the beginning.
+    grace: u64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum KillPhase {
+    /// The preStop hook runs until it ends, or until this time.
+    Hook(HookRun, SimTime),
+    /// A sidecar waits for the containers after it to end.
+    WaitingForOthers,
+    /// The stop signal was sent. SIGKILL follows at this time.
+    Signalled(SimTime),
+    Killed,
+}
+
+impl PodWorker {
+    pub fn begin_kill(
+        &mut self,
+        slot: usize,
+        message: &str,
+        grace: u64,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        let now = scope.now();
+        let field = self.slots[slot].field_path(&self.pod);
+        scope.field_event(&self.pod, field, EventType::Normal, "Killing", message);
+        scope.ctx.record(
+            "stop container",
+            self.container_path(slot),
+            format!("{message} (grace {grace}s)"),
+        );
+        let mut kill = Kill { phase: KillPhase::WaitingForOthers, began_at: now, grace };
+        self.slots[slot].kill = Some(kill);
+
+        let pod = std::sync::Arc::clone(&self.pod);
+        let hook = self.slots[slot]
+            .spec(&pod)
+            .lifecycle
+            .as_ref()
+            .and_then(|hooks| hooks.pre_stop.as_ref());
+        // Without a grace period there is no time for a hook.
+        let Some(hook) = hook.filter(|_| grace > 0) else {
+            self.signal_or_wait(slot, scope);
+            return;
+        };
+
+        scope.ctx.record(
+            "run preStop",
+            self.container_path(slot),
+            "the grace period runs meanwhile",
+        );
+        let Some(run) = self.begin_hook(slot, hook, scope) else {
+            self.pre_stop_failed(slot, scope);
+            return;
+        };
+
+        let pause = hook.sleep.as_ref().map_or(u64::MAX, |sleep| sleep.seconds.max(0) as u64);
+        let until = now + SimDuration::from_secs(grace.min(pause));
+        kill.phase = KillPhase::Hook(run, until);
+        self.slots[slot].kill = Some(kill);
+        scope.wake(self.number, until);
+    }
+
+    pub fn pre_stop_ended(
+        &mut self,
+        slot: usize,
+        run: HookRun,
+        result: HookResult,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        let Some(kill) = self.slots[slot].kill else { return };
+        if !matches!(kill.phase, KillPhase::Hook(mine, _) if mine == run) {
+            return;
+        }
+        match result {
+            HookResult::Done => {
+                scope.ctx.record("preStop ended", self.container_path(slot), "");
+                self.signal_or_wait(slot, scope);
+            }
+            HookResult::Failed { .. } => self.pre_stop_failed(slot, scope),
+        }
+    }
+
+    fn pre_stop_failed(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
+        let field = self.slots[slot].field_path(&self.pod);
+        scope.field_event(
+            &self.pod,
+            field,
+            EventType::Warning,
+            "FailedPreStopHook",
+            "PreStopHook failed",
+        );
+        scope.ctx.record("preStop failed", self.container_path(slot), "");
+        self.signal_or_wait(slot, scope);
+    }
+
+    /// Sends the stop signal, unless a sidecar has to wait for other containers.
+    fn signal_or_wait(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
+        // When a Pod terminates, its sidecars stop last, in reverse order.
+        let must_wait = self.slots[slot].role == Role::Sidecar
+            && self.stage != Stage::Sync
+            && self.slots[slot + 1..]
+                .iter()
+                .any(|later| later.role != Role::Init && later.is_running(scope.machine));
+        if must_wait {
+            if let Some(kill) = &mut self.slots[slot].kill {
+                kill.phase = KillPhase::WaitingForOthers;
+                let until = kill.began_at + SimDuration::from_secs(kill.grace);
+                scope.wake(self.number, until);
+            }
+            return;
+        }
+
+        self.send_stop_signal(slot, scope);
+    }
+
+    fn send_stop_signal(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
+        let now = scope.now();
+        let Some(status) = self.slots[slot].status(scope.machine) else { return };
+        let Some(kill) = &mut self.slots[slot].kill else { return };
+
+        // The grace period includes the time of the hook, but at least two seconds are left.
+        let spent = now.since(kill.began_at).as_secs();
+        let remaining = kill.grace.saturating_sub(spent).max(MINIMUM_GRACE);
+        let kill_at = now + SimDuration::from_secs(remaining);
+        kill.phase = KillPhase::Signalled(kill_at);
+
+        let custom_signal = self.slots[slot]
+            .spec(&self.pod)
+            .lifecycle
+            .as_ref()
+            .and_then(|hooks| hooks.stop_signal.as_deref());
+        let signal = custom_signal.and_then(|name| name.parse().ok()).unwrap_or(status.stop_signal);
+        let name = &self.slots[slot].spec(&self.pod).name;
+
+        let text = format!("sent {signal} to PID 1 of {name} (SIGKILL in {remaining}s)");
+        let cause = scope.ctx.record("send signal", self.container_path(slot), text);
+        // The process may have ended at this very moment.
+        scope.machine.signal(now, status.id, signal, cause).unwrap_or_default();
+        scope.wake(self.number, kill_at);
+    }
+
+    /// Continues with the stops whose time has come.
+    pub fn process_due_kills(&mut self, scope: &mut Scope<'_, '_>) {
+        let now = scope.now();
+        for slot in 0..self.slots.len() {
+            let Some(kill) = self.slots[slot].kill else { continue };
+            match kill.phase {
+                KillPhase::Hook(run, until) if until <= now => {
+                    if run != HookRun::Sleep {
+                        let text = format!("not over after {}s of grace; going on", kill.grace);
+                        scope.ctx.record("preStop cut short", self.container_path(slot), text);
+                    }
+                    self.signal_or_wait(slot, scope);
+                }
+                KillPhase::WaitingForOthers
+                    if kill.began_at + SimDuration::from_secs(kill.grace) <= now =>
+                {
+                    self.send_stop_signal(slot, scope);
+                }
+                KillPhase::Signalled(at) if at <= now => self.force_kill(slot, scope),
+                _ => {}
+            }
+        }
+    }
+
+    fn force_kill(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
+        let now = scope.now();
+        let Some(id) = self.slots[slot].current else { return };
+        if let Some(kill) = &mut self.slots[slot].kill {
+            kill.phase = KillPhase::Killed;
+        }
+
+        let name = self.slots[slot].spec(&self.pod).name.clone();
+        let text = format!("the grace period is over: SIGKILL for {name}");
+        let cause = scope.ctx.record("send signal", self.container_path(slot), text);
+        scope.machine.signal(now, id, Signal::Kill, cause).unwrap_or_default();
+    }
+
+    /// Ends the container in `grace` seconds at the latest.
+    pub fn shorten_kill(&mut self, slot: usize, grace: u64, scope: &mut Scope<'_, '_>) {
+        let now = scope.now();
+        let Some(kill) = &mut self.slots[slot].kill else { return };
+        let ends_at = now + SimDuration::from_secs(grace.max(MINIMUM_GRACE));
+
+        match &mut kill.phase {
+            KillPhase::Hook(_, until) => *until = (*until).min(now + SimDuration::from_secs(grace)),
+            KillPhase::Signalled(at) => *at = (*at).min(ends_at),
+            KillPhase::WaitingForOthers | KillPhase::Killed => {}
+        }
+        let spent = now.since(kill.began_at).as_secs();
+        kill.grace = kill.grace.min(spent.saturating_add(grace));
+
+        scope.wake(self.number, now + SimDuration::from_secs(grace));
+        scope.wake(self.number, ends_at);
+    }
+
+    /// Signals the sidecars that no longer have to wait.
+    pub fn signal_waiting_sidecars(&mut self, scope: &mut Scope<'_, '_>) {
+        for slot in (0..self.slots.len()).rev() {
+            if self.slots[slot].kill.is_some_and(|kill| kill.phase == KillPhase::WaitingForOthers) {
+                self.signal_or_wait(slot, scope);
+            }
+        }
+    }
+}

@@ -1,0 +1,6 @@
+//! Images: pulls, their credentials, and garbage collection.
+
+pub mod gc;
+pub mod pull;
+pub mod pull_secrets;
+pub(crate) mod volume;

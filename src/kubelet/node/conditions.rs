@@ -1,0 +1,83 @@
+//! The conditions of a Node as its kubelet sees them now.
+//!
+//! Models `pkg/kubelet/nodestatus/setters.go`.
+
+use std::borrow::Cow;
+
+use podlab_model::core::NodeCondition;
+
+use crate::shared::{Scope, Shared};
+
+const CNI_UNINITIALISED: &str = "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized";
+
+/// A condition without its times.
+pub(crate) struct ObservedCondition {
+    pub(crate) type_: &'static str,
+    pub(crate) status: &'static str,
+    pub(crate) reason: &'static str,
+    pub(crate) message: Cow<'static, str>,
+}
+
+impl ObservedCondition {
+    pub(crate) fn matches(&self, reported: &NodeCondition) -> bool {
+        reported.type_ == self.type_
+            && reported.status == self.status
+            && reported.reason.as_deref() == Some(self.reason)
+            && reported.message.as_deref() == Some(&self.message)
+    }
+}
+
+/// In the order of the status.
+pub(crate) fn observe(scope: &Scope<'_, '_>) -> [ObservedCondition; 4] {
+    let pressure = |type_, has_pressure: bool, good: (&'static str, &'static str), bad| {
+        let (status, (reason, message)) =
+            if has_pressure { ("True", bad) } else { ("False", good) };
+        ObservedCondition { type_, status, reason, message: message.into() }
+    };
+    let short = scope.shared.pressure;
+    [
+        pressure(
+            "MemoryPressure",
+            short.memory,
+            ("KubeletHasSufficientMemory", "kubelet has sufficient memory available"),
+            ("KubeletHasInsufficientMemory", "kubelet has insufficient memory available"),
+        ),
+        pressure(
+            "DiskPressure",
+            short.disk,
+            ("KubeletHasNoDiskPressure", "kubelet has no disk pressure"),
+            ("KubeletHasDiskPressure", "kubelet has disk pressure"),
+        ),
+        pressure(
+            "PIDPressure",
+            short.pids,
+            ("KubeletHasSufficientPID", "kubelet has sufficient PID available"),
+            ("KubeletHasInsufficientPID", "kubelet has insufficient PID available"),
+        ),
+        ready(scope),
+    ]
+}
+
+fn ready(scope: &Scope<'_, '_>) -> ObservedCondition {
+    let mut errors = Vec::new();
+    if !scope.machine.is_on() {
+        errors.push("container runtime is down".to_owned());
+    }
+    errors.extend(network_error(scope.shared));
+    if scope.shared.is_shutting_down {
+        errors.push("node is shutting down".to_owned());
+    }
+
+    let (status, reason, message) = match errors.len() {
+        0 => ("True", "KubeletReady", "kubelet is posting ready status".into()),
+        1 => ("False", "KubeletNotReady", errors.concat().into()),
+        _ => ("False", "KubeletNotReady", format!("[{}]", errors.join(", ")).into()),
+    };
+    ObservedCondition { type_: "Ready", status, reason, message }
+}
+
+/// The network error of the node, if its plugin is not ready.
+#[must_use]
+pub(crate) fn network_error(shared: &Shared) -> Option<String> {
+    (shared.network.is_missing || !shared.ipam.has_range()).then(|| CNI_UNINITIALISED.to_owned())
+}

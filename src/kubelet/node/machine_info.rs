@@ -1,0 +1,58 @@
+//! What the status of a Node says about its machine: images, versions and identifiers.
+
+use podlab_engine::fnv;
+use podlab_machine::Machine;
+use podlab_model::core::{ContainerImage, NodeSystemInfo};
+
+use crate::config::KubeletConfig;
+
+/// The highest number of images in the status. Source: `nodeStatusMaxImages`.
+const IMAGES_MAX: usize = 50;
+
+pub(crate) fn images(machine: &Machine) -> Option<Vec<ContainerImage>> {
+    let mut all: Vec<_> = machine
+        .images()
+        .map(|image| ContainerImage {
+            names: Some(vec![image.digest.to_string(), image.reference.to_string()]),
+            size_bytes: i64::try_from(image.size).ok(),
+        })
+        .collect();
+    all.sort_by_key(|image| std::cmp::Reverse(image.size_bytes));
+    all.truncate(IMAGES_MAX);
+    Some(all).filter(|all| !all.is_empty())
+}
+
+pub(crate) fn info(config: &KubeletConfig, boots: u64) -> NodeSystemInfo {
+    let node = &config.node;
+    NodeSystemInfo {
+        architecture: config.info.architecture.clone(),
+        boot_id: uuid(node, 1 + (boots << 8)),
+        container_runtime_version: config.info.runtime.clone(),
+        kernel_version: config.info.kernel.clone(),
+        kube_proxy_version: String::new(),
+        kubelet_version: config.version.to_string(),
+        machine_id: format!("{:016x}{:016x}", hash(node, 3), hash(node, 4)),
+        operating_system: "linux".to_owned(),
+        os_image: config.info.os_image.clone(),
+        swap: None,
+        system_uuid: uuid(node, 5),
+    }
+}
+
+/// The identifiers of a machine never change, so they are derived from its name.
+fn hash(node: &str, salt: u64) -> u64 {
+    fnv::extend_64a(fnv::BASIS_64 ^ salt, node.as_bytes())
+}
+
+fn uuid(node: &str, salt: u64) -> String {
+    let high = hash(node, salt);
+    let low = hash(node, salt + 1);
+    let tail = low & 0xffff_ffff_ffff;
+    format!(
+        "{:08x}-{:04x}-4{:03x}-a{:03x}-{tail:012x}",
+        high >> 32,
+        high >> 16 & 0xffff,
+        high & 0xfff,
+        low >> 52
+    )
+}

@@ -1,0 +1,394 @@
+//! Registers the Node object and reports its status: conditions, capacity, images.
+//!
+//! Models `pkg/kubelet/kubelet_node_status.go` and `pkg/kubelet/nodestatus/setters.go`.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use podlab_client::{Body, EventType, Outcome, Payload, Reason, Subresource, Timer, Verb};
+use podlab_engine::SimDuration;
+use podlab_model::core::{
+    DaemonEndpoint, Node, NodeAddress, NodeCondition, NodeDaemonEndpoints, NodeSpec, NodeStatus,
+};
+use podlab_model::metav1::{Time, WireQuantity};
+use podlab_model::{Kind, Object, time};
+
+use crate::node::conditions::{self, ObservedCondition};
+use crate::node::extended_resources::with_extended;
+use crate::node::machine_info::{images, info};
+use crate::shared::{Call, Scope, Shared, purpose};
+
+/// How long to wait after a failed registration. Upstream it doubles from 200 ms to 7 s
+/// (`registerWithAPIServer`).
+const REGISTER_RETRY: SimDuration = SimDuration::from_secs(1);
+/// Source: `pkg/cluster/ports/ports.go`.
+const KUBELET_PORT: i32 = 10250;
+/// Features that the scheduler must know about. Source: `component-helpers/nodedeclaredfeatures`.
+const FEATURES: [&str; 1] = ["RestartAllContainersOnContainerExits"];
+const MANAGED_ATTACH: &str = "volumes.kubernetes.io/controller-managed-attach-detach";
+
+/// Registers the Node and reports its status.
+#[derive(Clone, Debug, Default)]
+pub struct NodeStatusReporter {
+    is_registered: bool,
+    is_request_pending: bool,
+    /// What was sent last; only its status counts.
+    reported: Option<Arc<Node>>,
+    /// Report the status even if nothing has changed.
+    must_report: bool,
+    /// The number of images at the last check.
+    images: usize,
+    /// For the attach/detach controller.
+    volumes_in_use: Vec<String>,
+    /// Until the Node is registered.
+    preset: Option<Box<NodePreset>>,
+}
+
+/// What controllers would write to a new Node. In a fast start the Node is registered with it.
+#[derive(Clone, Debug)]
+pub struct NodePreset {
+    pub pod_cidr: String,
+    pub annotation: (&'static str, String),
+}
+
+impl NodeStatusReporter {
+    pub fn set_preset(&mut self, preset: NodePreset) {
+        self.preset = Some(Box::new(preset));
+    }
+
+    pub fn start(&mut self, scope: &mut Scope<'_, '_>) {
+        if !scope.ctx.is_fast_start() {
+            scope.node_event(EventType::Normal, "Starting", "Starting kubelet.");
+            scope.node_event(
+                EventType::Warning,
+                "InvalidDiskCapacity",
+                "invalid capacity 0 on image filesystem",
+            );
+            scope.node_event(
+                EventType::Normal,
+                "NodeAllocatableEnforced",
+                "Updated Node Allocatable limit across pods",
+            );
+        }
+
+        self.register(scope);
+        // Upstream checks every ten seconds and reports only changes. Here a change triggers a
+        // report, and the timer only repeats it. Each node has a different moment.
+        let period = scope.shared.config.limits.status_report;
+        let first = scope.ctx.random.between(period / 2, period);
+        scope.ctx.timer(first, Timer::new(purpose::NODE_STATUS, 0));
+    }
+
+    fn register(&mut self, scope: &mut Scope<'_, '_>) {
+        if let Some(preset) = &self.preset {
+            scope.shared.ipam.set_range(&preset.pod_cidr);
+        }
+
+        let node = self.initial_node(scope);
+        if self.preset.is_some() {
+            self.reported = Some(Arc::new(Node { status: node.status.clone(), ..Node::default() }));
+        }
+        let request = scope.ctx.request_with(Verb::Create, node);
+        self.send(request, scope);
+    }
+
+    fn send(&mut self, request: podlab_client::Request, scope: &mut Scope<'_, '_>) {
+        let call_id = scope.ctx.send(request);
+        scope.shared.calls.insert(call_id, Call::Node);
+        self.is_request_pending = true;
+    }
+
+    pub fn on_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
+        self.is_request_pending = false;
+        match outcome {
+            Ok(response) => {
+                if let Payload::Object(object) = &response.payload
+                    && let Some(node) = object.get::<Node>()
+                {
+                    self.is_registered = true;
+                    self.preset = None;
+                    set_pod_range(node, scope.shared);
+                }
+                self.report(scope);
+            }
+            // The Node exists: only its status is reported again.
+            Err(status) if status.is(Reason::AlreadyExists) => {
+                self.is_registered = true;
+                self.reported = None;
+                // The status before the restart is compared with the new one.
+                if scope.node().is_some() {
+                    self.report(scope);
+                }
+            }
+            Err(_) if !self.is_registered => {
+                scope.ctx.timer(REGISTER_RETRY, Timer::new(purpose::NODE_STATUS, 1));
+            }
+            // The next check tries again. A deleted Node is created again only when the kubelet
+            // restarts.
+            Err(_) => self.reported = None,
+        }
+    }
+
+    /// `number` is 0 for the regular report and 1 for another attempt to register.
+    pub fn on_timer(&mut self, number: u64, scope: &mut Scope<'_, '_>) {
+        if number == 0 {
+            let period = scope.shared.config.limits.status_report;
+            scope.ctx.timer(period, Timer::new(purpose::NODE_STATUS, 0));
+            self.must_report = true;
+        }
+        if self.is_registered {
+            self.report(scope);
+        } else if !self.is_request_pending {
+            self.register(scope);
+        }
+    }
+
+    pub fn set_volumes_in_use(
+        &mut self,
+        devices: impl Iterator<Item = String>,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        let all: std::collections::BTreeSet<String> = devices.collect();
+        self.volumes_in_use = all.into_iter().collect();
+        self.report(scope);
+    }
+
+    /// Reports the status if the number of images has changed.
+    pub fn report_image_changes(&mut self, scope: &mut Scope<'_, '_>) {
+        let images = scope.machine.images().count();
+        if images != self.images {
+            self.images = images;
+            self.report(scope);
+        }
+    }
+
+    /// Reports the status if it has changed, or if the last report is too old.
+    pub fn report(&mut self, scope: &mut Scope<'_, '_>) {
+        if self.is_request_pending || !self.is_registered {
+            return;
+        }
+        let before = self.reported_status();
+        if !self.must_report && before.is_some_and(|before| self.is_current(before, scope)) {
+            return;
+        }
+
+        let status = self.status(scope);
+        Self::record_reboot(&status, scope);
+        self.record_condition_changes(before, &status, scope);
+        self.must_report = false;
+
+        // The patch carries the status and the uid.
+        let mut node = Node::default();
+        node.metadata.name = Some(scope.node_name().to_string());
+        node.metadata.uid = scope.node().and_then(|known| known.metadata.uid.clone());
+        let attached =
+            scope.node().and_then(|known| known.status.as_ref()?.volumes_attached.clone());
+        node.status = Some(NodeStatus { volumes_attached: attached, ..status });
+
+        let object = Object::from(Arc::clone(self.reported.insert(Arc::new(node))));
+        let request = scope
+            .ctx
+            .request(Verb::Patch, Kind::Node, "")
+            .named(object.name())
+            .part(Subresource::Status);
+        self.send(request.body(Body::StatusOf(object)), scope);
+    }
+
+    fn reported_status(&self) -> Option<&NodeStatus> {
+        self.reported.as_ref()?.status.as_ref()
+    }
+
+    /// Whether only the heartbeats would differ. The fields that are not compared stay as long as
+    /// the kubelet runs.
+    fn is_current(&self, status: &NodeStatus, scope: &Scope<'_, '_>) -> bool {
+        let is_same = |(new, old): (&ObservedCondition, &NodeCondition)| {
+            new.matches(old) && old.last_transition_time == Some(self.transition_time(new, scope))
+        };
+        let has_amounts = |reported: &Option<BTreeMap<String, WireQuantity>>, own| {
+            reported
+                .iter()
+                .flatten()
+                .map(|(name, amount)| (name, &amount.0))
+                .eq(with_extended(own, scope).iter())
+        };
+
+        conditions::observe(scope).iter().zip(status.conditions.iter().flatten()).all(is_same)
+            && has_amounts(&status.capacity, &scope.shared.config.capacity)
+            && has_amounts(&status.allocatable, &scope.shared.config.allocatable)
+            && status.images == images(scope.machine)
+            && status.volumes_in_use.iter().flatten().eq(&self.volumes_in_use)
+    }
+
+    /// Writes an event if the machine was rebooted. Source: `MachineInfo` in
+    /// `pkg/kubelet/nodestatus/setters.go`.
+    fn record_reboot(status: &NodeStatus, scope: &mut Scope<'_, '_>) {
+        let boot = |status: &NodeStatus| {
+            Some(status.node_info.as_ref()?.boot_id.clone()).filter(|id| !id.is_empty())
+        };
+        let before = scope.node().and_then(|node| boot(node.status.as_ref()?));
+        let Some(now) = boot(status) else { return };
+        if before.is_some_and(|before| before != now) {
+            let message = format!("Node {} has been rebooted, boot id: {now}", scope.node_name());
+            scope.node_event(EventType::Warning, "Rebooted", message);
+        }
+    }
+
+    /// Writes an event for each condition that has changed.
+    fn record_condition_changes(
+        &self,
+        before: Option<&NodeStatus>,
+        after: &NodeStatus,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        let condition_status = |status: Option<&NodeStatus>, type_: &str| {
+            let conditions = status?.conditions.as_ref()?;
+            Some(conditions.iter().find(|condition| condition.type_ == type_)?.status.clone())
+        };
+
+        let node = scope.node_name();
+        for (type_, is_true, is_false) in [
+            ("MemoryPressure", "NodeHasInsufficientMemory", "NodeHasSufficientMemory"),
+            ("DiskPressure", "NodeHasDiskPressure", "NodeHasNoDiskPressure"),
+            ("PIDPressure", "NodeHasInsufficientPID", "NodeHasSufficientPID"),
+            ("Ready", "NodeReady", "NodeNotReady"),
+        ] {
+            let now = condition_status(Some(after), type_);
+            // A Node that is not ready at first has not changed.
+            let is_news = now != condition_status(before, type_)
+                && !(before.is_none() && type_ == "Ready" && now.as_deref() != Some("True"));
+            if is_news {
+                let reason = if now.as_deref() == Some("True") { is_true } else { is_false };
+                scope.ctx.record("node condition", format!("nodes/{node}"), reason);
+                scope.node_event(
+                    EventType::Normal,
+                    reason,
+                    format!("Node {node} status is now: {reason}"),
+                );
+            }
+        }
+    }
+
+    fn initial_node(&self, scope: &Scope<'_, '_>) -> Node {
+        let config = &scope.shared.config;
+        let mut labels: BTreeMap<String, String> = config.labels.clone();
+        for (key, value) in [
+            ("beta.kubernetes.io/arch", config.info.architecture.as_str()),
+            ("beta.kubernetes.io/os", "linux"),
+            ("kubernetes.io/arch", config.info.architecture.as_str()),
+            ("kubernetes.io/hostname", &config.node),
+            ("kubernetes.io/os", "linux"),
+        ] {
+            labels.insert(key.to_owned(), value.to_owned());
+        }
+
+        let mut node = Node::default();
+        node.metadata.name = Some(config.node.to_string());
+        node.metadata.labels = Some(labels);
+        let mut annotations = BTreeMap::from([(MANAGED_ATTACH.to_owned(), "true".to_owned())]);
+        let taints = Some(config.taints.clone()).filter(|taints| !taints.is_empty());
+        let mut spec = NodeSpec { taints, ..NodeSpec::default() };
+        if let Some(NodePreset { pod_cidr, annotation: (key, value) }) = self.preset.as_deref() {
+            annotations.insert((*key).to_owned(), value.clone());
+            spec.pod_cidr = Some(pod_cidr.clone());
+            spec.pod_cidrs = Some(vec![pod_cidr.clone()]);
+        }
+        node.metadata.annotations = Some(annotations);
+        node.spec = Some(spec);
+
+        node.status = Some(self.status(scope));
+        node
+    }
+
+    fn status(&self, scope: &Scope<'_, '_>) -> NodeStatus {
+        let config = &scope.shared.config;
+        let quantities = |own| {
+            Some(
+                with_extended(own, scope)
+                    .iter()
+                    .map(|(name, text)| (name.clone(), WireQuantity(text.clone())))
+                    .collect(),
+            )
+        };
+        let address =
+            |type_: &str, address: String| NodeAddress { type_: type_.to_owned(), address };
+
+        NodeStatus {
+            addresses: Some(vec![
+                address("InternalIP", config.address.to_string()),
+                address("Hostname", config.node.to_string()),
+            ]),
+            capacity: quantities(&config.capacity),
+            allocatable: quantities(&config.allocatable),
+            conditions: Some(self.conditions(scope)),
+            daemon_endpoints: Some(NodeDaemonEndpoints {
+                kubelet_endpoint: Some(DaemonEndpoint { port: KUBELET_PORT }),
+            }),
+            images: images(scope.machine),
+            node_info: Some(info(config, scope.machine.boots())),
+            declared_features: Some(FEATURES.map(str::to_owned).into()),
+            volumes_in_use: Some(self.volumes_in_use.clone()).filter(|all| !all.is_empty()),
+            ..NodeStatus::default()
+        }
+    }
+
+    fn conditions(&self, scope: &Scope<'_, '_>) -> Vec<NodeCondition> {
+        let condition = |observed: ObservedCondition| NodeCondition {
+            last_heartbeat_time: Some(time::time(scope.ctx.now)),
+            last_transition_time: Some(self.transition_time(&observed, scope)),
+            type_: observed.type_.to_owned(),
+            status: observed.status.to_owned(),
+            reason: Some(observed.reason.to_owned()),
+            message: Some(observed.message.into_owned()),
+        };
+        conditions::observe(scope).map(condition).into()
+    }
+
+    fn transition_time(&self, observed: &ObservedCondition, scope: &Scope<'_, '_>) -> Time {
+        // The node controller may have changed the condition, so the API takes precedence.
+        let known = scope
+            .node()
+            .and_then(|node| node.status.as_ref())
+            .and_then(|status| status.conditions.as_ref());
+        let reported_status = self.reported_status().and_then(|status| status.conditions.as_ref());
+        let is_same = |before: &&NodeCondition| {
+            before.type_ == observed.type_ && before.status == observed.status
+        };
+        let before = known.or(reported_status).and_then(|all| all.iter().find(is_same));
+        // The informer lags one report behind: with its time, two reports would undo each other for
+        // ever.
+        let reported = reported_status.and_then(|all| all.iter().find(is_same));
+        let since =
+            before.and_then(|before| reported.unwrap_or(before).last_transition_time.clone());
+        since.unwrap_or_else(|| time::time(scope.ctx.now))
+    }
+
+    pub fn on_node(&mut self, node: Option<&Arc<Node>>, scope: &mut Scope<'_, '_>) {
+        let Some(node) = node else {
+            // A running kubelet does not create its Node again.
+            self.reported = None;
+            return;
+        };
+
+        set_pod_range(node, scope.shared);
+        if self.reported.is_some() && self.reported_status() == node.status.as_ref() {
+            // Share the informer's object instead of keeping an equal copy of 6 KB.
+            self.reported = Some(Arc::clone(node));
+        }
+
+        // The node controller has overwritten the conditions while the node was silent, so the last
+        // report no longer stands.
+        let ready = node.status.as_ref().and_then(|status| status.conditions.as_ref());
+        let ready = ready.and_then(|all| all.iter().find(|condition| condition.type_ == "Ready"));
+        if ready.is_some_and(|ready| ready.status == "Unknown") {
+            self.reported = None;
+        }
+        self.report(scope);
+    }
+}
+
+/// The network plugin is ready as soon as the node has a Pod CIDR.
+fn set_pod_range(node: &Node, shared: &mut Shared) {
+    if let Some(range) = node.spec.as_ref().and_then(|spec| spec.pod_cidr.as_deref()) {
+        shared.ipam.set_range(range);
+    }
+}

@@ -1,0 +1,411 @@
+//! The worker of one Pod, with three stages: it runs the Pod, stops its containers, and cleans up.
+//!
+//! Models `pkg/kubelet/pod_workers.go`.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use podlab_client::CallId;
+use podlab_engine::{CauseId, SimDuration, SimTime, VecMap};
+use podlab_machine::{ContainerId, Machine, PullId, SandboxId};
+use podlab_model::resources::{Resources, pod_requests};
+use podlab_model::{LazyPodStatus, Meta, Pod, PodPhase};
+
+use crate::container::ephemeral;
+use crate::container::hook::HookRun;
+use crate::container::slot::ContainerSlot;
+use crate::eviction::local_storage;
+use crate::resources::admission::Room;
+use crate::resources::resize::{self, Resize};
+use crate::shared::{PodNumber, Scope};
+use crate::trace_path::TracePath;
+use crate::volume::manager::PodVolumes;
+
+/// How long to wait after an error. Source: `pkg/kubelet/pod_workers.go`, `backOffPeriod`.
+pub(crate) const BACK_OFF_PERIOD: SimDuration = SimDuration::from_secs(10);
+
+/// The stages of a Pod worker. They never go backwards.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Stage {
+    /// Containers are started and kept running.
+    Sync,
+    /// Containers are being stopped.
+    Terminating,
+    /// All containers have ended. Volumes and other leftovers are being removed.
+    Terminated,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Source {
+    /// The API server.
+    Api,
+    /// A manifest on the node.
+    File {
+        /// The mirror Pod in the API, if it exists.
+        mirror: Option<Arc<Pod>>,
+        is_mirror_requested: bool,
+    },
+}
+
+/// What a worker is doing. It does one thing at a time.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Activity {
+    Idle,
+    Mounting,
+    Sandbox,
+    Container(usize, Step),
+    /// Waiting for containers to stop before they are restarted.
+    Stopping,
+    /// Waiting for the next relist of the runtime before containers are stopped.
+    AwaitingRelist,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Step {
+    /// Its image is being pulled.
+    Pulling(PullId),
+    /// The pull secrets are being read.
+    ReadingPullSecrets,
+    /// An object that the container refers to is being read.
+    ReadingObjects,
+    Creating,
+    Starting(ContainerId),
+    Hook(HookRun),
+    /// The postStart hook failed, and the container is being stopped.
+    StoppingAfterHook,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PodSandbox {
+    pub id: SandboxId,
+    pub ip: std::net::IpAddr,
+    /// Whether the address comes from the Pod CIDR of the node.
+    pub owns_ip: bool,
+}
+
+/// Why the kubelet ends a Pod that nobody deleted. Becomes `status.reason` and `status.message`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Termination {
+    /// `Evicted`, `DeadlineExceeded`, `OutOfcpu`…
+    pub reason: Arc<str>,
+    pub message: Arc<str>,
+    /// In seconds. The Pod's own grace period if `None`.
+    pub grace: Option<u64>,
+    /// Whether the Pod gets the condition `DisruptionTarget`.
+    pub is_disruption: bool,
+    /// Whether the Pod was rejected at admission.
+    pub is_rejection: bool,
+}
+
+/// The status of a Pod, and how far the API server knows it.
+#[derive(Clone, Debug, Default)]
+pub struct StatusReport {
+    /// The status as last computed.
+    pub status: Arc<LazyPodStatus>,
+    /// `Succeeded` or `Failed` as soon as that is certain. The status shows it when all containers
+    /// have ended.
+    pub final_phase: Option<PodPhase>,
+    /// The request that writes the status.
+    pub in_flight: Option<CallId>,
+    /// The status has changed since the last write.
+    pub is_stale: bool,
+    /// The API server has the current status.
+    pub is_acknowledged: bool,
+    pub is_delete_sent: bool,
+    pub retry_at: Option<SimTime>,
+}
+
+/// The workers of a kubelet. Checkpoints share those that have not changed.
+pub type Workers = VecMap<PodNumber, Arc<PodWorker>>;
+
+/// The worker of one Pod.
+#[derive(Clone, Debug)]
+pub struct PodWorker {
+    pub number: PodNumber,
+    /// The Pod as last read, but with the resources that are allocated to it.
+    pub pod: Arc<Pod>,
+    /// A pending change of its resources.
+    pub resize: Resize,
+    /// The sum of its allocated requests.
+    pub requests: Resources,
+    /// Saves the eviction manager from reading every spec every ten seconds.
+    pub has_storage_limits: bool,
+    pub source: Source,
+    pub stage: Stage,
+    /// The Pod does not exist in the API any more.
+    pub is_gone: bool,
+    /// When the kubelet first saw the Pod: `status.startTime`.
+    pub seen_at: SimTime,
+    pub sandbox: Option<PodSandbox>,
+    /// Stopped sandboxes. Their logs are kept until the Pod is gone.
+    pub old_sandboxes: Vec<SandboxId>,
+    /// Stays in the status after the sandbox is gone.
+    pub last_ip: Option<std::net::IpAddr>,
+    /// Init containers, then app containers, then ephemeral ones.
+    pub slots: Vec<ContainerSlot>,
+    pub volumes: PodVolumes,
+    pub activity: Activity,
+    /// The containers that this sync still has to start, as indexes of `slots`.
+    pub to_start: VecDeque<usize>,
+    /// Something has changed during this sync, so another one follows.
+    pub sync_again: bool,
+    /// When to sync again after an error.
+    pub retry_after: Option<SimDuration>,
+    pub sync_at: Option<SimTime>,
+    /// When the current activity is finished.
+    pub step_at: Option<SimTime>,
+    /// When to compute the status again without a sync.
+    pub refresh_at: Option<SimTime>,
+    pub termination: Option<Termination>,
+    /// When to report that an evicted Pod has not ended in time.
+    pub kill_timeout_at: Option<SimTime>,
+    /// The current grace period of its termination, in seconds.
+    pub grace: Option<u64>,
+    pub report: StatusReport,
+    /// The cause of the current state, for the trace.
+    pub cause: CauseId,
+}
+
+impl PodWorker {
+    #[must_use]
+    pub fn new(
+        number: PodNumber,
+        pod: Arc<Pod>,
+        source: Source,
+        now: SimTime,
+        cause: CauseId,
+    ) -> Self {
+        let (pod, resize) = resize::restore_allocated(ephemeral::merged(pod));
+        // After a restart of the kubelet, the reported start time stays.
+        let seen_at = pod.status.start_time().map_or(now, |at| podlab_model::time::sim_time(at.0));
+
+        Self {
+            number,
+            slots: ContainerSlot::of(&pod),
+            report: StatusReport {
+                status: Arc::clone(&pod.status),
+                final_phase: PodPhase::parse(pod.phase()).filter(|phase| phase.is_final()),
+                ..StatusReport::default()
+            },
+            last_ip: pod.ip().parse().ok(),
+            requests: pod_requests(&pod.spec),
+            has_storage_limits: local_storage::has_limits(&pod.spec),
+            pod,
+            resize,
+            source,
+            stage: Stage::Sync,
+            is_gone: false,
+            seen_at,
+            sandbox: None,
+            old_sandboxes: Vec::new(),
+            volumes: PodVolumes::default(),
+            activity: Activity::Idle,
+            to_start: VecDeque::new(),
+            sync_again: false,
+            retry_after: None,
+            sync_at: None,
+            step_at: None,
+            refresh_at: None,
+            termination: None,
+            kill_timeout_at: None,
+            grace: None,
+            cause,
+        }
+    }
+
+    /// Whether the API server has been told that the Pod has ended. Then its resources are free,
+    /// even if it is still being cleaned up. Source: `filterOutInactivePods`.
+    #[must_use]
+    pub fn has_released_resources(&self) -> bool {
+        // The status is final only if `final_phase` is set, which is cheaper to read.
+        let reported = || PodPhase::parse(self.report.status.phase());
+        self.stage == Stage::Terminated
+            || (self.report.final_phase.is_some() && reported().is_some_and(PodPhase::is_final))
+    }
+
+    /// `web_default(0b5c…)`, as in messages of the kubelet.
+    #[must_use]
+    pub fn full_name(&self) -> String {
+        let meta = &self.pod.metadata;
+        format!("{}_{}({})", meta.name(), meta.namespace(), meta.uid())
+    }
+
+    /// `pods/default/web`, as in the trace.
+    #[must_use]
+    pub fn path(&self) -> TracePath<'_> {
+        TracePath { pod: &self.pod, container: None }
+    }
+
+    /// `pods/default/web/app`, as in the trace.
+    #[must_use]
+    pub fn container_path(&self, slot: usize) -> TracePath<'_> {
+        TracePath { pod: &self.pod, container: Some(&self.slots[slot].spec(&self.pod).name) }
+    }
+
+    #[must_use]
+    pub fn is_host_network(&self) -> bool {
+        self.pod.spec.host_network == Some(true)
+    }
+
+    #[must_use]
+    pub fn has_running(&self, machine: &Machine) -> bool {
+        self.slots.iter().any(|slot| slot.is_running(machine))
+    }
+
+    pub fn sync(&mut self, scope: &mut Scope<'_, '_>) {
+        match self.stage {
+            Stage::Sync if self.activity != Activity::Idle => self.sync_again = true,
+            Stage::Sync => self.sync_pod(scope),
+            Stage::Terminating => self.sync_terminating(scope),
+            Stage::Terminated => self.sync_terminated(scope),
+        }
+    }
+
+    /// Ends a sync, and schedules the next one if necessary.
+    pub fn finish_sync(&mut self, scope: &mut Scope<'_, '_>) {
+        self.activity = Activity::Idle;
+        self.to_start.clear();
+        if std::mem::take(&mut self.sync_again) {
+            // The next sync waits for another relist.
+            scope.shared.pleg.mark(self.number, scope.ctx);
+        }
+        if let Some(after) = self.retry_after.take() {
+            self.sync_after(after, scope);
+        }
+    }
+
+    /// Syncs again after the usual period, because something failed.
+    pub fn retry(&mut self, scope: &mut Scope<'_, '_>) {
+        let period = scope.jittered(BACK_OFF_PERIOD);
+        self.retry_within(period);
+    }
+
+    /// Syncs again after `span` at the latest.
+    pub fn retry_within(&mut self, span: SimDuration) {
+        self.retry_after = Some(self.retry_after.map_or(span, |earlier| earlier.min(span)));
+    }
+
+    pub fn sync_after(&mut self, span: SimDuration, scope: &mut Scope<'_, '_>) {
+        let at = scope.now() + span;
+        self.sync_at = Some(at);
+        scope.wake(self.number, at);
+    }
+
+    /// Finishes the current activity after `span`.
+    pub fn step_after(&mut self, span: SimDuration, scope: &mut Scope<'_, '_>) {
+        let is_start_delay = self.stage == Stage::Sync
+            && !matches!(self.activity, Activity::Container(_, Step::Hook(_)));
+        if is_start_delay && scope.ctx.is_fast_start() {
+            self.step_at = Some(scope.now());
+            return;
+        }
+
+        let at = scope.now() + span;
+        self.step_at = Some(at);
+        scope.wake(self.number, at);
+    }
+
+    /// In a fast start, takes the steps that need no time and have no timer.
+    pub fn take_immediate_steps(&mut self, scope: &mut Scope<'_, '_>) {
+        while scope.ctx.is_fast_start() && self.step_at.take_if(|at| *at <= scope.now()).is_some() {
+            self.step_done(scope);
+        }
+    }
+
+    /// Computes the status again after `span`.
+    pub fn refresh_after(&mut self, span: SimDuration, scope: &mut Scope<'_, '_>) {
+        let at = scope.now() + span;
+        self.refresh_at = Some(at);
+        scope.wake(self.number, at);
+    }
+
+    /// Does everything that is due.
+    pub fn on_wake(&mut self, scope: &mut Scope<'_, '_>) {
+        let now = scope.now();
+        let is_due = |at: &mut Option<SimTime>| at.take_if(|at| *at <= now).is_some();
+
+        if is_due(&mut self.report.retry_at) {
+            self.send_status(scope);
+        }
+        if is_due(&mut self.step_at) {
+            self.step_done(scope);
+        }
+
+        self.process_due_volumes(scope);
+        self.process_due_kills(scope);
+        self.check_kill_timeout(scope);
+
+        if is_due(&mut self.refresh_at) && self.stage == Stage::Sync {
+            self.publish(scope);
+        }
+        if is_due(&mut self.sync_at) {
+            self.sync(scope);
+        }
+    }
+
+    /// The current activity is finished.
+    fn step_done(&mut self, scope: &mut Scope<'_, '_>) {
+        match (self.stage, self.activity.clone()) {
+            (Stage::Sync, Activity::Mounting) => self.try_mount(scope),
+            (Stage::Sync, Activity::Sandbox) => self.make_sandbox(scope),
+            (Stage::Sync, Activity::Container(slot, Step::Creating)) => {
+                self.create_container(slot, scope)
+            }
+            (Stage::Sync, Activity::Container(slot, Step::Starting(id))) => {
+                self.start_process(slot, id, scope)
+            }
+            (Stage::Sync, Activity::Container(slot, Step::Hook(HookRun::Sleep))) => {
+                self.post_start_done(slot, scope)
+            }
+            (Stage::Terminating, _) => self.tear_down_sandbox(scope),
+            (Stage::Terminated, _) => self.unmount_and_delete(scope),
+            _ => {}
+        }
+    }
+
+    pub(crate) fn update_requests(&mut self, scope: &mut Scope<'_, '_>) {
+        self.requests = self.allocated_requests();
+        scope.shared.room = Room::default();
+    }
+
+    /// The Pod has changed in the API.
+    pub fn update(&mut self, pod: Arc<Pod>, cause: CauseId, scope: &mut Scope<'_, '_>) {
+        let pod = self.with_allocated_resources(ephemeral::merged(pod), scope);
+        let was_terminating = self.pod.metadata.is_terminating();
+        let grace_before = self.pod.metadata.common().deletion_grace_period_seconds;
+        let spec_changed = !Arc::ptr_eq(&self.pod.spec, &pod.spec) && self.pod.spec != pod.spec;
+        let labels_changed = !self.pod.metadata.has_same_labels(&pod.metadata)
+            || (!self.pod.metadata.shares_common(&pod.metadata)
+                && self.pod.metadata.common().annotations != pod.metadata.common().annotations);
+
+        self.pod = pod;
+        self.add_ephemeral_slots();
+        if spec_changed {
+            self.update_requests(scope);
+            self.has_storage_limits = local_storage::has_limits(&self.pod.spec);
+        }
+
+        let meta = self.pod.metadata.common();
+        // A second deletion can shorten the grace period.
+        if meta.deletion_timestamp.is_some()
+            && (!was_terminating || meta.deletion_grace_period_seconds != grace_before)
+        {
+            self.cause = cause;
+            self.terminate(scope);
+        } else if self.stage == Stage::Sync && (spec_changed || labels_changed) {
+            self.cause = cause;
+            if labels_changed {
+                self.refresh_downward(scope);
+            }
+            self.sync(scope);
+        } else if self.stage == Stage::Terminated {
+            self.sync_terminated(scope);
+        } else if self.pod.spec.readiness_gates.as_ref().is_some_and(|gates| !gates.is_empty()) {
+            // Other components set the conditions of readiness gates. Source:
+            // `NeedToReconcilePodReadiness` in `pkg/kubelet/status/generate.go`.
+            self.publish(scope);
+        }
+
+        self.reconcile_readiness(scope);
+    }
+}

@@ -1,0 +1,119 @@
+//! Translates the end of a command or connection into the result of a probe, with the messages of
+//! the prober.
+//!
+//! Models `pkg/probe/{exec,http,tcp,grpc}`.
+
+use podlab_machine::{HttpResponse, MachineEventKind, SocketOutcome};
+
+use crate::pod::worker::PodWorker;
+use crate::probe::{ProbeKind, ProbeResult};
+
+/// The highest length of the output, in bytes. Source: `pkg/probe/exec/exec.go`, `maxReadLength`.
+const OUTPUT_MAX: usize = 10 << 10;
+
+/// The result of a probe, if the event ends it.
+#[must_use]
+pub fn interpret(
+    worker: &PodWorker,
+    slot: usize,
+    kind: ProbeKind,
+    event: &MachineEventKind,
+) -> Option<ProbeResult> {
+    Some(match event {
+        MachineEventKind::ExecFinished { exit_code: 0, .. } => ProbeResult::Success,
+        MachineEventKind::ExecFinished { output, .. } => ProbeResult::Failure(output_text(output)),
+        MachineEventKind::ExecTimedOut { .. } => {
+            let (command, timeout) = worker.probe_command(slot, kind);
+            ProbeResult::Failure(format!(
+                "command timed out: \"{command}\" timed out after {timeout}"
+            ))
+        }
+        MachineEventKind::ExecFailed { error, .. } => {
+            ProbeResult::Unknown(format!("rpc error: code = Unknown desc = {error}"))
+        }
+        MachineEventKind::SocketDone { outcome, .. } => of_socket(worker, slot, kind, outcome)?,
+        _ => return None,
+    })
+}
+
+fn of_socket(
+    worker: &PodWorker,
+    slot: usize,
+    kind: ProbeKind,
+    outcome: &SocketOutcome,
+) -> Option<ProbeResult> {
+    let spec = worker.slots[slot].spec(&worker.pod);
+    let probes =
+        [spec.startup_probe.as_ref(), spec.liveness_probe.as_ref(), spec.readiness_probe.as_ref()];
+    if probes[kind as usize].is_some_and(|probe| probe.grpc.is_some()) {
+        return of_grpc(outcome);
+    }
+
+    let is_http = probes[kind as usize].is_some_and(|probe| probe.http_get.is_some());
+    let address = worker.probe_address(slot, kind);
+    let failure = |error: String| match is_http {
+        true => ProbeResult::Failure(format!("Get \"{}\": {error}", worker.probe_url(slot, kind))),
+        false => ProbeResult::Failure(error),
+    };
+
+    Some(match outcome {
+        SocketOutcome::Connected => ProbeResult::Success,
+        SocketOutcome::Answered(response) if redirects_to_other_host(response, &address) => {
+            let body = output_text(&response.body);
+            ProbeResult::Warning(format!("Probe terminated redirects, Response body: {body}"))
+        }
+        SocketOutcome::Answered(response) if (200..400).contains(&response.status) => {
+            ProbeResult::Success
+        }
+        SocketOutcome::Answered(response) => {
+            ProbeResult::Failure(format!("HTTP probe failed with statuscode: {}", response.status))
+        }
+        SocketOutcome::Refused => {
+            failure(format!("dial tcp {address}: connect: connection refused"))
+        }
+        SocketOutcome::Reset => {
+            failure(format!("read tcp {address}: read: connection reset by peer"))
+        }
+        // Without a response, the timeout of the probe ends it.
+        SocketOutcome::Unreachable => return None,
+    })
+}
+
+/// The prober does not follow a redirect to another host. Source: `RedirectChecker` in
+/// `pkg/probe/http/http.go`.
+fn redirects_to_other_host(response: &HttpResponse, address: &str) -> bool {
+    let mut headers = response.headers.iter();
+    let target = headers
+        .find(|(name, _)| name.eq_ignore_ascii_case("location"))
+        .map(|(_, value)| value.as_str());
+    let host = target
+        .and_then(|target| target.split_once("://"))
+        .map(|(_, rest)| rest.split('/').next().unwrap_or(rest));
+    let own = address.rsplit_once(':').map_or(address, |(host, _)| host);
+    (300..400).contains(&response.status)
+        && host.is_some_and(|host| host.split(':').next() != Some(own))
+}
+
+/// The body holds the serving status. A program that is not ready answers with 503.
+fn of_grpc(outcome: &SocketOutcome) -> Option<ProbeResult> {
+    let unhealthy =
+        |state: &str| ProbeResult::Failure(format!("service unhealthy (responded with {state:?})"));
+    match outcome {
+        SocketOutcome::Answered(response) if response.status == 503 => Some(unhealthy("NOT_SERVING")),
+        SocketOutcome::Answered(response) => Some(match String::from_utf8_lossy(&response.body).trim() {
+            "SERVING" if response.status == 200 => ProbeResult::Success,
+            state @ ("NOT_SERVING" | "UNKNOWN" | "SERVICE_UNKNOWN") => unhealthy(state),
+            _ => ProbeResult::Failure(
+                "error: this server does not implement the grpc health protocol (grpc.health.v1.Health): unknown service \
+                 grpc.health.v1.Health"
+                    .to_owned(),
+            ),
+        }),
+        // The client keeps trying until the timeout of the probe.
+        _ => None,
+    }
+}
+
+fn output_text(output: &[u8]) -> String {
+    String::from_utf8_lossy(&output[..output.len().min(OUTPUT_MAX)]).into_owned()
+}

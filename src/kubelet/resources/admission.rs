@@ -1,0 +1,314 @@
+//! Admission on the node: the last checks of the kubelet before it runs a Pod.
+//!
+//! Models `pkg/kubelet/lifecycle/predicate.go`.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use podlab_client::EventType;
+use podlab_model::core::{Node, Taint};
+use podlab_model::node_selector::NodeTerms;
+use podlab_model::resources::{QosClass, Resources, qos_class};
+use podlab_model::toleration::is_tolerated;
+use podlab_model::{Meta, Pod, Quantity};
+
+use crate::eviction::Pressure;
+use crate::node::extended_resources::with_extended;
+use crate::pod::worker::{PodWorker, Source, Termination};
+use crate::resources::preemption;
+use crate::shared::Scope;
+
+/// Sysctls that a Pod may set on every node. Source: `pkg/kubelet/sysctl/safe_sysctls.go`.
+const SAFE_SYSCTLS: [&str; 12] = [
+    "kernel.shm_rmid_forced",
+    "net.ipv4.ip_local_port_range",
+    "net.ipv4.tcp_syncookies",
+    "net.ipv4.ping_group_range",
+    "net.ipv4.ip_unprivileged_port_start",
+    "net.ipv4.ip_local_reserved_ports",
+    "net.ipv4.tcp_keepalive_time",
+    "net.ipv4.tcp_fin_timeout",
+    "net.ipv4.tcp_keepalive_intvl",
+    "net.ipv4.tcp_keepalive_probes",
+    "net.ipv4.tcp_rmem",
+    "net.ipv4.tcp_wmem",
+];
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Rejection {
+    /// `OutOfcpu`, `NodeAffinity`…
+    pub reason: String,
+    pub message: String,
+}
+
+/// What is certainly free on the node, so that most admissions need not read all other Pods. Pods
+/// that end are not noticed.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Room([i64; 4]);
+
+impl Room {
+    const NAMES: [&str; 4] = ["cpu", "memory", "ephemeral-storage", "pods"];
+
+    /// What the node has left beside `workers`.
+    pub fn beside<'a>(
+        workers: impl Iterator<Item = &'a PodWorker>,
+        allocatable: &BTreeMap<String, String>,
+    ) -> Self {
+        let capacity = |name: &str| {
+            allocatable.get(name).and_then(|text| capacity_of(name, text)).unwrap_or(i64::MAX)
+        };
+        let mut room = Self(Self::NAMES.map(capacity));
+        for worker in workers {
+            room.take(&worker.requests);
+        }
+        room
+    }
+
+    pub fn take(&mut self, requests: &Resources) {
+        for (free, amount) in self.0.iter_mut().zip(Self::amounts(requests)) {
+            *free = free.saturating_sub(amount);
+        }
+    }
+
+    #[must_use]
+    pub fn holds(&self, requests: &Resources) -> bool {
+        requests.extended.is_empty()
+            && self.0.iter().zip(Self::amounts(requests)).all(|(free, amount)| amount <= *free)
+    }
+
+    fn amounts(requests: &Resources) -> [i64; 4] {
+        [requests.milli_cpu, requests.memory, requests.ephemeral_storage, 1]
+    }
+}
+
+fn capacity_of(name: &str, text: &str) -> Option<i64> {
+    Quantity::parse(text)
+        .ok()
+        .map(|capacity| if name == "cpu" { capacity.milli_value() } else { capacity.value() })
+}
+
+/// Whether the node can take a Pod in addition to `others`.
+pub fn admit<'a>(
+    worker: &PodWorker,
+    others: impl Iterator<Item = &'a PodWorker> + Clone,
+    scope: &Scope<'_, '_>,
+) -> Result<(), Rejection> {
+    let pod = &worker.pod;
+    check_pressure(worker, scope)?;
+    check_sysctls(pod)?;
+
+    // `room` can only underestimate what is free, so only a miss needs the exact sum.
+    if !scope.shared.room.holds(&worker.requests) {
+        fits_allocatable(
+            &worker.requests,
+            others.clone(),
+            &with_extended(&scope.shared.config.allocatable, scope),
+        )?;
+    }
+
+    if let Some(node) = scope.node() {
+        check_node_affinity(pod, node)?;
+        let taints = node.spec.as_ref().and_then(|spec| spec.taints.as_deref()).unwrap_or_default();
+        // Static Pods are exempt from taints.
+        let is_static = matches!(worker.source, Source::File { .. });
+        let tolerations = pod.spec.tolerations.as_deref().unwrap_or_default();
+        let repels = taints
+            .iter()
+            .any(|taint| taint.effect == "NoExecute" && !is_tolerated(tolerations, taint));
+        if repels && !is_static {
+            return Err(predicate_failed(
+                "TaintToleration",
+                "node(s) had taints that the pod didn't tolerate",
+            ));
+        }
+    }
+
+    check_host_ports(pod, others.map(|other| &other.pod))?;
+    if scope.shared.is_shutting_down {
+        let message = "Pod was rejected as the node is shutting down.".to_owned();
+        return Err(Rejection { reason: "NodeShutdown".to_owned(), message });
+    }
+
+    Ok(())
+}
+
+/// A node under pressure rejects new Pods, whatever they tolerate. Memory pressure does not concern
+/// Pods that request memory. Source: `Admit` in `pkg/kubelet/eviction/eviction_manager.go`.
+fn check_pressure(worker: &PodWorker, scope: &Scope<'_, '_>) -> Result<(), Rejection> {
+    let pressure = scope.shared.pressure;
+    if pressure == Pressure::default() || preemption::is_critical(worker) {
+        return Ok(());
+    }
+
+    if !pressure.disk && !pressure.pids {
+        let taint = Taint {
+            key: "node.kubernetes.io/memory-pressure".to_owned(),
+            effect: "NoSchedule".to_owned(),
+            ..Taint::default()
+        };
+        let tolerations = worker.pod.spec.tolerations.as_deref().unwrap_or_default();
+        if qos_class(&worker.pod.spec) != QosClass::BestEffort || is_tolerated(tolerations, &taint)
+        {
+            return Ok(());
+        }
+    }
+
+    let names = [
+        ("MemoryPressure", pressure.memory),
+        ("DiskPressure", pressure.disk),
+        ("PIDPressure", pressure.pids),
+    ];
+    let names: Vec<&str> =
+        names.into_iter().filter(|(_, has_pressure)| *has_pressure).map(|(name, _)| name).collect();
+    let message = format!("The node had condition: [{}]. ", names.join(" "));
+    Err(Rejection { reason: "Evicted".to_owned(), message })
+}
+
+/// Only safe sysctls are allowed: nodes of podlab have no `allowedUnsafeSysctls`. Source:
+/// `pkg/kubelet/sysctl/{allowlist,safe_sysctls}.go`.
+fn check_sysctls(pod: &Pod) -> Result<(), Rejection> {
+    let context = pod.spec.security_context.as_ref();
+    for sysctl in context.and_then(|context| context.sysctls.as_deref()).unwrap_or_default() {
+        // A name may be written with slashes, as below `/proc/sys`.
+        let name = sysctl.name.replace('/', ".");
+        let why = match SAFE_SYSCTLS.contains(&name.as_str()) {
+            true if name.starts_with("net.") && pod.spec.host_network == Some(true) => {
+                "not allowed with host network enabled"
+            }
+            true if name.starts_with("kernel.") && pod.spec.host_ipc == Some(true) => {
+                "not allowed with host ipc enabled"
+            }
+            true => continue,
+            false => "not allowlisted",
+        };
+
+        let message = format!("forbidden sysctl: \"{name}\" {why}");
+        return Err(Rejection { reason: "SysctlForbidden".to_owned(), message });
+    }
+    Ok(())
+}
+
+fn predicate_failed(name: &str, why: &str) -> Rejection {
+    Rejection { reason: name.to_owned(), message: format!("Predicate {name} failed: {why}") }
+}
+
+/// Whether the resources `wanted` are free besides those of `others`.
+///
+/// # Errors
+/// `OutOfcpu`, `OutOfmemory`, `OutOfpods` and so on.
+pub(crate) fn fits_allocatable<'a>(
+    wanted: &Resources,
+    others: impl Iterator<Item = &'a PodWorker>,
+    allocatable: &BTreeMap<String, String>,
+) -> Result<(), Rejection> {
+    let mut used = Resources::default();
+    let mut count = 0;
+    for other in others {
+        used.add(&other.requests);
+        count += 1;
+    }
+
+    for (name, text) in allocatable {
+        let Some(capacity) = capacity_of(name, text) else { continue };
+        // Every Pod takes one of `pods`, without requesting it.
+        let (requested, used) =
+            if name == "pods" { (1, count) } else { (wanted.amount(name), used.amount(name)) };
+        if requested > 0 && used.saturating_add(requested) > capacity {
+            let message = format!(
+                "Node didn't have enough resource: {name}, requested: {requested}, used: {used}, capacity: {capacity}"
+            );
+            return Err(Rejection { reason: format!("OutOf{name}"), message });
+        }
+    }
+    Ok(())
+}
+
+fn check_node_affinity(pod: &Pod, node: &Node) -> Result<(), Rejection> {
+    let failure =
+        || predicate_failed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector");
+    let labels = node.metadata.label_map();
+    let mut selector = pod.spec.node_selector.iter().flatten();
+    if selector.any(|(key, value)| labels.get(key) != Some(value)) {
+        return Err(failure());
+    }
+
+    let affinity = pod.spec.affinity.as_ref().and_then(|affinity| affinity.node_affinity.as_ref());
+    let required = affinity
+        .and_then(|affinity| affinity.required_during_scheduling_ignored_during_execution.as_ref());
+    match required {
+        Some(required)
+            if !NodeTerms::new(&required.node_selector_terms)
+                .matches(node.metadata.name(), labels) =>
+        {
+            Err(failure())
+        }
+        _ => Ok(()),
+    }
+}
+
+/// A port of the node that a container takes.
+struct HostPort<'a> {
+    number: i32,
+    protocol: &'a str,
+    ip: &'a str,
+}
+
+impl HostPort<'_> {
+    const ANY_IP: &'static str = "0.0.0.0";
+
+    fn conflicts_with(&self, other: &Self) -> bool {
+        let shares_ip = self.ip == other.ip || self.ip == Self::ANY_IP || other.ip == Self::ANY_IP;
+        self.number == other.number && self.protocol == other.protocol && shares_ip
+    }
+}
+
+fn host_ports(pod: &Pod) -> Vec<HostPort<'_>> {
+    let ports = pod.spec.containers.iter().flat_map(|container| container.ports.iter().flatten());
+    let taken = ports.filter_map(|port| {
+        Some(HostPort {
+            number: port.host_port.filter(|number| *number > 0)?,
+            protocol: port.protocol.as_deref().unwrap_or("TCP"),
+            ip: port.host_ip.as_deref().filter(|ip| !ip.is_empty()).unwrap_or(HostPort::ANY_IP),
+        })
+    });
+    taken.collect()
+}
+
+fn check_host_ports<'a>(
+    pod: &Pod,
+    others: impl Iterator<Item = &'a Arc<Pod>>,
+) -> Result<(), Rejection> {
+    let wanted = host_ports(pod);
+    if wanted.is_empty() {
+        return Ok(());
+    }
+
+    let mut taken = others.flat_map(|other| host_ports(other));
+    if taken.any(|other| wanted.iter().any(|own| own.conflicts_with(&other))) {
+        return Err(predicate_failed(
+            "NodePorts",
+            "node(s) didn't have free ports for the requested pod ports",
+        ));
+    }
+    Ok(())
+}
+
+impl PodWorker {
+    /// Marks the Pod as failed before any container was started.
+    pub fn reject(&mut self, rejection: &Rejection, scope: &mut Scope<'_, '_>) {
+        scope.pod_event(
+            &self.pod,
+            EventType::Warning,
+            &rejection.reason,
+            rejection.message.as_str(),
+        );
+
+        let message = format!("Pod was rejected: {}", rejection.message);
+        let reason = rejection.reason.as_str().into();
+        let message = message.into();
+        self.kill_pod(
+            Termination { reason, message, grace: None, is_disruption: false, is_rejection: true },
+            scope,
+        );
+    }
+}

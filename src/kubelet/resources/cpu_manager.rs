@@ -1,0 +1,137 @@
+//! The CPU manager. With `cpuManagerPolicy: static`, containers of Guaranteed Pods that request
+//! whole CPUs get them exclusively; all others share the rest.
+//!
+//! Models `pkg/kubelet/cm/cpumanager/policy_static.go`. **Not modelled:** sockets, hyper-threading,
+//! NUMA nodes, policy options, and the checksum of the state file. CPUs are assigned in the order
+//! of their numbers.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use podlab_machine::Machine;
+use podlab_machine::fs::{File, Node};
+use podlab_model::core::Container;
+use podlab_model::resources::{QosClass, qos_class};
+use podlab_model::{Meta, Pod};
+
+use crate::container::config::amount;
+
+/// The state file, `/var/lib/kubelet/cpu_manager_state`.
+const STATE: [&str; 4] = ["var", "lib", "kubelet", "cpu_manager_state"];
+
+#[derive(Clone, Debug, Default)]
+pub struct CpuManager {
+    /// The number of CPUs that are reserved for the system. `None` with the policy `none`.
+    reserved: Option<u32>,
+    all: u32,
+    /// Exclusive CPUs by UID of the Pod and name of the container.
+    entries: BTreeMap<(Arc<str>, Arc<str>), Vec<u32>>,
+}
+
+/// How many exclusive CPUs a container gets: its request, if the Pod is Guaranteed and the request
+/// is a whole number.
+fn exclusive_cpus(pod: &Pod, container: &Container) -> u32 {
+    let cpu = amount(container.resources.as_ref(), false, "cpu").map_or(0, |cpu| cpu.milli_value());
+    let is_whole = qos_class(&pod.spec) == QosClass::Guaranteed && cpu % 1_000 == 0;
+    if is_whole { u32::try_from(cpu / 1_000).unwrap_or(0) } else { 0 }
+}
+
+impl CpuManager {
+    /// `reserved` is the number of CPUs for the system, or `None` with the policy `none`.
+    #[must_use]
+    pub fn new(reserved: Option<u32>) -> Self {
+        Self { reserved, ..Self::default() }
+    }
+
+    /// Writes the state file at the start of the kubelet.
+    pub fn start(&mut self, machine: &mut Machine) {
+        self.all = u32::try_from(machine.config().cpu_milli / 1_000).unwrap_or(0);
+        self.write_state(machine);
+    }
+
+    /// The CPUs that are not exclusive.
+    fn shared_cpus(&self) -> Vec<u32> {
+        (0..self.all)
+            .filter(|cpu| !self.entries.values().any(|taken| taken.contains(cpu)))
+            .collect()
+    }
+
+    /// Allocates the exclusive CPUs of a Pod.
+    ///
+    /// # Errors
+    /// The message of the kubelet if too few are free.
+    pub fn allocate(&mut self, pod: &Pod, machine: &mut Machine) -> Result<(), String> {
+        let Some(reserved) = self.reserved else { return Ok(()) };
+
+        let uid: Arc<str> = pod.metadata.uid().into();
+        let before = self.entries.clone();
+        for container in &pod.spec.containers {
+            let count = exclusive_cpus(pod, container);
+            let key = (Arc::clone(&uid), Arc::from(container.name.as_str()));
+            if count == 0 || self.entries.contains_key(&key) {
+                continue;
+            }
+
+            let free: Vec<u32> =
+                self.shared_cpus().into_iter().filter(|cpu| *cpu >= reserved).collect();
+            if free.len() < count as usize {
+                // A Pod gets all of its CPUs or none.
+                self.entries = before;
+                return Err(format!(
+                    "Allocate failed due to not enough cpus available to satisfy request: requested={count}, available={}, which is unexpected",
+                    free.len()
+                ));
+            }
+            self.entries.insert(key, free[..count as usize].to_vec());
+        }
+
+        if self.entries != before {
+            self.write_state(machine);
+        }
+        Ok(())
+    }
+
+    pub fn release(&mut self, uid: &str, machine: &mut Machine) {
+        let before = self.entries.len();
+        self.entries.retain(|(owner, _), _| **owner != *uid);
+        if self.entries.len() != before {
+            self.write_state(machine);
+        }
+    }
+
+    /// Empty if the container uses the shared CPUs.
+    #[must_use]
+    pub fn exclusive_cpus_of(&self, uid: &str, container: &str) -> Vec<u32> {
+        let found =
+            self.entries.iter().find(|((owner, name), _)| **owner == *uid && **name == *container);
+        found.map(|(_, cpus)| cpus.clone()).unwrap_or_default()
+    }
+
+    /// Writes the state file, and applies the shared CPUs to the machine.
+    fn write_state(&self, machine: &mut Machine) {
+        if self.reserved.is_none() {
+            return;
+        }
+
+        let mut entries = serde_json::Map::new();
+        for ((uid, container), cpus) in &self.entries {
+            let of_pod = entries.entry(uid.to_string()).or_insert_with(|| serde_json::json!({}));
+            of_pod[&**container] = cpu_list(cpus).into();
+        }
+
+        let shared = self.shared_cpus();
+        let mut state =
+            serde_json::json!({"policyName": "static", "defaultCpuSet": cpu_list(&shared)});
+        if !entries.is_empty() {
+            state["entries"] = entries.into();
+        }
+
+        let file = Node::File(File::new(state.to_string(), 0o600));
+        machine.host_files_mut().put(&STATE, file).map(drop).unwrap_or_default();
+        machine.set_shared_cpus(shared);
+    }
+}
+
+fn cpu_list(cpus: &[u32]) -> String {
+    podlab_machine::kernel::cgroup::format_cpu_list(cpus)
+}

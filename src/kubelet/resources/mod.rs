@@ -1,0 +1,9 @@
+//! Which Pods get the resources of the node, and how much of them.
+//!
+//! Reading order: [`admission`], [`preemption`], [`resize`], [`cpu_manager`].
+
+pub mod admission;
+pub mod cpu_manager;
+pub mod preemption;
+pub mod qos;
+pub mod resize;

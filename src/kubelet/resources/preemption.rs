@@ -1,0 +1,77 @@
+//! Evicts Pods from the node to admit a critical Pod.
+//!
+//! Models `pkg/kubelet/preemption/preemption.go`. **Simplified:** upstream looks for the smallest
+//! set of Pods of each QoS class; here the lowest classes are chosen first, and Pods that need not
+//! be evicted after all are removed from the choice.
+
+use std::collections::BTreeMap;
+
+use podlab_client::EventType;
+use podlab_model::resources::{QosClass, qos_class};
+
+use crate::pod::worker::{PodWorker, Source, Termination};
+use crate::resources::admission;
+use crate::resources::qos::SYSTEM_CRITICAL;
+use crate::shared::{PodNumber, Scope};
+
+const MESSAGE: &str = "Preempted in order to admit critical pod";
+
+/// Static Pods and Pods with a system priority. Source: `IsCriticalPod`.
+#[must_use]
+pub fn is_critical(worker: &PodWorker) -> bool {
+    matches!(worker.source, Source::File { .. }) || worker.pod.priority() >= SYSTEM_CRITICAL
+}
+
+/// The Pods to evict so that `wanted` fits. Empty if even that is not enough.
+#[must_use]
+pub fn victims(
+    wanted: &PodWorker,
+    others: &[&PodWorker],
+    allocatable: &BTreeMap<String, String>,
+) -> Vec<PodNumber> {
+    if !is_critical(wanted) {
+        return Vec::new();
+    }
+
+    let mut candidates: Vec<&PodWorker> =
+        others.iter().filter(|other| !is_critical(other)).copied().collect();
+    let class = |worker: &&PodWorker| match qos_class(&worker.pod.spec) {
+        QosClass::BestEffort => 0,
+        QosClass::Burstable => 1,
+        QosClass::Guaranteed => 2,
+    };
+    candidates.sort_by_key(class);
+
+    let fits_without = |gone: &[PodNumber]| {
+        let left = others.iter().filter(|other| !gone.contains(&other.number)).copied();
+        admission::fits_allocatable(&wanted.requests, left, allocatable).is_ok()
+    };
+
+    let mut gone = Vec::new();
+    let mut rest = candidates.iter().map(|worker| worker.number);
+    while !fits_without(&gone) {
+        let Some(next) = rest.next() else { return Vec::new() };
+        gone.push(next);
+    }
+
+    // Spare the Pods that turn out not to be needed, those of the highest class first.
+    for index in (0..gone.len()).rev() {
+        let without: Vec<PodNumber> =
+            gone.iter().copied().filter(|number| *number != gone[index]).collect();
+        if fits_without(&without) {
+            gone = without;
+        }
+    }
+
+    gone
+}
+
+pub fn preempt(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
+    scope.pod_event(&worker.pod, EventType::Warning, "Preempting", MESSAGE);
+    let reason = "Preempting".into();
+    let message = MESSAGE.into();
+    worker.kill_pod(
+        Termination { reason, message, grace: None, is_disruption: true, is_rejection: false },
+        scope,
+    );
+}

@@ -1,0 +1,33 @@
+//! The `oom_score_adj` of a container, from the QoS class of its Pod.
+//!
+//! Models `pkg/kubelet/qos/policy.go`.
+
+use podlab_model::core::Container;
+use podlab_model::resources::{QosClass, qos_class};
+use podlab_model::{Pod, Quantity};
+
+use crate::container::config::amount;
+
+/// `system-node-critical` Pods get the same value as Guaranteed ones. Source:
+/// `pkg/apis/scheduling/types.go`.
+const NODE_CRITICAL: i32 = 2_000_001_000;
+/// The lowest priority of a critical Pod. Source: `pkg/apis/scheduling/types.go`,
+/// `SystemCriticalPriority`.
+pub const SYSTEM_CRITICAL: i32 = 2_000_000_000;
+
+/// The `oom_score_adj` of a container.
+#[must_use]
+pub fn oom_score_adj(pod: &Pod, container: &Container, node_memory: u64) -> i32 {
+    match qos_class(&pod.spec) {
+        _ if pod.priority() >= NODE_CRITICAL => -997,
+        QosClass::Guaranteed => -997,
+        QosClass::BestEffort => 1000,
+        QosClass::Burstable => {
+            let request = amount(container.resources.as_ref(), false, "memory")
+                .map_or(0, Quantity::value)
+                .max(0) as u64;
+            let share = request.saturating_mul(1000) / node_memory.max(1);
+            (1000 - i32::try_from(share).unwrap_or(1000)).clamp(3, 999)
+        }
+    }
+}

@@ -1,0 +1,151 @@
+//! Static Pods and their mirror Pods in the API.
+//!
+//! Models `pkg/kubelet/config/common.go` and `pkg/kubelet/pod/mirror_client.go`.
+
+pub mod manifests;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use podlab_client::{Body, DeleteOptions, Outcome, Verb};
+use podlab_engine::{SimDuration, fnv};
+use podlab_model::core::Toleration;
+use podlab_model::metav1::OwnerReference;
+use podlab_model::{Kind, Meta, Object, Pod, time};
+
+use crate::pod::worker::{PodWorker, Source};
+use crate::shared::{Call, PodNumber, Scope};
+
+/// Annotations of static Pods and their mirrors. Source: `pkg/kubelet/types/constants.go`.
+pub const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
+const HASH_ANNOTATION: &str = "kubernetes.io/config.hash";
+const SEEN_ANNOTATION: &str = "kubernetes.io/config.seen";
+const SOURCE_ANNOTATION: &str = "kubernetes.io/config.source";
+
+/// How long to wait after a mirror Pod could not be created.
+const RETRY: SimDuration = SimDuration::from_secs(10);
+
+/// The Pod of a manifest as it runs: with the name of the node as a suffix, and a hash as its UID.
+#[must_use]
+pub fn from_manifest(manifest: &Pod, scope: &Scope<'_, '_>) -> Arc<Pod> {
+    let node = scope.node_name();
+    let mut pod = manifest.clone();
+    let name = pod.metadata.name().to_owned();
+    let namespace = Some(pod.metadata.namespace())
+        .filter(|namespace| !namespace.is_empty())
+        .unwrap_or("default");
+    // The hash covers the spec, so a changed manifest is a new Pod.
+    let hash = hash(&format!("{node}/{namespace}/{name}/{:?}", pod.spec));
+    pod.metadata.namespace = Some(namespace.to_owned());
+    pod.metadata.name = Some(format!("{name}-{node}"));
+    pod.metadata.uid = Some(hash.clone());
+
+    let annotations = pod.metadata.annotations.get_or_insert_with(BTreeMap::new);
+    annotations.insert(HASH_ANNOTATION.to_owned(), hash);
+    annotations.insert(SEEN_ANNOTATION.to_owned(), time::timestamp(scope.ctx.now).to_string());
+    annotations.insert(SOURCE_ANNOTATION.to_owned(), "file".to_owned());
+
+    pod.set_node_name(&*node);
+    let spec = pod.spec_mut();
+    // A static Pod tolerates every `NoExecute` taint, so that it is not evicted from its node.
+    spec.tolerations.get_or_insert_with(Vec::new).push(Toleration {
+        operator: Some("Exists".to_owned()),
+        effect: Some("NoExecute".to_owned()),
+        ..Toleration::default()
+    });
+    Arc::new(pod)
+}
+
+/// A hash of 32 hexadecimal digits.
+fn hash(text: &str) -> String {
+    let high = fnv::hash_64a(text.as_bytes());
+    let low = fnv::extend_64a(0x9e37_79b9_7f4a_7c15, text.as_bytes());
+    format!("{high:016x}{low:016x}")
+}
+
+pub fn create_mirror(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) {
+    let mut mirror = Pod::clone(pod);
+    mirror.metadata.uid = None;
+    let hash = pod.metadata.annotation(HASH_ANNOTATION).unwrap_or_default().to_owned();
+    mirror
+        .metadata
+        .annotations
+        .get_or_insert_with(BTreeMap::new)
+        .insert(MIRROR_ANNOTATION.to_owned(), hash);
+
+    if let Some(node) = scope.node() {
+        mirror.metadata.owner_references = Some(vec![OwnerReference {
+            api_version: "v1".to_owned(),
+            kind: "Node".to_owned(),
+            name: node.metadata.name().to_owned(),
+            uid: node.metadata.uid().to_owned(),
+            controller: Some(true),
+            ..OwnerReference::default()
+        }]);
+    }
+
+    scope.ctx.record(
+        "create mirror",
+        format!("pods/{}/{}", pod.metadata.namespace(), pod.metadata.name()),
+        "",
+    );
+    let request = scope.ctx.request_with(Verb::Create, Object::Pod(Arc::new(mirror)));
+    let call_id = scope.ctx.send(request);
+    scope.shared.calls.insert(call_id, Call::Mirror(number));
+}
+
+#[must_use]
+pub fn is_mirror(pod: &Pod) -> bool {
+    pod.metadata.annotation(MIRROR_ANNOTATION).is_some()
+}
+
+/// If a user deletes the mirror Pod, the kubelet creates it again.
+pub fn on_mirror(worker: &mut PodWorker, mirror: Option<Arc<Pod>>, scope: &mut Scope<'_, '_>) {
+    let hash = worker.pod.metadata.annotation(HASH_ANNOTATION);
+    // The mirror of an earlier manifest has to go before a new one can be created.
+    if let Some(outdated) =
+        mirror.as_ref().filter(|mirror| mirror.metadata.annotation(MIRROR_ANNOTATION) != hash)
+    {
+        return delete_mirror(outdated, scope);
+    }
+
+    let was_there = matches!(worker.source, Source::File { mirror: Some(_), .. });
+    let is_gone = mirror.is_none();
+    if let Some(mirror) = mirror.as_ref().filter(|mirror| mirror.metadata.is_terminating()) {
+        delete_mirror(mirror, scope);
+    }
+
+    worker.source = Source::File { mirror, is_mirror_requested: false };
+    if is_gone {
+        worker.sync(scope);
+    } else if !was_there {
+        worker.report.is_stale = true;
+        worker.send_status(scope);
+    }
+}
+
+pub fn on_outcome(worker: &mut PodWorker, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
+    if outcome.is_err()
+        && let Source::File { mirror: None, .. } = worker.source
+    {
+        worker.source = Source::File { mirror: None, is_mirror_requested: false };
+        worker.sync_after(RETRY, scope);
+    }
+}
+
+/// Stops the Pod and deletes its mirror Pod.
+pub fn on_manifest_removed(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
+    if let Some(mirror) = worker.api_pod() {
+        delete_mirror(&Arc::clone(mirror), scope);
+    }
+    worker.on_deleted_from_api(scope);
+}
+
+/// Deletes a mirror Pod without a grace period.
+fn delete_mirror(mirror: &Pod, scope: &mut Scope<'_, '_>) {
+    let uid = mirror.metadata.uid().into();
+    let options =
+        DeleteOptions { grace_period_seconds: Some(0), uid: Some(uid), ..DeleteOptions::default() };
+    let request = scope.ctx.request(Verb::Delete, Kind::Pod, mirror.metadata.namespace());
+    scope.ctx.send(request.named(mirror.metadata.name()).body(Body::Delete(options)));
+}

@@ -1,0 +1,315 @@
+//! Computes the status of a Pod: its phase, and the states of its containers.
+//!
+//! Models `generateAPIPodStatus` and `getPhase` in `pkg/kubelet/kubelet_pods.go`.
+
+use std::sync::Arc;
+
+use podlab_machine::kernel::container::Container as RuntimeContainer;
+use podlab_machine::{ContainerState as RuntimeState, Machine};
+use podlab_model::core::{Container, ContainerStateTerminated, PodStatus};
+use podlab_model::pod_status::{
+    CompactContainer, CompactStatus, ContainerList, Extras, Instance, State,
+};
+use podlab_model::resources::{QosClass, qos_class};
+use podlab_model::{LazyPodStatus, Meta, PodPhase, time};
+
+use crate::container::slot::{ContainerSlot, Role};
+use crate::pod::worker::{PodWorker, Stage, Termination};
+use crate::pod::{restart_all, restart_policy};
+use crate::shared::Scope;
+use crate::status::{conditions, termination_message};
+
+/// 128 plus the number of SIGKILL.
+const SIGKILL_EXIT_CODE: i32 = 137;
+
+/// What the phase of a Pod depends on.
+#[derive(Clone, Copy, Debug, Default)]
+struct PhaseCounts {
+    pending: bool,
+    waiting: bool,
+    running: bool,
+    unknown: bool,
+    stopped: usize,
+    succeeded: usize,
+    restarting: bool,
+    failed_init: bool,
+}
+
+impl PodWorker {
+    /// The current status, and the final phase of the Pod as soon as it is certain.
+    #[must_use]
+    pub fn compute_status(&self, scope: &Scope<'_, '_>) -> (LazyPodStatus, Option<PodPhase>) {
+        let before = &self.report.status;
+        if let Some(termination) =
+            self.termination.as_ref().filter(|termination| termination.is_rejection)
+        {
+            return (self.rejected_status(termination).into(), Some(PodPhase::Failed));
+        }
+
+        let containers: Box<[_]> =
+            self.slots.iter().map(|slot| self.container_status(slot, scope.machine)).collect();
+        let mut phase = self.phase(&containers, scope.machine);
+        let final_phase = Some(phase).filter(|phase| phase.is_final());
+
+        let nominated_node = self.pod.status.nominated_node().map(str::to_owned);
+        let mut extras = Extras { nominated_node, ..Extras::default() };
+        let conditions = conditions::pod_conditions(self, phase, &mut extras, scope);
+
+        // The phase becomes final only when everything has stopped. Source: `mergePodStatus` in
+        // `status_manager.go`.
+        if final_phase.is_some() && (self.stage == Stage::Sync || self.sandbox.is_some()) {
+            phase = PodPhase::parse(before.phase()).unwrap_or(PodPhase::Pending);
+        } else if let Some(termination) =
+            self.termination.as_ref().filter(|_| final_phase.is_some())
+        {
+            extras.reason = Some(termination.reason.to_string());
+            extras.message = Some(termination.message.to_string());
+        }
+
+        let status = CompactStatus {
+            spec: Arc::clone(&self.pod.spec),
+            token_volume: self.pod.per_pod_spec().token_volume().cloned(),
+            phase,
+            qos_class: before
+                .qos_class()
+                .and_then(QosClass::parse)
+                .unwrap_or_else(|| qos_class(&self.pod.spec)),
+            host_ip: scope.shared.config.address,
+            pod_ip: self.last_ip.map(|ip| ip.to_string().into()),
+            start_time: time::time(self.seen_at),
+            generation: self.pod.metadata.common().generation,
+            conditions,
+            containers,
+            extras: (extras != Extras::default()).then(|| Box::new(extras)),
+        };
+        (status.into(), final_phase)
+    }
+
+    /// A rejected Pod has no container statuses. Source: `pkg/kubelet/kubelet.go`, `rejectPod`.
+    fn rejected_status(&self, termination: &Termination) -> PodStatus {
+        PodStatus {
+            phase: Some(PodPhase::Failed.into()),
+            reason: Some(termination.reason.to_string()),
+            message: Some(termination.message.to_string()),
+            qos_class: Some(qos_class(&self.pod.spec).as_str().to_owned()),
+            start_time: Some(time::time(self.seen_at)),
+            conditions: self.pod.status.conditions.clone(),
+            observed_generation: self.pod.metadata.common().generation,
+            ..PodStatus::default()
+        }
+    }
+
+    fn phase(&self, containers: &[CompactContainer], machine: &Machine) -> PodPhase {
+        if let Some(phase) = self.report.final_phase {
+            return phase;
+        }
+
+        let counts = self.phase_counts(containers, machine);
+        // A Pod that was ended by the kubelet has failed. An evicted one keeps its phase while
+        // containers run.
+        if self
+            .termination
+            .as_ref()
+            .is_some_and(|termination| !counts.running || !termination.is_disruption)
+        {
+            return PodPhase::Failed;
+        }
+
+        let is_terminating = self.stage != Stage::Sync;
+        let has_begun =
+            self.slots.iter().any(|slot| slot.role == Role::App && slot.current.is_some());
+        if counts.failed_init {
+            PodPhase::Failed
+        } else if (counts.pending && !has_begun && !is_terminating)
+            || (counts.waiting && !is_terminating)
+        {
+            PodPhase::Pending
+        } else if counts.running && !counts.unknown {
+            PodPhase::Running
+        } else if counts.stopped > 0 && (!counts.waiting || is_terminating) {
+            match (counts.succeeded == counts.stopped, is_terminating) {
+                (_, false) if counts.restarting => PodPhase::Running,
+                (true, _) => PodPhase::Succeeded,
+                (false, _) => PodPhase::Failed,
+            }
+        } else if is_terminating && self.stage == Stage::Terminated {
+            PodPhase::Failed
+        } else {
+            PodPhase::Pending
+        }
+    }
+
+    fn phase_counts(&self, containers: &[CompactContainer], machine: &Machine) -> PhaseCounts {
+        let mut counts = PhaseCounts::default();
+        for slot in self.slots.iter().filter(|slot| slot.is_init()) {
+            match (slot.role, slot.exit_code(machine)) {
+                (Role::Sidecar, _) => counts.pending |= !slot.is_started,
+                (_, Some(0)) => {}
+                _ if slot.is_done => {}
+                (_, Some(code))
+                    if !restart_policy::should_restart_init(
+                        &self.pod,
+                        slot.spec(&self.pod),
+                        code,
+                    ) =>
+                {
+                    counts.failed_init |= !self.pod.metadata.is_terminating();
+                    counts.pending = true;
+                }
+                _ => counts.pending = true,
+            }
+        }
+
+        for (slot, container) in
+            self.slots.iter().zip(containers).filter(|(slot, _)| slot.role == Role::App)
+        {
+            let ended = match (&container.state, &container.last_state) {
+                (State::Running { .. }, _) => {
+                    counts.running = true;
+                    continue;
+                }
+                (State::Waiting { .. }, None) => {
+                    counts.waiting = true;
+                    continue;
+                }
+                (State::Terminated(ended), _) | (State::Waiting { .. }, Some(ended)) => ended,
+            };
+
+            counts.stopped += 1;
+            counts.succeeded += usize::from(ended.exit_code == 0);
+            counts.restarting |= slot.is_reset;
+            counts.restarting |=
+                restart_policy::should_restart(&self.pod, slot.spec(&self.pod), ended.exit_code);
+        }
+        counts
+    }
+
+    fn container_status(&self, slot: &ContainerSlot, machine: &Machine) -> CompactContainer {
+        let spec = slot.spec(&self.pod);
+        let previous = slot.last.and_then(|id| terminated(machine.container(id)?, spec, machine));
+        let mut status = CompactContainer {
+            list: match slot.role {
+                Role::Init | Role::Sidecar => ContainerList::Init,
+                Role::App => ContainerList::App,
+                Role::Ephemeral => ContainerList::Ephemeral,
+            },
+            index: slot.index,
+            state: self.waiting(slot),
+            last_state: if slot.was_reset {
+                previous.map(ended_by_restart_of_all)
+            } else {
+                previous
+            },
+            instance: None,
+            is_started: false,
+            is_ready: false,
+        };
+
+        let Some(newest) = slot.current.and_then(|id| machine.container(id)) else { return status };
+        status.instance = Some(Instance {
+            id: newest.id.0,
+            restart_count: i32::try_from(newest.config.attempt).unwrap_or(i32::MAX),
+            image: full_name(newest),
+            image_id: Arc::clone(&newest.image.info.digest),
+            actual_resources: slot
+                .actual_resources
+                .clone()
+                .filter(|actual| Some(&**actual) != spec.resources.as_ref()),
+        });
+
+        match newest.state {
+            _ if slot.is_reset => {
+                status.last_state = terminated(newest, spec, machine).map(ended_by_restart_of_all);
+                status.state = State::Waiting { reason: restart_all::REASON, message: None };
+            }
+            RuntimeState::Created => {}
+            RuntimeState::Running => {
+                status.state = State::Running { since: newest.started_at.map(time::time) };
+                status.is_started = slot.role != Role::Ephemeral && slot.is_started;
+                status.is_ready = status.is_started && slot.is_ready;
+            }
+            RuntimeState::Exited => self.ended(slot, newest, &mut status, machine),
+        }
+        status
+    }
+
+    /// Shows the newest instance as terminated, or as waiting if its restart is delayed.
+    fn ended(
+        &self,
+        slot: &ContainerSlot,
+        newest: &RuntimeContainer,
+        status: &mut CompactContainer,
+        machine: &Machine,
+    ) {
+        let spec = slot.spec(&self.pod);
+        let state =
+            terminated(newest, spec, machine).expect("a container that has exited has an exit");
+        let code = state.exit_code;
+        let restarts = match slot.role {
+            Role::Init => restart_policy::should_restart_init(&self.pod, spec, code),
+            Role::Sidecar => !self.pod.metadata.is_terminating(),
+            Role::App => restart_policy::should_restart(&self.pod, spec, code),
+            Role::Ephemeral => false,
+        };
+
+        // A container whose restart is held back stays `Waiting`, with this exit as its last state.
+        if restarts && slot.reason.is_some() && self.stage == Stage::Sync {
+            status.last_state = Some(state);
+        } else {
+            status.state = State::Terminated(state);
+        }
+
+        status.is_ready = slot.role == Role::Init && code == 0;
+    }
+
+    fn waiting(&self, slot: &ContainerSlot) -> State {
+        let has_inits =
+            slot.role != Role::Ephemeral && self.slots.iter().any(ContainerSlot::is_init);
+        let default = if has_inits { "PodInitializing" } else { "ContainerCreating" };
+        let reason = slot.reason.as_ref().filter(|_| self.stage == Stage::Sync);
+        State::Waiting {
+            reason: reason.map_or(default, |reason| reason.reason),
+            message: reason
+                .map(|reason| Arc::clone(&reason.message))
+                .filter(|message| !message.is_empty()),
+        }
+    }
+}
+
+fn terminated(
+    runtime: &RuntimeContainer,
+    spec: &Container,
+    machine: &Machine,
+) -> Option<Box<ContainerStateTerminated>> {
+    let exit = runtime.exit.as_ref()?;
+    let started_at = runtime.started_at.unwrap_or(exit.at);
+    let message = termination_message::of(&runtime.status(), exit, spec, machine);
+    Some(Box::new(ContainerStateTerminated {
+        container_id: Some(format!("containerd://{}", runtime.id)),
+        exit_code: exit.code,
+        finished_at: Some(time::time(exit.at)),
+        message: Some(message).filter(|message| !message.is_empty()),
+        reason: Some(exit.reason.as_str().to_owned()),
+        signal: None,
+        started_at: Some(time::time(started_at)),
+    }))
+}
+
+fn ended_by_restart_of_all(
+    mut ended: Box<ContainerStateTerminated>,
+) -> Box<ContainerStateTerminated> {
+    ended.reason = Some(restart_all::REASON.to_owned());
+    ended.exit_code = SIGKILL_EXIT_CODE;
+    ended
+}
+
+/// `docker.io/library/nginx:1.27`: containerd reports full names.
+fn full_name(container: &RuntimeContainer) -> Arc<str> {
+    let image = &container.config.image;
+    // An image that was found by its digest may be stored under another name.
+    if !image.contains('@') {
+        return Arc::clone(&container.image.info.reference);
+    }
+    podlab_machine::image::Reference::parse(image)
+        .map_or_else(|_| Arc::clone(image), |full| full.to_string().into())
+}

@@ -1,0 +1,8 @@
+//! The status of a Pod: how it is computed, and how it reaches the API server.
+//!
+//! Reading order: [`generator`], [`conditions`], [`manager`].
+
+pub mod conditions;
+pub mod generator;
+pub mod manager;
+pub mod termination_message;

@@ -1,0 +1,96 @@
+//! Keeps the CSINode, and the topology labels of the Node, up to date with the CSI node plugins
+//! that run on the machine.
+//!
+//! Models `pkg/kubelet/pluginmanager` and `pkg/volume/csi/nodeinfomanager`. The CSINode is created
+//! with the first plugin.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::json;
+
+use podlab_client::{Body, Outcome, PatchType, Reason, Timer, Verb};
+use podlab_engine::SimDuration;
+use podlab_machine::ContainerId;
+use podlab_model::core::Node;
+use podlab_model::csi_migration::ZONE_LABEL;
+use podlab_model::meta::controller_reference;
+use podlab_model::metav1::OwnerReference;
+use podlab_model::storage::{CSINode, CSINodeDriver};
+use podlab_model::{Kind, Meta};
+
+use crate::shared::{Call, Scope, purpose};
+
+/// Source: `loopSleepDuration` of the plugin manager.
+const RETRY: SimDuration = SimDuration::from_secs(1);
+
+#[derive(Clone, Debug, Default)]
+pub struct CsiNodeReporter {
+    plugins: BTreeSet<ContainerId>,
+    exists: bool,
+}
+
+impl CsiNodeReporter {
+    /// Registers the node plugins among `started`, and unregisters those that have exited.
+    pub fn update(
+        &mut self,
+        started: impl Iterator<Item = ContainerId>,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        let is_plugin =
+            |id: &ContainerId| scope.volumes.node_plugin(*id, None, scope.machine).is_some();
+        let plugins: BTreeSet<_> =
+            self.plugins.iter().copied().chain(started).filter(is_plugin).collect();
+        if plugins != self.plugins {
+            self.plugins = plugins;
+            self.report(scope);
+        }
+    }
+
+    pub fn report(&self, scope: &mut Scope<'_, '_>) {
+        let Some(node) = scope.node().cloned() else { return retry(scope) };
+        let zone = node.metadata.label(ZONE_LABEL);
+        let mut drivers: Vec<_> = self
+            .plugins
+            .iter()
+            .filter_map(|id| scope.volumes.node_plugin(*id, zone, scope.machine))
+            .collect();
+        drivers.sort_by(|one, other| one.name.cmp(&other.name));
+        drivers.dedup();
+
+        let keys = drivers.iter().flat_map(|driver| driver.topology_keys.iter().flatten());
+        let labels: BTreeMap<_, _> = keys.filter_map(|key| Some((key, zone?))).collect();
+        let patch = |kind, patch| {
+            let request = scope.ctx.request(Verb::Patch, kind, "").named(node.metadata.name());
+            request.body(Body::Patch(PatchType::Merge, patch))
+        };
+        let label = patch(Kind::Node, json!({"metadata": {"labels": labels}}));
+        let write = match self.exists {
+            true => patch(Kind::CSINode, json!({"spec": {"drivers": drivers}})),
+            false => scope.ctx.request_with(Verb::Create, new_csi_node(&node, drivers)),
+        };
+
+        scope.ctx.send_and_forget(label);
+        scope.shared.calls.insert(scope.ctx.send(write), Call::CsiNode);
+    }
+
+    pub fn on_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
+        self.exists = !outcome.as_ref().is_err_and(|status| status.is(Reason::NotFound));
+        if outcome.is_err() {
+            retry(scope);
+        }
+    }
+}
+
+fn retry(scope: &mut Scope<'_, '_>) {
+    scope.ctx.timer(RETRY, Timer::new(purpose::CSI_NODE, 0));
+}
+
+fn new_csi_node(node: &Node, drivers: Vec<CSINodeDriver>) -> CSINode {
+    let owner = controller_reference(Kind::Node, &node.metadata);
+    let mut object = CSINode::default();
+    object.metadata.name.clone_from(&node.metadata.name);
+    object.metadata.owner_references =
+        Some(vec![OwnerReference { controller: None, block_owner_deletion: None, ..owner }]);
+    object.spec.drivers = drivers;
+    object
+}

@@ -1,0 +1,329 @@
+//! The volume manager: mounts the volumes of a Pod before its first container starts, and unmounts
+//! them after the last one ended.
+//!
+//! Models `pkg/kubelet/volumemanager/` and the retry times of `pkg/volume/util/operationexecutor`.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use podlab_client::{Ctx, EventType, Subresource, Verb};
+use podlab_engine::{SimDuration, SimTime, VecMap};
+use podlab_machine::{
+    Lookup, MountedVolume, VolumeError, VolumeHandle, VolumeObjects, VolumePlugins, VolumeRequest,
+};
+use podlab_model::{Kind, Object, Pod};
+
+use crate::object_cache::ObjectCache;
+use crate::pod::worker::{Activity, PodWorker, Stage};
+use crate::shared::{PodNumber, Scope};
+
+/// The shortest and longest wait after a failed operation. Source:
+/// `pkg/util/goroutinemap/exponentialbackoff`.
+const RETRY_FIRST: SimDuration = SimDuration::from_millis(500);
+const RETRY_LONGEST: SimDuration = SimDuration::from_secs(122);
+/// Files of a ConfigMap volume are updated at the next sync of the Pod, after this time at the
+/// latest. Source: `syncFrequency`.
+const REFRESH_LONGEST: SimDuration = SimDuration::from_secs(60);
+
+#[derive(Clone, Debug, Default)]
+pub struct PodVolumes {
+    /// Mounted volumes by name.
+    pub mounted: VecMap<Arc<str>, MountedVolume>,
+    /// Copies for `subPath` mounts.
+    pub copies: Vec<VolumeHandle>,
+    failures: BTreeMap<Arc<str>, (SimDuration, SimTime)>,
+    refresh_at: Option<SimTime>,
+    /// The indexes of the volumes on which podlab has given its advice.
+    advised: Vec<usize>,
+}
+
+/// Gives volume plugins access to the object cache of the kubelet.
+struct Objects<'a, 'c> {
+    pod: PodNumber,
+    cache: &'a mut ObjectCache,
+    ctx: &'a mut Ctx<'c>,
+}
+
+impl VolumeObjects for Objects<'_, '_> {
+    fn lookup(&mut self, kind: Kind, namespace: &str, name: &str) -> Lookup {
+        self.cache.lookup(self.pod, kind, namespace, name, self.ctx)
+    }
+}
+
+impl PodWorker {
+    /// Mounts the missing volumes. Continues at once if there are none.
+    pub fn begin_mount(&mut self, scope: &mut Scope<'_, '_>) {
+        if self.missing_volumes().is_empty() {
+            self.on_volumes_mounted(scope);
+            return;
+        }
+
+        self.activity = Activity::Mounting;
+        let takes = scope.shared.config.delays.mount;
+        self.step_after(takes, scope);
+    }
+
+    /// The indexes of volumes that are used by a container and not mounted.
+    fn missing_volumes(&self) -> Vec<usize> {
+        let volumes = self.pod.spec.volumes.as_deref().unwrap_or_default();
+        if volumes.iter().all(|volume| self.volumes.mounted.contains_key(volume.name.as_str())) {
+            return Vec::new();
+        }
+
+        let wanted = mounted_names(&self.pod);
+        let is_missing =
+            |name: &str| wanted.contains(name) && !self.volumes.mounted.contains_key(name);
+        (0..volumes.len())
+            .filter(|index| volumes[*index].image.is_none() && is_missing(&volumes[*index].name))
+            .collect()
+    }
+
+    /// Mounts the missing volumes that are not in back-off.
+    pub fn try_mount(&mut self, scope: &mut Scope<'_, '_>) {
+        let pod = Arc::clone(&self.pod);
+        let volumes = pod.spec.volumes.as_deref().unwrap_or_default();
+        let mut invalid = Vec::new();
+        for index in self.missing_volumes() {
+            let volume = &volumes[index];
+            let name: Arc<str> = volume.name.as_str().into();
+            if self.volumes.failures.get(&name).is_some_and(|(_, again_at)| *again_at > scope.now())
+            {
+                continue;
+            }
+
+            let result = with_plugins(
+                self.number,
+                &pod,
+                index,
+                scope,
+                |plugins, request, objects, machine| plugins.set_up(request, objects, machine),
+            );
+            if result.is_err() {
+                self.advise(index, scope);
+            }
+
+            match result {
+                Ok(mounted) => {
+                    scope.ctx.record("mount volume", self.path(), pod.volume_name(&volume.name));
+                    scope.shared.disks_changed |= mounted.device.is_some();
+                    self.volumes.mounted.insert(name, mounted);
+                    self.expand_volume(index, scope);
+                }
+                // The plugin waits for an object or for the attachment, whose arrival tries again.
+                Err(VolumeError::Wait) => {}
+                Err(VolumeError::Process(error)) => {
+                    invalid.push((pod.volume_name(&volume.name).to_owned(), error))
+                }
+                Err(error) => self.mount_failed(name, &error, scope),
+            }
+        }
+
+        if !invalid.is_empty() {
+            self.report_invalid_volumes(&invalid, scope);
+        } else if self.missing_volumes().is_empty() {
+            self.volumes.failures.clear();
+            self.activity = Activity::Idle;
+            self.on_volumes_mounted(scope);
+        }
+    }
+
+    fn advise(&mut self, index: usize, scope: &mut Scope<'_, '_>) {
+        let advice =
+            with_plugins(self.number, &self.pod, index, scope, |plugins, request, objects, _| {
+                plugins
+                    .advice(request, objects)
+                    .map(|advice| format!("podlab: volume \"{}\" {advice}", request.volume.name))
+            });
+        if let Some(advice) = advice.filter(|_| !self.volumes.advised.contains(&index)) {
+            self.volumes.advised.push(index);
+            scope.pod_event(&self.pod, EventType::Normal, "Advice", advice);
+        }
+    }
+
+    /// Grows the file system of a mounted volume whose disk has grown.
+    fn expand_volume(&mut self, index: usize, scope: &mut Scope<'_, '_>) {
+        let claim = with_plugins(
+            self.number,
+            &self.pod,
+            index,
+            scope,
+            |plugins, request, objects, machine| plugins.expand(request, objects, machine),
+        );
+        let Some(claim) = claim else { return };
+
+        let volume =
+            claim.spec.as_ref().and_then(|spec| spec.volume_name.as_deref()).unwrap_or_default();
+        let message = format!(
+            "MountVolume.NodeExpandVolume succeeded for volume \"{volume}\" {}",
+            scope.node_name()
+        );
+        let claim = Object::from(claim);
+        for about in [&Object::Pod(Arc::clone(&self.pod)), &claim] {
+            scope.shared.recorder.event(
+                scope.ctx,
+                about,
+                EventType::Normal,
+                "FileSystemResizeSuccessful",
+                &*message,
+            );
+        }
+
+        let request = scope.ctx.request_with(Verb::Update, claim).part(Subresource::Status);
+        scope.ctx.send_and_forget(request);
+        // The next refresh repeats the write if it was lost.
+        self.refresh_volumes(scope);
+    }
+
+    /// Reports volumes with an invalid specification, and ends the sync.
+    fn report_invalid_volumes(&mut self, invalid: &[(String, String)], scope: &mut Scope<'_, '_>) {
+        let pod = Arc::clone(&self.pod);
+        let volumes = pod.spec.volumes.as_deref().unwrap_or_default();
+        let missing = self.missing_volumes();
+        let unmounted = missing
+            .iter()
+            .map(|index| pod.volume_name(&volumes[*index].name))
+            .collect::<Vec<_>>()
+            .join(" ");
+        let names = invalid.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>().join(" ");
+        let errors: Vec<_> = invalid.iter().map(|(_, error)| error.as_str()).collect();
+        let errors =
+            if errors.len() > 1 { format!("[{}]", errors.join(", ")) } else { errors.concat() };
+
+        let message = format!(
+            "Unable to attach or mount volumes: unmounted volumes=[{unmounted}], unattached volumes=[], failed to process volumes=[{names}]: {errors}"
+        );
+        scope.pod_event(&self.pod, EventType::Warning, "FailedMount", message);
+
+        self.retry(scope);
+        self.finish_sync(scope);
+    }
+
+    fn mount_failed(&mut self, name: Arc<str>, error: &VolumeError, scope: &mut Scope<'_, '_>) {
+        match error {
+            VolumeError::Operation(operation, volume, error) => {
+                let volume = self.pod.volume_name(volume);
+                let message = format!("{operation} failed for volume \"{volume}\" : {error}");
+                scope.ctx.record("mount failed", self.path(), message.as_str());
+                scope.pod_event(&self.pod, EventType::Warning, "FailedMount", message);
+            }
+            VolumeError::NotModelled(note) => {
+                scope.pod_event(
+                    &self.pod,
+                    EventType::Warning,
+                    "NotModelled",
+                    format!("podlab: {note}"),
+                );
+            }
+            VolumeError::Wait | VolumeError::Process(_) => {}
+        }
+
+        let entry = self.volumes.failures.entry(name).or_insert((SimDuration::ZERO, SimTime::ZERO));
+        let wait = if entry.0 == SimDuration::ZERO {
+            RETRY_FIRST
+        } else {
+            (entry.0 * 2).min(RETRY_LONGEST)
+        };
+        let at = scope.now() + wait;
+        *entry = (wait, at);
+        scope.wake(self.number, at);
+    }
+
+    /// Retries failed mounts and refreshes files if that is due.
+    pub fn process_due_volumes(&mut self, scope: &mut Scope<'_, '_>) {
+        let now = scope.now();
+        let is_retry_due = self.volumes.failures.values().any(|(_, at)| *at <= now);
+        if self.stage == Stage::Sync
+            && self.activity == Activity::Mounting
+            && is_retry_due
+            && self.step_at.is_none()
+        {
+            self.try_mount(scope);
+        }
+        if self.volumes.refresh_at.take_if(|at| *at <= now).is_some() {
+            self.refresh_now(scope);
+        }
+    }
+
+    /// Updates the files of ConfigMap, Secret and similar volumes, and the size of file systems,
+    /// within a minute.
+    pub fn refresh_volumes(&mut self, scope: &mut Scope<'_, '_>) {
+        let may_change = self
+            .volumes
+            .mounted
+            .values()
+            .any(|mounted| mounted.is_live || mounted.device.is_some());
+        if may_change && self.volumes.refresh_at.is_none() {
+            let wait = scope.ctx.random.between(SimDuration::from_secs(1), REFRESH_LONGEST);
+            let at = scope.now() + wait;
+            self.volumes.refresh_at = Some(at);
+            scope.wake(self.number, at);
+        }
+    }
+
+    /// Updates downward API files at once, because labels or annotations have changed.
+    pub fn refresh_downward(&mut self, scope: &mut Scope<'_, '_>) {
+        if self.volumes.mounted.values().any(|mounted| mounted.is_live) {
+            self.refresh_now(scope);
+        }
+    }
+
+    fn refresh_now(&mut self, scope: &mut Scope<'_, '_>) {
+        let pod = Arc::clone(&self.pod);
+        let volumes = pod.spec.volumes.as_deref().unwrap_or_default();
+        for (index, volume) in volumes.iter().enumerate() {
+            if self.volumes.mounted.get(volume.name.as_str()).is_some_and(|mounted| mounted.is_live)
+            {
+                with_plugins(
+                    self.number,
+                    &pod,
+                    index,
+                    scope,
+                    |plugins, request, objects, machine| {
+                        plugins.refresh(request, objects, machine);
+                    },
+                );
+            } else if self.volumes.mounted.contains_key(volume.name.as_str()) {
+                self.expand_volume(index, scope);
+            }
+        }
+    }
+
+    pub fn unmount(&mut self, scope: &mut Scope<'_, '_>) {
+        for mounted in std::mem::take(&mut self.volumes.mounted).into_values() {
+            scope.shared.disks_changed |= mounted.device.is_some();
+            scope.volumes.tear_down(&mounted, scope.machine);
+        }
+        for copy in std::mem::take(&mut self.volumes.copies) {
+            scope.machine.detach_volume(&copy);
+        }
+        self.volumes.failures.clear();
+    }
+}
+
+fn with_plugins<R>(
+    number: PodNumber,
+    pod: &Pod,
+    volume: usize,
+    scope: &mut Scope<'_, '_>,
+    action: impl FnOnce(
+        &mut dyn VolumePlugins,
+        &VolumeRequest<'_>,
+        &mut dyn VolumeObjects,
+        &mut podlab_machine::Machine,
+    ) -> R,
+) -> R {
+    let node = scope.node().map(Arc::clone);
+    let volume = &pod.spec.volumes.as_deref().unwrap_or_default()[volume];
+    let request = VolumeRequest { now: scope.now(), pod, volume, node: node.as_deref() };
+    let mut objects = Objects { pod: number, cache: &mut scope.shared.objects, ctx: scope.ctx };
+    action(scope.volumes, &request, &mut objects, scope.machine)
+}
+
+/// Names of volumes that at least one container uses.
+fn mounted_names(pod: &Pod) -> BTreeSet<&str> {
+    let inits = pod.spec.init_containers.as_deref().unwrap_or_default();
+    let all = inits.iter().chain(&pod.spec.containers);
+    all.flat_map(|container| container.volume_mounts.as_deref().unwrap_or_default())
+        .map(|mount| mount.name.as_str())
+        .collect()
+}

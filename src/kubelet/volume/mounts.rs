@@ -1,0 +1,145 @@
+//! The volume mounts of a container, including `subPath`.
+//!
+//! Models `makeMounts` in `pkg/kubelet/kubelet_pods.go` and `pkg/volume/util/subpath`.
+
+use std::collections::BTreeSet;
+
+use podlab_machine::fs::{Directory, Node, path};
+use podlab_machine::{Mount, MountSource, MountedVolume, VolumeHandle};
+use podlab_model::Meta;
+use podlab_model::core::{Container, VolumeMount};
+
+use crate::container::config::ConfigError;
+use crate::container::environment::{self, Variables};
+use crate::pod::worker::PodWorker;
+use crate::shared::Scope;
+
+/// The mode of directories that are created for a `subPath`. Source: `pkg/volume/util/subpath`.
+const SUB_PATH_MODE: u16 = 0o750;
+
+impl PodWorker {
+    /// The mounts of a container.
+    ///
+    /// # Errors
+    /// If the Pod does not have a volume of that name.
+    pub fn mounts(
+        &mut self,
+        spec: &Container,
+        attempt: u32,
+        env: &Variables,
+        scope: &mut Scope<'_, '_>,
+    ) -> Result<Vec<Mount>, ConfigError> {
+        let wanted = spec.volume_mounts.as_deref().unwrap_or_default();
+        let mut mounts = Vec::with_capacity(wanted.len());
+        for (index, mount) in wanted.iter().enumerate() {
+            mounts.push(self.mount(spec, (attempt, index), mount, env, scope)?);
+        }
+        // Deeper paths are mounted later. Source: containerd's `orderedMounts`.
+        mounts.sort_by_key(|mount| path::parts("/", &mount.path).len());
+        Ok(mounts)
+    }
+
+    fn mount(
+        &mut self,
+        spec: &Container,
+        (attempt, index): (u32, usize),
+        mount: &VolumeMount,
+        env: &Variables,
+        scope: &mut Scope<'_, '_>,
+    ) -> Result<Mount, ConfigError> {
+        let Some(mounted) = self.volumes.mounted.get(mount.name.as_str()).cloned() else {
+            let name = self.pod.volume_name(&mount.name);
+            let message =
+                format!("cannot find volume \"{name}\" to mount into container \"{}\"", spec.name);
+            return Err(ConfigError::Invalid(message));
+        };
+
+        let sub_path = match (&mount.sub_path, &mount.sub_path_expr) {
+            (Some(path), _) if !path.is_empty() => path.clone(),
+            (_, Some(expression)) => {
+                expand_sub_path(expression, env).map_err(ConfigError::Invalid)?
+            }
+            _ => String::new(),
+        };
+
+        let mut source = mounted.source.clone();
+        if mounted.is_live && !sub_path.is_empty() {
+            let uid = self.pod.metadata.uid();
+            let copy = format!("{uid}/{}/subpath/{}-{attempt}-{index}", mount.name, spec.name);
+            source =
+                self.copy_sub_path(&mounted, &sub_path, &VolumeHandle::new(&copy), spec, scope)?;
+        } else if !sub_path.is_empty() {
+            create_sub_path(&source, &sub_path, scope);
+        }
+
+        let read_only = mounted.read_only || mount.read_only == Some(true);
+        Ok(Mount { path: mount.mount_path.clone(), source, sub_path, read_only })
+    }
+
+    /// Copies a `subPath` of a ConfigMap, Secret or similar volume: later changes do not reach the
+    /// container.
+    fn copy_sub_path(
+        &mut self,
+        mounted: &MountedVolume,
+        sub_path: &str,
+        copy: &VolumeHandle,
+        spec: &Container,
+        scope: &mut Scope<'_, '_>,
+    ) -> Result<MountSource, ConfigError> {
+        if !scope.volumes.snapshot_sub_path(mounted, sub_path, copy, scope.machine) {
+            let message = format!(
+                "failed to prepare subPath for volumeMount \"{sub_path}\" of container \"{}\"",
+                spec.name
+            );
+            return Err(ConfigError::Invalid(message));
+        }
+
+        if !self.volumes.copies.contains(copy) {
+            self.volumes.copies.push(copy.clone());
+        }
+        Ok(MountSource::Volume(copy.clone()))
+    }
+}
+
+/// The API server can check only the expression, not the path that comes of it.
+fn expand_sub_path(expression: &str, env: &Variables) -> Result<String, String> {
+    let unescaped = expression.split("$$").flat_map(|part| part.split("$(").skip(1));
+    let names = unescaped.filter_map(|rest| Some(rest.split_once(')')?.0));
+    let is_missing = |name: &&str| env.get(name).is_none_or(str::is_empty);
+    let missing: BTreeSet<&str> = names.filter(is_missing).collect();
+    if !missing.is_empty() {
+        return Err(format!("missing value for {}", Vec::from_iter(missing).join(", ")));
+    }
+
+    let path = environment::expand(expression, env);
+    if path.starts_with('/') {
+        return Err(format!("error SubPath `{path}` must not be an absolute path"));
+    }
+    if path.split('/').any(|part| part == "..") {
+        return Err(format!("unable to provision SubPath `{path}`: must not contain '..'"));
+    }
+    Ok(path)
+}
+
+/// Creates the directory of a `subPath` if it does not exist.
+fn create_sub_path(source: &MountSource, sub_path: &str, scope: &mut Scope<'_, '_>) {
+    let folder = || Node::Directory(Directory::with_mode(SUB_PATH_MODE));
+    match source {
+        MountSource::Volume(handle) => {
+            let parts = path::parts("/", sub_path);
+            let Some(volume) = scope.machine.volume(handle) else { return };
+            let mut contents = volume.directory.clone();
+            if contents.get(&parts).is_none() && contents.put(&parts, folder()).is_ok() {
+                scope.machine.update_volume(handle, contents);
+            }
+        }
+        MountSource::HostPath(base) => {
+            let parts = path::parts(base, sub_path);
+            let files = scope.machine.host_files_mut();
+            if files.get(&parts).is_none() {
+                // If the parent is a file, the directory cannot be created and the mount is empty.
+                files.put(&parts, folder()).map(|_| ()).unwrap_or_default();
+            }
+        }
+    }
+}
