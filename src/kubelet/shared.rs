@@ -13,6 +13,7 @@ use podlab_model::{Kind, Pod};
 
 use crate::config::{KubeletConfig, NodeNetwork};
 use crate::container::service_env::ServiceEnvCache;
+use crate::container::slot::ContainerSlot;
 use crate::eviction::Pressure;
 use crate::node::ipam::Ipam;
 use crate::object_cache::ObjectCache;
@@ -173,6 +174,18 @@ impl Scope<'_, '_> {
             reason,
             message.as_ref(),
         );
+    }
+
+    /// An event about a container of a Pod.
+    pub(crate) fn container_event(
+        &mut self,
+        pod: &Arc<Pod>,
+        slot: &ContainerSlot,
+        event_type: EventType,
+        reason: &str,
+        message: impl AsRef<str>,
+    ) {
+        self.field_event(pod, slot.field_path(pod), event_type, reason, message);
     }
 
     /// An event about the Node. The kubelet uses the name of the Node as its UID.

@@ -1,4 +1,5 @@
-//! The name of a Pod or container in the trace, which is put together only if the trace is on.
+//! The name of a Pod or container in messages and in the trace. The latter is put together only if
+//! the trace is on.
 
 use std::sync::Arc;
 
@@ -20,4 +21,16 @@ impl From<TracePath<'_>> for Arc<str> {
             None => ["pods", namespace, name].join("/").into(),
         }
     }
+}
+
+impl<'a> TracePath<'a> {
+    pub(crate) fn of(pod: &'a Pod) -> Self {
+        Self { pod, container: None }
+    }
+}
+
+/// `web_default(0b5c…)`, as in messages of the kubelet.
+pub(crate) fn full_name(pod: &Pod) -> String {
+    let meta = &pod.metadata;
+    format!("{}_{}({})", meta.name(), meta.namespace(), meta.uid())
 }

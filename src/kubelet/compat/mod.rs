@@ -1,5 +1,7 @@
 //! What released versions had in this crate and podlab no longer uses.
 
+mod worker_methods;
+
 use std::net::IpAddr;
 
 use crate::config::KubeletConfig;
@@ -111,6 +113,7 @@ pub mod pod_status {}
 
 #[deprecated(note = "moved to `pod::worker`")]
 pub mod pod_worker {
+    pub use crate::pod::sandbox::PodSandbox;
     pub use crate::pod::worker::*;
 }
 

@@ -2,12 +2,16 @@
 //!
 //! Models `pkg/kubelet/lifecycle/handlers.go`. **Simplified:** HTTPS requests are sent as HTTP.
 
-use podlab_machine::{ExecConfig, ExecId, HttpRequest, MachineEventKind, SocketId, SocketOutcome};
-use podlab_model::core::{Container, LifecycleHandler};
+use podlab_machine::{
+    ContainerId, ExecConfig, ExecId, HttpRequest, MachineEventKind, SocketId, SocketOutcome,
+};
+use podlab_model::Pod;
+use podlab_model::core::{Container, HTTPGetAction, LifecycleHandler};
 use podlab_model::metav1::IntOrString;
 
-use crate::pod::worker::{Activity, PodWorker, Stage, Step};
+use crate::pod::sandbox::PodSandbox;
 use crate::shared::{Requester, Scope};
+use crate::trace_path::full_name;
 
 /// A hook that is running.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,96 +77,88 @@ pub fn port_number(port: &IntOrString, container: &Container) -> Option<u16> {
     u16::try_from(number).ok().filter(|number| *number > 0)
 }
 
-impl PodWorker {
-    /// Starts a hook. `None` if the container is gone or the port is unknown.
-    pub fn begin_hook(
-        &mut self,
-        slot: usize,
-        handler: &LifecycleHandler,
+/// The request of an `httpGet` action of a hook or probe.
+pub(crate) fn http_request(get: &HTTPGetAction, port: u16) -> HttpRequest {
+    let mut request = HttpRequest::get(port, get.path.as_deref().unwrap_or("/"));
+    let headers = get.http_headers.iter().flatten();
+    request.headers = headers.map(|header| (header.name.clone(), header.value.clone())).collect();
+    request
+}
+
+/// One hook of a container.
+#[derive(Clone, Copy)]
+pub(crate) struct Hook<'a> {
+    pub(crate) handler: &'a LifecycleHandler,
+    pub(crate) container: &'a Container,
+}
+
+impl<'a> Hook<'a> {
+    pub(crate) fn post_start(container: &'a Container) -> Option<Self> {
+        Some(Self { handler: container.lifecycle.as_ref()?.post_start.as_ref()?, container })
+    }
+
+    pub(crate) fn pre_stop(container: &'a Container) -> Option<Self> {
+        Some(Self { handler: container.lifecycle.as_ref()?.pre_stop.as_ref()?, container })
+    }
+
+    /// The length of a `sleep` action, in seconds.
+    pub(crate) fn sleep_seconds(self) -> Option<u64> {
+        self.handler.sleep.as_ref().map(|sleep| sleep.seconds.max(0) as u64)
+    }
+
+    /// Starts the hook; the caller times a `sleep`. `None` if the container is gone or the port is
+    /// unknown.
+    pub(crate) fn begin(
+        self,
+        requester: Requester,
+        instance: Option<ContainerId>,
+        sandbox: Option<PodSandbox>,
         scope: &mut Scope<'_, '_>,
     ) -> Option<HookRun> {
-        let now = scope.now();
-        let cause = scope.cause();
-        let requester = Requester::Hook(self.number, slot);
-        let container = self.slots[slot].current?;
+        let instance = instance?;
 
-        if let Some(command) = &handler.exec {
-            let argv = command.command.clone().unwrap_or_default();
-            let exec = scope.machine.exec(
-                now,
-                container,
-                ExecConfig { argv, ..ExecConfig::default() },
-                cause,
-            );
+        if let Some(action) = &self.handler.exec {
+            let argv = action.command.clone().unwrap_or_default();
+            let config = ExecConfig { argv, ..ExecConfig::default() };
+            let exec = scope.machine.exec(scope.ctx.now, instance, config, scope.ctx.cause);
             scope.shared.owners.execs.insert(exec, requester);
             return Some(HookRun::Exec(exec));
         }
 
-        if let Some(get) = &handler.http_get {
-            let sandbox = self.sandbox?;
-            let port = port_number(&get.port, self.slots[slot].spec(&self.pod))?;
-            let path = get.path.clone().unwrap_or_else(|| "/".to_owned());
-            let mut request = HttpRequest::get(port, &path);
-            let headers = get.http_headers.as_deref().unwrap_or_default();
-            request.headers =
-                headers.iter().map(|header| (header.name.clone(), header.value.clone())).collect();
-            let socket =
-                self.connect(sandbox.id, (get.host.as_deref(), port), Some(request), scope);
+        if let Some(get) = &self.handler.http_get {
+            let port = port_number(&get.port, self.container)?;
+            let request = http_request(get, port);
+            let socket = sandbox?.connect(get.host.as_deref(), port, Some(request), scope);
             scope.shared.owners.sockets.insert(socket, requester);
             return Some(HookRun::Http(socket));
         }
 
-        handler.sleep.as_ref().map(|_| HookRun::Sleep)
-    }
-
-    pub fn on_hook(
-        &mut self,
-        slot: usize,
-        run: HookRun,
-        result: HookResult,
-        scope: &mut Scope<'_, '_>,
-    ) {
-        if self.stage == Stage::Sync && self.activity == Activity::Container(slot, Step::Hook(run))
-        {
-            match result {
-                HookResult::Done => self.post_start_done(slot, scope),
-                HookResult::Failed { error, output } => {
-                    let message = self.post_start_error(slot, &error, &output);
-                    self.post_start_failed(slot, message, scope);
-                }
-            }
-            return;
-        }
-
-        self.pre_stop_ended(slot, run, result, scope);
+        self.handler.sleep.as_ref().map(|_| HookRun::Sleep)
     }
 
     /// The message in the state of the container. Source: `Run` in `handlers.go`.
-    fn post_start_error(&self, slot: usize, error: &str, output: &str) -> String {
-        let spec = self.slots[slot].spec(&self.pod);
-        let handler = spec.lifecycle.as_ref().and_then(|hooks| hooks.post_start.as_ref());
-        let whose =
-            format!("for Container {:?} in Pod {:?} failed - error", spec.name, self.full_name());
+    pub(crate) fn failure_message(
+        self,
+        pod: &Pod,
+        sandbox: Option<PodSandbox>,
+        error: &str,
+        output: &str,
+    ) -> String {
+        let name = &self.container.name;
+        let whose = format!("for Container {name:?} in Pod {:?} failed - error", full_name(pod));
 
-        if let Some(get) = handler.and_then(|handler| handler.http_get.as_ref()) {
+        if let Some(get) = &self.handler.http_get {
             let path = get.path.as_deref().unwrap_or("/");
-            let address = format!(
-                "{}:{}",
-                get.host
-                    .clone()
-                    .or_else(|| self.sandbox.map(|sandbox| sandbox.ip.to_string()))
-                    .unwrap_or_default(),
-                port_number(&get.port, spec).unwrap_or_default()
-            );
+            let host = get.host.clone().or_else(|| sandbox.map(|sandbox| sandbox.ip.to_string()));
+            let port = port_number(&get.port, self.container).unwrap_or_default();
+            let address = format!("{}:{port}", host.unwrap_or_default());
             return format!(
                 "HTTP lifecycle hook ({path}) {whose}: Get \"http://{address}{path}\": dial tcp {address}: {error}"
             );
         }
 
-        let exec = handler
-            .and_then(|handler| handler.exec.as_ref())
-            .and_then(|exec| exec.command.as_ref());
-        let command = exec.map(|words| words.join(" ")).unwrap_or_default();
+        let words = self.handler.exec.as_ref().and_then(|exec| exec.command.as_ref());
+        let command = words.map(|words| words.join(" ")).unwrap_or_default();
         format!(
             "Exec lifecycle hook ([{command}]) {whose}: command '{command}' {error}, message: {output:?}"
         )

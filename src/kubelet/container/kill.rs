@@ -3,14 +3,18 @@
 //! Models `killContainer` in
 //! `pkg/kubelet/kuberuntime/kuberuntime_container.go` and containerd's `container_stop.go`.
 
+use std::sync::Arc;
+
 use podlab_client::EventType;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::Signal;
+use podlab_model::Pod;
 
-use crate::container::hook::{HookResult, HookRun};
-use crate::container::slot::Role;
-use crate::pod::worker::{PodWorker, Stage};
-use crate::shared::Scope;
+use crate::container::hook::{Hook, HookResult, HookRun};
+use crate::container::slot::{ContainerSlot, Role};
+use crate::pod::sandbox::PodSandbox;
+use crate::shared::{PodNumber, Requester, Scope};
+use crate::trace_path::TracePath;
 
 /// The shortest grace period, in seconds, after a preStop hook. Source:
 /// `minimumGracePeriodInSeconds`.
@@ -35,8 +39,20 @@ pub enum KillPhase {
     Killed,
 }
 
-impl PodWorker {
-    pub fn begin_kill(
+/// Stops the containers of one Pod. How far each has come is in its [`ContainerSlot::kill`].
+pub(crate) struct Killer<'a> {
+    pub(crate) number: PodNumber,
+    pub(crate) pod: &'a Arc<Pod>,
+    pub(crate) slots: &'a mut [ContainerSlot],
+    /// For `httpGet` hooks.
+    pub(crate) sandbox: Option<PodSandbox>,
+    /// The whole Pod is being stopped, and not only a container that is to be restarted.
+    pub(crate) is_terminating: bool,
+}
+
+impl<'a> Killer<'a> {
+    /// Begins to stop a container, which has `grace` seconds to end.
+    pub(crate) fn begin(
         &mut self,
         slot: usize,
         message: &str,
@@ -44,50 +60,37 @@ impl PodWorker {
         scope: &mut Scope<'_, '_>,
     ) {
         let now = scope.now();
-        let field = self.slots[slot].field_path(&self.pod);
-        scope.field_event(&self.pod, field, EventType::Normal, "Killing", message);
-        scope.ctx.record(
-            "stop container",
-            self.container_path(slot),
-            format!("{message} (grace {grace}s)"),
-        );
+        scope.container_event(self.pod, &self.slots[slot], EventType::Normal, "Killing", message);
+        scope.ctx.record("stop container", self.path(slot), format!("{message} (grace {grace}s)"));
         let mut kill = Kill { phase: KillPhase::WaitingForOthers, began_at: now, grace };
         self.slots[slot].kill = Some(kill);
 
-        let pod = std::sync::Arc::clone(&self.pod);
-        let hook = self.slots[slot]
-            .spec(&pod)
-            .lifecycle
-            .as_ref()
-            .and_then(|hooks| hooks.pre_stop.as_ref());
+        let hook = Hook::pre_stop(self.slots[slot].spec(self.pod));
         // Without a grace period there is no time for a hook.
         let Some(hook) = hook.filter(|_| grace > 0) else {
             self.signal_or_wait(slot, scope);
             return;
         };
 
-        scope.ctx.record(
-            "run preStop",
-            self.container_path(slot),
-            "the grace period runs meanwhile",
-        );
-        let Some(run) = self.begin_hook(slot, hook, scope) else {
+        scope.ctx.record("run preStop", self.path(slot), "the grace period runs meanwhile");
+        let requester = Requester::Hook(self.number, slot);
+        let Some(run) = hook.begin(requester, self.slots[slot].current, self.sandbox, scope) else {
             self.pre_stop_failed(slot, scope);
             return;
         };
 
-        let pause = hook.sleep.as_ref().map_or(u64::MAX, |sleep| sleep.seconds.max(0) as u64);
+        let pause = hook.sleep_seconds().unwrap_or(u64::MAX);
         let until = now + SimDuration::from_secs(grace.min(pause));
         kill.phase = KillPhase::Hook(run, until);
         self.slots[slot].kill = Some(kill);
         scope.wake(self.number, until);
     }
 
-    pub fn pre_stop_ended(
+    pub(crate) fn on_pre_stop(
         &mut self,
         slot: usize,
         run: HookRun,
-        result: HookResult,
+        result: &HookResult,
         scope: &mut Scope<'_, '_>,
     ) {
         let Some(kill) = self.slots[slot].kill else { return };
@@ -96,7 +99,7 @@ impl PodWorker {
         }
         match result {
             HookResult::Done => {
-                scope.ctx.record("preStop ended", self.container_path(slot), "");
+                scope.ctx.record("preStop ended", self.path(slot), "");
                 self.signal_or_wait(slot, scope);
             }
             HookResult::Failed { .. } => self.pre_stop_failed(slot, scope),
@@ -104,15 +107,14 @@ impl PodWorker {
     }
 
     fn pre_stop_failed(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
-        let field = self.slots[slot].field_path(&self.pod);
-        scope.field_event(
-            &self.pod,
-            field,
+        scope.container_event(
+            self.pod,
+            &self.slots[slot],
             EventType::Warning,
             "FailedPreStopHook",
             "PreStopHook failed",
         );
-        scope.ctx.record("preStop failed", self.container_path(slot), "");
+        scope.ctx.record("preStop failed", self.path(slot), "");
         self.signal_or_wait(slot, scope);
     }
 
@@ -120,7 +122,7 @@ impl PodWorker {
     fn signal_or_wait(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
         // When a Pod terminates, its sidecars stop last, in reverse order.
         let must_wait = self.slots[slot].role == Role::Sidecar
-            && self.stage != Stage::Sync
+            && self.is_terminating
             && self.slots[slot + 1..]
                 .iter()
                 .any(|later| later.role != Role::Init && later.is_running(scope.machine));
@@ -148,22 +150,22 @@ impl PodWorker {
         kill.phase = KillPhase::Signalled(kill_at);
 
         let custom_signal = self.slots[slot]
-            .spec(&self.pod)
+            .spec(self.pod)
             .lifecycle
             .as_ref()
             .and_then(|hooks| hooks.stop_signal.as_deref());
         let signal = custom_signal.and_then(|name| name.parse().ok()).unwrap_or(status.stop_signal);
-        let name = &self.slots[slot].spec(&self.pod).name;
+        let name = &self.slots[slot].spec(self.pod).name;
 
         let text = format!("sent {signal} to PID 1 of {name} (SIGKILL in {remaining}s)");
-        let cause = scope.ctx.record("send signal", self.container_path(slot), text);
+        let cause = scope.ctx.record("send signal", self.path(slot), text);
         // The process may have ended at this very moment.
         scope.machine.signal(now, status.id, signal, cause).unwrap_or_default();
         scope.wake(self.number, kill_at);
     }
 
     /// Continues with the stops whose time has come.
-    pub fn process_due_kills(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn process_due(&mut self, scope: &mut Scope<'_, '_>) {
         let now = scope.now();
         for slot in 0..self.slots.len() {
             let Some(kill) = self.slots[slot].kill else { continue };
@@ -171,7 +173,7 @@ impl PodWorker {
                 KillPhase::Hook(run, until) if until <= now => {
                     if run != HookRun::Sleep {
                         let text = format!("not over after {}s of grace; going on", kill.grace);
-                        scope.ctx.record("preStop cut short", self.container_path(slot), text);
+                        scope.ctx.record("preStop cut short", self.path(slot), text);
                     }
                     self.signal_or_wait(slot, scope);
                 }
@@ -193,14 +195,14 @@ impl PodWorker {
             kill.phase = KillPhase::Killed;
         }
 
-        let name = self.slots[slot].spec(&self.pod).name.clone();
+        let name = self.slots[slot].spec(self.pod).name.clone();
         let text = format!("the grace period is over: SIGKILL for {name}");
-        let cause = scope.ctx.record("send signal", self.container_path(slot), text);
+        let cause = scope.ctx.record("send signal", self.path(slot), text);
         scope.machine.signal(now, id, Signal::Kill, cause).unwrap_or_default();
     }
 
     /// Ends the container in `grace` seconds at the latest.
-    pub fn shorten_kill(&mut self, slot: usize, grace: u64, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn shorten(&mut self, slot: usize, grace: u64, scope: &mut Scope<'_, '_>) {
         let now = scope.now();
         let Some(kill) = &mut self.slots[slot].kill else { return };
         let ends_at = now + SimDuration::from_secs(grace.max(MINIMUM_GRACE));
@@ -218,11 +220,15 @@ impl PodWorker {
     }
 
     /// Signals the sidecars that no longer have to wait.
-    pub fn signal_waiting_sidecars(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn signal_waiting_sidecars(&mut self, scope: &mut Scope<'_, '_>) {
         for slot in (0..self.slots.len()).rev() {
             if self.slots[slot].kill.is_some_and(|kill| kill.phase == KillPhase::WaitingForOthers) {
                 self.signal_or_wait(slot, scope);
             }
         }
+    }
+
+    fn path(&self, slot: usize) -> TracePath<'a> {
+        self.slots[slot].trace_path(self.pod)
     }
 }

@@ -11,6 +11,7 @@ use crate::backoff::Backoff;
 use crate::container::ephemeral;
 use crate::container::kill::Kill;
 use crate::probe::ProbeWorker;
+use crate::trace_path::TracePath;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
@@ -140,6 +141,16 @@ impl ContainerSlot {
             Role::Ephemeral => "ephemeralContainers",
         };
         ["spec.", list, "{", &self.spec(pod).name, "}"].concat()
+    }
+
+    /// `pods/default/web/app`, as in the trace.
+    pub(crate) fn trace_path<'a>(&self, pod: &'a Pod) -> TracePath<'a> {
+        TracePath { pod, container: Some(&self.spec(pod).name) }
+    }
+
+    /// Sets the reason that the next status shows.
+    pub(crate) fn set_waiting(&mut self, reason: &'static str, message: impl Into<Arc<str>>) {
+        self.reason = Some(WaitingReason { reason, message: message.into() });
     }
 
     /// The status of the newest instance in the container runtime.

@@ -97,7 +97,7 @@ impl PodWorker {
             "Failed",
             format!("Error: {reason}"),
         );
-        self.set_waiting_reason(slot, reason, message);
+        self.slots[slot].set_waiting(reason, message);
         self.retry(scope);
         ImageState::Failed
     }
@@ -139,7 +139,7 @@ impl PodWorker {
                     .as_ref()
                     .map_or(message, |reason| reason.message.to_string()),
             };
-            self.set_waiting_reason(slot, "ImagePullBackOff", message);
+            self.slots[slot].set_waiting("ImagePullBackOff", message);
             self.retry(scope);
             return ImageState::Failed;
         }
@@ -236,7 +236,7 @@ impl PodWorker {
 
         self.slots[slot].pull_backoff.next(now, now);
         self.slots[slot].pull_failed_at = now;
-        self.set_waiting_reason(slot, "ErrImagePull", error);
+        self.slots[slot].set_waiting("ErrImagePull", error);
         self.retry(scope);
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! Reading order: [`worker`], [`sync`], [`sandbox`], [`start`], [`termination`].
 
+mod parts;
 pub mod pleg;
 pub mod recovery;
 pub(crate) mod restart_all;

@@ -41,7 +41,7 @@ impl PodWorker {
         for slot in 0..self.slots.len() {
             let it = &self.slots[slot];
             if is_app(it) && it.is_running(scope.machine) && it.kill.is_none() {
-                self.begin_kill(slot, "killing", 0, scope);
+                self.killer().begin(slot, "killing", 0, scope);
             }
         }
 

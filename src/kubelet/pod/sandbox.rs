@@ -2,15 +2,16 @@
 //!
 //! Models `pkg/kubelet/kuberuntime/kuberuntime_sandbox.go` and `pkg/kubelet/network/dns/dns.go`.
 
-use std::net::IpAddr;
+use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
 use podlab_client::EventType;
+use podlab_machine::cri::{HttpRequest, Outgoing, SocketId};
 use podlab_machine::{DnsConfig, PortMapping, SandboxConfig, SandboxId};
 use podlab_model::Meta;
 use podlab_model::core::ContainerPort;
 
-use crate::pod::worker::{Activity, PodSandbox, PodWorker};
+use crate::pod::worker::{Activity, PodWorker};
 use crate::shared::Scope;
 
 /// Source: `pkg/kubelet/network/dns/dns.go`, `defaultDNSOptions`.
@@ -23,6 +24,42 @@ const SEARCH_LINE_MAX: usize = 2_048;
 /// The highest length of a host name. Source: `pkg/kubelet/util/util_linux.go` and
 /// `kubelet_pods.go`.
 const HOSTNAME_MAX: usize = 63;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PodSandbox {
+    pub id: SandboxId,
+    pub ip: IpAddr,
+    /// Whether the address comes from the Pod CIDR of the node.
+    pub owns_ip: bool,
+}
+
+impl PodSandbox {
+    /// Connects to the `host` of a probe or hook, and sends the request if there is one.
+    /// **Simplified:** names and loopback addresses mean the Pod.
+    pub(crate) fn connect(
+        self,
+        host: Option<&str>,
+        port: u16,
+        request: Option<HttpRequest>,
+        scope: &mut Scope<'_, '_>,
+    ) -> SocketId {
+        let now = scope.now();
+        let cause = scope.cause();
+
+        let other = host
+            .and_then(|host| host.parse::<IpAddr>().ok())
+            .filter(|ip| !ip.is_loopback() && *ip != self.ip);
+
+        match (other.map(|ip| SocketAddr::new(ip, port)), request) {
+            (Some(to), Some(request)) => {
+                scope.machine.dial(now, self.id, Outgoing::Http { to, request }, cause)
+            }
+            (Some(to), None) => scope.machine.dial(now, self.id, Outgoing::Tcp { to }, cause),
+            (None, Some(request)) => scope.machine.http_request(now, self.id, request, cause),
+            (None, None) => scope.machine.tcp_connect(now, self.id, port, cause),
+        }
+    }
+}
 
 fn port_mapping(port: &ContainerPort) -> Option<PortMapping> {
     Some(PortMapping {

@@ -3,17 +3,16 @@
 //!
 //! Models `startContainer` in `pkg/kubelet/kuberuntime/kuberuntime_container.go`.
 
-use std::sync::Arc;
-
 use podlab_client::EventType;
+use podlab_engine::SimDuration;
 use podlab_machine::ContainerId;
 
 use crate::container::config::ConfigError;
-use crate::container::hook::HookRun;
+use crate::container::hook::{Hook, HookResult, HookRun};
 use crate::image::pull::ImageState;
 use crate::image::pull_secrets;
-use crate::pod::worker::{Activity, PodWorker, Step};
-use crate::shared::Scope;
+use crate::pod::worker::{Activity, PodWorker, Stage, Step};
+use crate::shared::{Requester, Scope};
 
 impl PodWorker {
     /// Starts a container. Returns whether the worker is busy with it.
@@ -113,36 +112,56 @@ impl PodWorker {
             return;
         }
 
-        let field = self.slots[slot].field_path(&self.pod);
-        scope.field_event(&self.pod, field, EventType::Normal, "Started", "Container started");
+        scope.container_event(
+            &self.pod,
+            &self.slots[slot],
+            EventType::Normal,
+            "Started",
+            "Container started",
+        );
         self.slots[slot].reason = None;
         self.start_probes(slot, scope);
         self.begin_post_start(slot, scope);
     }
 
     fn begin_post_start(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
-        let pod = Arc::clone(&self.pod);
-        let handler = self.slots[slot]
-            .spec(&pod)
-            .lifecycle
-            .as_ref()
-            .and_then(|hooks| hooks.post_start.as_ref());
-        let Some(handler) = handler else {
-            self.post_start_done(slot, scope);
-            return;
+        let Some(hook) = Hook::post_start(self.slots[slot].spec(&self.pod)) else {
+            return self.post_start_done(slot, scope);
         };
 
         scope.ctx.record("run postStart", self.container_path(slot), "");
-        let began = self.begin_hook(slot, handler, scope);
-        let Some(run) = began else {
-            self.post_start_failed(slot, String::new(), scope);
-            return;
+        let requester = Requester::Hook(self.number, slot);
+        let Some(run) = hook.begin(requester, self.slots[slot].current, self.sandbox, scope) else {
+            return self.post_start_failed(slot, String::new(), scope);
         };
 
         self.activity = Activity::Container(slot, Step::Hook(run));
-        if run == HookRun::Sleep {
-            let seconds = handler.sleep.as_ref().map_or(0, |sleep| sleep.seconds.max(0) as u64);
-            self.step_after(podlab_engine::SimDuration::from_secs(seconds), scope);
+        if let (HookRun::Sleep, Some(seconds)) = (run, hook.sleep_seconds()) {
+            self.step_after(SimDuration::from_secs(seconds), scope);
+        }
+    }
+
+    /// A postStart or preStop hook has ended.
+    pub fn on_hook(
+        &mut self,
+        slot: usize,
+        run: HookRun,
+        result: HookResult,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        let is_awaited = self.stage == Stage::Sync
+            && self.activity == Activity::Container(slot, Step::Hook(run));
+        let Some(hook) = Hook::post_start(self.slots[slot].spec(&self.pod)).filter(|_| is_awaited)
+        else {
+            return self.killer().on_pre_stop(slot, run, &result, scope);
+        };
+
+        match result {
+            HookResult::Done => self.post_start_done(slot, scope),
+            HookResult::Failed { error, output } => {
+                let message = hook.failure_message(&self.pod, self.sandbox, &error, &output);
+                self.post_start_failed(slot, message, scope);
+            }
         }
     }
 
@@ -154,18 +173,17 @@ impl PodWorker {
 
     /// Stops the container after a failed postStart hook. It is restarted if its policy says so.
     pub fn post_start_failed(&mut self, slot: usize, message: String, scope: &mut Scope<'_, '_>) {
-        let field = self.slots[slot].field_path(&self.pod);
-        scope.field_event(
+        scope.container_event(
             &self.pod,
-            field,
+            &self.slots[slot],
             EventType::Warning,
             "FailedPostStartHook",
             "PostStartHook failed",
         );
 
-        self.set_waiting_reason(slot, "PostStartHookError", message);
+        self.slots[slot].set_waiting("PostStartHookError", message);
         let grace = self.spec_grace();
-        self.begin_kill(slot, "FailedPostStartHook", grace, scope);
+        self.killer().begin(slot, "FailedPostStartHook", grace, scope);
         self.retry(scope);
 
         if self.slots[slot].is_running(scope.machine) {

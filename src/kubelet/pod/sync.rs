@@ -10,7 +10,7 @@ use podlab_client::EventType;
 use podlab_engine::SimDuration;
 use podlab_machine::{ContainerId, ContainerState, Machine};
 
-use crate::container::slot::{ContainerSlot, Role, WaitingReason};
+use crate::container::slot::{ContainerSlot, Role};
 use crate::pod::restart_policy;
 use crate::pod::worker::{Activity, PodWorker, Source, Stage, Step, Termination};
 use crate::shared::Scope;
@@ -186,7 +186,7 @@ impl PodWorker {
 
             if let Some(message) = message {
                 let grace = slot.restart_grace.unwrap_or_else(|| self.spec_grace());
-                self.begin_kill(index, &message, grace, scope);
+                self.killer().begin(index, &message, grace, scope);
             }
         }
 
@@ -289,26 +289,21 @@ impl PodWorker {
         let name = slot.spec(&self.pod).name.clone();
         let full = self.full_name();
         let message = format!("Back-off restarting failed container {name} in pod {full}");
-        let field = self.slots[index].field_path(&self.pod);
-        scope.field_event(&self.pod, field, EventType::Warning, "BackOff", message);
+        scope.container_event(
+            &self.pod,
+            &self.slots[index],
+            EventType::Warning,
+            "BackOff",
+            message,
+        );
 
         let message = format!("back-off {wait} restarting failed container={name} pod={full}");
-        self.set_waiting_reason(index, "CrashLoopBackOff", message);
+        self.slots[index].set_waiting("CrashLoopBackOff", message);
         self.retry_within(remaining);
         // Upstream shows `CrashLoopBackOff` at the next sync, whatever triggers it. Here that is a
         // second later.
         self.refresh_after(SimDuration::from_secs(1), scope);
         true
-    }
-
-    /// Sets the reason that the next status shows.
-    pub fn set_waiting_reason(
-        &mut self,
-        slot: usize,
-        reason: &'static str,
-        message: impl Into<Arc<str>>,
-    ) {
-        self.slots[slot].reason = Some(WaitingReason { reason, message: message.into() });
     }
 
     /// Records that a container could not be started, and retries later.
@@ -319,15 +314,14 @@ impl PodWorker {
         message: &str,
         scope: &mut Scope<'_, '_>,
     ) {
-        let field = self.slots[slot].field_path(&self.pod);
-        scope.field_event(
+        scope.container_event(
             &self.pod,
-            field,
+            &self.slots[slot],
             EventType::Warning,
             "Failed",
             format!("Error: {message}"),
         );
-        self.set_waiting_reason(slot, reason, message);
+        self.slots[slot].set_waiting(reason, message);
         self.retry(scope);
     }
 

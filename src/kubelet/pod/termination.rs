@@ -97,7 +97,7 @@ impl PodWorker {
             self.sync_at = None;
         } else if is_quicker {
             for slot in 0..self.slots.len() {
-                self.shorten_kill(slot, grace, scope);
+                self.killer().shorten(slot, grace, scope);
             }
         }
 
@@ -117,7 +117,7 @@ impl PodWorker {
             if self.slots[slot].kill.is_none() && self.slots[slot].is_running(scope.machine) {
                 let message =
                     format!("Stopping container {}", self.slots[slot].spec(&self.pod).name);
-                self.begin_kill(slot, &message, grace, scope);
+                self.killer().begin(slot, &message, grace, scope);
             }
         }
 
@@ -204,7 +204,7 @@ impl PodWorker {
             }
             Stage::Sync => self.on_outdated_stopped(scope),
             Stage::Terminating => {
-                self.signal_waiting_sidecars(scope);
+                self.killer().signal_waiting_sidecars(scope);
                 if !self.has_running(scope.machine) {
                     self.sync_terminating(scope);
                 }

@@ -15,10 +15,11 @@ use crate::container::ephemeral;
 use crate::container::hook::HookRun;
 use crate::container::slot::ContainerSlot;
 use crate::eviction::local_storage;
+use crate::pod::sandbox::PodSandbox;
 use crate::resources::admission::Room;
 use crate::resources::resize::{self, Resize};
 use crate::shared::{PodNumber, Scope};
-use crate::trace_path::TracePath;
+use crate::trace_path::{TracePath, full_name};
 use crate::volume::manager::PodVolumes;
 
 /// How long to wait after an error. Source: `pkg/kubelet/pod_workers.go`, `backOffPeriod`.
@@ -73,14 +74,6 @@ pub enum Step {
     Hook(HookRun),
     /// The postStart hook failed, and the container is being stopped.
     StoppingAfterHook,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PodSandbox {
-    pub id: SandboxId,
-    pub ip: std::net::IpAddr,
-    /// Whether the address comes from the Pod CIDR of the node.
-    pub owns_ip: bool,
 }
 
 /// Why the kubelet ends a Pod that nobody deleted. Becomes `status.reason` and `status.message`.
@@ -226,20 +219,19 @@ impl PodWorker {
     /// `web_default(0b5c…)`, as in messages of the kubelet.
     #[must_use]
     pub fn full_name(&self) -> String {
-        let meta = &self.pod.metadata;
-        format!("{}_{}({})", meta.name(), meta.namespace(), meta.uid())
+        full_name(&self.pod)
     }
 
     /// `pods/default/web`, as in the trace.
     #[must_use]
     pub fn path(&self) -> TracePath<'_> {
-        TracePath { pod: &self.pod, container: None }
+        TracePath::of(&self.pod)
     }
 
     /// `pods/default/web/app`, as in the trace.
     #[must_use]
     pub fn container_path(&self, slot: usize) -> TracePath<'_> {
-        TracePath { pod: &self.pod, container: Some(&self.slots[slot].spec(&self.pod).name) }
+        self.slots[slot].trace_path(&self.pod)
     }
 
     #[must_use]
@@ -332,7 +324,7 @@ impl PodWorker {
         }
 
         self.process_due_volumes(scope);
-        self.process_due_kills(scope);
+        self.killer().process_due(scope);
         self.check_kill_timeout(scope);
 
         if is_due(&mut self.refresh_at) && self.stage == Stage::Sync {

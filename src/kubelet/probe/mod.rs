@@ -253,7 +253,7 @@ impl PodWorker {
                         .collect();
                     request.headers.push(("User-Agent".to_owned(), "kube-probe/1.36".to_owned()));
                     request.from = Some(scope.shared.config.address);
-                    self.connect(sandbox.id, (get.host.as_deref(), port), Some(request), scope)
+                    sandbox.connect(get.host.as_deref(), port, Some(request), scope)
                 }
                 None if probe.grpc.is_some() => {
                     let service = probe
@@ -266,7 +266,7 @@ impl PodWorker {
                 }
                 None => {
                     let host = probe.tcp_socket.as_ref().and_then(|tcp| tcp.host.as_deref());
-                    self.connect(sandbox.id, (host, port), None, scope)
+                    sandbox.connect(host, port, None, scope)
                 }
             };
 

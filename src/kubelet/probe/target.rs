@@ -2,43 +2,13 @@
 //!
 //! Models `pkg/kubelet/prober/prober.go` and `pkg/probe/{http,tcp}`.
 
-use std::net::{IpAddr, SocketAddr};
-
 use podlab_engine::SimDuration;
-use podlab_machine::cri::{HttpRequest, Outgoing, SandboxId, SocketId};
 
 use crate::container::hook::port_number;
 use crate::pod::worker::PodWorker;
 use crate::probe::{ProbeKind, seconds};
-use crate::shared::Scope;
 
 impl PodWorker {
-    /// Connects to the `host` of a probe or hook, and sends the request if there is one.
-    /// **Simplified:** names and loopback addresses mean the Pod.
-    pub(crate) fn connect(
-        &self,
-        sandbox: SandboxId,
-        (host, port): (Option<&str>, u16),
-        request: Option<HttpRequest>,
-        scope: &mut Scope<'_, '_>,
-    ) -> SocketId {
-        let now = scope.now();
-        let cause = scope.cause();
-        let own = self.sandbox.map(|sandbox| sandbox.ip);
-        let other = host
-            .and_then(|host| host.parse::<IpAddr>().ok())
-            .filter(|ip| !ip.is_loopback() && Some(*ip) != own);
-
-        match (other.map(|ip| SocketAddr::new(ip, port)), request) {
-            (Some(to), Some(request)) => {
-                scope.machine.dial(now, sandbox, Outgoing::Http { to, request }, cause)
-            }
-            (Some(to), None) => scope.machine.dial(now, sandbox, Outgoing::Tcp { to }, cause),
-            (None, Some(request)) => scope.machine.http_request(now, sandbox, request, cause),
-            (None, None) => scope.machine.tcp_connect(now, sandbox, port, cause),
-        }
-    }
-
     /// The message for a connection that has timed out.
     pub(crate) fn timeout_text(&self, slot: usize, kind: ProbeKind) -> String {
         let spec = self.slots[slot].spec(&self.pod);
