@@ -211,9 +211,8 @@ impl Kubelet {
         match requester {
             Requester::Probe(number, slot, kind) => {
                 self.with_worker(number, host, ctx, |worker, scope| {
-                    if let Some(found) = result::interpret(worker, slot, kind, event) {
-                        worker.on_probe_result(slot, kind, found, scope);
-                    }
+                    let verdict = worker.prober(slot).on_event(kind, event, scope);
+                    worker.on_probe_verdict(slot, verdict, scope);
                 });
             }
             Requester::Hook(number, slot) => {

@@ -122,9 +122,9 @@ pub mod preemption {
     pub use crate::resources::preemption::*;
 }
 
-#[deprecated(note = "moved to `probe::result`")]
+#[deprecated(note = "a step that the worker takes by itself")]
 pub mod probe_result {
-    pub use crate::probe::result::*;
+    pub use super::worker_methods::interpret;
 }
 
 #[deprecated(note = "moved to `image::pull_secrets`")]

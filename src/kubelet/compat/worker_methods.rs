@@ -2,11 +2,31 @@
 
 use std::sync::Arc;
 
+use podlab_engine::SimDuration;
+use podlab_machine::MachineEventKind;
 use podlab_model::core::LifecycleHandler;
 
 use crate::container::hook::{Hook, HookResult, HookRun};
 use crate::pod::worker::PodWorker;
+use crate::probe::result::of_event;
+use crate::probe::target::Target;
+use crate::probe::{ProbeKind, ProbeResult};
 use crate::shared::{Requester, Scope};
+
+fn target(worker: &PodWorker, slot: usize, kind: ProbeKind) -> Option<Target<'_>> {
+    Target::new(kind, worker.slots[slot].spec(&worker.pod), worker.last_ip)
+}
+
+/// The result of a probe, if the event ends it.
+#[must_use]
+pub fn interpret(
+    worker: &PodWorker,
+    slot: usize,
+    kind: ProbeKind,
+    event: &MachineEventKind,
+) -> Option<ProbeResult> {
+    of_event(target(worker, slot, kind)?, event)
+}
 
 impl PodWorker {
     #[deprecated(note = "a step that the worker takes by itself")]
@@ -66,5 +86,57 @@ impl PodWorker {
         let state = &self.slots[slot];
         let hook = Hook { handler, container: state.spec(&self.pod) };
         hook.begin(Requester::Hook(self.number, slot), state.current, self.sandbox, scope)
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn start_probes(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
+        self.prober(slot).start(scope);
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn stop_probes(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
+        self.prober(slot).stop(scope);
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn trigger_probes(&mut self, scope: &mut Scope<'_, '_>) {
+        for slot in 0..self.slots.len() {
+            self.prober(slot).trigger(scope);
+        }
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn keep_only_readiness_probes(&mut self) {
+        for slot in &mut self.slots {
+            slot.probes.retain(|worker| worker.kind == ProbeKind::Readiness);
+        }
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn on_probe_result(
+        &mut self,
+        slot: usize,
+        kind: ProbeKind,
+        result: ProbeResult,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        let verdict = self.prober(slot).on_result(kind, result, scope);
+        self.on_probe_verdict(slot, verdict, scope);
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn probe_address(&self, slot: usize, kind: ProbeKind) -> String {
+        target(self, slot, kind).map(Target::address).unwrap_or_default()
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn probe_url(&self, slot: usize, kind: ProbeKind) -> String {
+        target(self, slot, kind).map(Target::url).unwrap_or_default()
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn probe_command(&self, slot: usize, kind: ProbeKind) -> (String, SimDuration) {
+        let target = target(self, slot, kind);
+        target.map_or((String::new(), SimDuration::from_secs(1)), |it| (it.command(), it.timeout()))
     }
 }

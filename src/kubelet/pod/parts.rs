@@ -5,6 +5,7 @@
 
 use crate::container::kill::Killer;
 use crate::pod::worker::{PodWorker, Stage};
+use crate::probe::prober::Prober;
 
 impl PodWorker {
     pub(crate) fn killer(&mut self) -> Killer<'_> {
@@ -13,6 +14,19 @@ impl PodWorker {
             pod: &self.pod,
             slots: &mut self.slots,
             sandbox: self.sandbox,
+            is_terminating: self.stage != Stage::Sync,
+        }
+    }
+
+    pub(crate) fn prober(&mut self, slot: usize) -> Prober<'_> {
+        Prober {
+            number: self.number,
+            pod: &self.pod,
+            index: slot,
+            slot: &mut self.slots[slot],
+            sandbox: self.sandbox,
+            pod_ip: self.last_ip,
+            reported: &self.report.status,
             is_terminating: self.stage != Stage::Sync,
         }
     }

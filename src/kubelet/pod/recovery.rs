@@ -54,7 +54,7 @@ fn adopt_containers(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
     // The results of probes were lost with the previous process, so they start over.
     for slot in 0..worker.slots.len() {
         if worker.slots[slot].is_running(scope.machine) {
-            worker.start_probes(slot, scope);
+            worker.prober(slot).start(scope);
         }
     }
 }

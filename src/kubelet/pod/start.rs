@@ -120,7 +120,7 @@ impl PodWorker {
             "Container started",
         );
         self.slots[slot].reason = None;
-        self.start_probes(slot, scope);
+        self.prober(slot).start(scope);
         self.begin_post_start(slot, scope);
     }
 

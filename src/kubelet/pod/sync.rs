@@ -13,6 +13,8 @@ use podlab_machine::{ContainerId, ContainerState, Machine};
 use crate::container::slot::{ContainerSlot, Role};
 use crate::pod::restart_policy;
 use crate::pod::worker::{Activity, PodWorker, Source, Stage, Step, Termination};
+use crate::probe::ProbeKind;
+use crate::probe::prober::Verdict;
 use crate::shared::Scope;
 use crate::static_pods;
 
@@ -329,6 +331,39 @@ impl PodWorker {
     pub fn container_failed(&mut self, scope: &mut Scope<'_, '_>) {
         self.activity = Activity::Idle;
         self.start_next(scope);
+    }
+
+    /// Ends an attempt of a probe that has timed out, or begins the next one.
+    pub fn on_probe_timer(&mut self, slot: usize, kind: ProbeKind, scope: &mut Scope<'_, '_>) {
+        if slot < self.slots.len() {
+            let verdict = self.prober(slot).check_timeout(kind, scope);
+            self.on_probe_verdict(slot, verdict, scope);
+            self.prober(slot).run_if_due(kind, scope);
+        }
+    }
+
+    pub(crate) fn on_probe_verdict(
+        &mut self,
+        slot: usize,
+        verdict: Verdict,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        match verdict {
+            Verdict::Unchanged => {}
+            Verdict::ReadinessChanged => self.publish(scope),
+            Verdict::Started => {
+                self.cause = scope.cause();
+                self.publish(scope);
+                // The containers after a sidecar have been waiting for it to start.
+                if self.slots[slot].role == Role::Sidecar && self.stage == Stage::Sync {
+                    self.sync(scope);
+                }
+            }
+            Verdict::Unhealthy => {
+                self.cause = scope.cause();
+                self.sync(scope);
+            }
+        }
     }
 
     /// An object that the Pod refers to was read or has changed.

@@ -11,6 +11,7 @@ use podlab_machine::ContainerId;
 use podlab_model::Meta;
 
 use crate::pod::worker::{Activity, BACK_OFF_PERIOD, PodWorker, Source, Stage, Step, Termination};
+use crate::probe::ProbeKind;
 use crate::shared::Scope;
 
 /// The shortest time, in seconds, before the kubelet reports that an evicted Pod has not ended.
@@ -111,7 +112,11 @@ impl PodWorker {
 
     /// Stops the running containers. As soon as all have ended, tears the sandbox down.
     pub fn sync_terminating(&mut self, scope: &mut Scope<'_, '_>) {
-        self.keep_only_readiness_probes();
+        // Liveness and startup probes would only restart what is being stopped.
+        for slot in &mut self.slots {
+            slot.probes.retain(|worker| worker.kind == ProbeKind::Readiness);
+        }
+
         let grace = self.grace.unwrap_or(1);
         for slot in 0..self.slots.len() {
             if self.slots[slot].kill.is_none() && self.slots[slot].is_running(scope.machine) {
@@ -194,7 +199,7 @@ impl PodWorker {
         state.restart_grace = None;
         state.is_started = false;
         state.is_ready = false;
-        self.stop_probes(slot, scope);
+        self.prober(slot).stop(scope);
         self.cause = scope.cause();
         scope.shared.pleg.mark(self.number, scope.ctx);
 

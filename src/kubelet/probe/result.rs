@@ -5,25 +5,21 @@
 
 use podlab_machine::{HttpResponse, MachineEventKind, SocketOutcome};
 
-use crate::pod::worker::PodWorker;
-use crate::probe::{ProbeKind, ProbeResult};
+use super::ProbeResult;
+use super::target::Target;
 
 /// The highest length of the output, in bytes. Source: `pkg/probe/exec/exec.go`, `maxReadLength`.
 const OUTPUT_MAX: usize = 10 << 10;
 
 /// The result of a probe, if the event ends it.
 #[must_use]
-pub fn interpret(
-    worker: &PodWorker,
-    slot: usize,
-    kind: ProbeKind,
-    event: &MachineEventKind,
-) -> Option<ProbeResult> {
+pub(crate) fn of_event(target: Target<'_>, event: &MachineEventKind) -> Option<ProbeResult> {
     Some(match event {
         MachineEventKind::ExecFinished { exit_code: 0, .. } => ProbeResult::Success,
         MachineEventKind::ExecFinished { output, .. } => ProbeResult::Failure(output_text(output)),
         MachineEventKind::ExecTimedOut { .. } => {
-            let (command, timeout) = worker.probe_command(slot, kind);
+            let command = target.command();
+            let timeout = target.timeout();
             ProbeResult::Failure(format!(
                 "command timed out: \"{command}\" timed out after {timeout}"
             ))
@@ -31,28 +27,20 @@ pub fn interpret(
         MachineEventKind::ExecFailed { error, .. } => {
             ProbeResult::Unknown(format!("rpc error: code = Unknown desc = {error}"))
         }
-        MachineEventKind::SocketDone { outcome, .. } => of_socket(worker, slot, kind, outcome)?,
+        MachineEventKind::SocketDone { outcome, .. } => of_socket(target, outcome)?,
         _ => return None,
     })
 }
 
-fn of_socket(
-    worker: &PodWorker,
-    slot: usize,
-    kind: ProbeKind,
-    outcome: &SocketOutcome,
-) -> Option<ProbeResult> {
-    let spec = worker.slots[slot].spec(&worker.pod);
-    let probes =
-        [spec.startup_probe.as_ref(), spec.liveness_probe.as_ref(), spec.readiness_probe.as_ref()];
-    if probes[kind as usize].is_some_and(|probe| probe.grpc.is_some()) {
+fn of_socket(target: Target<'_>, outcome: &SocketOutcome) -> Option<ProbeResult> {
+    if target.probe.grpc.is_some() {
         return of_grpc(outcome);
     }
 
-    let is_http = probes[kind as usize].is_some_and(|probe| probe.http_get.is_some());
-    let address = worker.probe_address(slot, kind);
+    let is_http = target.probe.http_get.is_some();
+    let address = target.address();
     let failure = |error: String| match is_http {
-        true => ProbeResult::Failure(format!("Get \"{}\": {error}", worker.probe_url(slot, kind))),
+        true => ProbeResult::Failure(format!("Get \"{}\": {error}", target.url())),
         false => ProbeResult::Failure(error),
     };
 

@@ -39,7 +39,9 @@ impl PodWorker {
         self.report.is_acknowledged = false;
         self.send_status(scope);
         if self.stage == Stage::Sync {
-            self.trigger_probes(scope);
+            for slot in 0..self.slots.len() {
+                self.prober(slot).trigger(scope);
+            }
         }
     }
 
