@@ -3,4 +3,3 @@
 pub mod gc;
 pub mod pull;
 pub mod pull_secrets;
-pub(crate) mod volume;

@@ -1,17 +1,25 @@
 //! Pulls the image of a container if necessary, with a back-off after a failure.
 //!
-//! Models `pkg/kubelet/images/image_manager.go`.
+//! The images of image volumes are pulled the same way. Unlike other volumes, those are mounted
+//! when the first container that uses them starts.
+//!
+//! Models `pkg/kubelet/images/image_manager.go`, and `getImageVolumes` in
+//! `pkg/kubelet/kuberuntime/kuberuntime_manager.go`.
 
 use std::sync::Arc;
 
 use podlab_client::EventType;
-use podlab_machine::MachineEventKind;
+use podlab_engine::SimDuration;
 use podlab_machine::image::Reference;
+use podlab_machine::{MountSource, MountedVolume, PullId, VolumeCleanup, VolumeHandle};
+use podlab_model::core::ImageVolumeSource;
+use podlab_model::{Meta, Pod};
 
 use crate::backoff::Backoff;
+use crate::container::slot::ContainerSlot;
 use crate::image::pull_secrets;
-use crate::pod::worker::{Activity, PodWorker, Step};
-use crate::shared::Scope;
+use crate::shared::{PodNumber, Scope};
+use crate::volume::manager::PodVolumes;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ImageState {
@@ -33,123 +41,80 @@ fn pull_policy<'p>(image: &str, policy: Option<&'p str>) -> &'p str {
     policy.unwrap_or_else(default)
 }
 
-impl PodWorker {
-    /// Pulls the next image of a container if necessary.
-    pub fn ensure_image(&mut self, slot: usize, scope: &mut Scope<'_, '_>) -> ImageState {
-        let (image, policy) = self.next_image(slot);
-        let policy = pull_policy(&image, policy).to_owned();
-        let field = self.slots[slot].field_path(&self.pod);
-        let present = match scope.machine.image_status(&image) {
+/// How the search for an image has ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Pull {
+    NotNeeded,
+    Started(PullId),
+    /// The container has the reason.
+    Failed,
+}
+
+/// Gets the images of one container onto the machine.
+pub(crate) struct ImagePuller<'a> {
+    pub(crate) number: PodNumber,
+    pub(crate) pod: &'a Arc<Pod>,
+    pub(crate) slot: &'a mut ContainerSlot,
+    /// An image volume counts as pulled once it is mounted.
+    pub(crate) volumes: &'a mut PodVolumes,
+}
+
+impl ImagePuller<'_> {
+    /// Pulls the next image if its policy calls for that.
+    pub(crate) fn ensure(&mut self, scope: &mut Scope<'_, '_>) -> Pull {
+        let (image, policy) = self.next_image();
+        let is_present = match scope.machine.image_status(&image) {
             Ok(info) => info.is_some(),
             Err(error) => {
                 let message = format!("Failed to apply default image tag \"{image}\": {error}");
-                return self.image_unavailable(
-                    slot,
-                    "InspectFailed",
-                    "InvalidImageName",
-                    &message,
-                    scope,
-                );
+                return self.refuse("InspectFailed", "InvalidImageName", &message, scope);
             }
         };
 
-        match policy.as_str() {
-            "Never" if !present => {
+        match (pull_policy(&image, policy), is_present) {
+            ("Never", false) => {
                 let message =
                     format!("Container image \"{image}\" is not present with pull policy of Never");
-                return self.image_unavailable(
-                    slot,
-                    "ErrImageNeverPull",
-                    "ErrImageNeverPull",
-                    &message,
-                    scope,
-                );
+                self.refuse("ErrImageNeverPull", "ErrImageNeverPull", &message, scope)
             }
-            "Always" => {}
-            _ if present => {
+            ("Always", _) | (_, false) => self.pull(&image, scope),
+            (_, true) => {
                 let message = format!(
                     "Container image \"{image}\" already present on machine and can be accessed by the pod"
                 );
-                scope.field_event(&self.pod, field, EventType::Normal, "Pulled", message);
-                return ImageState::Present;
+                self.event(EventType::Normal, "Pulled", message, scope);
+                Pull::NotNeeded
             }
-            _ => {}
         }
-
-        self.pull(slot, &image, field, scope)
     }
 
     /// Records an image that will not be pulled at all.
-    fn image_unavailable(
+    fn refuse(
         &mut self,
-        slot: usize,
         event: &str,
         reason: &'static str,
         message: &str,
         scope: &mut Scope<'_, '_>,
-    ) -> ImageState {
-        let field = self.slots[slot].field_path(&self.pod);
-        scope.field_event(&self.pod, field.clone(), EventType::Warning, event, message);
-        scope.field_event(
-            &self.pod,
-            field,
-            EventType::Warning,
-            "Failed",
-            format!("Error: {reason}"),
-        );
-        self.slots[slot].set_waiting(reason, message);
-        self.retry(scope);
-        ImageState::Failed
+    ) -> Pull {
+        self.event(EventType::Warning, event, message, scope);
+        self.event(EventType::Warning, "Failed", format!("Error: {reason}"), scope);
+        self.slot.set_waiting(reason, message);
+        Pull::Failed
     }
 
-    fn pull(
-        &mut self,
-        slot: usize,
-        image: &str,
-        field: String,
-        scope: &mut Scope<'_, '_>,
-    ) -> ImageState {
+    fn pull(&mut self, image: &str, scope: &mut Scope<'_, '_>) -> Pull {
         let now = scope.now();
-        let failed_at = self.slots[slot].pull_failed_at;
-        if self.slots[slot].pull_backoff.remaining(failed_at, now).is_some() {
-            let message = format!("Back-off pulling image \"{image}\"");
-            scope.field_event(
-                &self.pod,
-                field.clone(),
-                EventType::Normal,
-                "BackOff",
-                message.clone(),
-            );
-            scope.field_event(
-                &self.pod,
-                field,
-                EventType::Warning,
-                "Failed",
-                "Error: ImagePullBackOff",
-            );
-
-            // The first back-off keeps the error of the pull in its message; later ones leave it as
-            // it is.
-            let before = self.slots[slot].reason.as_ref().map(|reason| Arc::clone(&reason.message));
-            let error = before.filter(|text| !text.starts_with("Back-off pulling"));
-            let message = match error {
-                Some(error) => format!("{message}: ErrImagePull: {error}"),
-                None => self.slots[slot]
-                    .reason
-                    .as_ref()
-                    .map_or(message, |reason| reason.message.to_string()),
-            };
-            self.slots[slot].set_waiting("ImagePullBackOff", message);
-            self.retry(scope);
-            return ImageState::Failed;
+        if self.slot.pull_backoff.remaining(self.slot.pull_failed_at, now).is_some() {
+            self.back_off(image, scope);
+            return Pull::Failed;
         }
 
-        let (credentials, missing) = pull_secrets::credentials(self.number, &self.pod, scope);
+        let (credentials, missing) = pull_secrets::credentials(self.number, self.pod, scope);
         if scope.ctx.is_fast_start()
             && missing.is_empty()
             && scope.machine.pull_image_at_once(now, image, credentials.clone())
         {
-            return ImageState::Present;
+            return Pull::NotNeeded;
         }
 
         if !missing.is_empty() {
@@ -158,91 +123,124 @@ impl PodWorker {
                 "Unable to retrieve some image pull secrets ({names}); attempting to pull the image may not succeed."
             );
             scope.pod_event(
-                &self.pod,
+                self.pod,
                 EventType::Warning,
                 "FailedToRetrieveImagePullSecret",
                 message,
             );
         }
 
-        scope.field_event(
-            &self.pod,
-            field,
-            EventType::Normal,
-            "Pulling",
-            format!("Pulling image \"{image}\""),
-        );
-        let cause = scope.ctx.record("pull image", self.container_path(slot), image);
+        self.event(EventType::Normal, "Pulling", format!("Pulling image \"{image}\""), scope);
+        let cause = scope.ctx.record("pull image", self.slot.trace_path(self.pod), image);
         match scope.machine.pull_image(now, image, credentials, cause) {
             Ok(pull) => {
                 scope.shared.owners.pulls.insert(pull, self.number);
-                self.activity = Activity::Container(slot, Step::Pulling(pull));
-                ImageState::Pulling
+                Pull::Started(pull)
             }
             Err(error) => {
-                self.pull_failed(slot, &error.to_string(), scope);
-                ImageState::Failed
+                self.on_failed(&error.to_string(), scope);
+                Pull::Failed
             }
         }
     }
 
-    pub fn on_pull(&mut self, event: &MachineEventKind, scope: &mut Scope<'_, '_>) {
-        let (MachineEventKind::ImagePulled { pull, .. }
-        | MachineEventKind::ImagePullFailed { pull, .. }) = event
-        else {
-            return;
+    fn back_off(&mut self, image: &str, scope: &mut Scope<'_, '_>) {
+        let message = format!("Back-off pulling image \"{image}\"");
+        self.event(EventType::Normal, "BackOff", &message, scope);
+        self.event(EventType::Warning, "Failed", "Error: ImagePullBackOff", scope);
+
+        // The first back-off keeps the error of the pull in its message; later ones leave it as it
+        // is.
+        let message = match self.slot.reason.as_ref().map(|reason| &reason.message) {
+            Some(before) if before.starts_with("Back-off pulling") => before.to_string(),
+            Some(error) => format!("{message}: ErrImagePull: {error}"),
+            None => message,
         };
-        let Activity::Container(slot, Step::Pulling(mine)) = self.activity else { return };
-        // The worker may have moved on since it began this pull.
-        if mine != *pull {
-            return;
-        }
-
-        self.activity = Activity::Idle;
-        match event {
-            MachineEventKind::ImagePulled { image, took, took_with_waiting, .. } => {
-                let name = self.next_image(slot).0;
-                let took = in_millis(*took);
-                let waiting = in_millis(*took_with_waiting);
-                let message = format!(
-                    "Successfully pulled image \"{name}\" in {took} ({waiting} including waiting). Image size: {} bytes.",
-                    image.size
-                );
-                let field = self.slots[slot].field_path(&self.pod);
-                scope.field_event(&self.pod, field, EventType::Normal, "Pulled", message);
-                self.slots[slot].pull_backoff = Backoff::default();
-                if !self.mount_next_image(slot, scope) {
-                    self.begin_create(slot, scope);
-                } else if !self.begin_container(slot, scope) {
-                    self.container_failed(scope);
-                }
-            }
-            MachineEventKind::ImagePullFailed { error, .. } => {
-                scope.ctx.record("pull failed", self.container_path(slot), &**error);
-                self.pull_failed(slot, error, scope);
-                self.container_failed(scope);
-            }
-            _ => {}
-        }
+        self.slot.set_waiting("ImagePullBackOff", message);
     }
 
-    fn pull_failed(&mut self, slot: usize, error: &str, scope: &mut Scope<'_, '_>) {
-        let now = scope.now();
-        let image = self.next_image(slot).0;
-        let field = self.slots[slot].field_path(&self.pod);
-        let message = format!("Failed to pull image \"{image}\": {error}");
-        scope.field_event(&self.pod, field.clone(), EventType::Warning, "Failed", message);
-        scope.field_event(&self.pod, field, EventType::Warning, "Failed", "Error: ErrImagePull");
+    pub(crate) fn on_pulled(
+        &mut self,
+        bytes: u64,
+        took: SimDuration,
+        with_waiting: SimDuration,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        let (image, _) = self.next_image();
+        let took = in_millis(took);
+        let waiting = in_millis(with_waiting);
+        let message = format!(
+            "Successfully pulled image \"{image}\" in {took} ({waiting} including waiting). Image size: {bytes} bytes."
+        );
+        self.event(EventType::Normal, "Pulled", message, scope);
+        self.slot.pull_backoff = Backoff::default();
+    }
 
-        self.slots[slot].pull_backoff.next(now, now);
-        self.slots[slot].pull_failed_at = now;
-        self.slots[slot].set_waiting("ErrImagePull", error);
-        self.retry(scope);
+    pub(crate) fn on_failed(&mut self, error: &str, scope: &mut Scope<'_, '_>) {
+        let (image, _) = self.next_image();
+        let message = format!("Failed to pull image \"{image}\": {error}");
+        self.event(EventType::Warning, "Failed", message, scope);
+        self.event(EventType::Warning, "Failed", "Error: ErrImagePull", scope);
+
+        let now = scope.now();
+        self.slot.pull_backoff.next(now, now);
+        self.slot.pull_failed_at = now;
+        self.slot.set_waiting("ErrImagePull", error);
+    }
+
+    /// The next image that a container needs, and its pull policy: those of its volumes, then its
+    /// own.
+    fn next_image(&self) -> (String, Option<&str>) {
+        let spec = self.slot.spec(self.pod);
+        let (image, policy) = match self.next_image_volume() {
+            Some((_, source)) => (&source.reference, &source.pull_policy),
+            None => (&spec.image, &spec.image_pull_policy),
+        };
+        (image.clone().unwrap_or_default(), policy.as_deref())
+    }
+
+    /// Mounts [`Self::next_image`]; `false` if that is the container's own.
+    pub(crate) fn mount_next_image(&mut self, scope: &mut Scope<'_, '_>) -> bool {
+        let Some((name, source)) = self.next_image_volume() else { return false };
+        let name: Arc<str> = name.into();
+        let handle = VolumeHandle::new(&format!("{}/{name}", self.pod.metadata.uid()));
+        scope.machine.attach_image(handle.clone(), source.reference.as_deref().unwrap_or_default());
+        let source = MountSource::Volume(handle.clone());
+        let cleanup = VolumeCleanup::Pod(handle);
+        self.volumes.mounted.insert(
+            name,
+            MountedVolume { source, read_only: true, is_live: false, device: None, cleanup },
+        );
+        true
+    }
+
+    fn next_image_volume(&self) -> Option<(&str, &ImageVolumeSource)> {
+        let mounts = self.slot.spec(self.pod).volume_mounts.as_deref()?;
+        let mut images = self
+            .pod
+            .spec
+            .volumes
+            .iter()
+            .flatten()
+            .filter_map(|it| Some((it.name.as_str(), it.image.as_ref()?)));
+        images.find(|(name, _)| {
+            mounts.iter().any(|it| it.name == *name) && !self.volumes.mounted.contains_key(*name)
+        })
+    }
+
+    fn event(
+        &self,
+        event_type: EventType,
+        reason: &str,
+        message: impl AsRef<str>,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        scope.container_event(self.pod, self.slot, event_type, reason, message);
     }
 }
 
 /// Durations in events are cut to milliseconds. Source: `image_manager.go`,
 /// `Truncate(time.Millisecond)`.
-fn in_millis(span: podlab_engine::SimDuration) -> podlab_engine::SimDuration {
-    podlab_engine::SimDuration::from_millis(span.as_millis())
+fn in_millis(span: SimDuration) -> SimDuration {
+    SimDuration::from_millis(span.as_millis())
 }

@@ -4,6 +4,7 @@
 //! happened, and the worker decides what follows.
 
 use crate::container::kill::Killer;
+use crate::image::pull::ImagePuller;
 use crate::pod::worker::{PodWorker, Stage};
 use crate::probe::prober::Prober;
 
@@ -28,6 +29,15 @@ impl PodWorker {
             pod_ip: self.last_ip,
             reported: &self.report.status,
             is_terminating: self.stage != Stage::Sync,
+        }
+    }
+
+    pub(crate) fn puller(&mut self, slot: usize) -> ImagePuller<'_> {
+        ImagePuller {
+            number: self.number,
+            pod: &self.pod,
+            slot: &mut self.slots[slot],
+            volumes: &mut self.volumes,
         }
     }
 }

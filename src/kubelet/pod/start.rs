@@ -5,11 +5,11 @@
 
 use podlab_client::EventType;
 use podlab_engine::SimDuration;
-use podlab_machine::ContainerId;
+use podlab_machine::{ContainerId, MachineEventKind};
 
 use crate::container::config::ConfigError;
 use crate::container::hook::{Hook, HookResult, HookRun};
-use crate::image::pull::ImageState;
+use crate::image::pull::{ImageState, Pull};
 use crate::image::pull_secrets;
 use crate::pod::worker::{Activity, PodWorker, Stage, Step};
 use crate::shared::{Requester, Scope};
@@ -25,7 +25,7 @@ impl PodWorker {
         // The images of its image volumes come first, and its own comes last.
         loop {
             match self.ensure_image(slot, scope) {
-                ImageState::Present if self.mount_next_image(slot, scope) => {}
+                ImageState::Present if self.puller(slot).mount_next_image(scope) => {}
                 ImageState::Present => {
                     self.begin_create(slot, scope);
                     return true;
@@ -33,6 +33,47 @@ impl PodWorker {
                 ImageState::Pulling => return true,
                 ImageState::Failed => return false,
             }
+        }
+    }
+
+    /// Pulls the next image of a container if necessary.
+    pub fn ensure_image(&mut self, slot: usize, scope: &mut Scope<'_, '_>) -> ImageState {
+        match self.puller(slot).ensure(scope) {
+            Pull::NotNeeded => ImageState::Present,
+            Pull::Started(pull) => {
+                self.activity = Activity::Container(slot, Step::Pulling(pull));
+                ImageState::Pulling
+            }
+            Pull::Failed => {
+                self.retry(scope);
+                ImageState::Failed
+            }
+        }
+    }
+
+    /// A pull has ended. The worker may have moved on since it began it.
+    pub fn on_pull(&mut self, event: &MachineEventKind, scope: &mut Scope<'_, '_>) {
+        let Activity::Container(slot, Step::Pulling(awaited)) = self.activity else { return };
+
+        match event {
+            MachineEventKind::ImagePulled { pull, image, took, took_with_waiting, .. }
+                if *pull == awaited =>
+            {
+                self.activity = Activity::Idle;
+                self.puller(slot).on_pulled(image.size, *took, *took_with_waiting, scope);
+                if !self.puller(slot).mount_next_image(scope) {
+                    self.begin_create(slot, scope);
+                } else if !self.begin_container(slot, scope) {
+                    self.container_failed(scope);
+                }
+            }
+            MachineEventKind::ImagePullFailed { pull, error, .. } if *pull == awaited => {
+                scope.ctx.record("pull failed", self.container_path(slot), &**error);
+                self.puller(slot).on_failed(error, scope);
+                self.retry(scope);
+                self.container_failed(scope);
+            }
+            _ => {}
         }
     }
 
