@@ -47,6 +47,7 @@ pub mod csi_node {
 
 #[deprecated(note = "moved to `container::environment`")]
 pub mod environment {
+    pub use super::worker_methods::container_variables;
     pub use crate::container::environment::*;
 }
 

@@ -3,15 +3,18 @@
 use std::sync::Arc;
 
 use podlab_engine::SimDuration;
-use podlab_machine::MachineEventKind;
-use podlab_model::core::LifecycleHandler;
+use podlab_machine::{ContainerConfig, MachineEventKind, Mount};
+use podlab_model::core::{Container, LifecycleHandler};
 
+use crate::container::config::ConfigError;
+use crate::container::environment::{Environment, Variables};
 use crate::container::hook::{Hook, HookResult, HookRun};
 use crate::pod::worker::PodWorker;
 use crate::probe::result::of_event;
 use crate::probe::target::Target;
 use crate::probe::{ProbeKind, ProbeResult};
 use crate::shared::{Requester, Scope};
+use crate::volume::mounts::Mounter;
 
 fn target(worker: &PodWorker, slot: usize, kind: ProbeKind) -> Option<Target<'_>> {
     Target::new(kind, worker.slots[slot].spec(&worker.pod), worker.last_ip)
@@ -26,6 +29,20 @@ pub fn interpret(
     event: &MachineEventKind,
 ) -> Option<ProbeResult> {
     of_event(target(worker, slot, kind)?, event)
+}
+
+/// The environment of a container at this moment.
+///
+/// # Errors
+/// If an object or key is missing, or an object has not been read yet.
+pub fn container_variables(
+    worker: &PodWorker,
+    spec: &Container,
+    scope: &mut Scope<'_, '_>,
+) -> Result<Variables, ConfigError> {
+    let pod = &worker.pod;
+    Environment { number: worker.number, pod, pod_ip: worker.last_ip, container: spec }
+        .resolve(scope)
 }
 
 impl PodWorker {
@@ -138,5 +155,41 @@ impl PodWorker {
     pub fn probe_command(&self, slot: usize, kind: ProbeKind) -> (String, SimDuration) {
         let target = target(self, slot, kind);
         target.map_or((String::new(), SimDuration::from_secs(1)), |it| (it.command(), it.timeout()))
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn refresh_volumes(&mut self, scope: &mut Scope<'_, '_>) {
+        self.volume_manager().schedule_refresh(scope);
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn refresh_downward(&mut self, scope: &mut Scope<'_, '_>) {
+        self.volume_manager().refresh_downward(scope);
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn unmount(&mut self, scope: &mut Scope<'_, '_>) {
+        self.volume_manager().unmount(scope);
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn container_config(
+        &mut self,
+        slot: usize,
+        scope: &mut Scope<'_, '_>,
+    ) -> Result<ContainerConfig, ConfigError> {
+        self.config_builder().build(slot, scope)
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn mounts(
+        &mut self,
+        spec: &Container,
+        attempt: u32,
+        env: &Variables,
+        scope: &mut Scope<'_, '_>,
+    ) -> Result<Vec<Mount>, ConfigError> {
+        let volumes = &mut self.volumes;
+        Mounter { pod: &self.pod, container: spec, attempt, env, volumes }.mounts(scope)
     }
 }

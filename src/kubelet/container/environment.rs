@@ -4,15 +4,15 @@
 //! Models `makeEnvironmentVariables` in `pkg/kubelet/kubelet_pods.go` and
 //! `third_party/forked/golang/expansion`.
 
+use std::net::IpAddr;
 use std::sync::Arc;
 
 use podlab_machine::{Lookup, ServiceVariables};
 use podlab_model::core::{ConfigMap, Container, EnvVar, EnvVarSource, Secret};
-use podlab_model::{Kind, Meta, downward};
+use podlab_model::{Kind, Meta, Pod, downward};
 
 use crate::container::config::ConfigError;
-use crate::pod::worker::PodWorker;
-use crate::shared::Scope;
+use crate::shared::{PodNumber, Scope};
 
 #[derive(Debug)]
 pub struct Variables {
@@ -36,135 +36,176 @@ impl Variables {
     }
 }
 
-/// The environment of a container at this moment.
-///
-/// # Errors
-/// If an object or key is missing, or an object has not been read yet.
-pub fn container_variables(
-    worker: &PodWorker,
-    spec: &Container,
-    scope: &mut Scope<'_, '_>,
-) -> Result<Variables, ConfigError> {
-    let pod = Arc::clone(&worker.pod);
-    if !scope.shared.services.has_synced() {
-        let text = "services have not yet been read at least once, cannot construct envvars";
-        return Err(ConfigError::Invalid(text.to_owned()));
-    }
-
-    let links = pod.spec.enable_service_links != Some(false);
-    let shared = &mut *scope.shared;
-    let services = shared.service_env.variables(&shared.services, pod.metadata.namespace(), links);
-    let mut result = Variables { own: Vec::new(), services };
-
-    // `envFrom` comes first, so that `env` can override it and refer to it.
-    for source in spec.env_from.as_deref().unwrap_or_default() {
-        let prefix = source.prefix.as_deref().unwrap_or_default();
-        if let Some(reference) = &source.config_map_ref {
-            let is_optional = reference.optional == Some(true);
-            let Some(map) = config_map(worker, &reference.name, is_optional, scope)? else {
-                continue;
-            };
-            for (key, value) in map.data.iter().flatten() {
-                result.set(format!("{prefix}{key}"), value.clone());
-            }
-        }
-        if let Some(reference) = &source.secret_ref {
-            let is_optional = reference.optional == Some(true);
-            let Some(secret) = secret(worker, &reference.name, is_optional, scope)? else {
-                continue;
-            };
-            for (key, value) in secret.data.iter().flatten() {
-                result
-                    .set(format!("{prefix}{key}"), String::from_utf8_lossy(&value.0).into_owned());
-            }
-        }
-    }
-
-    // `$(VAR)` sees only the variables before it.
-    for variable in spec.env.as_deref().unwrap_or_default() {
-        let Some(value) = value(worker, spec, variable, &result, scope)? else { continue };
-        result.set(variable.name.clone(), value);
-    }
-
-    Ok(result)
+/// Resolves the environment of one container.
+pub(crate) struct Environment<'a> {
+    pub(crate) number: PodNumber,
+    pub(crate) pod: &'a Arc<Pod>,
+    pub(crate) pod_ip: Option<IpAddr>,
+    pub(crate) container: &'a Container,
 }
 
-/// The value of one entry of `env`, or `None` if its optional source is missing.
-fn value(
-    worker: &PodWorker,
-    spec: &Container,
-    variable: &EnvVar,
-    earlier: &Variables,
-    scope: &mut Scope<'_, '_>,
-) -> Result<Option<String>, ConfigError> {
-    match &variable.value_from {
-        None => {
-            let text = variable.value.as_deref().unwrap_or_default();
-            Ok(Some(expand(text, earlier)))
+impl Environment<'_> {
+    /// The variables at this moment.
+    ///
+    /// # Errors
+    /// If an object or key is missing, or an object has not been read yet.
+    pub(crate) fn resolve(&self, scope: &mut Scope<'_, '_>) -> Result<Variables, ConfigError> {
+        let pod = self.pod;
+        if !scope.shared.services.has_synced() {
+            let text = "services have not yet been read at least once, cannot construct envvars";
+            return Err(ConfigError::Invalid(text.to_owned()));
         }
-        Some(source) => from_source(worker, spec, source, scope),
-    }
-}
 
-fn from_source(
-    worker: &PodWorker,
-    spec: &Container,
-    source: &EnvVarSource,
-    scope: &mut Scope<'_, '_>,
-) -> Result<Option<String>, ConfigError> {
-    let namespace = worker.pod.metadata.namespace();
-    if let Some(reference) = &source.config_map_key_ref {
-        let is_optional = reference.optional == Some(true);
-        let Some(map) = config_map(worker, &reference.name, is_optional, scope)? else {
-            return Ok(None);
-        };
-        let found = map.data.as_ref().and_then(|data| data.get(&reference.key)).cloned();
-        let missing = || {
-            format!(
-                "couldn't find key {} in ConfigMap {namespace}/{}",
-                reference.key, reference.name
-            )
-        };
-        return found_or(found, is_optional, missing);
-    }
+        let links = pod.spec.enable_service_links != Some(false);
+        let shared = &mut *scope.shared;
+        let services =
+            shared.service_env.variables(&shared.services, pod.metadata.namespace(), links);
+        let mut result = Variables { own: Vec::new(), services };
 
-    if let Some(reference) = &source.secret_key_ref {
-        let is_optional = reference.optional == Some(true);
-        let Some(secret) = secret(worker, &reference.name, is_optional, scope)? else {
-            return Ok(None);
-        };
-        let bytes = secret.data.as_ref().and_then(|data| data.get(&reference.key));
-        let found = bytes.map(|bytes| String::from_utf8_lossy(&bytes.0).into_owned());
-        let missing = || {
-            format!("couldn't find key {} in Secret {namespace}/{}", reference.key, reference.name)
-        };
-        return found_or(found, is_optional, missing);
-    }
+        // `envFrom` comes first, so that `env` can override it and refer to it.
+        for source in self.container.env_from.as_deref().unwrap_or_default() {
+            let prefix = source.prefix.as_deref().unwrap_or_default();
+            if let Some(reference) = &source.config_map_ref {
+                let is_optional = reference.optional == Some(true);
+                let Some(map) = self.config_map(&reference.name, is_optional, scope)? else {
+                    continue;
+                };
+                for (key, value) in map.data.iter().flatten() {
+                    result.set(format!("{prefix}{key}"), value.clone());
+                }
+            }
+            if let Some(reference) = &source.secret_ref {
+                let is_optional = reference.optional == Some(true);
+                let Some(secret) = self.secret(&reference.name, is_optional, scope)? else {
+                    continue;
+                };
+                for (key, value) in secret.data.iter().flatten() {
+                    result.set(
+                        format!("{prefix}{key}"),
+                        String::from_utf8_lossy(&value.0).into_owned(),
+                    );
+                }
+            }
+        }
 
-    if let Some(field) = &source.field_ref {
-        let addresses = (worker.last_ip, scope.shared.config.address);
-        return downward::field(&worker.pod, &field.field_path, addresses)
-            .map(Some)
-            .map_err(ConfigError::Invalid);
+        // `$(VAR)` sees only the variables before it.
+        for variable in self.container.env.as_deref().unwrap_or_default() {
+            let Some(value) = self.value(variable, &result, scope)? else { continue };
+            result.set(variable.name.clone(), value);
+        }
+
+        Ok(result)
     }
 
-    if let Some(resource) = &source.resource_field_ref {
-        let allocatable = &scope.shared.config.allocatable;
-        let container = resource
-            .container_name
-            .as_deref()
-            .and_then(|name| downward::container(&worker.pod, name));
-        let container = container.unwrap_or(spec);
-        let value = downward::resource(
-            container,
-            &resource.resource,
-            resource.divisor.as_ref(),
-            allocatable,
-        );
-        return value.map(Some).map_err(ConfigError::Invalid);
+    /// The value of one entry of `env`, or `None` if its optional source is missing.
+    fn value(
+        &self,
+        variable: &EnvVar,
+        earlier: &Variables,
+        scope: &mut Scope<'_, '_>,
+    ) -> Result<Option<String>, ConfigError> {
+        match &variable.value_from {
+            None => {
+                let text = variable.value.as_deref().unwrap_or_default();
+                Ok(Some(expand(text, earlier)))
+            }
+            Some(source) => self.read_source(source, scope),
+        }
     }
 
-    Ok(None)
+    fn read_source(
+        &self,
+        source: &EnvVarSource,
+        scope: &mut Scope<'_, '_>,
+    ) -> Result<Option<String>, ConfigError> {
+        let namespace = self.pod.metadata.namespace();
+        if let Some(reference) = &source.config_map_key_ref {
+            let is_optional = reference.optional == Some(true);
+            let Some(map) = self.config_map(&reference.name, is_optional, scope)? else {
+                return Ok(None);
+            };
+            let found = map.data.as_ref().and_then(|data| data.get(&reference.key)).cloned();
+            let missing = || {
+                format!(
+                    "couldn't find key {} in ConfigMap {namespace}/{}",
+                    reference.key, reference.name
+                )
+            };
+            return found_or(found, is_optional, missing);
+        }
+
+        if let Some(reference) = &source.secret_key_ref {
+            let is_optional = reference.optional == Some(true);
+            let Some(secret) = self.secret(&reference.name, is_optional, scope)? else {
+                return Ok(None);
+            };
+            let bytes = secret.data.as_ref().and_then(|data| data.get(&reference.key));
+            let found = bytes.map(|bytes| String::from_utf8_lossy(&bytes.0).into_owned());
+            let missing = || {
+                format!(
+                    "couldn't find key {} in Secret {namespace}/{}",
+                    reference.key, reference.name
+                )
+            };
+            return found_or(found, is_optional, missing);
+        }
+
+        if let Some(field) = &source.field_ref {
+            let addresses = (self.pod_ip, scope.shared.config.address);
+            return downward::field(self.pod, &field.field_path, addresses)
+                .map(Some)
+                .map_err(ConfigError::Invalid);
+        }
+
+        if let Some(resource) = &source.resource_field_ref {
+            let allocatable = &scope.shared.config.allocatable;
+            let container = resource
+                .container_name
+                .as_deref()
+                .and_then(|name| downward::container(self.pod, name));
+            let container = container.unwrap_or(self.container);
+            let value = downward::resource(
+                container,
+                &resource.resource,
+                resource.divisor.as_ref(),
+                allocatable,
+            );
+            return value.map(Some).map_err(ConfigError::Invalid);
+        }
+
+        Ok(None)
+    }
+
+    fn config_map(
+        &self,
+        name: &str,
+        is_optional: bool,
+        scope: &mut Scope<'_, '_>,
+    ) -> Result<Option<Arc<ConfigMap>>, ConfigError> {
+        let namespace = self.pod.metadata.namespace();
+        match scope.shared.objects.lookup(self.number, Kind::ConfigMap, namespace, name, scope.ctx)
+        {
+            Lookup::Found(object) => Ok(object.get::<ConfigMap>().map(Arc::clone)),
+            Lookup::Unknown => Err(ConfigError::NotRead),
+            Lookup::Missing if is_optional => Ok(None),
+            Lookup::Missing => Err(ConfigError::Invalid(format!("configmap \"{name}\" not found"))),
+        }
+    }
+
+    fn secret(
+        &self,
+        name: &str,
+        is_optional: bool,
+        scope: &mut Scope<'_, '_>,
+    ) -> Result<Option<Arc<Secret>>, ConfigError> {
+        let namespace = self.pod.metadata.namespace();
+        match scope.shared.objects.lookup(self.number, Kind::Secret, namespace, name, scope.ctx) {
+            Lookup::Found(object) => Ok(object.get::<Secret>().map(Arc::clone)),
+            Lookup::Unknown => Err(ConfigError::NotRead),
+            Lookup::Missing if is_optional => Ok(None),
+            Lookup::Missing => Err(ConfigError::Invalid(format!("secret \"{name}\" not found"))),
+        }
+    }
 }
 
 fn found_or(
@@ -173,36 +214,6 @@ fn found_or(
     missing: impl FnOnce() -> String,
 ) -> Result<Option<String>, ConfigError> {
     if found.is_none() && !is_optional { Err(ConfigError::Invalid(missing())) } else { Ok(found) }
-}
-
-fn config_map(
-    worker: &PodWorker,
-    name: &str,
-    is_optional: bool,
-    scope: &mut Scope<'_, '_>,
-) -> Result<Option<Arc<ConfigMap>>, ConfigError> {
-    let namespace = worker.pod.metadata.namespace();
-    match scope.shared.objects.lookup(worker.number, Kind::ConfigMap, namespace, name, scope.ctx) {
-        Lookup::Found(object) => Ok(object.get::<ConfigMap>().map(Arc::clone)),
-        Lookup::Unknown => Err(ConfigError::NotRead),
-        Lookup::Missing if is_optional => Ok(None),
-        Lookup::Missing => Err(ConfigError::Invalid(format!("configmap \"{name}\" not found"))),
-    }
-}
-
-fn secret(
-    worker: &PodWorker,
-    name: &str,
-    is_optional: bool,
-    scope: &mut Scope<'_, '_>,
-) -> Result<Option<Arc<Secret>>, ConfigError> {
-    let namespace = worker.pod.metadata.namespace();
-    match scope.shared.objects.lookup(worker.number, Kind::Secret, namespace, name, scope.ctx) {
-        Lookup::Found(object) => Ok(object.get::<Secret>().map(Arc::clone)),
-        Lookup::Unknown => Err(ConfigError::NotRead),
-        Lookup::Missing if is_optional => Ok(None),
-        Lookup::Missing => Err(ConfigError::Invalid(format!("secret \"{name}\" not found"))),
-    }
 }
 
 /// Replaces every `$(NAME)` by its value. An unknown one stays as it is. `$$` becomes `$`.

@@ -11,7 +11,6 @@ use podlab_model::Pod;
 use podlab_model::core::{Container, EphemeralContainer};
 
 use crate::container::slot::{ContainerSlot, Role};
-use crate::pod::worker::PodWorker;
 
 /// Adds the ephemeral containers of a Pod to the end of its `containers`.
 #[must_use]
@@ -56,21 +55,17 @@ fn as_container(from: &EphemeralContainer) -> Container {
     }
 }
 
-impl PodWorker {
-    pub(crate) fn add_ephemeral_slots(&mut self) {
-        let known = self.slots.iter().filter(|slot| slot.role == Role::Ephemeral).count();
-        let all = self.pod.spec.containers.len();
-        self.slots.extend(
-            (all - count(&self.pod) + known..all)
-                .map(|index| ContainerSlot::new(Role::Ephemeral, index)),
-        );
-    }
+/// Adds a slot for each ephemeral container of a merged Pod that has none yet.
+pub(crate) fn add_slots(pod: &Pod, slots: &mut Vec<ContainerSlot>) {
+    let known = slots.iter().filter(|slot| slot.role == Role::Ephemeral).count();
+    let end = pod.spec.containers.len();
+    let new = end - count(pod) + known..end;
+    slots.extend(new.map(|index| ContainerSlot::new(Role::Ephemeral, index)));
+}
 
-    /// The container whose processes an ephemeral container can see.
-    pub(crate) fn target_of(&self, slot: &ContainerSlot) -> Option<ContainerId> {
-        let name = &slot.spec(&self.pod).name;
-        let mut ephemeral = self.pod.spec.ephemeral_containers.iter().flatten();
-        let target = ephemeral.find(|one| one.name == *name)?.target_container_name.clone()?;
-        self.slots.iter().find(|other| other.spec(&self.pod).name == target)?.current
-    }
+/// The container whose processes the ephemeral container of this name can see.
+pub(super) fn target(pod: &Pod, name: &str, slots: &[ContainerSlot]) -> Option<ContainerId> {
+    let mut ephemeral = pod.spec.ephemeral_containers.iter().flatten();
+    let target = ephemeral.find(|one| one.name == name)?.target_container_name.as_ref()?;
+    slots.iter().find(|other| other.spec(pod).name == *target)?.current
 }

@@ -8,6 +8,7 @@ pub mod environment;
 pub mod ephemeral;
 pub mod hook;
 pub mod kill;
+mod security;
 pub mod service_env;
 pub mod slot;
 pub(crate) mod stand_in;

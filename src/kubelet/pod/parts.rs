@@ -3,10 +3,12 @@
 //! A part gets only the fields that it needs, and never calls the worker. It returns what has
 //! happened, and the worker decides what follows.
 
+use crate::container::config::ConfigBuilder;
 use crate::container::kill::Killer;
 use crate::image::pull::ImagePuller;
 use crate::pod::worker::{PodWorker, Stage};
 use crate::probe::prober::Prober;
+use crate::volume::manager::VolumeManager;
 
 impl PodWorker {
     pub(crate) fn killer(&mut self) -> Killer<'_> {
@@ -37,6 +39,20 @@ impl PodWorker {
             number: self.number,
             pod: &self.pod,
             slot: &mut self.slots[slot],
+            volumes: &mut self.volumes,
+        }
+    }
+
+    pub(crate) fn volume_manager(&mut self) -> VolumeManager<'_> {
+        VolumeManager { number: self.number, pod: &self.pod, volumes: &mut self.volumes }
+    }
+
+    pub(crate) fn config_builder(&mut self) -> ConfigBuilder<'_> {
+        ConfigBuilder {
+            number: self.number,
+            pod: &self.pod,
+            pod_ip: self.last_ip,
+            slots: &self.slots,
             volumes: &mut self.volumes,
         }
     }

@@ -89,7 +89,7 @@ impl PodWorker {
             return;
         };
 
-        let config = match self.container_config(slot, scope) {
+        let config = match self.config_builder().build(slot, scope) {
             Ok(config) => config,
             Err(ConfigError::NotRead) => {
                 // `on_object` comes back here when the object has been read.

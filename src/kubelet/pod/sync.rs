@@ -17,6 +17,7 @@ use crate::probe::ProbeKind;
 use crate::probe::prober::Verdict;
 use crate::shared::Scope;
 use crate::static_pods;
+use crate::volume::manager::MountProgress;
 
 /// How often a Pod waits for the network of the node. Source: `pod_workers.go`,
 /// `backOffOnTransientErrorPeriod`.
@@ -95,6 +96,42 @@ impl PodWorker {
             self.source = Source::File { mirror: None, is_mirror_requested: true };
             static_pods::create_mirror(self.number, &self.pod, scope);
         }
+    }
+
+    /// Mounts the missing volumes. Continues at once if there are none.
+    pub fn begin_mount(&mut self, scope: &mut Scope<'_, '_>) {
+        if self.volume_manager().is_mounted() {
+            return self.on_volumes_mounted(scope);
+        }
+
+        self.activity = Activity::Mounting;
+        self.step_after(scope.shared.config.delays.mount, scope);
+    }
+
+    /// Mounts the missing volumes that are not in back-off, and goes on when all are mounted.
+    pub fn try_mount(&mut self, scope: &mut Scope<'_, '_>) {
+        match self.volume_manager().mount(scope) {
+            MountProgress::Waiting => {}
+            MountProgress::Mounted => {
+                self.activity = Activity::Idle;
+                self.on_volumes_mounted(scope);
+            }
+            MountProgress::Invalid => {
+                self.retry(scope);
+                self.finish_sync(scope);
+            }
+        }
+    }
+
+    /// Retries failed mounts and refreshes files if that is due.
+    pub fn process_due_volumes(&mut self, scope: &mut Scope<'_, '_>) {
+        let is_waiting = self.stage == Stage::Sync
+            && self.activity == Activity::Mounting
+            && self.step_at.is_none();
+        if is_waiting && self.volume_manager().is_retry_due(scope.now()) {
+            self.try_mount(scope);
+        }
+        self.volume_manager().refresh_if_due(scope);
     }
 
     /// Creates the sandbox if necessary, and then starts the containers.
@@ -379,7 +416,7 @@ impl PodWorker {
             (Stage::Sync, Activity::Container(slot, Step::ReadingObjects)) => {
                 self.create_container(slot, scope)
             }
-            (Stage::Sync, _) => self.refresh_volumes(scope),
+            (Stage::Sync, _) => self.volume_manager().schedule_refresh(scope),
             _ => {}
         }
     }

@@ -184,7 +184,7 @@ impl PodWorker {
 
     pub fn unmount_and_delete(&mut self, scope: &mut Scope<'_, '_>) {
         self.step_at = None;
-        self.unmount(scope);
+        self.volume_manager().unmount(scope);
         self.delete_when_reported(scope);
     }
 

@@ -371,7 +371,7 @@ impl PodWorker {
                 && self.pod.metadata.common().annotations != pod.metadata.common().annotations);
 
         self.pod = pod;
-        self.add_ephemeral_slots();
+        ephemeral::add_slots(&self.pod, &mut self.slots);
         if spec_changed {
             self.update_requests(scope);
             self.has_storage_limits = local_storage::has_limits(&self.pod.spec);
@@ -387,7 +387,7 @@ impl PodWorker {
         } else if self.stage == Stage::Sync && (spec_changed || labels_changed) {
             self.cause = cause;
             if labels_changed {
-                self.refresh_downward(scope);
+                self.volume_manager().refresh_downward(scope);
             }
             self.sync(scope);
         } else if self.stage == Stage::Terminated {

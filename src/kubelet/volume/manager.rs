@@ -9,13 +9,14 @@ use std::sync::Arc;
 use podlab_client::{Ctx, EventType, Subresource, Verb};
 use podlab_engine::{SimDuration, SimTime, VecMap};
 use podlab_machine::{
-    Lookup, MountedVolume, VolumeError, VolumeHandle, VolumeObjects, VolumePlugins, VolumeRequest,
+    Lookup, Machine, MountedVolume, VolumeError, VolumeHandle, VolumeObjects, VolumePlugins,
+    VolumeRequest,
 };
 use podlab_model::{Kind, Object, Pod};
 
 use crate::object_cache::ObjectCache;
-use crate::pod::worker::{Activity, PodWorker, Stage};
 use crate::shared::{PodNumber, Scope};
+use crate::trace_path::TracePath;
 
 /// The shortest and longest wait after a failed operation. Source:
 /// `pkg/util/goroutinemap/exponentialbackoff`.
@@ -31,10 +32,17 @@ pub struct PodVolumes {
     pub mounted: VecMap<Arc<str>, MountedVolume>,
     /// Copies for `subPath` mounts.
     pub copies: Vec<VolumeHandle>,
-    failures: BTreeMap<Arc<str>, (SimDuration, SimTime)>,
+    failures: BTreeMap<Arc<str>, Retry>,
     refresh_at: Option<SimTime>,
     /// The indexes of the volumes on which podlab has given its advice.
     advised: Vec<usize>,
+}
+
+/// The back-off of a volume whose mount has failed.
+#[derive(Clone, Copy, Debug)]
+struct Retry {
+    wait: SimDuration,
+    at: SimTime,
 }
 
 /// Gives volume plugins access to the object cache of the kubelet.
@@ -50,17 +58,31 @@ impl VolumeObjects for Objects<'_, '_> {
     }
 }
 
-impl PodWorker {
-    /// Mounts the missing volumes. Continues at once if there are none.
-    pub fn begin_mount(&mut self, scope: &mut Scope<'_, '_>) {
-        if self.missing_volumes().is_empty() {
-            self.on_volumes_mounted(scope);
-            return;
-        }
+/// How far the volumes of a Pod are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum MountProgress {
+    Mounted,
+    /// For an object, an attachment or the end of a back-off.
+    Waiting,
+    /// A specification cannot be used. That has been reported.
+    Invalid,
+}
 
-        self.activity = Activity::Mounting;
-        let takes = scope.shared.config.delays.mount;
-        self.step_after(takes, scope);
+/// Mounts, refreshes and unmounts the volumes of one Pod.
+pub(crate) struct VolumeManager<'a> {
+    pub(crate) number: PodNumber,
+    pub(crate) pod: &'a Arc<Pod>,
+    pub(crate) volumes: &'a mut PodVolumes,
+}
+
+impl VolumeManager<'_> {
+    pub(crate) fn is_mounted(&self) -> bool {
+        self.missing_volumes().is_empty()
+    }
+
+    /// Whether the back-off of a failed mount is over.
+    pub(crate) fn is_retry_due(&self, now: SimTime) -> bool {
+        self.volumes.failures.values().any(|retry| retry.at <= now)
     }
 
     /// The indexes of volumes that are used by a container and not mounted.
@@ -70,7 +92,7 @@ impl PodWorker {
             return Vec::new();
         }
 
-        let wanted = mounted_names(&self.pod);
+        let wanted = mounted_names(self.pod);
         let is_missing =
             |name: &str| wanted.contains(name) && !self.volumes.mounted.contains_key(name);
         (0..volumes.len())
@@ -79,32 +101,31 @@ impl PodWorker {
     }
 
     /// Mounts the missing volumes that are not in back-off.
-    pub fn try_mount(&mut self, scope: &mut Scope<'_, '_>) {
-        let pod = Arc::clone(&self.pod);
+    pub(crate) fn mount(&mut self, scope: &mut Scope<'_, '_>) -> MountProgress {
+        let pod = self.pod;
         let volumes = pod.spec.volumes.as_deref().unwrap_or_default();
         let mut invalid = Vec::new();
         for index in self.missing_volumes() {
             let volume = &volumes[index];
             let name: Arc<str> = volume.name.as_str().into();
-            if self.volumes.failures.get(&name).is_some_and(|(_, again_at)| *again_at > scope.now())
-            {
+            if self.volumes.failures.get(&name).is_some_and(|retry| retry.at > scope.now()) {
                 continue;
             }
 
-            let result = with_plugins(
-                self.number,
-                &pod,
-                index,
-                scope,
-                |plugins, request, objects, machine| plugins.set_up(request, objects, machine),
-            );
+            let result = self.with_plugins(index, scope, |plugins, request, objects, machine| {
+                plugins.set_up(request, objects, machine)
+            });
             if result.is_err() {
                 self.advise(index, scope);
             }
 
             match result {
                 Ok(mounted) => {
-                    scope.ctx.record("mount volume", self.path(), pod.volume_name(&volume.name));
+                    scope.ctx.record(
+                        "mount volume",
+                        TracePath::of(self.pod),
+                        pod.volume_name(&volume.name),
+                    );
                     scope.shared.disks_changed |= mounted.device.is_some();
                     self.volumes.mounted.insert(name, mounted);
                     self.expand_volume(index, scope);
@@ -120,35 +141,32 @@ impl PodWorker {
 
         if !invalid.is_empty() {
             self.report_invalid_volumes(&invalid, scope);
-        } else if self.missing_volumes().is_empty() {
+            MountProgress::Invalid
+        } else if self.is_mounted() {
             self.volumes.failures.clear();
-            self.activity = Activity::Idle;
-            self.on_volumes_mounted(scope);
+            MountProgress::Mounted
+        } else {
+            MountProgress::Waiting
         }
     }
 
     fn advise(&mut self, index: usize, scope: &mut Scope<'_, '_>) {
-        let advice =
-            with_plugins(self.number, &self.pod, index, scope, |plugins, request, objects, _| {
-                plugins
-                    .advice(request, objects)
-                    .map(|advice| format!("podlab: volume \"{}\" {advice}", request.volume.name))
-            });
+        let advice = self.with_plugins(index, scope, |plugins, request, objects, _| {
+            plugins
+                .advice(request, objects)
+                .map(|advice| format!("podlab: volume \"{}\" {advice}", request.volume.name))
+        });
         if let Some(advice) = advice.filter(|_| !self.volumes.advised.contains(&index)) {
             self.volumes.advised.push(index);
-            scope.pod_event(&self.pod, EventType::Normal, "Advice", advice);
+            scope.pod_event(self.pod, EventType::Normal, "Advice", advice);
         }
     }
 
     /// Grows the file system of a mounted volume whose disk has grown.
     fn expand_volume(&mut self, index: usize, scope: &mut Scope<'_, '_>) {
-        let claim = with_plugins(
-            self.number,
-            &self.pod,
-            index,
-            scope,
-            |plugins, request, objects, machine| plugins.expand(request, objects, machine),
-        );
+        let claim = self.with_plugins(index, scope, |plugins, request, objects, machine| {
+            plugins.expand(request, objects, machine)
+        });
         let Some(claim) = claim else { return };
 
         let volume =
@@ -158,7 +176,7 @@ impl PodWorker {
             scope.node_name()
         );
         let claim = Object::from(claim);
-        for about in [&Object::Pod(Arc::clone(&self.pod)), &claim] {
+        for about in [&Object::Pod(Arc::clone(self.pod)), &claim] {
             scope.shared.recorder.event(
                 scope.ctx,
                 about,
@@ -171,12 +189,12 @@ impl PodWorker {
         let request = scope.ctx.request_with(Verb::Update, claim).part(Subresource::Status);
         scope.ctx.send_and_forget(request);
         // The next refresh repeats the write if it was lost.
-        self.refresh_volumes(scope);
+        self.schedule_refresh(scope);
     }
 
-    /// Reports volumes with an invalid specification, and ends the sync.
-    fn report_invalid_volumes(&mut self, invalid: &[(String, String)], scope: &mut Scope<'_, '_>) {
-        let pod = Arc::clone(&self.pod);
+    /// Reports volumes with an invalid specification.
+    fn report_invalid_volumes(&self, invalid: &[(String, String)], scope: &mut Scope<'_, '_>) {
+        let pod = self.pod;
         let volumes = pod.spec.volumes.as_deref().unwrap_or_default();
         let missing = self.missing_volumes();
         let unmounted = missing
@@ -192,10 +210,7 @@ impl PodWorker {
         let message = format!(
             "Unable to attach or mount volumes: unmounted volumes=[{unmounted}], unattached volumes=[], failed to process volumes=[{names}]: {errors}"
         );
-        scope.pod_event(&self.pod, EventType::Warning, "FailedMount", message);
-
-        self.retry(scope);
-        self.finish_sync(scope);
+        scope.pod_event(self.pod, EventType::Warning, "FailedMount", message);
     }
 
     fn mount_failed(&mut self, name: Arc<str>, error: &VolumeError, scope: &mut Scope<'_, '_>) {
@@ -203,12 +218,12 @@ impl PodWorker {
             VolumeError::Operation(operation, volume, error) => {
                 let volume = self.pod.volume_name(volume);
                 let message = format!("{operation} failed for volume \"{volume}\" : {error}");
-                scope.ctx.record("mount failed", self.path(), message.as_str());
-                scope.pod_event(&self.pod, EventType::Warning, "FailedMount", message);
+                scope.ctx.record("mount failed", TracePath::of(self.pod), message.as_str());
+                scope.pod_event(self.pod, EventType::Warning, "FailedMount", message);
             }
             VolumeError::NotModelled(note) => {
                 scope.pod_event(
-                    &self.pod,
+                    self.pod,
                     EventType::Warning,
                     "NotModelled",
                     format!("podlab: {note}"),
@@ -217,36 +232,16 @@ impl PodWorker {
             VolumeError::Wait | VolumeError::Process(_) => {}
         }
 
-        let entry = self.volumes.failures.entry(name).or_insert((SimDuration::ZERO, SimTime::ZERO));
-        let wait = if entry.0 == SimDuration::ZERO {
-            RETRY_FIRST
-        } else {
-            (entry.0 * 2).min(RETRY_LONGEST)
-        };
+        let before = self.volumes.failures.get(&name);
+        let wait = before.map_or(RETRY_FIRST, |retry| (retry.wait * 2).min(RETRY_LONGEST));
         let at = scope.now() + wait;
-        *entry = (wait, at);
+        self.volumes.failures.insert(name, Retry { wait, at });
         scope.wake(self.number, at);
-    }
-
-    /// Retries failed mounts and refreshes files if that is due.
-    pub fn process_due_volumes(&mut self, scope: &mut Scope<'_, '_>) {
-        let now = scope.now();
-        let is_retry_due = self.volumes.failures.values().any(|(_, at)| *at <= now);
-        if self.stage == Stage::Sync
-            && self.activity == Activity::Mounting
-            && is_retry_due
-            && self.step_at.is_none()
-        {
-            self.try_mount(scope);
-        }
-        if self.volumes.refresh_at.take_if(|at| *at <= now).is_some() {
-            self.refresh_now(scope);
-        }
     }
 
     /// Updates the files of ConfigMap, Secret and similar volumes, and the size of file systems,
     /// within a minute.
-    pub fn refresh_volumes(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn schedule_refresh(&mut self, scope: &mut Scope<'_, '_>) {
         let may_change = self
             .volumes
             .mounted
@@ -260,35 +255,35 @@ impl PodWorker {
         }
     }
 
+    pub(crate) fn refresh_if_due(&mut self, scope: &mut Scope<'_, '_>) {
+        if self.volumes.refresh_at.take_if(|at| *at <= scope.now()).is_some() {
+            self.refresh_now(scope);
+        }
+    }
+
     /// Updates downward API files at once, because labels or annotations have changed.
-    pub fn refresh_downward(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn refresh_downward(&mut self, scope: &mut Scope<'_, '_>) {
         if self.volumes.mounted.values().any(|mounted| mounted.is_live) {
             self.refresh_now(scope);
         }
     }
 
     fn refresh_now(&mut self, scope: &mut Scope<'_, '_>) {
-        let pod = Arc::clone(&self.pod);
+        let pod = self.pod;
         let volumes = pod.spec.volumes.as_deref().unwrap_or_default();
         for (index, volume) in volumes.iter().enumerate() {
             if self.volumes.mounted.get(volume.name.as_str()).is_some_and(|mounted| mounted.is_live)
             {
-                with_plugins(
-                    self.number,
-                    &pod,
-                    index,
-                    scope,
-                    |plugins, request, objects, machine| {
-                        plugins.refresh(request, objects, machine);
-                    },
-                );
+                self.with_plugins(index, scope, |plugins, request, objects, machine| {
+                    plugins.refresh(request, objects, machine);
+                });
             } else if self.volumes.mounted.contains_key(volume.name.as_str()) {
                 self.expand_volume(index, scope);
             }
         }
     }
 
-    pub fn unmount(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn unmount(&mut self, scope: &mut Scope<'_, '_>) {
         for mounted in std::mem::take(&mut self.volumes.mounted).into_values() {
             scope.shared.disks_changed |= mounted.device.is_some();
             scope.volumes.tear_down(&mounted, scope.machine);
@@ -298,25 +293,27 @@ impl PodWorker {
         }
         self.volumes.failures.clear();
     }
-}
 
-fn with_plugins<R>(
-    number: PodNumber,
-    pod: &Pod,
-    volume: usize,
-    scope: &mut Scope<'_, '_>,
-    action: impl FnOnce(
-        &mut dyn VolumePlugins,
-        &VolumeRequest<'_>,
-        &mut dyn VolumeObjects,
-        &mut podlab_machine::Machine,
-    ) -> R,
-) -> R {
-    let node = scope.node().map(Arc::clone);
-    let volume = &pod.spec.volumes.as_deref().unwrap_or_default()[volume];
-    let request = VolumeRequest { now: scope.now(), pod, volume, node: node.as_deref() };
-    let mut objects = Objects { pod: number, cache: &mut scope.shared.objects, ctx: scope.ctx };
-    action(scope.volumes, &request, &mut objects, scope.machine)
+    /// Calls the volume plugins for the volume with this index.
+    fn with_plugins<R>(
+        &self,
+        index: usize,
+        scope: &mut Scope<'_, '_>,
+        action: impl FnOnce(
+            &mut dyn VolumePlugins,
+            &VolumeRequest<'_>,
+            &mut dyn VolumeObjects,
+            &mut Machine,
+        ) -> R,
+    ) -> R {
+        let node = scope.node().map(Arc::clone);
+        let volume = &self.pod.spec.volumes.as_deref().unwrap_or_default()[index];
+        let request =
+            VolumeRequest { now: scope.now(), pod: self.pod, volume, node: node.as_deref() };
+        let mut objects =
+            Objects { pod: self.number, cache: &mut scope.shared.objects, ctx: scope.ctx };
+        action(scope.volumes, &request, &mut objects, scope.machine)
+    }
 }
 
 /// Names of volumes that at least one container uses.

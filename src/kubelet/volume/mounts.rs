@@ -6,33 +6,36 @@ use std::collections::BTreeSet;
 
 use podlab_machine::fs::{Directory, Node, path};
 use podlab_machine::{Mount, MountSource, MountedVolume, VolumeHandle};
-use podlab_model::Meta;
 use podlab_model::core::{Container, VolumeMount};
+use podlab_model::{Meta, Pod};
 
 use crate::container::config::ConfigError;
 use crate::container::environment::{self, Variables};
-use crate::pod::worker::PodWorker;
 use crate::shared::Scope;
+use crate::volume::manager::PodVolumes;
 
 /// The mode of directories that are created for a `subPath`. Source: `pkg/volume/util/subpath`.
 const SUB_PATH_MODE: u16 = 0o750;
 
-impl PodWorker {
-    /// The mounts of a container.
-    ///
+/// Makes the mounts of one instance of a container.
+pub(crate) struct Mounter<'a> {
+    pub(crate) pod: &'a Pod,
+    pub(crate) container: &'a Container,
+    /// The number of the instance. Each has its own copies for `subPath`.
+    pub(crate) attempt: u32,
+    /// For `subPathExpr`.
+    pub(crate) env: &'a Variables,
+    pub(crate) volumes: &'a mut PodVolumes,
+}
+
+impl Mounter<'_> {
     /// # Errors
     /// If the Pod does not have a volume of that name.
-    pub fn mounts(
-        &mut self,
-        spec: &Container,
-        attempt: u32,
-        env: &Variables,
-        scope: &mut Scope<'_, '_>,
-    ) -> Result<Vec<Mount>, ConfigError> {
-        let wanted = spec.volume_mounts.as_deref().unwrap_or_default();
+    pub(crate) fn mounts(&mut self, scope: &mut Scope<'_, '_>) -> Result<Vec<Mount>, ConfigError> {
+        let wanted = self.container.volume_mounts.as_deref().unwrap_or_default();
         let mut mounts = Vec::with_capacity(wanted.len());
         for (index, mount) in wanted.iter().enumerate() {
-            mounts.push(self.mount(spec, (attempt, index), mount, env, scope)?);
+            mounts.push(self.mount(index, mount, scope)?);
         }
         // Deeper paths are mounted later. Source: containerd's `orderedMounts`.
         mounts.sort_by_key(|mount| path::parts("/", &mount.path).len());
@@ -41,23 +44,23 @@ impl PodWorker {
 
     fn mount(
         &mut self,
-        spec: &Container,
-        (attempt, index): (u32, usize),
+        index: usize,
         mount: &VolumeMount,
-        env: &Variables,
         scope: &mut Scope<'_, '_>,
     ) -> Result<Mount, ConfigError> {
         let Some(mounted) = self.volumes.mounted.get(mount.name.as_str()).cloned() else {
             let name = self.pod.volume_name(&mount.name);
-            let message =
-                format!("cannot find volume \"{name}\" to mount into container \"{}\"", spec.name);
+            let message = format!(
+                "cannot find volume \"{name}\" to mount into container \"{}\"",
+                self.container.name
+            );
             return Err(ConfigError::Invalid(message));
         };
 
         let sub_path = match (&mount.sub_path, &mount.sub_path_expr) {
             (Some(path), _) if !path.is_empty() => path.clone(),
             (_, Some(expression)) => {
-                expand_sub_path(expression, env).map_err(ConfigError::Invalid)?
+                expand_sub_path(expression, self.env).map_err(ConfigError::Invalid)?
             }
             _ => String::new(),
         };
@@ -65,9 +68,11 @@ impl PodWorker {
         let mut source = mounted.source.clone();
         if mounted.is_live && !sub_path.is_empty() {
             let uid = self.pod.metadata.uid();
-            let copy = format!("{uid}/{}/subpath/{}-{attempt}-{index}", mount.name, spec.name);
-            source =
-                self.copy_sub_path(&mounted, &sub_path, &VolumeHandle::new(&copy), spec, scope)?;
+            let copy = format!(
+                "{uid}/{}/subpath/{}-{}-{index}",
+                mount.name, self.container.name, self.attempt
+            );
+            source = self.copy_sub_path(&mounted, &sub_path, &VolumeHandle::new(&copy), scope)?;
         } else if !sub_path.is_empty() {
             create_sub_path(&source, &sub_path, scope);
         }
@@ -83,13 +88,12 @@ impl PodWorker {
         mounted: &MountedVolume,
         sub_path: &str,
         copy: &VolumeHandle,
-        spec: &Container,
         scope: &mut Scope<'_, '_>,
     ) -> Result<MountSource, ConfigError> {
         if !scope.volumes.snapshot_sub_path(mounted, sub_path, copy, scope.machine) {
             let message = format!(
                 "failed to prepare subPath for volumeMount \"{sub_path}\" of container \"{}\"",
-                spec.name
+                self.container.name
             );
             return Err(ConfigError::Invalid(message));
         }
