@@ -153,6 +153,12 @@ impl ContainerSlot {
         self.reason = Some(WaitingReason { reason, message: message.into() });
     }
 
+    /// The back-off of a restart counts from the end of the previous instance.
+    pub(crate) fn note_end_time(&mut self, machine: &Machine) {
+        let ended = |id| machine.container(id)?.exit.as_ref().map(|exit| exit.at);
+        self.ended_at = self.current.and_then(ended).or_else(|| self.last.and_then(ended));
+    }
+
     /// The status of the newest instance in the container runtime.
     #[must_use]
     pub fn status(&self, machine: &Machine) -> Option<ContainerStatus> {

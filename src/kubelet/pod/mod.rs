@@ -1,11 +1,14 @@
 //! The worker of one Pod: a state machine that runs the Pod, stops it and cleans up.
 //!
-//! Reading order: [`worker`], [`sync`], [`sandbox`], [`start`], [`termination`].
+//! Reading order: [`worker`] has the state; [`sync`], [`start`] and [`termination`] are its
+//! transitions; `parts` lists who does the work; `actions` and [`sandbox`] are two of those.
 
+pub(crate) mod actions;
+mod dns;
 mod parts;
 pub mod pleg;
 pub mod recovery;
-pub(crate) mod restart_all;
+
 pub mod restart_policy;
 pub mod sandbox;
 pub mod start;

@@ -3,9 +3,12 @@
 //! A part gets only the fields that it needs, and never calls the worker. It returns what has
 //! happened, and the worker decides what follows.
 
+use podlab_machine::Machine;
+
 use crate::container::config::ConfigBuilder;
 use crate::container::kill::Killer;
 use crate::image::pull::ImagePuller;
+use crate::pod::actions::PodActions;
 use crate::pod::worker::{PodWorker, Stage};
 use crate::probe::prober::Prober;
 use crate::volume::manager::VolumeManager;
@@ -55,5 +58,10 @@ impl PodWorker {
             slots: &self.slots,
             volumes: &mut self.volumes,
         }
+    }
+
+    pub(crate) fn actions<'a>(&'a self, machine: &'a Machine) -> PodActions<'a> {
+        let sandbox = self.sandbox.map(|sandbox| sandbox.id);
+        PodActions { pod: &self.pod, slots: &self.slots, sandbox, machine }
     }
 }

@@ -1,5 +1,5 @@
-//! Starts one container: pulls the image, creates the container, starts its process, runs the
-//! postStart hook.
+//! Starts the containers of a sync one after another. For each: waits for its back-off, pulls the
+//! image, creates the container, starts its process, runs the postStart hook.
 //!
 //! Models `startContainer` in `pkg/kubelet/kuberuntime/kuberuntime_container.go`.
 
@@ -15,6 +15,51 @@ use crate::pod::worker::{Activity, PodWorker, Stage, Step};
 use crate::shared::{Requester, Scope};
 
 impl PodWorker {
+    /// Starts the next container of this sync, or ends the sync.
+    pub fn start_next(&mut self, scope: &mut Scope<'_, '_>) {
+        while let Some(slot) = self.to_start.pop_front() {
+            if self.is_backing_off(slot, scope) {
+                continue;
+            }
+            if self.begin_container(slot, scope) {
+                return;
+            }
+        }
+        self.finish_sync(scope);
+    }
+
+    /// Whether a container must wait for its back-off before it is restarted.
+    fn is_backing_off(&mut self, index: usize, scope: &mut Scope<'_, '_>) -> bool {
+        let now = scope.now();
+        let longest = scope.shared.config.settings.longest_restart;
+        let slot = &mut self.slots[index];
+        let Some(ended_at) = slot.ended_at else { return false };
+        let Some(remaining) = slot.restart_backoff.remaining(ended_at, now) else {
+            slot.restart_backoff.next_up_to(longest, ended_at, now);
+            return false;
+        };
+
+        let wait = slot.restart_backoff.wait();
+        let name = slot.spec(&self.pod).name.clone();
+        let full = self.full_name();
+        let message = format!("Back-off restarting failed container {name} in pod {full}");
+        scope.container_event(
+            &self.pod,
+            &self.slots[index],
+            EventType::Warning,
+            "BackOff",
+            message,
+        );
+
+        let message = format!("back-off {wait} restarting failed container={name} pod={full}");
+        self.slots[index].set_waiting("CrashLoopBackOff", message);
+        self.retry_within(remaining);
+        // Upstream shows `CrashLoopBackOff` at the next sync, whatever triggers it. Here that is a
+        // second later.
+        self.refresh_after(SimDuration::from_secs(1), scope);
+        true
+    }
+
     /// Starts a container. Returns whether the worker is busy with it.
     pub fn begin_container(&mut self, slot: usize, scope: &mut Scope<'_, '_>) -> bool {
         if !pull_secrets::are_known(self.number, &self.pod, scope) {
@@ -119,7 +164,6 @@ impl PodWorker {
         let now = scope.now();
         let cause = scope.cause();
 
-        let field = self.slots[slot].field_path(&self.pod);
         let state = &mut self.slots[slot];
         let oldest = std::mem::replace(&mut state.last, state.current.replace(id));
         state.is_started = false;
@@ -133,7 +177,13 @@ impl PodWorker {
         }
 
         scope.shared.owners.containers.insert(id, self.number);
-        scope.field_event(&self.pod, field, EventType::Normal, "Created", "Container created");
+        scope.container_event(
+            &self.pod,
+            &self.slots[slot],
+            EventType::Normal,
+            "Created",
+            "Container created",
+        );
 
         self.activity = Activity::Container(slot, Step::Starting(id));
         let takes = scope.shared.config.delays.start;
@@ -232,5 +282,30 @@ impl PodWorker {
         } else {
             self.container_failed(scope);
         }
+    }
+
+    /// Records that a container could not be started, and retries later.
+    pub fn record_start_failure(
+        &mut self,
+        slot: usize,
+        reason: &'static str,
+        message: &str,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        scope.container_event(
+            &self.pod,
+            &self.slots[slot],
+            EventType::Warning,
+            "Failed",
+            format!("Error: {message}"),
+        );
+        self.slots[slot].set_waiting(reason, message);
+        self.retry(scope);
+    }
+
+    /// Continues with the next container after one could not be started.
+    pub fn container_failed(&mut self, scope: &mut Scope<'_, '_>) {
+        self.activity = Activity::Idle;
+        self.start_next(scope);
     }
 }

@@ -1,17 +1,17 @@
 //! Runs a Pod: compares its containers with the spec, and starts what is missing, one container
 //! after another.
 //!
-//! Models `Kubelet.SyncPod` in `pkg/kubelet/kubelet.go` and `computePodActions` in
-//! `pkg/kubelet/kuberuntime/kuberuntime_manager.go`.
+//! Models `Kubelet.SyncPod` in `pkg/kubelet/kubelet.go`.
 
-use std::sync::Arc;
+use std::net::IpAddr;
 
 use podlab_client::EventType;
 use podlab_engine::SimDuration;
-use podlab_machine::{ContainerId, ContainerState, Machine};
+use podlab_machine::{ContainerId, SandboxId};
 
 use crate::container::slot::{ContainerSlot, Role};
-use crate::pod::restart_policy;
+use crate::node::conditions::network_error;
+use crate::pod::sandbox::{PodSandbox, SandboxBuilder};
 use crate::pod::worker::{Activity, PodWorker, Source, Stage, Step, Termination};
 use crate::probe::ProbeKind;
 use crate::probe::prober::Verdict;
@@ -44,7 +44,9 @@ impl PodWorker {
             return;
         }
 
-        if let Some(error) = self.network_error(scope) {
+        if !self.is_host_network()
+            && let Some(error) = network_error(scope.shared)
+        {
             // Without its Node, the kubelet does not know the Pod CIDR yet. Upstream finds the
             // plugin configuration on the disk.
             if scope.node().is_some() {
@@ -79,13 +81,6 @@ impl PodWorker {
             Termination { reason, message, grace: None, is_disruption: false, is_rejection: false },
             scope,
         );
-    }
-
-    fn network_error(&self, scope: &Scope<'_, '_>) -> Option<String> {
-        if self.is_host_network() {
-            return None;
-        }
-        crate::node::conditions::network_error(scope.shared)
     }
 
     /// Creates the mirror Pod of a static Pod if it does not exist.
@@ -144,7 +139,7 @@ impl PodWorker {
             return;
         }
 
-        if !self.needs_sandbox(scope.machine) {
+        if !self.actions(scope.machine).needs_sandbox() {
             self.finish_sync(scope);
             return;
         }
@@ -163,19 +158,47 @@ impl PodWorker {
         self.step_after(takes, scope);
     }
 
-    /// A Pod whose containers have all succeeded needs no new sandbox.
-    fn needs_sandbox(&self, machine: &Machine) -> bool {
-        self.slots.iter().filter(|slot| slot.role == Role::App).any(|slot| {
-            match slot.exit_code(machine) {
-                Some(code) => restart_policy::should_restart(&self.pod, slot.spec(&self.pod), code),
-                None => true,
+    pub fn make_sandbox(&mut self, scope: &mut Scope<'_, '_>) {
+        match SandboxBuilder::new(&self.pod).run(scope) {
+            Ok((id, ip)) => {
+                self.set_sandbox(id, ip, scope);
+                scope.shared.pleg.mark(self.number, scope.ctx);
+                self.activity = Activity::Idle;
+
+                // The address is reported before images are pulled.
+                self.publish(scope);
+                self.sync_containers(scope);
             }
-        })
+            Err(error) => {
+                let message = format!("Failed to create pod sandbox: {error}");
+                scope.ctx.record("sandbox failed", self.path(), error);
+                scope.pod_event(&self.pod, EventType::Warning, "FailedCreatePodSandBox", message);
+                self.retry(scope);
+                self.finish_sync(scope);
+            }
+        }
+    }
+
+    pub fn set_sandbox(&mut self, id: SandboxId, ip: IpAddr, scope: &mut Scope<'_, '_>) {
+        scope.shared.owners.sandboxes.insert(id, self.number);
+        self.sandbox = Some(PodSandbox { id, ip, owns_ip: !self.is_host_network() });
+        self.last_ip = Some(ip);
+    }
+
+    /// Stops the sandbox and releases its address. Its logs stay until the Pod is forgotten.
+    pub fn drop_sandbox(&mut self, scope: &mut Scope<'_, '_>) {
+        if let Some(sandbox) = self.sandbox.take() {
+            sandbox.stop(scope);
+            self.old_sandboxes.push(sandbox.id);
+        }
     }
 
     /// Decides which containers to stop and which to start.
     pub fn sync_containers(&mut self, scope: &mut Scope<'_, '_>) {
-        self.record_end_times(scope.machine);
+        for slot in &mut self.slots {
+            slot.note_end_time(scope.machine);
+        }
+
         self.restart_all(scope);
         if self.stop_outdated(scope) {
             self.activity = Activity::Stopping;
@@ -188,42 +211,20 @@ impl PodWorker {
     /// Starts the containers that should run and do not.
     pub fn start_stopped(&mut self, scope: &mut Scope<'_, '_>) {
         self.restart_all(scope);
-        self.to_start = self.containers_to_start(scope.machine).into();
-        self.start_next(scope);
-    }
 
-    /// The back-off of a restart counts from the end of the previous instance.
-    fn record_end_times(&mut self, machine: &Machine) {
-        for slot in &mut self.slots {
-            let ended = |id| machine.container(id)?.exit.as_ref().map(|exit| exit.at);
-            slot.ended_at = slot.current.and_then(ended).or_else(|| slot.last.and_then(ended));
+        let plan = self.actions(scope.machine).start_plan();
+        for index in plan.completed {
+            self.slots[index].is_done = true;
         }
+        self.to_start = plan.start.into();
+        self.start_next(scope);
     }
 
     /// Stops containers that must be restarted. Returns whether any is still stopping.
     fn stop_outdated(&mut self, scope: &mut Scope<'_, '_>) -> bool {
         for index in 0..self.slots.len() {
             let slot = &self.slots[index];
-            if slot.kill.is_some() || !slot.is_running(scope.machine) {
-                continue;
-            }
-
-            let spec = slot.spec(&self.pod);
-            let name = &spec.name;
-            let changed = slot
-                .status(scope.machine)
-                .is_some_and(|status| Some(&*status.image) != spec.image.as_deref());
-            let message: Option<Arc<str>> = match &slot.restart_reason {
-                Some(message) => Some(Arc::clone(message)),
-                None if changed => {
-                    Some(format!("Container {name} definition changed, will be restarted").into())
-                }
-                None => slot
-                    .resizes_by_restart(spec)
-                    .then(|| format!("Container {name} resize requires restart").into()),
-            };
-
-            if let Some(message) = message {
+            if let Some(message) = self.actions(scope.machine).stop_reason(slot) {
                 let grace = slot.restart_grace.unwrap_or_else(|| self.spec_grace());
                 self.killer().begin(index, &message, grace, scope);
             }
@@ -232,142 +233,35 @@ impl PodWorker {
         self.slots.iter().any(|slot| slot.kill.is_some() && slot.is_running(scope.machine))
     }
 
-    /// The containers to start in this sync, in order.
-    fn containers_to_start(&mut self, machine: &Machine) -> Vec<usize> {
-        let sandbox = self.sandbox.map(|sandbox| sandbox.id);
-        let is_here = |slot: &ContainerSlot| {
-            let container = slot.current.and_then(|id| machine.container(id));
-            !slot.is_reset && container.is_some_and(|container| sandbox == Some(container.sandbox))
-        };
+    /// Applies the action `RestartAllContainers`: kills all containers without a grace period and,
+    /// once they have ended, lets them run again from the first init container. The Pod keeps its
+    /// address, volumes and UID.
+    ///
+    /// **Simplified:** upstream removes the old containers at once; here their logs stay until they
+    /// are replaced again.
+    fn restart_all(&mut self, scope: &mut Scope<'_, '_>) {
+        if !self.actions(scope.machine).must_restart_all() {
+            return;
+        }
 
-        // Once an app container has run in this sandbox, init containers are not run again.
-        let has_begun = self.slots.iter().any(|slot| slot.role == Role::App && is_here(slot));
-
-        let is_new = |(_, slot): &(usize, &ContainerSlot)| {
-            slot.role == Role::Ephemeral && slot.current.is_none()
-        };
-        let mut start: Vec<usize> =
-            self.slots.iter().enumerate().filter(is_new).map(|(index, _)| index).collect();
-
+        let is_affected = |slot: &ContainerSlot| slot.role != Role::Ephemeral;
         for index in 0..self.slots.len() {
             let slot = &self.slots[index];
-            // After a new sandbox, all containers run again, including init containers.
-            let is_stale = slot.is_reset || (slot.role == Role::Init && !is_here(slot));
-            let (state, code) = if is_stale {
-                (None, None)
-            } else {
-                (slot.state(machine), slot.exit_code(machine))
-            };
-
-            let spec = slot.spec(&self.pod);
-            match slot.role {
-                Role::Init if has_begun || slot.is_done => {}
-                // Init containers run one at a time: nothing after an unfinished one is started.
-                Role::Init => match (state, code) {
-                    (Some(ContainerState::Exited), Some(0)) => self.slots[index].is_done = true,
-                    (Some(ContainerState::Exited), Some(code)) => {
-                        if restart_policy::should_restart_init(&self.pod, spec, code) {
-                            start.push(index);
-                        }
-                        return start;
-                    }
-                    (Some(_), _) => return start,
-                    (None, _) => {
-                        start.push(index);
-                        return start;
-                    }
-                },
-                Role::Sidecar => {
-                    if state != Some(ContainerState::Running) {
-                        start.push(index);
-                    }
-                    // The next container waits until the sidecar has started.
-                    if !has_begun && !slot.is_started {
-                        return start;
-                    }
-                }
-                Role::App => match code {
-                    Some(code) if restart_policy::should_restart(&self.pod, spec, code) => {
-                        start.push(index)
-                    }
-                    None if state.is_none() => start.push(index),
-                    _ => {}
-                },
-                Role::Ephemeral => {}
+            if is_affected(slot) && slot.is_running(scope.machine) && slot.kill.is_none() {
+                self.killer().begin(index, "killing", 0, scope);
             }
         }
-
-        start
-    }
-
-    /// Starts the next container of this sync, or ends the sync.
-    pub fn start_next(&mut self, scope: &mut Scope<'_, '_>) {
-        while let Some(slot) = self.to_start.pop_front() {
-            if self.is_backing_off(slot, scope) {
-                continue;
-            }
-            if self.begin_container(slot, scope) {
-                return;
-            }
+        if self.slots.iter().any(|slot| is_affected(slot) && slot.is_running(scope.machine)) {
+            return;
         }
-        self.finish_sync(scope);
-    }
 
-    /// Whether a container must wait for its back-off before it is restarted.
-    fn is_backing_off(&mut self, index: usize, scope: &mut Scope<'_, '_>) -> bool {
-        let now = scope.now();
-        let longest = scope.shared.config.settings.longest_restart;
-        let slot = &mut self.slots[index];
-        let Some(ended_at) = slot.ended_at else { return false };
-        let Some(remaining) = slot.restart_backoff.remaining(ended_at, now) else {
-            slot.restart_backoff.next_up_to(longest, ended_at, now);
-            return false;
-        };
-
-        let wait = slot.restart_backoff.wait();
-        let name = slot.spec(&self.pod).name.clone();
-        let full = self.full_name();
-        let message = format!("Back-off restarting failed container {name} in pod {full}");
-        scope.container_event(
-            &self.pod,
-            &self.slots[index],
-            EventType::Warning,
-            "BackOff",
-            message,
-        );
-
-        let message = format!("back-off {wait} restarting failed container={name} pod={full}");
-        self.slots[index].set_waiting("CrashLoopBackOff", message);
-        self.retry_within(remaining);
-        // Upstream shows `CrashLoopBackOff` at the next sync, whatever triggers it. Here that is a
-        // second later.
-        self.refresh_after(SimDuration::from_secs(1), scope);
-        true
-    }
-
-    /// Records that a container could not be started, and retries later.
-    pub fn record_start_failure(
-        &mut self,
-        slot: usize,
-        reason: &'static str,
-        message: &str,
-        scope: &mut Scope<'_, '_>,
-    ) {
-        scope.container_event(
-            &self.pod,
-            &self.slots[slot],
-            EventType::Warning,
-            "Failed",
-            format!("Error: {message}"),
-        );
-        self.slots[slot].set_waiting(reason, message);
-        self.retry(scope);
-    }
-
-    /// Continues with the next container after one could not be started.
-    pub fn container_failed(&mut self, scope: &mut Scope<'_, '_>) {
-        self.activity = Activity::Idle;
-        self.start_next(scope);
+        let text = "a container ended as one of its restart rules says";
+        scope.ctx.record("restart all containers", self.path(), text);
+        for slot in self.slots.iter_mut().filter(|slot| is_affected(slot)) {
+            slot.is_reset = slot.current.is_some();
+            slot.is_done = false;
+            slot.ended_at = None;
+        }
     }
 
     /// Ends an attempt of a probe that has timed out, or begins the next one.

@@ -12,6 +12,7 @@ use podlab_model::Meta;
 
 use crate::pod::worker::{Activity, BACK_OFF_PERIOD, PodWorker, Source, Stage, Step, Termination};
 use crate::probe::ProbeKind;
+use crate::resources::admission::Rejection;
 use crate::shared::Scope;
 
 /// The shortest time, in seconds, before the kubelet reports that an evicted Pod has not ended.
@@ -71,6 +72,24 @@ impl PodWorker {
             self.termination = Some(termination);
             self.terminate(scope);
         }
+    }
+
+    /// Marks the Pod as failed before any container was started.
+    pub fn reject(&mut self, rejection: &Rejection, scope: &mut Scope<'_, '_>) {
+        scope.pod_event(
+            &self.pod,
+            EventType::Warning,
+            &rejection.reason,
+            rejection.message.as_str(),
+        );
+
+        let message = format!("Pod was rejected: {}", rejection.message);
+        let reason = rejection.reason.as_str().into();
+        let message = message.into();
+        self.kill_pod(
+            Termination { reason, message, grace: None, is_disruption: false, is_rejection: true },
+            scope,
+        );
     }
 
     /// Begins to terminate the Pod. A second call can shorten the grace period.

@@ -5,7 +5,6 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_client::EventType;
 use podlab_model::core::{Node, Taint};
 use podlab_model::node_selector::NodeTerms;
 use podlab_model::resources::{QosClass, Resources, qos_class};
@@ -14,7 +13,7 @@ use podlab_model::{Meta, Pod, Quantity};
 
 use crate::eviction::Pressure;
 use crate::node::extended_resources::with_extended;
-use crate::pod::worker::{PodWorker, Source, Termination};
+use crate::pod::worker::{PodWorker, Source};
 use crate::resources::preemption;
 use crate::shared::Scope;
 
@@ -291,24 +290,4 @@ fn check_host_ports<'a>(
         ));
     }
     Ok(())
-}
-
-impl PodWorker {
-    /// Marks the Pod as failed before any container was started.
-    pub fn reject(&mut self, rejection: &Rejection, scope: &mut Scope<'_, '_>) {
-        scope.pod_event(
-            &self.pod,
-            EventType::Warning,
-            &rejection.reason,
-            rejection.message.as_str(),
-        );
-
-        let message = format!("Pod was rejected: {}", rejection.message);
-        let reason = rejection.reason.as_str().into();
-        let message = message.into();
-        self.kill_pod(
-            Termination { reason, message, grace: None, is_disruption: false, is_rejection: true },
-            scope,
-        );
-    }
 }

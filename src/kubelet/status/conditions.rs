@@ -10,11 +10,13 @@ use podlab_model::pod_status::{CompactCondition, Extras, Reason, STANDARD_CONDIT
 use podlab_model::{Meta, PodPhase, time};
 
 use crate::container::slot::{ContainerSlot, Role};
+use crate::pod::restart_policy;
 use crate::pod::worker::{PodWorker, Stage};
 use crate::resources::resize;
 use crate::shared::Scope;
 
 const DISRUPTION_TARGET: &str = "DisruptionTarget";
+const ALL_RESTARTING: &str = "AllContainersRestarting";
 
 /// Status, reason and message of a condition.
 pub type ConditionValue = (bool, &'static str, String);
@@ -31,7 +33,7 @@ pub fn pod_conditions(
     let disruption = disruption
         .map(|it| (DISRUPTION_TARGET, (true, "TerminationByKubelet", it.message.to_string())));
     let first: Vec<_> = disruption.into_iter().chain(worker.resize.conditions()).collect();
-    let last = worker.restart_all_condition(phase, scope.machine);
+    let last = all_restarting(worker, phase, scope.machine);
 
     let is_own = |type_: &str| {
         STANDARD_CONDITIONS.contains(&type_)
@@ -176,4 +178,30 @@ fn gates_ready(worker: &PodWorker) -> ConditionValue {
     } else {
         (false, "ReadinessGatesNotReady", problems.join(", "))
     }
+}
+
+/// `None` for Pods without a rule with the action `RestartAllContainers`.
+fn all_restarting(
+    worker: &PodWorker,
+    phase: Option<PodPhase>,
+    machine: &Machine,
+) -> Option<(&'static str, ConditionValue)> {
+    let inits = worker.pod.spec.init_containers.iter().flatten();
+    let has_rule = inits.chain(&worker.pod.spec.containers).any(restart_policy::may_restart_all);
+    let condition =
+        |is_true, reason, message: &str| (ALL_RESTARTING, (is_true, reason, message.to_owned()));
+    has_rule.then(|| match phase {
+        Some(PodPhase::Succeeded) => condition(false, "PodCompleted", ""),
+        Some(PodPhase::Failed) => condition(false, "PodFailed", ""),
+        _ if worker.actions(machine).must_restart_all()
+            || worker.slots.iter().any(|slot| slot.is_reset) =>
+        {
+            condition(
+                true,
+                "RestartAllContainersStarted",
+                "container exited with restart policy rule",
+            )
+        }
+        _ => condition(false, "", ""),
+    })
 }

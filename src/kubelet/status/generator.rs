@@ -14,13 +14,16 @@ use podlab_model::resources::{QosClass, qos_class};
 use podlab_model::{LazyPodStatus, Meta, PodPhase, time};
 
 use crate::container::slot::{ContainerSlot, Role};
+use crate::pod::restart_policy;
 use crate::pod::worker::{PodWorker, Stage, Termination};
-use crate::pod::{restart_all, restart_policy};
 use crate::shared::Scope;
 use crate::status::{conditions, termination_message};
 
 /// 128 plus the number of SIGKILL.
 const SIGKILL_EXIT_CODE: i32 = 137;
+/// The reason of waiting containers, and of killed instances, while all containers of a Pod
+/// restart.
+const RESTARTING_ALL: &str = "RestartingAllContainers";
 
 /// What the phase of a Pod depends on.
 #[derive(Clone, Copy, Debug, Default)]
@@ -220,7 +223,7 @@ impl PodWorker {
         match newest.state {
             _ if slot.is_reset => {
                 status.last_state = terminated(newest, spec, machine).map(ended_by_restart_of_all);
-                status.state = State::Waiting { reason: restart_all::REASON, message: None };
+                status.state = State::Waiting { reason: RESTARTING_ALL, message: None };
             }
             RuntimeState::Created => {}
             RuntimeState::Running => {
@@ -298,7 +301,7 @@ fn terminated(
 fn ended_by_restart_of_all(
     mut ended: Box<ContainerStateTerminated>,
 ) -> Box<ContainerStateTerminated> {
-    ended.reason = Some(restart_all::REASON.to_owned());
+    ended.reason = Some(RESTARTING_ALL.to_owned());
     ended.exit_code = SIGKILL_EXIT_CODE;
     ended
 }

@@ -1,0 +1,103 @@
+//! The `/etc/resolv.conf` of a Pod, from its `dnsPolicy` and `dnsConfig`.
+//!
+//! Models `pkg/kubelet/network/dns/dns.go`.
+
+use std::net::IpAddr;
+use std::sync::Arc;
+
+use podlab_client::EventType;
+use podlab_machine::DnsConfig;
+use podlab_model::core::PodDNSConfig;
+use podlab_model::{Meta, Pod};
+
+use crate::shared::Scope;
+use crate::trace_path::full_name;
+
+/// Source: `pkg/kubelet/network/dns/dns.go`, `defaultDNSOptions`.
+const NDOTS: &str = "ndots:5";
+
+/// Limits of `/etc/resolv.conf`. Source: `pkg/apis/core/validation/validation.go`,
+/// `MaxDNSNameservers` and following.
+const NAMESERVERS_MAX: usize = 3;
+const SEARCHES_MAX: usize = 32;
+const SEARCH_LINE_MAX: usize = 2_048;
+
+pub(super) fn config(pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) -> DnsConfig {
+    let mut dns = of_policy(pod, scope);
+    if let Some(custom) = &pod.spec.dns_config {
+        merge(&mut dns, custom);
+    }
+    within_limits(pod, dns, scope)
+}
+
+fn of_policy(pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) -> DnsConfig {
+    let config = Arc::clone(&scope.shared.config);
+    let policy = pod.spec.dns_policy.as_deref().unwrap_or("ClusterFirst");
+    let is_cluster = match policy {
+        "None" => return DnsConfig::default(),
+        "ClusterFirstWithHostNet" => true,
+        "ClusterFirst" => pod.spec.host_network != Some(true),
+        _ => false,
+    };
+    if !is_cluster {
+        return config.host_dns.clone();
+    }
+
+    let Some(server) = config.cluster_dns else {
+        let message = format!(
+            "pod: \"{}\". kubelet does not have ClusterDNS IP configured and cannot create Pod using \"{policy}\" policy. Falling back to \"Default\" policy.",
+            full_name(pod)
+        );
+        scope.pod_event(pod, EventType::Warning, "MissingClusterDNS", message);
+        return config.host_dns.clone();
+    };
+
+    let domain = &config.cluster_domain;
+    let own = [pod.metadata.namespace(), ".svc.", domain].concat();
+    let mut searches = vec![own, ["svc.", domain].concat(), domain.to_string()];
+    searches.extend(config.host_dns.searches.iter().cloned());
+    DnsConfig { nameservers: vec![server], searches, options: vec![NDOTS.to_owned()] }
+}
+
+/// Adds the Pod's `dnsConfig`.
+fn merge(dns: &mut DnsConfig, custom: &PodDNSConfig) {
+    let servers = custom.nameservers.iter().flatten();
+    dns.nameservers.extend(servers.filter_map(|server| server.parse::<IpAddr>().ok()));
+    dns.searches.extend(custom.searches.iter().flatten().cloned());
+
+    // An option of the Pod replaces the one of the same name.
+    for option in custom.options.iter().flatten() {
+        let name = option.name.as_deref().unwrap_or_default();
+        dns.options.retain(|known| known.split(':').next() != Some(name));
+        dns.options.push(match &option.value {
+            Some(value) => format!("{name}:{value}"),
+            None => name.to_owned(),
+        });
+    }
+}
+
+/// Cuts the configuration to the limits of `/etc/resolv.conf`.
+fn within_limits(pod: &Arc<Pod>, mut dns: DnsConfig, scope: &mut Scope<'_, '_>) -> DnsConfig {
+    let searches = dns.searches.len();
+    dns.searches.truncate(SEARCHES_MAX);
+    while dns.searches.iter().map(|search| search.len() + 1).sum::<usize>() > SEARCH_LINE_MAX + 1 {
+        dns.searches.pop();
+    }
+    if dns.searches.len() < searches {
+        let line = dns.searches.join(" ");
+        let message = format!(
+            "Search Line limits were exceeded, some search paths have been omitted, the applied search line is: {line}"
+        );
+        scope.pod_event(pod, EventType::Warning, "DNSConfigForming", message);
+    }
+
+    if dns.nameservers.len() > NAMESERVERS_MAX {
+        dns.nameservers.truncate(NAMESERVERS_MAX);
+        let line = dns.nameservers.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ");
+        let message = format!(
+            "Nameserver limits were exceeded, some nameservers have been omitted, the applied nameserver line is: {line}"
+        );
+        scope.pod_event(pod, EventType::Warning, "DNSConfigForming", message);
+    }
+    dns
+}
