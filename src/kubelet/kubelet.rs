@@ -26,6 +26,7 @@ use crate::pod::pleg::Pleg;
 use crate::pod::recovery;
 use crate::pod::worker::{PodWorker, Source, Workers};
 use crate::resources::admission::{self, Room};
+use crate::resources::allocation::{self, Refusal};
 use crate::resources::cpu_manager::CpuManager;
 use crate::resources::preemption;
 use crate::server::streams::Streams;
@@ -366,6 +367,26 @@ impl Kubelet {
         ctx.cause = deltas.first().map_or(CauseId::NONE, |delta| delta.cause);
         for number in numbers {
             self.with_worker(number, host, ctx, |worker, scope| worker.on_object(scope));
+        }
+    }
+
+    fn try_resizes(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+        if self.shared.resizes.is_empty() {
+            return;
+        }
+
+        for number in allocation::in_order(&self.shared.resizes, &self.workers) {
+            let decision =
+                allocation::decide(number, &self.workers, &self.shared.config.allocatable);
+            // A deferred resize may fit later. An infeasible one never does.
+            if !matches!(decision, Some(Err(Refusal::Deferred(_)))) {
+                self.shared.resizes.remove(&number);
+            }
+            if let Some(decision) = decision {
+                self.with_worker(number, host, ctx, |worker, scope| {
+                    worker.on_resize_decided(decision, scope)
+                });
+            }
         }
     }
 }

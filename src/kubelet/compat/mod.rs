@@ -116,6 +116,7 @@ pub mod pod_status {}
 pub mod pod_worker {
     pub use crate::pod::sandbox::PodSandbox;
     pub use crate::pod::worker::*;
+    pub use crate::status::manager::StatusReport;
 }
 
 #[deprecated(note = "moved to `resources::preemption`")]

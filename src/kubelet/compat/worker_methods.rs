@@ -5,6 +5,7 @@ use std::sync::Arc;
 use podlab_engine::SimDuration;
 use podlab_machine::{ContainerConfig, MachineEventKind, Mount};
 use podlab_model::core::{Container, LifecycleHandler};
+use podlab_model::{LazyPodStatus, PodPhase};
 
 use crate::container::config::ConfigError;
 use crate::container::environment::{Environment, Variables};
@@ -14,6 +15,7 @@ use crate::probe::result::of_event;
 use crate::probe::target::Target;
 use crate::probe::{ProbeKind, ProbeResult};
 use crate::shared::{Requester, Scope};
+use crate::status::generator::StatusGenerator;
 use crate::volume::mounts::Mounter;
 
 fn target(worker: &PodWorker, slot: usize, kind: ProbeKind) -> Option<Target<'_>> {
@@ -191,5 +193,21 @@ impl PodWorker {
     ) -> Result<Vec<Mount>, ConfigError> {
         let volumes = &mut self.volumes;
         Mounter { pod: &self.pod, container: spec, attempt, env, volumes }.mounts(scope)
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn send_status(&mut self, scope: &mut Scope<'_, '_>) {
+        self.status_manager().send(scope);
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn reconcile_readiness(&mut self, scope: &mut Scope<'_, '_>) {
+        let in_api = Arc::clone(&self.pod.status);
+        self.status_manager().reconcile_readiness(&in_api, scope);
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn compute_status(&self, scope: &Scope<'_, '_>) -> (LazyPodStatus, Option<PodPhase>) {
+        StatusGenerator::new(self, scope.machine).generate(scope)
     }
 }

@@ -1,7 +1,7 @@
 //! The worker of one Pod: a state machine that runs the Pod, stops it and cleans up.
 //!
-//! Reading order: [`worker`] has the state; [`sync`], [`start`] and [`termination`] are its
-//! transitions; `parts` lists who does the work; `actions` and [`sandbox`] are two of those.
+//! Reading order: [`worker`] has the state; [`sync`], [`start`], `update` and [`termination`] are
+//! its transitions; `parts` lists who does the work; `actions` and [`sandbox`] are two of those.
 
 pub(crate) mod actions;
 mod dns;
@@ -14,4 +14,5 @@ pub mod sandbox;
 pub mod start;
 pub mod sync;
 pub mod termination;
+mod update;
 pub mod worker;

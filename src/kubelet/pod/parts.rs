@@ -11,6 +11,8 @@ use crate::image::pull::ImagePuller;
 use crate::pod::actions::PodActions;
 use crate::pod::worker::{PodWorker, Stage};
 use crate::probe::prober::Prober;
+use crate::resources::resize::Resizer;
+use crate::status::manager::StatusManager;
 use crate::volume::manager::VolumeManager;
 
 impl PodWorker {
@@ -63,5 +65,23 @@ impl PodWorker {
     pub(crate) fn actions<'a>(&'a self, machine: &'a Machine) -> PodActions<'a> {
         let sandbox = self.sandbox.map(|sandbox| sandbox.id);
         PodActions { pod: &self.pod, slots: &self.slots, sandbox, machine }
+    }
+
+    pub(crate) fn status_manager(&mut self) -> StatusManager<'_> {
+        StatusManager {
+            number: self.number,
+            api_pod: self.source.api_pod(&self.pod),
+            is_gone: self.is_gone,
+            report: &mut self.report,
+        }
+    }
+
+    pub(crate) fn resizer(&mut self) -> Resizer<'_> {
+        Resizer {
+            number: self.number,
+            pod: &mut self.pod,
+            state: &mut self.resize,
+            slots: &mut self.slots,
+        }
     }
 }

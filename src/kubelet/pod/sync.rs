@@ -15,6 +15,7 @@ use crate::pod::sandbox::{PodSandbox, SandboxBuilder};
 use crate::pod::worker::{Activity, PodWorker, Source, Stage, Step, Termination};
 use crate::probe::ProbeKind;
 use crate::probe::prober::Verdict;
+use crate::resources::resize::Applied;
 use crate::shared::Scope;
 use crate::static_pods;
 use crate::volume::manager::MountProgress;
@@ -30,7 +31,9 @@ impl PodWorker {
         scope.ctx.cause = self.cause;
 
         self.check_deadline(scope);
-        self.complete_resize(scope);
+        if self.resizer().complete(scope) {
+            self.update_resources(scope);
+        }
         self.publish(scope);
 
         if self.stage != Stage::Sync {
@@ -204,7 +207,13 @@ impl PodWorker {
             self.activity = Activity::Stopping;
             return;
         }
-        self.resize_running_containers(scope);
+
+        if let Applied::Blocked { is_new } = self.resizer().apply(scope) {
+            if is_new {
+                self.publish(scope);
+            }
+            self.retry(scope);
+        }
         self.start_stopped(scope);
     }
 

@@ -3,17 +3,16 @@
 //!
 //! Models `SyncTerminatingPod` and `SyncTerminatedPod` in `pkg/kubelet/kubelet.go`.
 
-use std::sync::Arc;
-
-use podlab_client::EventType;
+use podlab_client::{EventType, Outcome};
 use podlab_engine::SimDuration;
 use podlab_machine::ContainerId;
 use podlab_model::Meta;
 
-use crate::pod::worker::{Activity, BACK_OFF_PERIOD, PodWorker, Source, Stage, Step, Termination};
+use crate::pod::worker::{Activity, BACK_OFF_PERIOD, PodWorker, Stage, Step, Termination};
 use crate::probe::ProbeKind;
 use crate::resources::admission::Rejection;
 use crate::shared::Scope;
+use crate::status::manager::SYNC_PERIOD;
 
 /// The shortest time, in seconds, before the kubelet reports that an evicted Pod has not ended.
 /// Otherwise it is 1.5 times the grace period.
@@ -207,6 +206,27 @@ impl PodWorker {
         self.delete_when_reported(scope);
     }
 
+    /// Deletes a terminated Pod from the API as soon as the API server has its final status.
+    pub fn delete_when_reported(&mut self, scope: &mut Scope<'_, '_>) {
+        if self.stage == Stage::Terminated && self.volumes.mounted.is_empty() {
+            self.status_manager().delete_if_reported(scope);
+        }
+    }
+
+    /// The deletion may have been waiting for this write.
+    pub fn on_status_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
+        self.status_manager().on_outcome(outcome, scope);
+        if outcome.is_ok() {
+            self.delete_when_reported(scope);
+        }
+    }
+
+    pub fn on_delete_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
+        if self.status_manager().on_delete_outcome(outcome) {
+            self.sync_after(SYNC_PERIOD, scope);
+        }
+    }
+
     pub fn on_exit(&mut self, id: ContainerId, scope: &mut Scope<'_, '_>) {
         let Some(slot) = self.slots.iter().position(|slot| slot.current == Some(id)) else {
             return;
@@ -284,15 +304,6 @@ impl PodWorker {
         for id in self.slots.iter_mut().filter_map(|slot| slot.last.take()) {
             scope.machine.remove_container(now, id, cause);
             scope.shared.owners.containers.remove(&id);
-        }
-    }
-
-    /// The Pod in the API: the mirror Pod if this is a static Pod.
-    #[must_use]
-    pub fn api_pod(&self) -> Option<&Arc<podlab_model::Pod>> {
-        match &self.source {
-            Source::Api => Some(&self.pod),
-            Source::File { mirror, .. } => mirror.as_ref(),
         }
     }
 }

@@ -5,25 +5,29 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use podlab_client::CallId;
+use podlab_client::Timer;
 use podlab_engine::{CauseId, SimDuration, SimTime, VecMap};
 use podlab_machine::{ContainerId, Machine, PullId, SandboxId};
 use podlab_model::resources::{Resources, pod_requests};
-use podlab_model::{LazyPodStatus, Meta, Pod, PodPhase};
+use podlab_model::{Pod, PodPhase};
 
 use crate::container::ephemeral;
 use crate::container::hook::HookRun;
 use crate::container::slot::ContainerSlot;
 use crate::eviction::local_storage;
 use crate::pod::sandbox::PodSandbox;
-use crate::resources::admission::Room;
 use crate::resources::resize::{self, Resize};
-use crate::shared::{PodNumber, Scope};
+use crate::shared::{PodNumber, Scope, purpose};
+use crate::status::generator::StatusGenerator;
+use crate::status::manager::StatusReport;
 use crate::trace_path::{TracePath, full_name};
 use crate::volume::manager::PodVolumes;
 
 /// How long to wait after an error. Source: `pkg/kubelet/pod_workers.go`, `backOffPeriod`.
 pub(crate) const BACK_OFF_PERIOD: SimDuration = SimDuration::from_secs(10);
+
+/// In a fast start, a Pod that has no container after this time reports why.
+const FAST_START_SILENCE: SimDuration = SimDuration::from_secs(3);
 
 /// The stages of a Pod worker. They never go backwards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -46,6 +50,16 @@ pub enum Source {
         mirror: Option<Arc<Pod>>,
         is_mirror_requested: bool,
     },
+}
+
+impl Source {
+    /// The object that stands for `pod` in the API.
+    pub(super) fn api_pod<'a>(&'a self, pod: &'a Arc<Pod>) -> Option<&'a Arc<Pod>> {
+        match self {
+            Self::Api => Some(pod),
+            Self::File { mirror, .. } => mirror.as_ref(),
+        }
+    }
 }
 
 /// What a worker is doing. It does one thing at a time.
@@ -88,24 +102,6 @@ pub struct Termination {
     pub is_disruption: bool,
     /// Whether the Pod was rejected at admission.
     pub is_rejection: bool,
-}
-
-/// The status of a Pod, and how far the API server knows it.
-#[derive(Clone, Debug, Default)]
-pub struct StatusReport {
-    /// The status as last computed.
-    pub status: Arc<LazyPodStatus>,
-    /// `Succeeded` or `Failed` as soon as that is certain. The status shows it when all containers
-    /// have ended.
-    pub final_phase: Option<PodPhase>,
-    /// The request that writes the status.
-    pub in_flight: Option<CallId>,
-    /// The status has changed since the last write.
-    pub is_stale: bool,
-    /// The API server has the current status.
-    pub is_acknowledged: bool,
-    pub is_delete_sent: bool,
-    pub retry_at: Option<SimTime>,
 }
 
 /// The workers of a kubelet. Checkpoints share those that have not changed.
@@ -244,6 +240,12 @@ impl PodWorker {
         self.slots.iter().any(|slot| slot.is_running(machine))
     }
 
+    /// The Pod in the API: the mirror Pod if this is a static Pod.
+    #[must_use]
+    pub fn api_pod(&self) -> Option<&Arc<Pod>> {
+        self.source.api_pod(&self.pod)
+    }
+
     pub fn sync(&mut self, scope: &mut Scope<'_, '_>) {
         match self.stage {
             Stage::Sync if self.activity != Activity::Idle => self.sync_again = true,
@@ -317,7 +319,7 @@ impl PodWorker {
         let is_due = |at: &mut Option<SimTime>| at.take_if(|at| *at <= now).is_some();
 
         if is_due(&mut self.report.retry_at) {
-            self.send_status(scope);
+            self.status_manager().send(scope);
         }
         if is_due(&mut self.step_at) {
             self.step_done(scope);
@@ -355,49 +357,39 @@ impl PodWorker {
         }
     }
 
-    pub(crate) fn update_requests(&mut self, scope: &mut Scope<'_, '_>) {
-        self.requests = self.allocated_requests();
-        scope.shared.room = Room::default();
+    /// Computes the status, and sends it if it has changed.
+    pub fn publish(&mut self, scope: &mut Scope<'_, '_>) {
+        if scope.ctx.is_fast_start() && self.defer_first_status(scope) {
+            return;
+        }
+
+        let (status, final_phase) = StatusGenerator::new(self, scope.machine).generate(scope);
+        self.report.final_phase = final_phase;
+
+        // Probes wait for a status that shows their container as running.
+        if self.status_manager().set(status, scope) && self.stage == Stage::Sync {
+            for slot in 0..self.slots.len() {
+                self.prober(slot).trigger(scope);
+            }
+        }
     }
 
-    /// The Pod has changed in the API.
-    pub fn update(&mut self, pod: Arc<Pod>, cause: CauseId, scope: &mut Scope<'_, '_>) {
-        let pod = self.with_allocated_resources(ephemeral::merged(pod), scope);
-        let was_terminating = self.pod.metadata.is_terminating();
-        let grace_before = self.pod.metadata.common().deletion_grace_period_seconds;
-        let spec_changed = !Arc::ptr_eq(&self.pod.spec, &pod.spec) && self.pod.spec != pod.spec;
-        let labels_changed = !self.pod.metadata.has_same_labels(&pod.metadata)
-            || (!self.pod.metadata.shares_common(&pod.metadata)
-                && self.pod.metadata.common().annotations != pod.metadata.common().annotations);
-
-        self.pod = pod;
-        ephemeral::add_slots(&self.pod, &mut self.slots);
-        if spec_changed {
-            self.update_requests(scope);
-            self.has_storage_limits = local_storage::has_limits(&self.pod.spec);
+    /// Returns whether the status can wait for the first container.
+    fn defer_first_status(&self, scope: &mut Scope<'_, '_>) -> bool {
+        let deadline = self.seen_at + FAST_START_SILENCE;
+        let is_starting =
+            self.stage == Stage::Sync && self.slots.iter().all(|slot| slot.current.is_none());
+        let can_wait = is_starting && self.termination.is_none() && scope.now() < deadline;
+        if !can_wait {
+            scope.shared.silent.remove(&self.number);
+            return false;
         }
 
-        let meta = self.pod.metadata.common();
-        // A second deletion can shorten the grace period.
-        if meta.deletion_timestamp.is_some()
-            && (!was_terminating || meta.deletion_grace_period_seconds != grace_before)
-        {
-            self.cause = cause;
-            self.terminate(scope);
-        } else if self.stage == Stage::Sync && (spec_changed || labels_changed) {
-            self.cause = cause;
-            if labels_changed {
-                self.volume_manager().refresh_downward(scope);
-            }
-            self.sync(scope);
-        } else if self.stage == Stage::Terminated {
-            self.sync_terminated(scope);
-        } else if self.pod.spec.readiness_gates.as_ref().is_some_and(|gates| !gates.is_empty()) {
-            // Other components set the conditions of readiness gates. Source:
-            // `NeedToReconcilePodReadiness` in `pkg/kubelet/status/generate.go`.
-            self.publish(scope);
+        // The Pods of a batch share one timer.
+        if scope.shared.silent.values().all(|other| *other != deadline) {
+            scope.ctx.timer(deadline.since(scope.now()), Timer::new(purpose::FIRST_STATUS, 0));
         }
-
-        self.reconcile_readiness(scope);
+        scope.shared.silent.insert(self.number, deadline);
+        true
     }
 }

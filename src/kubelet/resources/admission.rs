@@ -80,7 +80,7 @@ impl Room {
     }
 }
 
-fn capacity_of(name: &str, text: &str) -> Option<i64> {
+pub(super) fn capacity_of(name: &str, text: &str) -> Option<i64> {
     Quantity::parse(text)
         .ok()
         .map(|capacity| if name == "cpu" { capacity.milli_value() } else { capacity.value() })

@@ -3,6 +3,7 @@
 //! Reading order: [`admission`], [`preemption`], [`resize`], [`cpu_manager`].
 
 pub mod admission;
+pub(crate) mod allocation;
 pub mod cpu_manager;
 pub mod preemption;
 pub mod qos;

@@ -8,24 +8,22 @@
 //! **Simplified:** pending resizes are checked after every event; upstream checks them when a Pod
 //! ends, and every three minutes.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_client::{Ctx, EventType};
-use podlab_machine::{Cgroup, Machine};
+use podlab_client::EventType;
+use podlab_machine::Machine;
 use podlab_model::core::{Container, ResourceRequirements};
-use podlab_model::resources::{QosClass, Resources, pod_requests, qos_class};
-use podlab_model::{Meta, Pod, Quantity};
+use podlab_model::metav1::WireQuantity;
+use podlab_model::{Meta, Pod};
 
-use crate::container::config::amount;
+use crate::container::config::{amount, cgroup};
 use crate::container::ephemeral;
 use crate::container::slot::{ContainerSlot, Role};
-use crate::eviction::local_storage;
-use crate::host::Host;
-use crate::kubelet::Kubelet;
-use crate::pod::worker::{PodWorker, Stage};
-use crate::resources::admission;
+use crate::resources::allocation::Refusal;
 use crate::shared::{PodNumber, Scope};
 use crate::status::conditions::ConditionValue;
+use crate::trace_path::TracePath;
 
 pub const CONDITIONS: [&str; 2] = ["PodResizePending", "PodResizeInProgress"];
 
@@ -34,8 +32,8 @@ pub const CONDITIONS: [&str; 2] = ["PodResizePending", "PodResizeInProgress"];
 pub struct Resize {
     /// The Pod as in the API, if its resources differ from the allocated ones.
     pub wanted: Option<Arc<Pod>>,
-    /// The reason, `Deferred` or `Infeasible`, and the message.
-    pending: Option<(&'static str, String)>,
+    /// Why the wanted resources have not been allocated.
+    pending: Option<Refusal>,
     /// The resources were allocated, and the containers are being resized.
     is_in_progress: bool,
     /// Why the containers cannot be resized at the moment.
@@ -43,10 +41,13 @@ pub struct Resize {
 }
 
 impl Resize {
+    pub(crate) fn is_in_progress(&self) -> bool {
+        self.is_in_progress
+    }
+
     #[must_use]
     pub(crate) fn conditions(&self) -> Vec<(&'static str, ConditionValue)> {
-        let pending =
-            self.pending.as_ref().map(|(reason, message)| (true, *reason, message.clone()));
+        let pending = self.pending.as_ref().map(|it| (true, it.reason(), it.message().to_owned()));
         let begun = match (&self.error, self.is_in_progress) {
             (Some(error), _) => Some((true, "Error", error.clone())),
             (None, true) => Some((true, "", String::new())),
@@ -125,14 +126,35 @@ pub(crate) fn restore_allocated(pod: Arc<Pod>) -> (Arc<Pod>, Resize) {
     (Arc::new(allocated), Resize { wanted: Some(pod), ..Resize::default() })
 }
 
-impl PodWorker {
-    /// The Pod as read from the API, but with the resources that are allocated to it.
-    pub(crate) fn with_allocated_resources(
+/// How far a sync has come with the allocated resources.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Applied {
+    Done,
+    /// A memory limit is below the usage. `is_new`: the status does not say so yet.
+    Blocked {
+        is_new: bool,
+    },
+}
+
+/// Resizes one Pod.
+pub(crate) struct Resizer<'a> {
+    pub(crate) number: PodNumber,
+    /// With the allocated resources.
+    pub(crate) pod: &'a mut Arc<Pod>,
+    pub(crate) state: &'a mut Resize,
+    pub(crate) slots: &'a mut [ContainerSlot],
+}
+
+impl Resizer<'_> {
+    /// The Pod as read from the API, but with the resources that are allocated to it. If the two
+    /// differ, a resize is pending.
+    pub(crate) fn keep_allocated(
         &mut self,
         pod: Arc<Pod>,
+        is_running: bool,
         scope: &mut Scope<'_, '_>,
     ) -> Arc<Pod> {
-        let before = Arc::clone(&self.pod);
+        let before = Arc::clone(self.pod);
         let allocated_resources =
             |name: &str| containers(&before).find(|one| one.name == name).map(|one| &one.resources);
         let differs = |one: &Container| {
@@ -140,13 +162,13 @@ impl PodWorker {
                 .is_some_and(|allocated| !is_same(allocated.as_ref(), one.resources.as_ref()))
         };
 
-        let is_wanted = self.stage == Stage::Sync
+        let is_wanted = is_running
             && !Arc::ptr_eq(&before.spec, &pod.spec)
             && !pod.metadata.is_terminating()
             && containers(&pod).any(differs);
         if !is_wanted {
-            let was_pending = self.resize.pending.take().is_some();
-            self.resize.wanted = None;
+            let was_pending = self.state.pending.take().is_some();
+            self.state.wanted = None;
             if was_pending {
                 scope.shared.pleg.mark(self.number, scope.ctx);
             }
@@ -161,66 +183,51 @@ impl PodWorker {
                 one.resources.clone_from(resources);
             }
         }
-        self.resize.wanted = Some(pod);
+        self.state.wanted = Some(pod);
         Arc::new(allocated)
     }
 
-    /// The requests that count for the node: the allocated ones, or more while containers are being
-    /// resized.
-    #[must_use]
-    pub(crate) fn allocated_requests(&self) -> Resources {
-        let mut most = pod_requests(&self.pod.spec);
-        if self.resize.is_in_progress {
-            most.raise_to(&self.requests);
+    /// Reports why the wanted resources cannot be allocated. Returns whether that is news.
+    pub(crate) fn refuse(&mut self, refusal: Refusal, scope: &mut Scope<'_, '_>) -> bool {
+        if self.state.pending.as_ref() == Some(&refusal) {
+            return false;
         }
-        most
-    }
 
-    /// Allocates the resources, or reports why they cannot be allocated.
-    fn apply_verdict(
-        &mut self,
-        verdict: Result<(), (&'static str, String)>,
-        scope: &mut Scope<'_, '_>,
-    ) {
-        scope.ctx.cause = self.cause;
-        match verdict {
-            Ok(()) => self.allocate(scope),
-            Err(value) if self.resize.pending.as_ref() == Some(&value) => {}
-            Err((reason, message)) => {
-                let wanted = self.resize.wanted.as_ref().unwrap_or(&self.pod);
-                let text = format!("Pod resize {reason}: {}", resources_json(wanted, &message));
-                let pod = Arc::clone(&self.pod);
-                scope.pod_event(&pod, EventType::Warning, &format!("Resize{reason}"), text);
-                scope.ctx.record("resize not granted", self.path(), format!("{reason}: {message}"));
-                self.resize.pending = Some((reason, message));
-                self.publish(scope);
-            }
-        }
+        let reason = refusal.reason();
+        let message = refusal.message();
+        let wanted = self.state.wanted.as_ref().unwrap_or(self.pod);
+        let text = format!("Pod resize {reason}: {}", resources_json(wanted, message));
+        scope.pod_event(self.pod, EventType::Warning, &format!("Resize{reason}"), text);
+        scope.ctx.record(
+            "resize not granted",
+            TracePath::of(self.pod),
+            format!("{reason}: {message}"),
+        );
+
+        self.state.pending = Some(refusal);
+        true
     }
 
     /// Allocates the wanted resources. The next sync applies them.
-    fn allocate(&mut self, scope: &mut Scope<'_, '_>) {
-        let Some(wanted) = self.resize.wanted.take() else { return };
-        let before = std::mem::replace(&mut self.pod, wanted);
-        self.has_storage_limits = local_storage::has_limits(&self.pod.spec);
-        self.resize = Resize { is_in_progress: true, ..Resize::default() };
-        self.update_requests(scope);
+    pub(crate) fn allocate(&mut self, scope: &mut Scope<'_, '_>) {
+        let Some(wanted) = self.state.wanted.take() else { return };
+        let before = std::mem::replace(self.pod, wanted);
 
-        for slot in &mut self.slots {
+        *self.state = Resize { is_in_progress: true, ..Resize::default() };
+
+        for slot in self.slots.iter_mut() {
             let old = slot.spec(&before).resources.as_ref();
-            let new = slot.spec(&self.pod).resources.as_ref();
+            let new = slot.spec(self.pod).resources.as_ref();
             let has = slot.actual_resources.as_deref().or(old);
             let must_resize = slot.is_resizable(scope.machine) && !is_same(has, new);
             slot.actual_resources = must_resize.then(|| Box::new(has.cloned().unwrap_or_default()));
         }
 
-        scope.ctx.record("resize granted", self.path(), "");
+        scope.ctx.record("resize granted", TracePath::of(self.pod), "");
         if self.is_resizing() {
-            let text = format!("Pod resize started: {}", resources_json(&self.pod, ""));
-            let pod = Arc::clone(&self.pod);
-            scope.pod_event(&pod, EventType::Normal, "ResizeStarted", text);
+            let text = format!("Pod resize started: {}", resources_json(self.pod, ""));
+            scope.pod_event(self.pod, EventType::Normal, "ResizeStarted", text);
         }
-        self.sync(scope);
     }
 
     /// Whether a container still has other resources than the allocated ones.
@@ -228,9 +235,9 @@ impl PodWorker {
         self.slots.iter().any(|slot| slot.actual_resources.is_some())
     }
 
-    /// Ends a resize if all containers have the allocated resources.
-    pub(crate) fn complete_resize(&mut self, scope: &mut Scope<'_, '_>) {
-        for slot in &mut self.slots {
+    /// Ends a resize if all containers have the allocated resources, and returns whether it did.
+    pub(crate) fn complete(&mut self, scope: &mut Scope<'_, '_>) -> bool {
+        for slot in self.slots.iter_mut() {
             if slot.actual_resources.is_some()
                 && !slot.is_resizable(scope.machine)
                 && slot.kill.is_none()
@@ -241,61 +248,48 @@ impl PodWorker {
         }
 
         let restarts = self.slots.iter().any(|slot| slot.kill.is_some());
-        if !self.resize.is_in_progress || self.is_resizing() || restarts {
-            return;
+        if !self.state.is_in_progress || self.is_resizing() || restarts {
+            return false;
         }
 
-        self.resize.is_in_progress = false;
-        self.resize.error = None;
-        self.update_requests(scope);
-        let text = format!("Pod resize completed: {}", resources_json(&self.pod, ""));
-        let pod = Arc::clone(&self.pod);
-        scope.pod_event(&pod, EventType::Normal, "ResizeCompleted", text);
+        self.state.is_in_progress = false;
+        self.state.error = None;
+
+        let text = format!("Pod resize completed: {}", resources_json(self.pod, ""));
+        scope.pod_event(self.pod, EventType::Normal, "ResizeCompleted", text);
+        true
     }
 
     /// Applies the allocated resources to running containers.
-    pub(crate) fn resize_running_containers(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn apply(&mut self, scope: &mut Scope<'_, '_>) -> Applied {
         if !self.is_resizing() {
-            return;
+            return Applied::Done;
         }
         if let Some(error) = self.memory_limit_error(scope.machine) {
-            self.resize_failed(error, scope);
-            return;
+            let is_new = self.state.error.as_ref() != Some(&error);
+            if is_new {
+                let text = format!("Pod resize error: {}", resources_json(self.pod, &error));
+                scope.pod_event(self.pod, EventType::Warning, "ResizeError", text);
+                self.state.error = Some(error);
+            }
+            return Applied::Blocked { is_new };
         }
 
-        self.resize.error = None;
+        self.state.error = None;
         let now = scope.now();
-        for index in 0..self.slots.len() {
-            let slot = &mut self.slots[index];
+        for slot in self.slots.iter_mut() {
             let (Some(id), Some(_)) = (slot.current, slot.actual_resources.take()) else {
                 continue;
             };
 
-            let resources = slot.spec(&self.pod).resources.as_ref();
-            let milli = |quantity: Quantity| quantity.milli_value().max(0) as u64;
-            let cgroup = Cgroup {
-                memory_limit: amount(resources, true, "memory")
-                    .map(|limit| limit.value().max(0) as u64),
-                cpu_limit_milli: amount(resources, true, "cpu").map(milli),
-                cpu_request_milli: amount(resources, false, "cpu").map_or(0, milli),
-            };
+            let cgroup = cgroup(slot.spec(self.pod).resources.as_ref());
             // A container that has just ended gets the allocated resources when it starts.
             scope.machine.update_container(now, id, cgroup).unwrap_or_default();
-            scope.ctx.record("resize container", self.container_path(index), "without a restart");
+            scope.ctx.record("resize container", slot.trace_path(self.pod), "without a restart");
         }
 
         scope.shared.pleg.mark(self.number, scope.ctx);
-    }
-
-    fn resize_failed(&mut self, error: String, scope: &mut Scope<'_, '_>) {
-        if self.resize.error.as_ref() != Some(&error) {
-            let text = format!("Pod resize error: {}", resources_json(&self.pod, &error));
-            let pod = Arc::clone(&self.pod);
-            scope.pod_event(&pod, EventType::Warning, "ResizeError", text);
-            self.resize.error = Some(error);
-            self.publish(scope);
-        }
-        self.retry(scope);
+        Applied::Done
     }
 
     /// A memory limit cannot be set below the current usage. Source: `validateMemoryResizeAction`.
@@ -310,7 +304,7 @@ impl PodWorker {
         let mut errors = Vec::new();
         let mut lowered = false;
         for slot in self.slots.iter().filter(|slot| slot.actual_resources.is_some()) {
-            let spec = slot.spec(&self.pod);
+            let spec = slot.spec(self.pod);
             let (Some(new), used) = (limit(spec.resources.as_ref()), usage(slot)) else { continue };
             let is_lower = limit(slot.actual_resources.as_deref()).is_none_or(|old| new < old);
             lowered |= is_lower;
@@ -325,7 +319,7 @@ impl PodWorker {
         // The limit of the Pod is the sum over its containers, and exists only if each has one.
         let living = self.slots.iter().filter(|slot| slot.is_resizable(machine));
         let limits: Option<Vec<u64>> =
-            living.clone().map(|slot| limit(slot.spec(&self.pod).resources.as_ref())).collect();
+            living.clone().map(|slot| limit(slot.spec(self.pod).resources.as_ref())).collect();
         let used: u64 = living.map(usage).sum();
         if let Some(new) = limits
             .map(|all| all.into_iter().fold(0, u64::saturating_add))
@@ -342,75 +336,6 @@ impl PodWorker {
             [one] => Some(format!("cannot decrease memory limits: {one}")),
             many => Some(format!("cannot decrease memory limits: [{}]", many.join(", "))),
         }
-    }
-}
-
-impl Kubelet {
-    /// Checks all pending resizes by priority, then by QoS class, then by age.
-    pub(crate) fn try_resizes(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
-        if self.shared.resizes.is_empty() {
-            return;
-        }
-
-        let rank = |number: &PodNumber| {
-            let pod = self.workers.get(number).map(|worker| &worker.pod);
-            let class = pod.map_or(QosClass::BestEffort, |pod| qos_class(&pod.spec));
-            let class = [QosClass::Guaranteed, QosClass::Burstable]
-                .iter()
-                .position(|one| *one == class)
-                .unwrap_or(2);
-            (pod.map_or(0, |pod| -i64::from(pod.priority())), class, *number)
-        };
-
-        let mut waiting: Vec<PodNumber> = self.shared.resizes.iter().copied().collect();
-        waiting.sort_by_key(rank);
-        for number in waiting {
-            let verdict = self.can_resize(number);
-            // A deferred resize may fit later. An infeasible one never does.
-            if !verdict.as_ref().is_some_and(|verdict| matches!(verdict, Err(("Deferred", _)))) {
-                self.shared.resizes.remove(&number);
-            }
-
-            if let Some(verdict) = verdict {
-                self.with_worker(number, host, ctx, |worker, scope| {
-                    worker.apply_verdict(verdict, scope)
-                });
-            }
-        }
-    }
-
-    /// Whether the node has the wanted resources. `None` if no resize is pending. Source:
-    /// `canResizePod`.
-    fn can_resize(&self, number: PodNumber) -> Option<Result<(), (&'static str, String)>> {
-        let worker = self.workers.get(&number).filter(|worker| worker.stage == Stage::Sync)?;
-        let wanted = pod_requests(&worker.resize.wanted.as_ref()?.spec);
-        let allocatable = &self.shared.config.allocatable;
-
-        // What exceeds the whole node is infeasible; what only does not fit beside the others is
-        // deferred.
-        for name in ["memory", "cpu"] {
-            let Some(capacity) = allocatable.get(name).and_then(|text| Quantity::parse(text).ok())
-            else {
-                continue;
-            };
-            let capacity = if name == "cpu" { capacity.milli_value() } else { capacity.value() };
-            let requested = wanted.amount(name);
-            if requested > capacity {
-                let text = format!("{name}, requested: {requested}, capacity: {capacity}");
-                return Some(Err((
-                    "Infeasible",
-                    format!("Node didn't have enough capacity: {text}"),
-                )));
-            }
-        }
-
-        let others = self
-            .workers()
-            .filter(|other| other.number != number && !other.has_released_resources());
-        Some(
-            admission::fits_allocatable(&wanted, others, allocatable)
-                .map_err(|rejection| ("Deferred", rejection.message)),
-        )
     }
 }
 
@@ -431,10 +356,7 @@ fn resources_json(pod: &Pod, error: &str) -> String {
 
 fn container_json(container: &Container) -> String {
     let resources = container.resources.as_ref();
-    let part = |name: &str,
-                list: Option<
-        &std::collections::BTreeMap<String, podlab_model::metav1::WireQuantity>,
-    >| {
+    let part = |name: &str, list: Option<&BTreeMap<String, WireQuantity>>| {
         let list = list.filter(|list| !list.is_empty())?;
         Some(format!("\"{name}\":{}", serde_json::json!(list)))
     };

@@ -120,7 +120,7 @@ pub fn on_mirror(worker: &mut PodWorker, mirror: Option<Arc<Pod>>, scope: &mut S
         worker.sync(scope);
     } else if !was_there {
         worker.report.is_stale = true;
-        worker.send_status(scope);
+        worker.status_manager().send(scope);
     }
 }
 

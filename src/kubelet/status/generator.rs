@@ -11,7 +11,7 @@ use podlab_model::pod_status::{
     CompactContainer, CompactStatus, ContainerList, Extras, Instance, State,
 };
 use podlab_model::resources::{QosClass, qos_class};
-use podlab_model::{LazyPodStatus, Meta, PodPhase, time};
+use podlab_model::{LazyPodStatus, Meta, Pod, PodPhase, time};
 
 use crate::container::slot::{ContainerSlot, Role};
 use crate::pod::restart_policy;
@@ -31,39 +31,52 @@ struct PhaseCounts {
     pending: bool,
     waiting: bool,
     running: bool,
-    unknown: bool,
+
     stopped: usize,
     succeeded: usize,
     restarting: bool,
     failed_init: bool,
 }
 
-impl PodWorker {
+/// Computes the status of one Pod. It only reads.
+pub(crate) struct StatusGenerator<'a> {
+    worker: &'a PodWorker,
+    pod: &'a Arc<Pod>,
+    machine: &'a Machine,
+}
+
+impl<'a> StatusGenerator<'a> {
+    pub(crate) fn new(worker: &'a PodWorker, machine: &'a Machine) -> Self {
+        Self { worker, pod: &worker.pod, machine }
+    }
+
     /// The current status, and the final phase of the Pod as soon as it is certain.
     #[must_use]
-    pub fn compute_status(&self, scope: &Scope<'_, '_>) -> (LazyPodStatus, Option<PodPhase>) {
-        let before = &self.report.status;
+    pub(crate) fn generate(&self, scope: &Scope<'_, '_>) -> (LazyPodStatus, Option<PodPhase>) {
+        let before = &self.worker.report.status;
         if let Some(termination) =
-            self.termination.as_ref().filter(|termination| termination.is_rejection)
+            self.worker.termination.as_ref().filter(|termination| termination.is_rejection)
         {
             return (self.rejected_status(termination).into(), Some(PodPhase::Failed));
         }
 
         let containers: Box<[_]> =
-            self.slots.iter().map(|slot| self.container_status(slot, scope.machine)).collect();
-        let mut phase = self.phase(&containers, scope.machine);
+            self.worker.slots.iter().map(|slot| self.container_status(slot)).collect();
+        let mut phase = self.phase(&containers);
         let final_phase = Some(phase).filter(|phase| phase.is_final());
 
         let nominated_node = self.pod.status.nominated_node().map(str::to_owned);
         let mut extras = Extras { nominated_node, ..Extras::default() };
-        let conditions = conditions::pod_conditions(self, phase, &mut extras, scope);
+        let conditions = conditions::pod_conditions(self.worker, phase, &mut extras, scope);
 
         // The phase becomes final only when everything has stopped. Source: `mergePodStatus` in
         // `status_manager.go`.
-        if final_phase.is_some() && (self.stage == Stage::Sync || self.sandbox.is_some()) {
+        if final_phase.is_some()
+            && (self.worker.stage == Stage::Sync || self.worker.sandbox.is_some())
+        {
             phase = PodPhase::parse(before.phase()).unwrap_or(PodPhase::Pending);
         } else if let Some(termination) =
-            self.termination.as_ref().filter(|_| final_phase.is_some())
+            self.worker.termination.as_ref().filter(|_| final_phase.is_some())
         {
             extras.reason = Some(termination.reason.to_string());
             extras.message = Some(termination.message.to_string());
@@ -78,8 +91,8 @@ impl PodWorker {
                 .and_then(QosClass::parse)
                 .unwrap_or_else(|| qos_class(&self.pod.spec)),
             host_ip: scope.shared.config.address,
-            pod_ip: self.last_ip.map(|ip| ip.to_string().into()),
-            start_time: time::time(self.seen_at),
+            pod_ip: self.worker.last_ip.map(|ip| ip.to_string().into()),
+            start_time: time::time(self.worker.seen_at),
             generation: self.pod.metadata.common().generation,
             conditions,
             containers,
@@ -95,22 +108,23 @@ impl PodWorker {
             reason: Some(termination.reason.to_string()),
             message: Some(termination.message.to_string()),
             qos_class: Some(qos_class(&self.pod.spec).as_str().to_owned()),
-            start_time: Some(time::time(self.seen_at)),
+            start_time: Some(time::time(self.worker.seen_at)),
             conditions: self.pod.status.conditions.clone(),
             observed_generation: self.pod.metadata.common().generation,
             ..PodStatus::default()
         }
     }
 
-    fn phase(&self, containers: &[CompactContainer], machine: &Machine) -> PodPhase {
-        if let Some(phase) = self.report.final_phase {
+    fn phase(&self, containers: &[CompactContainer]) -> PodPhase {
+        if let Some(phase) = self.worker.report.final_phase {
             return phase;
         }
 
-        let counts = self.phase_counts(containers, machine);
+        let counts = self.phase_counts(containers);
         // A Pod that was ended by the kubelet has failed. An evicted one keeps its phase while
         // containers run.
         if self
+            .worker
             .termination
             .as_ref()
             .is_some_and(|termination| !counts.running || !termination.is_disruption)
@@ -118,16 +132,16 @@ impl PodWorker {
             return PodPhase::Failed;
         }
 
-        let is_terminating = self.stage != Stage::Sync;
+        let is_terminating = self.worker.stage != Stage::Sync;
         let has_begun =
-            self.slots.iter().any(|slot| slot.role == Role::App && slot.current.is_some());
+            self.worker.slots.iter().any(|slot| slot.role == Role::App && slot.current.is_some());
         if counts.failed_init {
             PodPhase::Failed
         } else if (counts.pending && !has_begun && !is_terminating)
             || (counts.waiting && !is_terminating)
         {
             PodPhase::Pending
-        } else if counts.running && !counts.unknown {
+        } else if counts.running {
             PodPhase::Running
         } else if counts.stopped > 0 && (!counts.waiting || is_terminating) {
             match (counts.succeeded == counts.stopped, is_terminating) {
@@ -135,24 +149,24 @@ impl PodWorker {
                 (true, _) => PodPhase::Succeeded,
                 (false, _) => PodPhase::Failed,
             }
-        } else if is_terminating && self.stage == Stage::Terminated {
+        } else if is_terminating && self.worker.stage == Stage::Terminated {
             PodPhase::Failed
         } else {
             PodPhase::Pending
         }
     }
 
-    fn phase_counts(&self, containers: &[CompactContainer], machine: &Machine) -> PhaseCounts {
+    fn phase_counts(&self, containers: &[CompactContainer]) -> PhaseCounts {
         let mut counts = PhaseCounts::default();
-        for slot in self.slots.iter().filter(|slot| slot.is_init()) {
-            match (slot.role, slot.exit_code(machine)) {
+        for slot in self.worker.slots.iter().filter(|slot| slot.is_init()) {
+            match (slot.role, slot.exit_code(self.machine)) {
                 (Role::Sidecar, _) => counts.pending |= !slot.is_started,
                 (_, Some(0)) => {}
                 _ if slot.is_done => {}
                 (_, Some(code))
                     if !restart_policy::should_restart_init(
-                        &self.pod,
-                        slot.spec(&self.pod),
+                        self.pod,
+                        slot.spec(self.pod),
                         code,
                     ) =>
                 {
@@ -164,7 +178,7 @@ impl PodWorker {
         }
 
         for (slot, container) in
-            self.slots.iter().zip(containers).filter(|(slot, _)| slot.role == Role::App)
+            self.worker.slots.iter().zip(containers).filter(|(slot, _)| slot.role == Role::App)
         {
             let ended = match (&container.state, &container.last_state) {
                 (State::Running { .. }, _) => {
@@ -182,14 +196,15 @@ impl PodWorker {
             counts.succeeded += usize::from(ended.exit_code == 0);
             counts.restarting |= slot.is_reset;
             counts.restarting |=
-                restart_policy::should_restart(&self.pod, slot.spec(&self.pod), ended.exit_code);
+                restart_policy::should_restart(self.pod, slot.spec(self.pod), ended.exit_code);
         }
         counts
     }
 
-    fn container_status(&self, slot: &ContainerSlot, machine: &Machine) -> CompactContainer {
-        let spec = slot.spec(&self.pod);
-        let previous = slot.last.and_then(|id| terminated(machine.container(id)?, spec, machine));
+    fn container_status(&self, slot: &ContainerSlot) -> CompactContainer {
+        let spec = slot.spec(self.pod);
+        let previous =
+            slot.last.and_then(|id| terminated(self.machine.container(id)?, spec, self.machine));
         let mut status = CompactContainer {
             list: match slot.role {
                 Role::Init | Role::Sidecar => ContainerList::Init,
@@ -208,7 +223,9 @@ impl PodWorker {
             is_ready: false,
         };
 
-        let Some(newest) = slot.current.and_then(|id| machine.container(id)) else { return status };
+        let Some(newest) = slot.current.and_then(|id| self.machine.container(id)) else {
+            return status;
+        };
         status.instance = Some(Instance {
             id: newest.id.0,
             restart_count: i32::try_from(newest.config.attempt).unwrap_or(i32::MAX),
@@ -222,7 +239,8 @@ impl PodWorker {
 
         match newest.state {
             _ if slot.is_reset => {
-                status.last_state = terminated(newest, spec, machine).map(ended_by_restart_of_all);
+                status.last_state =
+                    terminated(newest, spec, self.machine).map(ended_by_restart_of_all);
                 status.state = State::Waiting { reason: RESTARTING_ALL, message: None };
             }
             RuntimeState::Created => {}
@@ -231,7 +249,7 @@ impl PodWorker {
                 status.is_started = slot.role != Role::Ephemeral && slot.is_started;
                 status.is_ready = status.is_started && slot.is_ready;
             }
-            RuntimeState::Exited => self.ended(slot, newest, &mut status, machine),
+            RuntimeState::Exited => self.ended(slot, newest, &mut status),
         }
         status
     }
@@ -242,21 +260,20 @@ impl PodWorker {
         slot: &ContainerSlot,
         newest: &RuntimeContainer,
         status: &mut CompactContainer,
-        machine: &Machine,
     ) {
-        let spec = slot.spec(&self.pod);
-        let state =
-            terminated(newest, spec, machine).expect("a container that has exited has an exit");
+        let spec = slot.spec(self.pod);
+        let state = terminated(newest, spec, self.machine)
+            .expect("a container that has exited has an exit");
         let code = state.exit_code;
         let restarts = match slot.role {
-            Role::Init => restart_policy::should_restart_init(&self.pod, spec, code),
+            Role::Init => restart_policy::should_restart_init(self.pod, spec, code),
             Role::Sidecar => !self.pod.metadata.is_terminating(),
-            Role::App => restart_policy::should_restart(&self.pod, spec, code),
+            Role::App => restart_policy::should_restart(self.pod, spec, code),
             Role::Ephemeral => false,
         };
 
         // A container whose restart is held back stays `Waiting`, with this exit as its last state.
-        if restarts && slot.reason.is_some() && self.stage == Stage::Sync {
+        if restarts && slot.reason.is_some() && self.worker.stage == Stage::Sync {
             status.last_state = Some(state);
         } else {
             status.state = State::Terminated(state);
@@ -267,9 +284,9 @@ impl PodWorker {
 
     fn waiting(&self, slot: &ContainerSlot) -> State {
         let has_inits =
-            slot.role != Role::Ephemeral && self.slots.iter().any(ContainerSlot::is_init);
+            slot.role != Role::Ephemeral && self.worker.slots.iter().any(ContainerSlot::is_init);
         let default = if has_inits { "PodInitializing" } else { "ContainerCreating" };
-        let reason = slot.reason.as_ref().filter(|_| self.stage == Stage::Sync);
+        let reason = slot.reason.as_ref().filter(|_| self.worker.stage == Stage::Sync);
         State::Waiting {
             reason: reason.map_or(default, |reason| reason.reason),
             message: reason

@@ -4,86 +4,87 @@
 
 use std::sync::Arc;
 
-use podlab_client::{Body, DeleteOptions, Outcome, Reason, Subresource, Timer, Verb};
-use podlab_engine::SimDuration;
-use podlab_model::{Kind, Meta, Object, Pod};
+use podlab_client::{Body, CallId, DeleteOptions, Outcome, Reason, Subresource, Verb};
+use podlab_engine::{SimDuration, SimTime};
+use podlab_model::{Kind, LazyPodStatus, Meta, Object, Pod, PodPhase};
 
-use crate::pod::worker::{PodWorker, Stage};
-use crate::shared::{Call, Scope, purpose};
+use crate::shared::{Call, PodNumber, Scope};
+use crate::trace_path::TracePath;
 
 /// How long to wait after a failed write. Source: `status_manager.go`, `syncPeriod`.
-const SYNC_PERIOD: SimDuration = SimDuration::from_secs(10);
-/// In a fast start, a Pod that has no container after this time reports why.
-const FAST_START_SILENCE: SimDuration = SimDuration::from_secs(3);
+pub(crate) const SYNC_PERIOD: SimDuration = SimDuration::from_secs(10);
 
-impl PodWorker {
-    /// Computes the status, and sends it if it has changed.
-    pub fn publish(&mut self, scope: &mut Scope<'_, '_>) {
-        if scope.ctx.is_fast_start() && self.defer_first_status(scope) {
-            return;
-        }
+/// The status of a Pod, and how far the API server knows it.
+#[derive(Clone, Debug, Default)]
+pub struct StatusReport {
+    /// The status as last computed.
+    pub status: Arc<LazyPodStatus>,
+    /// `Succeeded` or `Failed` as soon as that is certain. The status shows it when all containers
+    /// have ended.
+    pub final_phase: Option<PodPhase>,
+    /// The request that writes the status.
+    pub in_flight: Option<CallId>,
+    /// The status has changed since the last write.
+    pub is_stale: bool,
+    /// The API server has the current status.
+    pub is_acknowledged: bool,
+    pub is_delete_sent: bool,
+    pub retry_at: Option<SimTime>,
+}
 
-        let (status, final_phase) = self.compute_status(scope);
-        self.report.final_phase = final_phase;
+/// Keeps the API server up to date about one Pod.
+pub(crate) struct StatusManager<'a> {
+    pub(crate) number: PodNumber,
+    /// The Pod in the API. `None` for a static Pod without a mirror.
+    pub(crate) api_pod: Option<&'a Arc<Pod>>,
+    pub(crate) is_gone: bool,
+    pub(crate) report: &'a mut StatusReport,
+}
+
+impl StatusManager<'_> {
+    /// Sends the status if it has changed, and returns whether it has.
+    pub(crate) fn set(&mut self, status: LazyPodStatus, scope: &mut Scope<'_, '_>) -> bool {
         if *self.report.status == status {
             // After a restart, the API server may already have this status.
-            if self.report.in_flight.is_none() && !self.report.is_stale && self.api_pod().is_some()
-            {
+            if self.report.in_flight.is_none() && !self.report.is_stale && self.api_pod.is_some() {
                 self.report.is_acknowledged = true;
             }
-            return;
-        }
-
-        self.report.status = Arc::new(status);
-        self.report.is_stale = true;
-        self.report.is_acknowledged = false;
-        self.send_status(scope);
-        if self.stage == Stage::Sync {
-            for slot in 0..self.slots.len() {
-                self.prober(slot).trigger(scope);
-            }
-        }
-    }
-
-    /// Returns whether the status can wait for the first container.
-    fn defer_first_status(&self, scope: &mut Scope<'_, '_>) -> bool {
-        let deadline = self.seen_at + FAST_START_SILENCE;
-        let is_starting =
-            self.stage == Stage::Sync && self.slots.iter().all(|slot| slot.current.is_none());
-        let can_wait = is_starting && self.termination.is_none() && scope.now() < deadline;
-        if !can_wait {
-            scope.shared.silent.remove(&self.number);
             return false;
         }
 
-        // The Pods of a batch share one timer.
-        if scope.shared.silent.values().all(|other| *other != deadline) {
-            scope.ctx.timer(deadline.since(scope.now()), Timer::new(purpose::FIRST_STATUS, 0));
-        }
-        scope.shared.silent.insert(self.number, deadline);
+        self.report.status = Arc::new(status);
+        self.send_again(scope);
         true
     }
 
     /// Sends the status again if the node controller has marked the Pod as not ready while the node
     /// was unreachable. That leaves `ContainersReady` alone, which tells it from an earlier status
     /// of our own. Source: `needsReconcile`.
-    pub fn reconcile_readiness(&mut self, scope: &mut Scope<'_, '_>) {
-        let is_marked = self.pod.status.holds("ContainersReady") && !self.pod.status.holds("Ready");
+    pub(crate) fn reconcile_readiness(
+        &mut self,
+        in_api: &LazyPodStatus,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        let is_marked = in_api.holds("ContainersReady") && !in_api.holds("Ready");
         if is_marked && self.report.is_acknowledged && self.report.status.holds("Ready") {
-            self.report.is_stale = true;
-            self.report.is_acknowledged = false;
-            self.send_status(scope);
+            self.send_again(scope);
         }
     }
 
+    fn send_again(&mut self, scope: &mut Scope<'_, '_>) {
+        self.report.is_stale = true;
+        self.report.is_acknowledged = false;
+        self.send(scope);
+    }
+
     /// Sends the latest status, unless another write is in progress.
-    pub fn send_status(&mut self, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn send(&mut self, scope: &mut Scope<'_, '_>) {
         if !self.report.is_stale || self.report.in_flight.is_some() || self.is_gone {
             return;
         }
+        let Some(api) = self.api_pod else { return };
 
-        let Some(api) = self.api_pod() else { return };
-        // Of the patch, the status and the uid count. Source: `pkg/util/pod/pod.go`,
+        // The patch carries only the status and the UID. Source: `pkg/util/pod/pod.go`,
         // `preparePatchBytesForPodStatus`.
         let pod = Pod::with_status_only(api.metadata.clone(), Arc::clone(&self.report.status));
         let request = scope.ctx.request(Verb::Patch, Kind::Pod, pod.metadata.namespace());
@@ -95,13 +96,13 @@ impl PodWorker {
         self.report.is_stale = false;
     }
 
-    pub fn on_status_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
+    pub(crate) fn on_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
         self.report.in_flight = None;
         match outcome {
             Ok(_) => {
+                // The status may have changed again while this write was on its way.
                 self.report.is_acknowledged = !self.report.is_stale;
-                self.send_status(scope);
-                self.delete_when_reported(scope);
+                self.send(scope);
             }
             // The watch reports the deletion.
             Err(status) if status.is(Reason::NotFound) => {}
@@ -114,43 +115,37 @@ impl PodWorker {
         }
     }
 
-    /// Deletes a terminated Pod from the API as soon as the API server has its final status.
-    pub fn delete_when_reported(&mut self, scope: &mut Scope<'_, '_>) {
-        let Some(api) = self.api_pod() else { return };
-        let is_done = self.stage == Stage::Terminated
-            && self.report.is_acknowledged
-            && !self.report.is_delete_sent;
-        let holds_volumes = !self.volumes.mounted.is_empty();
-        if !is_done || holds_volumes || self.is_gone || !api.metadata.is_terminating() {
+    /// Completes the deletion of a Pod of which nothing is left on the node, once the API server
+    /// has its final status.
+    pub(crate) fn delete_if_reported(&mut self, scope: &mut Scope<'_, '_>) {
+        let Some(api) = self.api_pod.filter(|api| api.metadata.is_terminating()) else { return };
+        if !self.report.is_acknowledged || self.report.is_delete_sent || self.is_gone {
             return;
         }
 
-        let uid = api.metadata.uid().into();
+        // The UID keeps the request from deleting a new Pod of the same name.
         let options = DeleteOptions {
             grace_period_seconds: Some(0),
-            uid: Some(uid),
+            uid: Some(api.metadata.uid().into()),
             ..DeleteOptions::default()
         };
-        let request = scope
-            .ctx
-            .request(Verb::Delete, Kind::Pod, api.metadata.namespace())
-            .named(api.metadata.name());
-
-        scope.ctx.record("remove from API", self.path(), "everything has stopped");
+        let request = scope.ctx.request(Verb::Delete, Kind::Pod, api.metadata.namespace());
+        let request = request.named(api.metadata.name());
+        scope.ctx.record("remove from API", TracePath::of(api), "everything has stopped");
         let call_id = scope.ctx.send(request.body(Body::Delete(options)));
+
         scope.shared.calls.insert(call_id, Call::Delete(self.number));
         self.report.is_delete_sent = true;
     }
 
-    pub fn on_delete_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
-        if let Err(status) = outcome
-            && !status.is(Reason::NotFound)
-            && !status.is(Reason::Conflict)
-        {
+    /// Returns whether the deletion must be tried again, after [`SYNC_PERIOD`].
+    pub(crate) fn on_delete_outcome(&mut self, outcome: &Outcome) -> bool {
+        let has_failed = outcome
+            .as_ref()
+            .is_err_and(|status| !status.is(Reason::NotFound) && !status.is(Reason::Conflict));
+        if has_failed {
             self.report.is_delete_sent = false;
-            let at = scope.now() + SYNC_PERIOD;
-            self.sync_at = Some(at);
-            scope.wake(self.number, at);
         }
+        has_failed
     }
 }
