@@ -62,8 +62,8 @@ fn of_policy(pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) -> DnsConfig {
 /// Adds the Pod's `dnsConfig`.
 fn merge(dns: &mut DnsConfig, custom: &PodDNSConfig) {
     let servers = custom.nameservers.iter().flatten();
-    dns.nameservers.extend(servers.filter_map(|server| server.parse::<IpAddr>().ok()));
-    dns.searches.extend(custom.searches.iter().flatten().cloned());
+    add_new(&mut dns.nameservers, servers.filter_map(|server| server.parse::<IpAddr>().ok()));
+    add_new(&mut dns.searches, custom.searches.iter().flatten().cloned());
 
     // An option of the Pod replaces the one of the same name.
     for option in custom.options.iter().flatten() {
@@ -73,6 +73,15 @@ fn merge(dns: &mut DnsConfig, custom: &PodDNSConfig) {
             Some(value) => format!("{name}:{value}"),
             None => name.to_owned(),
         });
+    }
+}
+
+/// Source: `omitDuplicates`.
+fn add_new<T: PartialEq>(list: &mut Vec<T>, items: impl Iterator<Item = T>) {
+    for item in items {
+        if !list.contains(&item) {
+            list.push(item);
+        }
     }
 }
 
@@ -100,4 +109,27 @@ fn within_limits(pod: &Arc<Pod>, mut dns: DnsConfig, scope: &mut Scope<'_, '_>) 
         scope.pod_event(pod, EventType::Warning, "DNSConfigForming", message);
     }
     dns
+}
+
+#[cfg(test)]
+mod tests {
+
+    #[test]
+    fn a_server_or_search_domain_is_listed_once() {
+        let mut dns = DnsConfig {
+            nameservers: vec![[10, 96, 0, 10].into()],
+            searches: vec!["cluster.local".into()],
+            options: Vec::new(),
+        };
+        let custom = PodDNSConfig {
+            nameservers: Some(vec!["10.96.0.10".into(), "192.0.2.1".into()]),
+            searches: Some(vec!["example.org".into(), "cluster.local".into()]),
+            options: None,
+        };
+
+        merge(&mut dns, &custom);
+
+        assert_eq!(dns.nameservers, [[10, 96, 0, 10], [192, 0, 2, 1]].map(IpAddr::from));
+        assert_eq!(dns.searches, ["cluster.local", "example.org"]);
+    }
 }
