@@ -261,8 +261,13 @@ impl HostPort<'_> {
     }
 }
 
+/// Other init containers do not count, because they end. Source: `GetHostPorts` in
+/// `pkg/scheduler/util/utils.go`.
 fn host_ports(pod: &Pod) -> Vec<HostPort<'_>> {
-    let ports = pod.spec.containers.iter().flat_map(|container| container.ports.iter().flatten());
+    let inits = pod.spec.init_containers.iter().flatten();
+    let sidecars = inits.filter(|container| container.restart_policy.as_deref() == Some("Always"));
+    let ports = sidecars.chain(&pod.spec.containers).flat_map(|it| it.ports.iter().flatten());
+
     let taken = ports.filter_map(|port| {
         Some(HostPort {
             number: port.host_port.filter(|number| *number > 0)?,
@@ -290,4 +295,29 @@ fn check_host_ports<'a>(
         ));
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+
+    fn with_init_container(restart_policy: Option<&str>) -> Arc<Pod> {
+        let ports = serde_json::json!([{"containerPort": 80, "hostPort": 8080}]);
+        let init =
+            serde_json::json!({"name": "proxy", "restartPolicy": restart_policy, "ports": ports});
+        let spec = serde_json::json!({"initContainers": [init], "containers": [{"name": "app"}]});
+        let pod = serde_json::json!({"apiVersion": "v1", "kind": "Pod", "spec": spec});
+        Arc::new(podlab_model::from_value(pod).unwrap())
+    }
+
+    #[test]
+    fn a_sidecar_takes_its_host_port_and_another_init_container_does_not() {
+        let sidecar = with_init_container(Some("Always"));
+        assert_eq!(
+            check_host_ports(&sidecar, [&sidecar].into_iter()).unwrap_err().reason,
+            "NodePorts"
+        );
+
+        let plain = with_init_container(None);
+        assert_eq!(check_host_ports(&plain, [&sidecar].into_iter()), Ok(()));
+    }
 }
