@@ -123,12 +123,15 @@ impl Resource {
 impl Amount {
     /// Parses `100Mi` or `10%`.
     pub fn parse(text: &str) -> Result<Self, String> {
+        // Like `0%`, this turns a threshold off.
+        if text == "100%" {
+            return Ok(Self::Share(0.0));
+        }
+
         if let Some(percent) = text.strip_suffix('%') {
             return match percent.parse::<f32>() {
                 Ok(percent) if (0.0..100.0).contains(&percent) => Ok(Self::Share(percent / 100.0)),
-                _ => Err(format!(
-                    "eviction percentage threshold {text} must be from 0% to less than 100%"
-                )),
+                _ => Err(format!("eviction percentage threshold {text} must be from 0% to 100%")),
             };
         }
 
@@ -168,6 +171,14 @@ mod tests {
         assert_eq!(Amount::parse("10%").unwrap().of(97_828_376_576), 9_782_837_803);
         assert_eq!(Amount::parse("100Mi").unwrap().of(1), 100 << 20);
         assert!(Amount::parse("110%").is_err());
+    }
+
+    #[test]
+    fn a_threshold_of_100_percent_is_never_met() {
+        let amount = Amount::parse("100%").unwrap();
+        let threshold =
+            Threshold { signal: Signal::NodefsAvailable, amount, grace: None, reclaim: None };
+        assert!(!threshold.is_met(Observation { available: 0, capacity: 1_000 }, false));
     }
 
     #[test]
