@@ -9,7 +9,7 @@ use podlab_machine::DnsConfig;
 use podlab_model::core::Taint;
 use podlab_model::version::Version;
 
-use super::configuration::Settings;
+use crate::configuration::Settings;
 
 /// The settings of one kubelet. Kubelets that differ only in name share the rest.
 #[derive(Clone, Debug)]
@@ -114,7 +114,7 @@ pub struct Limits {
 }
 
 /// Memory reserved by the hard eviction threshold `memory.available`.
-const KEPT_MEMORY: u64 = 100 << 20;
+const RESERVED_MEMORY: u64 = 100 << 20;
 
 impl Default for Delays {
     fn default() -> Self {
@@ -147,12 +147,6 @@ impl Default for NodeInfo {
 }
 
 impl KubeletConfig {
-    #[deprecated(note = "renamed to `new`")]
-    #[must_use]
-    pub fn worker(node: &str, address: IpAddr) -> Self {
-        Self::new(node, address)
-    }
-
     /// A node with 2 CPUs, 4 GiB of memory and 110 Pods.
     #[must_use]
     pub fn new(node: &str, address: IpAddr) -> Self {
@@ -196,8 +190,10 @@ impl KubeletConfig {
             let rest = [("hugepages-2Mi", "0".to_owned()), ("pods", pods.to_string())];
             rows.into_iter().chain(rest).map(|(name, text)| (name.to_owned(), text)).collect()
         };
+
         self.capacity = common(memory, kibi(disk));
-        self.allocatable = common(memory.saturating_sub(KEPT_MEMORY), (disk / 10 * 9).to_string());
+        self.allocatable =
+            common(memory.saturating_sub(RESERVED_MEMORY), (disk / 10 * 9).to_string());
         self
     }
 }

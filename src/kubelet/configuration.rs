@@ -11,8 +11,8 @@ use serde::{Deserialize, Serialize};
 use podlab_engine::SimDuration;
 use podlab_machine::image::spec::parse_duration;
 
-use super::eviction::{Amount, Signal, Threshold};
-use super::qos::SYSTEM_CRITICAL;
+use crate::eviction::{Amount, Signal, Threshold};
+use crate::resources::qos::SYSTEM_CRITICAL;
 
 /// Settings of a kubelet, named as in `/var/lib/kubelet/config.yaml`. Spans of time are written
 /// like `1m30s`.
@@ -151,20 +151,7 @@ pub struct Settings {
 
 impl Default for Settings {
     fn default() -> Self {
-        // A test checks that the defaults are valid.
-        KubeletConfiguration::default().settings().unwrap_or_else(|_| Self {
-            thresholds: Vec::new(),
-            soft_grace: 0,
-            pressure_transition: SimDuration::ZERO,
-            image_gc: (100, 100),
-            image_age: SimDuration::ZERO,
-            shutdown: Vec::new(),
-            longest_restart: SimDuration::from_secs(300),
-            serialize_pulls: true,
-            server_tls_bootstrap: false,
-            pids_limit: None,
-            reserved_cpus: None,
-        })
+        KubeletConfiguration::default().settings().expect("the defaults are valid")
     }
 }
 
@@ -181,13 +168,15 @@ impl KubeletConfiguration {
                 "crashLoopBackOff.maxContainerRestartPeriod: {longest} must be from 1s to 300s"
             ));
         }
-        let image_gc = (self.image_gc_high_threshold_percent, self.image_gc_low_threshold_percent);
-        if image_gc.0 > 100 || image_gc.1 >= image_gc.0 {
+
+        let high = self.image_gc_high_threshold_percent;
+        let low = self.image_gc_low_threshold_percent;
+        if high > 100 || low >= high {
             return Err(format!(
-                "imageGCLowThresholdPercent: {} must be less than imageGCHighThresholdPercent {}",
-                image_gc.1, image_gc.0
+                "imageGCLowThresholdPercent: {low} must be less than imageGCHighThresholdPercent {high}"
             ));
         }
+
         Ok(Settings {
             thresholds: self.thresholds()?,
             soft_grace: self.eviction_max_pod_grace_period,
@@ -195,7 +184,7 @@ impl KubeletConfiguration {
                 "evictionPressureTransitionPeriod",
                 &self.eviction_pressure_transition_period,
             )?,
-            image_gc,
+            image_gc: (high, low),
             image_age: span("imageMinimumGCAge", &self.image_minimum_gc_age)?,
             shutdown: self.shutdown_groups()?,
             longest_restart,
@@ -213,6 +202,7 @@ impl KubeletConfiguration {
             "static" => {}
             other => return Err(format!("unknown policy: \"{other}\"")),
         }
+
         let last = self.reserved_system_cpus.rsplit([',', '-']).next().unwrap_or_default();
         let last = last.parse::<u32>().map_err(|_| {
             "the static policy requires systemreserved.cpu + kubereserved.cpu to be greater than zero".to_owned()
@@ -226,6 +216,7 @@ impl KubeletConfiguration {
         for (name, amount) in &self.eviction_hard {
             all.push(threshold("evictionHard", name, amount)?);
         }
+
         for (name, amount) in &self.eviction_soft {
             let mut threshold = threshold("evictionSoft", name, amount)?;
             let Some(grace) = self.eviction_soft_grace_period.get(name) else {
@@ -236,14 +227,18 @@ impl KubeletConfiguration {
             threshold.grace = Some(span("evictionSoftGracePeriod", grace)?);
             all.push(threshold);
         }
+
         for name in self.eviction_soft_grace_period.keys() {
             Signal::parse(name).ok_or_else(|| unsupported(name))?;
         }
+
         for (name, amount) in &self.eviction_minimum_reclaim {
             let more = threshold("evictionMinimumReclaim", name, amount)?;
-            let same = all.iter_mut().filter(|threshold| threshold.signal == more.signal);
-            same.for_each(|threshold| threshold.reclaim = Some(more.amount));
+            for threshold in all.iter_mut().filter(|threshold| threshold.signal == more.signal) {
+                threshold.reclaim = Some(more.amount);
+            }
         }
+
         Ok(all)
     }
 
@@ -260,6 +255,7 @@ impl KubeletConfiguration {
                 self.shutdown_grace_period_critical_pods, self.shutdown_grace_period
             ));
         }
+
         if groups.is_empty() && all > 0 {
             let group = |priority, seconds| ShutdownGroup {
                 priority,
@@ -272,6 +268,7 @@ impl KubeletConfiguration {
                     .into(),
             );
         }
+
         groups.sort_by_key(|group| group.priority);
         Ok(groups)
     }

@@ -5,19 +5,16 @@ use podlab_client::{Ctx, EventType, Outcome, Timer};
 use podlab_engine::CauseId;
 use podlab_machine::MachineEventKind;
 
-use super::eviction;
-use super::hook::{HookResult, HookRun};
-use super::host::Host;
-use super::kubelet::{Kubelet, scope};
-use super::pod_worker::Stage;
-use super::probe;
-use super::probe_result;
-use super::shared::{Call, Requester, purpose};
-use super::static_pods;
-use super::streams::{self, StreamId};
+use crate::container::hook::{HookResult, HookRun};
+use crate::host::Host;
+use crate::kubelet::{Kubelet, scope};
+use crate::pod::worker::Stage;
+use crate::server::streams::{self, StreamId};
+use crate::shared::{Call, Requester, purpose};
+use crate::{eviction, probe, static_pods};
 
 impl Kubelet {
-    pub(super) fn on_outcome(
+    pub(crate) fn on_outcome(
         &mut self,
         call: Call,
         outcome: &Outcome,
@@ -47,13 +44,14 @@ impl Kubelet {
                     static_pods::on_outcome(worker, outcome, scope)
                 });
                 if outcome.is_err() {
+                    // The mirror Pod may exist already.
                     self.adopt_mirror(number, host, ctx);
                 }
             }
         }
     }
 
-    pub(super) fn on_timer(&mut self, timer: Timer, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+    pub(crate) fn on_timer(&mut self, timer: Timer, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         match timer.purpose {
             purpose::POD => {
                 self.with_worker(timer.number, host, ctx, |worker, scope| {
@@ -84,17 +82,18 @@ impl Kubelet {
                 let mut scope = scope(&mut self.shared, host, ctx);
                 self.lease.on_timer(&mut scope);
                 self.image_gc.run_if_due(&mut scope);
+                // This timer fires every ten seconds, so the other periodic duties ride on it.
                 self.node_status.report_image_changes(&mut scope);
                 self.check_manifests(host, ctx);
                 self.evict_pods(host, ctx);
             }
             purpose::SHUTDOWN => {
                 let mut scope = scope(&mut self.shared, host, ctx);
-                let endings = self
+                let terminations = self
                     .shutdown
                     .as_mut()
                     .map(|shutdown| shutdown.check(&self.workers, &mut scope));
-                for (number, termination) in endings.unwrap_or_default() {
+                for (number, termination) in terminations.unwrap_or_default() {
                     self.with_worker(number, host, ctx, |worker, scope| {
                         worker.kill_pod(termination, scope)
                     });
@@ -121,6 +120,7 @@ impl Kubelet {
             .map(|(number, at)| (*number, *at))
             .partition(|(_, at)| *at <= ctx.now);
         self.shared.silent = later.into_iter().collect();
+
         for (number, _) in due {
             self.with_worker(number, host, ctx, |worker, scope| {
                 if worker.stage == Stage::Sync {
@@ -138,6 +138,7 @@ impl Kubelet {
         if scope.shared.pressure != before {
             self.node_status.report(&mut scope);
         }
+
         for (number, termination) in victims {
             self.with_worker(number, host, ctx, |worker, scope| {
                 eviction::manager::evict(worker, termination, scope)
@@ -145,20 +146,18 @@ impl Kubelet {
         }
     }
 
-    pub(super) fn on_happening(
+    pub(crate) fn on_machine_event(
         &mut self,
-        happening: &MachineEventKind,
+        event: &MachineEventKind,
         host: &mut Host<'_>,
         ctx: &mut Ctx<'_>,
     ) {
         let owners = &mut self.shared.owners;
-        match happening {
+        match event {
             MachineEventKind::ImagePulled { pull, .. }
             | MachineEventKind::ImagePullFailed { pull, .. } => {
                 let Some(number) = owners.pulls.remove(pull) else { return };
-                self.with_worker(number, host, ctx, |worker, scope| {
-                    worker.on_pull(happening, scope)
-                });
+                self.with_worker(number, host, ctx, |worker, scope| worker.on_pull(event, scope));
             }
             MachineEventKind::ContainerExited { container, exit } => {
                 let Some(number) = owners.containers.get(container).copied() else { return };
@@ -170,24 +169,18 @@ impl Kubelet {
             }
             MachineEventKind::ExecOutput { exec, .. } => {
                 if let Some(Requester::Session(stream)) = owners.execs.get(exec).copied() {
-                    self.shared.streams.on_exec(stream, happening);
+                    self.shared.streams.on_exec(stream, event);
                 }
             }
             MachineEventKind::ExecFinished { exec, .. }
             | MachineEventKind::ExecFailed { exec, .. }
             | MachineEventKind::ExecTimedOut { exec, .. } => {
                 let Some(requester) = owners.execs.remove(exec) else { return };
-                self.on_exec_or_socket_done(requester, HookRun::Exec(*exec), happening, host, ctx);
+                self.on_exec_or_socket_done(requester, HookRun::Exec(*exec), event, host, ctx);
             }
             MachineEventKind::SocketDone { socket, .. } => {
                 let Some(requester) = owners.sockets.remove(socket) else { return };
-                self.on_exec_or_socket_done(
-                    requester,
-                    HookRun::Http(*socket),
-                    happening,
-                    host,
-                    ctx,
-                );
+                self.on_exec_or_socket_done(requester, HookRun::Http(*socket), event, host, ctx);
             }
             MachineEventKind::SystemOom { process, .. } => {
                 let message = format!("System OOM encountered, victim process: {process}, pid: 1");
@@ -211,25 +204,24 @@ impl Kubelet {
         &mut self,
         requester: Requester,
         run: HookRun,
-        happening: &MachineEventKind,
+        event: &MachineEventKind,
         host: &mut Host<'_>,
         ctx: &mut Ctx<'_>,
     ) {
         match requester {
             Requester::Probe(number, slot, kind) => {
                 self.with_worker(number, host, ctx, |worker, scope| {
-                    if let Some(found) = probe_result::interpret(worker, slot, kind, happening) {
-                        worker.on_probe_result(slot, kind, found, scope);
-                    }
+                    let verdict = worker.prober(slot).on_event(kind, event, scope);
+                    worker.on_probe_verdict(slot, verdict, scope);
                 });
             }
             Requester::Hook(number, slot) => {
-                let result = HookResult::of(happening);
+                let result = HookResult::of(event);
                 self.with_worker(number, host, ctx, |worker, scope| {
                     worker.on_hook(slot, run, result, scope)
                 });
             }
-            Requester::Session(stream) => self.shared.streams.on_exec(stream, happening),
+            Requester::Session(stream) => self.shared.streams.on_exec(stream, event),
         }
     }
 }

@@ -12,28 +12,29 @@ use podlab_machine::MachineEvent;
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, Pod, Resource};
 
-use super::admission::{self, Room};
-use super::config::{KubeletConfig, NodeNetwork};
-use super::cpu_manager::CpuManager;
-use super::csi_node::CsiNodeReporter;
-use super::eviction::{EvictionManager, Pressure};
-use super::host::Host;
-use super::image_gc::ImageGc;
-use super::ipam::Ipam;
-use super::manifests::Manifests;
-use super::node_lease::NodeLease;
-use super::node_shutdown::NodeShutdown;
-use super::node_status::{NodePreset, NodeStatusReporter};
-use super::object_cache::ObjectCache;
-use super::pleg::Pleg;
-use super::pod_worker::{PodWorker, Source, Workers};
-use super::preemption;
-use super::recovery;
-use super::service_env::ServiceEnvCache;
-use super::shared::{Owners, PodNumber, Scope, Shared};
-use super::static_pods;
-use super::streams::Streams;
-use super::trace_path::TracePath;
+use crate::config::{KubeletConfig, NodeNetwork};
+use crate::container::service_env::ServiceEnvCache;
+use crate::eviction::{EvictionManager, Pressure};
+use crate::host::Host;
+use crate::image::gc::ImageGc;
+use crate::node::ipam::Ipam;
+use crate::node::lease::NodeLease;
+use crate::node::shutdown::NodeShutdown;
+use crate::node::status::{NodePreset, NodeStatusReporter};
+use crate::object_cache::ObjectCache;
+use crate::pod::pleg::Pleg;
+use crate::pod::recovery;
+use crate::pod::worker::{PodWorker, Source, Workers};
+use crate::resources::admission::{self, Room};
+use crate::resources::allocation::{self, Refusal};
+use crate::resources::cpu_manager::CpuManager;
+use crate::resources::preemption;
+use crate::server::streams::Streams;
+use crate::shared::{Owners, PodNumber, Scope, Shared};
+use crate::static_pods;
+use crate::static_pods::manifests::Manifests;
+use crate::trace_path::TracePath;
+use crate::volume::csi_node::CsiNodeReporter;
 
 /// The informers of the kubelet.
 const PODS: u16 = 0;
@@ -44,18 +45,18 @@ const RELIST_PHASE_MAX: SimDuration = SimDuration::from_millis(999);
 
 #[derive(Clone, Debug)]
 pub struct Kubelet {
-    pub(super) shared: Shared,
-    pub(super) pods: Informer,
-    pub(super) workers: Workers,
-    pub(super) numbers: FastMap<Arc<str>, PodNumber>,
+    pub(crate) shared: Shared,
+    pub(crate) pods: Informer,
+    pub(crate) workers: Workers,
+    pub(crate) numbers: FastMap<Arc<str>, PodNumber>,
     next_number: PodNumber,
-    pub(super) node_status: NodeStatusReporter,
-    pub(super) csi_node: CsiNodeReporter,
-    pub(super) lease: NodeLease,
-    pub(super) eviction: EvictionManager,
-    pub(super) image_gc: ImageGc,
-    pub(super) shutdown: Option<NodeShutdown>,
-    pub(super) manifests: Manifests,
+    pub(crate) node_status: NodeStatusReporter,
+    pub(crate) csi_node: CsiNodeReporter,
+    pub(crate) lease: NodeLease,
+    pub(crate) eviction: EvictionManager,
+    pub(crate) image_gc: ImageGc,
+    pub(crate) shutdown: Option<NodeShutdown>,
+    pub(crate) manifests: Manifests,
 }
 
 impl Kubelet {
@@ -120,14 +121,18 @@ impl Kubelet {
     /// Pod is read.
     pub fn start(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         self.pods.start(ctx);
+
         let mut scope = scope(&mut self.shared, host, ctx);
         let phase = scope.ctx.random.between(SimDuration::ZERO, RELIST_PHASE_MAX);
         scope.shared.pleg.set_phase(phase);
         scope.shared.services.start(scope.ctx);
         scope.shared.node.start(scope.ctx);
         scope.shared.cpus.start(scope.machine);
+
         self.node_status.start(&mut scope);
         self.lease.start(&mut scope);
+
+        // Node plugins that outlived the previous kubelet register again.
         let running: Vec<_> = scope
             .machine
             .sandboxes()
@@ -135,6 +140,7 @@ impl Kubelet {
             .map(|one| one.id)
             .collect();
         self.csi_node.update(running.into_iter(), &mut scope);
+
         self.check_manifests(host, ctx);
     }
 
@@ -149,13 +155,14 @@ impl Kubelet {
             Incoming::Timer(timer) if timer.purpose != Timer::INFORMER => {
                 return self.on_timer(timer, host, ctx);
             }
-            Incoming::Response { ticket, ref outcome } => {
-                if let Some(call) = self.shared.calls.remove(&ticket) {
+            Incoming::Response { ticket: call_id, ref outcome } => {
+                if let Some(call) = self.shared.calls.remove(&call_id) {
                     return self.on_outcome(call, outcome, host, ctx);
                 }
             }
             _ => {}
         }
+
         if self.pods.expects(&incoming) {
             for delta in self.pods.handle(incoming, ctx) {
                 ctx.cause = delta.cause;
@@ -165,14 +172,17 @@ impl Kubelet {
             }
             return;
         }
+
         if self.shared.services.expects(&incoming) {
             self.shared.services.handle(incoming, ctx);
             return;
         }
+
         if self.shared.node.expects(&incoming) {
             self.on_node(incoming, host, ctx);
             return;
         }
+
         if self.shared.objects.expects(&incoming) {
             self.on_objects(incoming, host, ctx);
         }
@@ -185,15 +195,18 @@ impl Kubelet {
         ctx: &mut Ctx<'_>,
     ) {
         host.volumes.sync_disks(host.machine);
+
         let started = events.iter().filter_map(|event| match event.what {
             podlab_machine::MachineEventKind::ContainerStarted { container } => Some(container),
             _ => None,
         });
         self.csi_node.update(started, &mut scope(&mut self.shared, host, ctx));
+
         for event in events {
             ctx.cause = event.cause;
-            self.on_happening(&event.what, host, ctx);
+            self.on_machine_event(&event.what, host, ctx);
         }
+
         self.check_manifests(host, ctx);
         self.try_resizes(host, ctx);
     }
@@ -219,13 +232,8 @@ impl Kubelet {
         self.shutdown.as_mut().is_some_and(|shutdown| std::mem::take(&mut shutdown.is_done))
     }
 
-    #[deprecated(note = "renamed to `take_shutdown_done`")]
-    pub fn take_leave(&mut self) -> bool {
-        self.take_shutdown_done()
-    }
-
     /// Runs `action` for one Pod, and forgets the Pod if it has finished.
-    pub(super) fn with_worker<R>(
+    pub(crate) fn with_worker<R>(
         &mut self,
         number: PodNumber,
         host: &mut Host<'_>,
@@ -236,12 +244,14 @@ impl Kubelet {
         let mut scope = scope(&mut self.shared, host, ctx);
         let result = action(worker, &mut scope);
         worker.take_immediate_steps(&mut scope);
+
         if worker.is_finished() {
             worker.forget(&mut scope);
             if let Some(worker) = self.workers.remove(&number) {
                 self.numbers.swap_remove(worker.pod.metadata.uid());
             }
         }
+
         if std::mem::take(&mut scope.shared.disks_changed) {
             let mounted = self.workers.values().flat_map(|worker| worker.volumes.mounted.values());
             let devices =
@@ -256,6 +266,7 @@ impl Kubelet {
             self.on_mirror(pod, is_gone, host, ctx);
             return;
         }
+
         let cause = ctx.cause;
         match self.numbers.get(pod.metadata.uid()).copied() {
             Some(number) if is_gone => {
@@ -271,7 +282,7 @@ impl Kubelet {
         }
     }
 
-    pub(super) fn add_pod(
+    pub(crate) fn add_pod(
         &mut self,
         pod: Arc<Pod>,
         source: Source,
@@ -281,22 +292,29 @@ impl Kubelet {
         let number = self.next_number;
         self.next_number += 1;
         let cause = ctx.record("sync pod", TracePath { pod: &pod, container: None }, "");
+
         let others = || {
             self.workers.values().map(Arc::as_ref).filter(|other| !other.has_released_resources())
         };
         let mut worker = PodWorker::new(number, Arc::clone(&pod), source, ctx.now, cause);
         let mut scope = scope(&mut self.shared, host, ctx);
         let is_known = recovery::adopt_running(&mut worker, &mut scope);
+
         if worker.resize.wanted.is_some() {
             scope.shared.resizes.insert(number);
         }
+
         if !scope.shared.room.holds(&worker.requests) {
             scope.shared.room = Room::beside(others(), &scope.shared.config.allocatable);
         }
+
+        // A Pod that already ran here, or that is on its way out, is not admitted again.
         let rejection = match is_known || pod.is_terminal() || pod.metadata.is_terminating() {
             true => None,
             false => admission::admit(&worker, others(), &scope).err(),
         };
+
+        // A critical Pod that does not fit makes room by preempting others.
         let mut victims = Vec::new();
         if rejection.as_ref().is_some_and(|rejection| rejection.reason.starts_with("OutOf")) {
             let others: Vec<&PodWorker> = others().collect();
@@ -307,12 +325,14 @@ impl Kubelet {
             let message = scope.shared.cpus.allocate(&pod, scope.machine).err()?;
             Some(admission::Rejection { reason: "UnexpectedAdmissionError".to_owned(), message })
         });
+
         scope.shared.room.take(&worker.requests);
         self.numbers.insert(pod.metadata.shared_uid(), number);
         self.workers.insert(number, Arc::new(worker));
         for victim in victims {
             self.with_worker(victim, host, ctx, preemption::preempt);
         }
+
         self.with_worker(number, host, ctx, |worker, scope| match rejection {
             Some(rejection) => worker.reject(&rejection, scope),
             None if worker.pod.metadata.is_terminating() => worker.terminate(scope),
@@ -324,6 +344,7 @@ impl Kubelet {
         let deltas = self.shared.node.handle(incoming, ctx);
         self.shared.own_node =
             self.shared.node.store().get("", self.node_name()).and_then(Node::of).cloned();
+
         for delta in deltas {
             let node = delta.new.as_ref().and_then(|object| object.get::<Node>());
             ctx.cause = delta.cause;
@@ -348,10 +369,30 @@ impl Kubelet {
             self.with_worker(number, host, ctx, |worker, scope| worker.on_object(scope));
         }
     }
+
+    fn try_resizes(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+        if self.shared.resizes.is_empty() {
+            return;
+        }
+
+        for number in allocation::in_order(&self.shared.resizes, &self.workers) {
+            let decision =
+                allocation::decide(number, &self.workers, &self.shared.config.allocatable);
+            // A deferred resize may fit later. An infeasible one never does.
+            if !matches!(decision, Some(Err(Refusal::Deferred(_)))) {
+                self.shared.resizes.remove(&number);
+            }
+            if let Some(decision) = decision {
+                self.with_worker(number, host, ctx, |worker, scope| {
+                    worker.on_resize_decided(decision, scope)
+                });
+            }
+        }
+    }
 }
 
 /// Borrows what the parts of the kubelet need.
-pub(super) fn scope<'a, 'c>(
+pub(crate) fn scope<'a, 'c>(
     shared: &'a mut Shared,
     host: &'a mut Host<'_>,
     ctx: &'a mut Ctx<'c>,

@@ -3,8 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use podlab_client::CallId;
-use podlab_client::{Ctx, EventType, Informer, Recorder, Timer};
+use podlab_client::{CallId, Ctx, EventType, Informer, Recorder, Timer};
 use podlab_engine::{CauseId, SimDuration, SimTime, VecMap};
 use podlab_machine::{
     ContainerId, DnsConfig, ExecId, Machine, PullId, SandboxId, SocketId, VolumePlugins,
@@ -12,16 +11,17 @@ use podlab_machine::{
 use podlab_model::core::{Node, ObjectReference};
 use podlab_model::{Kind, Pod};
 
-use super::admission::Room;
-use super::config::{KubeletConfig, NodeNetwork};
-use super::cpu_manager::CpuManager;
-use super::eviction::Pressure;
-use super::ipam::Ipam;
-use super::object_cache::ObjectCache;
-use super::pleg::Pleg;
-use super::probe::ProbeKind;
-use super::service_env::ServiceEnvCache;
-use super::streams::Streams;
+use crate::config::{KubeletConfig, NodeNetwork};
+use crate::container::service_env::ServiceEnvCache;
+use crate::container::slot::ContainerSlot;
+use crate::eviction::Pressure;
+use crate::node::ipam::Ipam;
+use crate::object_cache::ObjectCache;
+use crate::pod::pleg::Pleg;
+use crate::probe::ProbeKind;
+use crate::resources::admission::Room;
+use crate::resources::cpu_manager::CpuManager;
+use crate::server::streams::{StreamId, Streams};
 
 /// The timers of a kubelet.
 pub mod purpose {
@@ -59,7 +59,7 @@ pub enum Requester {
     Probe(PodNumber, usize, ProbeKind),
     Hook(PodNumber, usize),
     /// A user, with `kubectl exec`.
-    Session(super::streams::StreamId),
+    Session(StreamId),
 }
 
 /// Which Pod or requester each object of the container runtime belongs to.
@@ -82,9 +82,9 @@ pub struct Shared {
     pub services: Informer,
     pub service_env: ServiceEnvCache,
     pub node: Informer,
-    /// What `node` holds.
+    /// The Node in the store of `node`.
     pub own_node: Option<Arc<Node>>,
-    /// That of the newest sandbox.
+    /// The DNS configuration of the newest sandbox, which the next one shares if it is equal.
     pub last_dns: Option<Arc<DnsConfig>>,
     /// Secrets, claims, volumes and other objects that its Pods refer to.
     pub objects: ObjectCache,
@@ -174,6 +174,18 @@ impl Scope<'_, '_> {
             reason,
             message.as_ref(),
         );
+    }
+
+    /// An event about a container of a Pod.
+    pub(crate) fn container_event(
+        &mut self,
+        pod: &Arc<Pod>,
+        slot: &ContainerSlot,
+        event_type: EventType,
+        reason: &str,
+        message: impl AsRef<str>,
+    ) {
+        self.field_event(pod, slot.field_path(pod), event_type, reason, message);
     }
 
     /// An event about the Node. The kubelet uses the name of the Node as its UID.

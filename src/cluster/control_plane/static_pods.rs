@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use podlab_engine::CauseId;
 use podlab_kubelet::Kubelet;
-use podlab_kubelet::manifests::MANIFEST_DIR;
+use podlab_kubelet::static_pods::manifests::MANIFEST_DIR;
 use podlab_machine::Machine;
 use podlab_machine::fs::{File, Node};
 use podlab_model::version::Version;
@@ -67,8 +67,11 @@ impl StaticPods {
     pub(crate) fn pod(&self, component: ComponentName) -> Option<Result<StaticPod, String>> {
         let text = self.applied.get(&component)?;
         Some(
-            podlab_kubelet::manifests::read(&manifest_file(component), text.as_bytes())
-                .map(StaticPod),
+            podlab_kubelet::static_pods::manifests::read(
+                &manifest_file(component),
+                text.as_bytes(),
+            )
+            .map(StaticPod),
         )
     }
 }
@@ -143,12 +146,14 @@ pub(crate) fn manifest(component: ComponentName, version: Version, spec: &Cluste
     let name = component.as_str();
     let tag =
         if component == ComponentName::Etcd { ETCD_TAG.to_owned() } else { version.to_string() };
+
     let mut command = vec![format!("/usr/local/bin/{name}")];
     command.extend((component == ComponentName::Etcd).then(|| format!("--data-dir={DATA_DIR}")));
     if component == ComponentName::KubeApiserver {
         command.extend(spec.server_args());
     }
     let image = format!("registry.k8s.io/{name}:{tag}");
+
     let value: Value = json!({
         "apiVersion": "v1",
         "kind": "Pod",
@@ -192,6 +197,7 @@ impl Cluster {
         let version = self.control_plane[host].server_version();
         let file = manifest_file(component);
         let pods = &mut self.control_plane[host].static_pods;
+
         let present = node.and_then(|node| self.nodes[node].read_file(&file)).map(Arc::from);
         let text = present.or(pods.parked.remove(&component));
         let Some(text) = text.or_else(|| {
@@ -201,6 +207,7 @@ impl Cluster {
             pods.applied.remove(&component);
             return;
         };
+
         if let Some(node) = node {
             self.nodes[node].write_file(&file, &text, self.now);
         }
@@ -223,6 +230,7 @@ impl Cluster {
             if applied.get(&component) == text.as_ref() {
                 continue;
             }
+
             let before = match text {
                 Some(text) => applied.insert(component, text),
                 None => applied.remove(&component),

@@ -11,8 +11,8 @@ use podlab_machine::Machine;
 
 use super::threshold::{Observation, Resource, Threshold};
 use super::{local_storage, message, ranking};
-use crate::image_gc;
-use crate::pod_worker::{PodWorker, Stage, Termination, Workers};
+use crate::image::gc;
+use crate::pod::worker::{PodWorker, Stage, Termination, Workers};
 use crate::shared::{PodNumber, Scope};
 
 /// The grace period, in seconds, at a hard threshold. Source:
@@ -52,29 +52,38 @@ impl EvictionManager {
         let mut met =
             self.thresholds_met(scope.machine, &scope.shared.config.settings.thresholds, now);
         self.update_pressure(scope);
+
+        // Limits of local storage apply whether or not the node is under pressure.
         let over_limit =
             workers.values().filter_map(|worker| local_storage::over_limit(worker, scope.machine));
         let over_limit: Vec<_> = over_limit.collect();
         if !over_limit.is_empty() {
             return over_limit;
         }
+
         if met.is_empty() || self.waits_for_victim(workers, now) {
             return Vec::new();
         }
+
+        // Memory comes before all other resources.
         met.sort_by_key(|(threshold, _)| threshold.signal.resource() != Resource::Memory);
         let (threshold, _) = met[0];
         let resource = threshold.signal.resource();
         let text = format!("Attempting to reclaim {}", resource.as_str());
         scope.node_event(EventType::Warning, "EvictionThresholdMet", text);
+
+        // On the disk, images and dead containers go before any Pod does.
         if matches!(resource, Resource::EphemeralStorage | Resource::Inodes)
             && reclaim(workers, &threshold, scope)
         {
             return Vec::new();
         }
+
         let candidates = workers.values().filter(|worker| ranking::is_evictable(worker));
         let victim = candidates.max_by_key(|worker| ranking::rank(worker, resource, scope.machine));
         let Some(victim) = victim else { return Vec::new() };
         self.victim = Some((victim.number, now));
+
         let grace = match threshold.grace {
             None => HARD_GRACE,
             Some(_) => scope.shared.config.settings.soft_grace.min(victim.spec_grace()),
@@ -97,7 +106,9 @@ impl EvictionManager {
                 self.met_since.remove(&index);
                 continue;
             }
+
             let since = *self.met_since.entry(index).or_insert(now);
+            // The node's condition does not wait for the grace period; only the eviction does.
             self.seen_at.insert(threshold.signal.resource(), now);
             if threshold.grace.is_none_or(|grace| now.since(since) >= grace) {
                 met.push((*threshold, seen));
@@ -112,11 +123,11 @@ impl EvictionManager {
         let now = scope.now();
         let transition_period = scope.shared.config.settings.pressure_transition;
         self.seen_at.retain(|_, at| *at == now || now.since(*at) < transition_period);
-        let is_short = |resource| self.seen_at.contains_key(&resource);
+        let has_pressure = |resource| self.seen_at.contains_key(&resource);
         scope.shared.pressure = Pressure {
-            memory: is_short(Resource::Memory),
-            disk: is_short(Resource::EphemeralStorage) || is_short(Resource::Inodes),
-            pids: is_short(Resource::Pids),
+            memory: has_pressure(Resource::Memory),
+            disk: has_pressure(Resource::EphemeralStorage) || has_pressure(Resource::Inodes),
+            pids: has_pressure(Resource::Pids),
         };
     }
 
@@ -132,8 +143,10 @@ impl EvictionManager {
 
 /// Removes dead containers and unused images. Returns whether that was enough.
 fn reclaim(workers: &mut Workers, threshold: &Threshold, scope: &mut Scope<'_, '_>) -> bool {
-    workers.values_mut().for_each(|worker| Arc::make_mut(worker).drop_dead_containers(scope));
-    image_gc::remove_unused(scope);
+    for worker in workers.values_mut() {
+        Arc::make_mut(worker).drop_dead_containers(scope);
+    }
+    gc::remove_unused(scope);
     !threshold.is_met(threshold.signal.observe(scope.machine), true)
 }
 

@@ -9,9 +9,9 @@ use podlab_machine::{Machine, VolumeCleanup};
 use podlab_model::Quantity;
 
 use super::threshold::Resource;
-use crate::container_config::amount;
-use crate::pod_worker::{PodWorker, Source, Stage};
-use crate::qos::SYSTEM_CRITICAL;
+use crate::container::config::amount;
+use crate::pod::worker::{PodWorker, Source, Stage};
+use crate::resources::qos::SYSTEM_CRITICAL;
 
 /// The Pod with the highest rank is evicted first: usage above its requests, then low priority,
 /// then how much it exceeds them.
@@ -38,12 +38,14 @@ pub fn rank(worker: &PodWorker, resource: Resource, machine: &Machine) -> Rank {
             (worker.sandbox.map_or(0, |sandbox| machine.sandbox_usage(sandbox.id).processes), "")
         }
     };
+
     let used = i64::try_from(used).unwrap_or(i64::MAX);
     let priority = Reverse(worker.pod.priority());
     if name.is_empty() {
         // Processes and inodes cannot be requested, so only the priority and the usage count.
         return (false, priority, used);
     }
+
     let of = |container| amount(container, false, name).map_or(0, Quantity::value);
     let requests =
         worker.pod.spec.containers.iter().map(|container| of(container.resources.as_ref()));

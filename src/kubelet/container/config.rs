@@ -1,0 +1,121 @@
+//! The configuration that the container runtime gets for a container: command, environment, limits,
+//! user.
+//!
+//! Models `generateContainerConfig` in `pkg/kubelet/kuberuntime/kuberuntime_container.go`.
+
+use std::net::IpAddr;
+use std::sync::Arc;
+
+use podlab_machine::{Cgroup, ContainerConfig};
+use podlab_model::core::ResourceRequirements;
+use podlab_model::{Meta, Pod, Quantity};
+
+use crate::container::environment::{self, Environment};
+use crate::container::security::Security;
+use crate::container::slot::ContainerSlot;
+use crate::container::{ephemeral, stand_in};
+use crate::resources::qos;
+use crate::shared::{PodNumber, Scope};
+use crate::volume::manager::PodVolumes;
+use crate::volume::mounts::Mounter;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ConfigError {
+    /// An object that the container refers to has not been read yet.
+    NotRead,
+    /// The message of `CreateContainerConfigError`.
+    Invalid(String),
+}
+
+/// A request or limit of a container.
+pub fn amount(list: Option<&ResourceRequirements>, is_limit: bool, name: &str) -> Option<Quantity> {
+    let list = list?;
+    let map = if is_limit { list.limits.as_ref() } else { list.requests.as_ref() };
+    Quantity::parse(&map?.get(name)?.0).ok()
+}
+
+/// The limits and requests of a container as its cgroup gets them.
+pub(crate) fn cgroup(resources: Option<&ResourceRequirements>) -> Cgroup {
+    let milli = |quantity: Quantity| quantity.milli_value().max(0) as u64;
+    Cgroup {
+        memory_limit: amount(resources, true, "memory").map(|limit| limit.value().max(0) as u64),
+        cpu_limit_milli: amount(resources, true, "cpu").map(milli),
+        cpu_request_milli: amount(resources, false, "cpu").map_or(0, milli),
+    }
+}
+
+/// Builds the configurations of the containers of one Pod.
+pub(crate) struct ConfigBuilder<'a> {
+    pub(crate) number: PodNumber,
+    pub(crate) pod: &'a Arc<Pod>,
+    pub(crate) pod_ip: Option<IpAddr>,
+    pub(crate) slots: &'a [ContainerSlot],
+    /// Gains the copies that `subPath` mounts need.
+    pub(crate) volumes: &'a mut PodVolumes,
+}
+
+impl ConfigBuilder<'_> {
+    /// The configuration of a container at this moment.
+    ///
+    /// # Errors
+    /// If an object that it refers to is missing or not read yet, or if it must not run as its
+    /// user.
+    pub(crate) fn build(
+        &mut self,
+        slot: usize,
+        scope: &mut Scope<'_, '_>,
+    ) -> Result<ContainerConfig, ConfigError> {
+        let pod = self.pod;
+        let slot = &self.slots[slot];
+        let spec = slot.spec(pod);
+        let attempt = slot.current.map_or(0, |_| slot.restart_count(scope.machine).wrapping_add(1));
+
+        // Each of these can fail. Their order decides which error a user sees.
+        let environment =
+            Environment { number: self.number, pod, pod_ip: self.pod_ip, container: spec };
+        let env = environment.resolve(scope)?;
+        let security = Security::of(pod, spec);
+        let user = security.user(scope.machine)?;
+        let mut mounter =
+            Mounter { pod, container: spec, attempt, env: &env, volumes: self.volumes };
+        let mounts = mounter.mounts(scope)?;
+
+        let expand = |texts: &Option<Vec<String>>| {
+            texts.iter().flatten().map(|text| environment::expand(text, &env)).collect::<Vec<_>>()
+        };
+        let cgroup = cgroup(spec.resources.as_ref());
+        let image = spec.image.as_deref().unwrap_or_default();
+        let is_stand_in =
+            scope.machine.image_status(image).ok().flatten().is_some_and(|it| it.is_stand_in);
+
+        Ok(ContainerConfig {
+            name: spec.name.as_str().into(),
+            attempt,
+            image: image.into(),
+            command: expand(&spec.command),
+            args: expand(&spec.args),
+            working_dir: spec.working_dir.clone().filter(|dir| !dir.is_empty()),
+            user,
+            group: security.group(),
+            groups: security.groups(),
+            cpus: scope.shared.cpus.exclusive_cpus_of(pod.metadata.uid(), &spec.name),
+            mounts,
+            memory_limit: cgroup.memory_limit,
+            cpu_limit_milli: cgroup.cpu_limit_milli,
+            cpu_request_milli: cgroup.cpu_request_milli,
+            oom_score_adj: qos::oom_score_adj(pod, spec, scope.machine.config().memory_bytes),
+            read_only_root: security.has_read_only_root(),
+            privileges: security.privileges(),
+            seccomp: security.seccomp(),
+            apparmor: security.apparmor(),
+            stdin: spec.stdin == Some(true),
+            stdin_once: spec.stdin_once == Some(true),
+            tty: spec.tty == Some(true),
+            target: ephemeral::target(pod, &spec.name, self.slots),
+            termination_message_path: spec.termination_message_path.clone(),
+            stand_in: is_stand_in.then(|| Box::new(stand_in::expectations(pod, spec))),
+            env: env.own,
+            service_env: env.services,
+        })
+    }
+}

@@ -1,0 +1,192 @@
+//! The sandbox of a Pod: its network, host name and ports.
+//!
+//! Models `pkg/kubelet/kuberuntime/kuberuntime_sandbox.go` .
+
+use std::net::{IpAddr, SocketAddr};
+use std::sync::Arc;
+
+use podlab_machine::cri::{HttpRequest, Outgoing, SocketId};
+use podlab_machine::{DnsConfig, PortMapping, SandboxConfig, SandboxId};
+use podlab_model::core::ContainerPort;
+use podlab_model::{Meta, Pod};
+
+use crate::pod::dns;
+use crate::shared::Scope;
+use crate::trace_path::TracePath;
+
+/// The highest length of a host name. Source: `pkg/kubelet/util/util_linux.go` and
+/// `kubelet_pods.go`.
+const HOSTNAME_MAX: usize = 63;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PodSandbox {
+    pub id: SandboxId,
+    pub ip: IpAddr,
+    /// Whether the address comes from the Pod CIDR of the node.
+    pub owns_ip: bool,
+}
+
+impl PodSandbox {
+    /// Connects to the `host` of a probe or hook, and sends the request if there is one.
+    /// **Simplified:** names and loopback addresses mean the Pod.
+    pub(crate) fn connect(
+        self,
+        host: Option<&str>,
+        port: u16,
+        request: Option<HttpRequest>,
+        scope: &mut Scope<'_, '_>,
+    ) -> SocketId {
+        let now = scope.now();
+        let cause = scope.cause();
+
+        let other = host
+            .and_then(|host| host.parse::<IpAddr>().ok())
+            .filter(|ip| !ip.is_loopback() && *ip != self.ip);
+
+        match (other.map(|ip| SocketAddr::new(ip, port)), request) {
+            (Some(to), Some(request)) => {
+                scope.machine.dial(now, self.id, Outgoing::Http { to, request }, cause)
+            }
+            (Some(to), None) => scope.machine.dial(now, self.id, Outgoing::Tcp { to }, cause),
+            (None, Some(request)) => scope.machine.http_request(now, self.id, request, cause),
+            (None, None) => scope.machine.tcp_connect(now, self.id, port, cause),
+        }
+    }
+
+    /// Stops the sandbox and releases its address.
+    pub(super) fn stop(self, scope: &mut Scope<'_, '_>) {
+        scope.machine.stop_sandbox(scope.ctx.now, self.id, scope.ctx.cause);
+        if self.owns_ip {
+            scope.shared.ipam.release(self.ip);
+        }
+    }
+}
+
+fn port_mapping(port: &ContainerPort) -> Option<PortMapping> {
+    Some(PortMapping {
+        host_port: port.host_port.filter(|number| *number > 0)?.try_into().ok()?,
+        host_ip: port.host_ip.as_ref().filter(|ip| *ip != "0.0.0.0").and_then(|ip| ip.parse().ok()),
+        container_port: port.container_port.try_into().ok()?,
+        protocol: port.protocol.as_deref().unwrap_or("TCP").to_owned(),
+    })
+}
+
+/// Most Pods have the configuration of the Pod before them.
+fn shared_dns(dns: DnsConfig, scope: &mut Scope<'_, '_>) -> Arc<DnsConfig> {
+    let last = scope.shared.last_dns.take().filter(|last| **last == dns);
+    Arc::clone(scope.shared.last_dns.insert(last.unwrap_or_else(|| Arc::new(dns))))
+}
+
+/// Creates the sandbox of one Pod.
+pub(super) struct SandboxBuilder<'a> {
+    pod: &'a Arc<Pod>,
+    is_host_network: bool,
+}
+
+impl<'a> SandboxBuilder<'a> {
+    pub(super) fn new(pod: &'a Arc<Pod>) -> Self {
+        Self { pod, is_host_network: pod.spec.host_network == Some(true) }
+    }
+
+    /// Starts the sandbox and gives it an address.
+    ///
+    /// # Errors
+    /// The message of the runtime or of the network plugin. Nothing is left behind.
+    pub(super) fn run(&self, scope: &mut Scope<'_, '_>) -> Result<(SandboxId, IpAddr), String> {
+        let now = scope.now();
+        let cause = scope.ctx.record("run sandbox", TracePath::of(self.pod), "");
+        let config = self.config(scope);
+        let id =
+            scope.machine.run_sandbox(now, config, cause).map_err(|error| error.to_string())?;
+
+        match self.address(scope) {
+            Ok(ip) => {
+                scope.machine.set_sandbox_ip(id, ip);
+                Ok((id, ip))
+            }
+            Err(error) => {
+                scope.machine.remove_sandbox(now, id, cause);
+                Err(format!(
+                    "rpc error: code = Unknown desc = failed to setup network for sandbox \"{id}\": {error}"
+                ))
+            }
+        }
+    }
+
+    fn address(&self, scope: &mut Scope<'_, '_>) -> Result<IpAddr, String> {
+        if self.is_host_network {
+            return Ok(scope.shared.config.address);
+        }
+
+        let network = &scope.shared.network;
+        match &network.error {
+            Some(error) => Err(error.to_string()),
+            None => scope.shared.ipam.allocate(network.plugin),
+        }
+    }
+
+    fn config(&self, scope: &mut Scope<'_, '_>) -> SandboxConfig {
+        let meta = &self.pod.metadata;
+        let spec = &self.pod.spec;
+        let aliases = spec.host_aliases.as_deref().unwrap_or_default();
+        let name = meta.shared_name();
+        let hostname = self.hostname(scope);
+        let domain = self.domain(scope);
+
+        SandboxConfig {
+            namespace: meta.namespace().into(),
+            uid: meta.shared_uid(),
+            hostname: if hostname == name { Arc::clone(&name) } else { hostname },
+            name,
+            domain: if domain.is_empty() { Arc::default() } else { domain.into() },
+            ip: None,
+            host_network: self.is_host_network,
+            share_processes: spec.share_process_namespace == Some(true),
+            host_pid: spec.host_pid == Some(true),
+            pids_limit: scope.shared.config.settings.pids_limit,
+            sysctls: spec
+                .security_context
+                .iter()
+                .flat_map(|context| context.sysctls.iter().flatten())
+                .map(|sysctl| (sysctl.name.replace('/', "."), sysctl.value.clone()))
+                .collect(),
+            dns: shared_dns(dns::config(self.pod, scope), scope),
+            port_mappings: spec
+                .containers
+                .iter()
+                .flat_map(|it| it.ports.iter().flatten())
+                .filter_map(port_mapping)
+                .collect(),
+            host_aliases: aliases
+                .iter()
+                .map(|alias| (alias.ip.clone(), alias.hostnames.clone().unwrap_or_default()))
+                .collect(),
+        }
+    }
+
+    /// The domain of the Pod, if it has a `subdomain`. Source: `GeneratePodHostNameAndDomain` in
+    /// `pkg/kubelet/kubelet_pods.go`.
+    fn domain(&self, scope: &Scope<'_, '_>) -> String {
+        let subdomain = self
+            .pod
+            .spec
+            .subdomain
+            .as_deref()
+            .filter(|_| !self.is_host_network)
+            .unwrap_or_default();
+        let cluster = &scope.shared.config.cluster_domain;
+        if subdomain.is_empty() || cluster.is_empty() {
+            return String::new();
+        }
+        format!("{subdomain}.{}.svc.{cluster}", self.pod.metadata.namespace())
+    }
+
+    fn hostname(&self, scope: &Scope<'_, '_>) -> Arc<str> {
+        if self.is_host_network {
+            return scope.node_name();
+        }
+        let name = self.pod.spec.hostname.as_deref().unwrap_or_else(|| self.pod.metadata.name());
+        let end = name.char_indices().nth(HOSTNAME_MAX).map_or(name.len(), |(at, _)| at);
+        name[..end].trim_end_matches(['-', '.']).into()
+    }
+}

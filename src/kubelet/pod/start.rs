@@ -1,0 +1,311 @@
+//! Starts the containers of a sync one after another. For each: waits for its back-off, pulls the
+//! image, creates the container, starts its process, runs the postStart hook.
+//!
+//! Models `startContainer` in `pkg/kubelet/kuberuntime/kuberuntime_container.go`.
+
+use podlab_client::EventType;
+use podlab_engine::SimDuration;
+use podlab_machine::{ContainerId, MachineEventKind};
+
+use crate::container::config::ConfigError;
+use crate::container::hook::{Hook, HookResult, HookRun};
+use crate::image::pull::{ImageState, Pull};
+use crate::image::pull_secrets;
+use crate::pod::worker::{Activity, PodWorker, Stage, Step};
+use crate::shared::{Requester, Scope};
+
+impl PodWorker {
+    /// Starts the next container of this sync, or ends the sync.
+    pub fn start_next(&mut self, scope: &mut Scope<'_, '_>) {
+        while let Some(slot) = self.to_start.pop_front() {
+            if self.is_backing_off(slot, scope) {
+                continue;
+            }
+            if self.begin_container(slot, scope) {
+                return;
+            }
+        }
+        self.finish_sync(scope);
+    }
+
+    /// Whether a container must wait for its back-off before it is restarted.
+    fn is_backing_off(&mut self, index: usize, scope: &mut Scope<'_, '_>) -> bool {
+        let now = scope.now();
+        let longest = scope.shared.config.settings.longest_restart;
+        let slot = &mut self.slots[index];
+        let Some(ended_at) = slot.ended_at else { return false };
+        let Some(remaining) = slot.restart_backoff.remaining(ended_at, now) else {
+            slot.restart_backoff.next_up_to(longest, ended_at, now);
+            return false;
+        };
+
+        let wait = slot.restart_backoff.wait();
+        let name = slot.spec(&self.pod).name.clone();
+        let full = self.full_name();
+        let message = format!("Back-off restarting failed container {name} in pod {full}");
+        scope.container_event(
+            &self.pod,
+            &self.slots[index],
+            EventType::Warning,
+            "BackOff",
+            message,
+        );
+
+        let message = format!("back-off {wait} restarting failed container={name} pod={full}");
+        self.slots[index].set_waiting("CrashLoopBackOff", message);
+        self.retry_within(remaining);
+        // Upstream shows `CrashLoopBackOff` at the next sync, whatever triggers it. Here that is a
+        // second later.
+        self.refresh_after(SimDuration::from_secs(1), scope);
+        true
+    }
+
+    /// Starts a container. Returns whether the worker is busy with it.
+    pub fn begin_container(&mut self, slot: usize, scope: &mut Scope<'_, '_>) -> bool {
+        if !pull_secrets::are_known(self.number, &self.pod, scope) {
+            self.activity = Activity::Container(slot, Step::ReadingPullSecrets);
+            return true;
+        }
+
+        // The images of its image volumes come first, and its own comes last.
+        loop {
+            match self.ensure_image(slot, scope) {
+                ImageState::Present if self.puller(slot).mount_next_image(scope) => {}
+                ImageState::Present => {
+                    self.begin_create(slot, scope);
+                    return true;
+                }
+                ImageState::Pulling => return true,
+                ImageState::Failed => return false,
+            }
+        }
+    }
+
+    /// Pulls the next image of a container if necessary.
+    pub fn ensure_image(&mut self, slot: usize, scope: &mut Scope<'_, '_>) -> ImageState {
+        match self.puller(slot).ensure(scope) {
+            Pull::NotNeeded => ImageState::Present,
+            Pull::Started(pull) => {
+                self.activity = Activity::Container(slot, Step::Pulling(pull));
+                ImageState::Pulling
+            }
+            Pull::Failed => {
+                self.retry(scope);
+                ImageState::Failed
+            }
+        }
+    }
+
+    /// A pull has ended. The worker may have moved on since it began it.
+    pub fn on_pull(&mut self, event: &MachineEventKind, scope: &mut Scope<'_, '_>) {
+        let Activity::Container(slot, Step::Pulling(awaited)) = self.activity else { return };
+
+        match event {
+            MachineEventKind::ImagePulled { pull, image, took, took_with_waiting, .. }
+                if *pull == awaited =>
+            {
+                self.activity = Activity::Idle;
+                self.puller(slot).on_pulled(image.size, *took, *took_with_waiting, scope);
+                if !self.puller(slot).mount_next_image(scope) {
+                    self.begin_create(slot, scope);
+                } else if !self.begin_container(slot, scope) {
+                    self.container_failed(scope);
+                }
+            }
+            MachineEventKind::ImagePullFailed { pull, error, .. } if *pull == awaited => {
+                scope.ctx.record("pull failed", self.container_path(slot), &**error);
+                self.puller(slot).on_failed(error, scope);
+                self.retry(scope);
+                self.container_failed(scope);
+            }
+            _ => {}
+        }
+    }
+
+    pub fn begin_create(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
+        self.activity = Activity::Container(slot, Step::Creating);
+        let takes = scope.shared.config.delays.create;
+        self.step_after(takes, scope);
+    }
+
+    pub fn create_container(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
+        let Some(sandbox) = self.sandbox else {
+            self.container_failed(scope);
+            return;
+        };
+
+        let config = match self.config_builder().build(slot, scope) {
+            Ok(config) => config,
+            Err(ConfigError::NotRead) => {
+                // `on_object` comes back here when the object has been read.
+                self.activity = Activity::Container(slot, Step::ReadingObjects);
+                return;
+            }
+            Err(ConfigError::Invalid(message)) => {
+                self.record_start_failure(slot, "CreateContainerConfigError", &message, scope);
+                self.container_failed(scope);
+                return;
+            }
+        };
+
+        let now = scope.now();
+        let cause = scope.cause();
+        match scope.machine.create_container(now, sandbox.id, config, cause) {
+            Ok(id) => self.container_created(slot, id, scope),
+            Err(error) => {
+                self.record_start_failure(slot, "CreateContainerError", &error.to_string(), scope);
+                self.container_failed(scope);
+            }
+        }
+    }
+
+    /// Removes the instance before the previous one, and starts the process.
+    fn container_created(&mut self, slot: usize, id: ContainerId, scope: &mut Scope<'_, '_>) {
+        let now = scope.now();
+        let cause = scope.cause();
+
+        let state = &mut self.slots[slot];
+        let oldest = std::mem::replace(&mut state.last, state.current.replace(id));
+        state.is_started = false;
+        state.is_ready = false;
+        state.was_reset = std::mem::take(&mut state.is_reset);
+        state.actual_resources = None;
+
+        if let Some(oldest) = oldest {
+            scope.machine.remove_container(now, oldest, cause);
+            scope.shared.owners.containers.remove(&oldest);
+        }
+
+        scope.shared.owners.containers.insert(id, self.number);
+        scope.container_event(
+            &self.pod,
+            &self.slots[slot],
+            EventType::Normal,
+            "Created",
+            "Container created",
+        );
+
+        self.activity = Activity::Container(slot, Step::Starting(id));
+        let takes = scope.shared.config.delays.start;
+        self.step_after(takes, scope);
+    }
+
+    pub fn start_process(&mut self, slot: usize, id: ContainerId, scope: &mut Scope<'_, '_>) {
+        let now = scope.now();
+        let image = self.slots[slot].spec(&self.pod).image.as_deref().unwrap_or_default();
+        let cause = scope.ctx.record("start container", self.container_path(slot), image);
+        let result = scope.machine.start_container(now, id, cause);
+        scope.shared.pleg.mark(self.number, scope.ctx);
+
+        if let Err(error) = result {
+            self.record_start_failure(slot, "RunContainerError", &error.to_string(), scope);
+            self.container_failed(scope);
+            return;
+        }
+
+        scope.container_event(
+            &self.pod,
+            &self.slots[slot],
+            EventType::Normal,
+            "Started",
+            "Container started",
+        );
+        self.slots[slot].reason = None;
+        self.prober(slot).start(scope);
+        self.begin_post_start(slot, scope);
+    }
+
+    fn begin_post_start(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
+        let Some(hook) = Hook::post_start(self.slots[slot].spec(&self.pod)) else {
+            return self.post_start_done(slot, scope);
+        };
+
+        scope.ctx.record("run postStart", self.container_path(slot), "");
+        let requester = Requester::Hook(self.number, slot);
+        let Some(run) = hook.begin(requester, self.slots[slot].current, self.sandbox, scope) else {
+            return self.post_start_failed(slot, String::new(), scope);
+        };
+
+        self.activity = Activity::Container(slot, Step::Hook(run));
+        if let (HookRun::Sleep, Some(seconds)) = (run, hook.sleep_seconds()) {
+            self.step_after(SimDuration::from_secs(seconds), scope);
+        }
+    }
+
+    /// A postStart or preStop hook has ended.
+    pub fn on_hook(
+        &mut self,
+        slot: usize,
+        run: HookRun,
+        result: HookResult,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        let is_awaited = self.stage == Stage::Sync
+            && self.activity == Activity::Container(slot, Step::Hook(run));
+        let Some(hook) = Hook::post_start(self.slots[slot].spec(&self.pod)).filter(|_| is_awaited)
+        else {
+            return self.killer().on_pre_stop(slot, run, &result, scope);
+        };
+
+        match result {
+            HookResult::Done => self.post_start_done(slot, scope),
+            HookResult::Failed { error, output } => {
+                let message = hook.failure_message(&self.pod, self.sandbox, &error, &output);
+                self.post_start_failed(slot, message, scope);
+            }
+        }
+    }
+
+    /// The container runs, and its postStart hook, if any, has succeeded.
+    pub fn post_start_done(&mut self, _slot: usize, scope: &mut Scope<'_, '_>) {
+        self.activity = Activity::Idle;
+        self.start_next(scope);
+    }
+
+    /// Stops the container after a failed postStart hook. It is restarted if its policy says so.
+    pub fn post_start_failed(&mut self, slot: usize, message: String, scope: &mut Scope<'_, '_>) {
+        scope.container_event(
+            &self.pod,
+            &self.slots[slot],
+            EventType::Warning,
+            "FailedPostStartHook",
+            "PostStartHook failed",
+        );
+
+        self.slots[slot].set_waiting("PostStartHookError", message);
+        let grace = self.spec_grace();
+        self.killer().begin(slot, "FailedPostStartHook", grace, scope);
+        self.retry(scope);
+
+        if self.slots[slot].is_running(scope.machine) {
+            self.activity = Activity::Container(slot, Step::StoppingAfterHook);
+        } else {
+            self.container_failed(scope);
+        }
+    }
+
+    /// Records that a container could not be started, and retries later.
+    pub fn record_start_failure(
+        &mut self,
+        slot: usize,
+        reason: &'static str,
+        message: &str,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        scope.container_event(
+            &self.pod,
+            &self.slots[slot],
+            EventType::Warning,
+            "Failed",
+            format!("Error: {message}"),
+        );
+        self.slots[slot].set_waiting(reason, message);
+        self.retry(scope);
+    }
+
+    /// Continues with the next container after one could not be started.
+    pub fn container_failed(&mut self, scope: &mut Scope<'_, '_>) {
+        self.activity = Activity::Idle;
+        self.start_next(scope);
+    }
+}

@@ -1,0 +1,353 @@
+//! Runs a Pod: compares its containers with the spec, and starts what is missing, one container
+//! after another.
+//!
+//! Models `Kubelet.SyncPod` in `pkg/kubelet/kubelet.go`.
+
+use std::net::IpAddr;
+
+use podlab_client::EventType;
+use podlab_engine::SimDuration;
+use podlab_machine::{ContainerId, SandboxId};
+
+use crate::container::slot::{ContainerSlot, Role};
+use crate::node::conditions::network_error;
+use crate::pod::sandbox::{PodSandbox, SandboxBuilder};
+use crate::pod::worker::{Activity, PodWorker, Source, Stage, Step, Termination};
+use crate::probe::ProbeKind;
+use crate::probe::prober::Verdict;
+use crate::resources::resize::Applied;
+use crate::shared::Scope;
+use crate::static_pods;
+use crate::volume::manager::MountProgress;
+
+/// How often a Pod waits for the network of the node. Source: `pod_workers.go`,
+/// `backOffOnTransientErrorPeriod`.
+const NETWORK_RETRY: SimDuration = SimDuration::from_secs(1);
+
+impl PodWorker {
+    pub fn sync_pod(&mut self, scope: &mut Scope<'_, '_>) {
+        self.sync_at = None;
+        self.retry_after = None;
+        scope.ctx.cause = self.cause;
+
+        self.check_deadline(scope);
+        if self.resizer().complete(scope) {
+            self.update_resources(scope);
+        }
+        self.publish(scope);
+
+        if self.stage != Stage::Sync {
+            return;
+        }
+
+        // All containers have ended for good, so what is left is to clean up.
+        if self.report.final_phase.is_some() {
+            self.activity = Activity::AwaitingRelist;
+            self.terminate(scope);
+            return;
+        }
+
+        if !self.is_host_network()
+            && let Some(error) = network_error(scope.shared)
+        {
+            // Without its Node, the kubelet does not know the Pod CIDR yet. Upstream finds the
+            // plugin configuration on the disk.
+            if scope.node().is_some() {
+                let message = format!("network is not ready: {error}");
+                scope.pod_event(&self.pod, EventType::Warning, "NetworkNotReady", message);
+            }
+            let wait = scope.jittered(NETWORK_RETRY);
+            self.sync_after(wait, scope);
+            return;
+        }
+
+        self.ensure_mirror(scope);
+        self.begin_mount(scope);
+    }
+
+    /// Applies `activeDeadlineSeconds`.
+    fn check_deadline(&mut self, scope: &mut Scope<'_, '_>) {
+        let Some(seconds) = self.pod.spec.active_deadline_seconds else { return };
+        let ends_at = self.seen_at + SimDuration::from_secs(seconds.max(0) as u64);
+        if ends_at > scope.now() {
+            scope.wake(self.number, ends_at);
+            self.sync_at = Some(ends_at);
+            return;
+        }
+
+        let message = "Pod was active on the node longer than the specified deadline";
+        scope.pod_event(&self.pod, EventType::Normal, "DeadlineExceeded", message);
+        let reason = "DeadlineExceeded".into();
+        let message = message.into();
+        self.activity = Activity::AwaitingRelist;
+        self.kill_pod(
+            Termination { reason, message, grace: None, is_disruption: false, is_rejection: false },
+            scope,
+        );
+    }
+
+    /// Creates the mirror Pod of a static Pod if it does not exist.
+    fn ensure_mirror(&mut self, scope: &mut Scope<'_, '_>) {
+        if let Source::File { mirror: None, is_mirror_requested: false } = self.source
+            && scope.node().is_some()
+        {
+            self.source = Source::File { mirror: None, is_mirror_requested: true };
+            static_pods::create_mirror(self.number, &self.pod, scope);
+        }
+    }
+
+    /// Mounts the missing volumes. Continues at once if there are none.
+    pub fn begin_mount(&mut self, scope: &mut Scope<'_, '_>) {
+        if self.volume_manager().is_mounted() {
+            return self.on_volumes_mounted(scope);
+        }
+
+        self.activity = Activity::Mounting;
+        self.step_after(scope.shared.config.delays.mount, scope);
+    }
+
+    /// Mounts the missing volumes that are not in back-off, and goes on when all are mounted.
+    pub fn try_mount(&mut self, scope: &mut Scope<'_, '_>) {
+        match self.volume_manager().mount(scope) {
+            MountProgress::Waiting => {}
+            MountProgress::Mounted => {
+                self.activity = Activity::Idle;
+                self.on_volumes_mounted(scope);
+            }
+            MountProgress::Invalid => {
+                self.retry(scope);
+                self.finish_sync(scope);
+            }
+        }
+    }
+
+    /// Retries failed mounts and refreshes files if that is due.
+    pub fn process_due_volumes(&mut self, scope: &mut Scope<'_, '_>) {
+        let is_waiting = self.stage == Stage::Sync
+            && self.activity == Activity::Mounting
+            && self.step_at.is_none();
+        if is_waiting && self.volume_manager().is_retry_due(scope.now()) {
+            self.try_mount(scope);
+        }
+        self.volume_manager().refresh_if_due(scope);
+    }
+
+    /// Creates the sandbox if necessary, and then starts the containers.
+    pub fn on_volumes_mounted(&mut self, scope: &mut Scope<'_, '_>) {
+        let is_ready = self
+            .sandbox
+            .is_some_and(|sandbox| scope.machine.sandbox(sandbox.id).is_some_and(|it| it.is_ready));
+        if is_ready {
+            self.sync_containers(scope);
+            return;
+        }
+
+        if !self.actions(scope.machine).needs_sandbox() {
+            self.finish_sync(scope);
+            return;
+        }
+
+        if self.sandbox.is_some() || !self.old_sandboxes.is_empty() {
+            let message = "Pod sandbox changed, it will be killed and re-created.";
+            scope.pod_event(&self.pod, EventType::Normal, "SandboxChanged", message);
+            self.drop_sandbox(scope);
+            for slot in &mut self.slots {
+                slot.is_done = false;
+            }
+        }
+
+        self.activity = Activity::Sandbox;
+        let takes = scope.shared.config.delays.sandbox;
+        self.step_after(takes, scope);
+    }
+
+    pub fn make_sandbox(&mut self, scope: &mut Scope<'_, '_>) {
+        match SandboxBuilder::new(&self.pod).run(scope) {
+            Ok((id, ip)) => {
+                self.set_sandbox(id, ip, scope);
+                scope.shared.pleg.mark(self.number, scope.ctx);
+                self.activity = Activity::Idle;
+
+                // The address is reported before images are pulled.
+                self.publish(scope);
+                self.sync_containers(scope);
+            }
+            Err(error) => {
+                let message = format!("Failed to create pod sandbox: {error}");
+                scope.ctx.record("sandbox failed", self.path(), error);
+                scope.pod_event(&self.pod, EventType::Warning, "FailedCreatePodSandBox", message);
+                self.retry(scope);
+                self.finish_sync(scope);
+            }
+        }
+    }
+
+    pub fn set_sandbox(&mut self, id: SandboxId, ip: IpAddr, scope: &mut Scope<'_, '_>) {
+        scope.shared.owners.sandboxes.insert(id, self.number);
+        self.sandbox = Some(PodSandbox { id, ip, owns_ip: !self.is_host_network() });
+        self.last_ip = Some(ip);
+    }
+
+    /// Stops the sandbox and releases its address. Its logs stay until the Pod is forgotten.
+    pub fn drop_sandbox(&mut self, scope: &mut Scope<'_, '_>) {
+        if let Some(sandbox) = self.sandbox.take() {
+            sandbox.stop(scope);
+            self.old_sandboxes.push(sandbox.id);
+        }
+    }
+
+    /// Decides which containers to stop and which to start.
+    pub fn sync_containers(&mut self, scope: &mut Scope<'_, '_>) {
+        for slot in &mut self.slots {
+            slot.note_end_time(scope.machine);
+        }
+
+        self.restart_all(scope);
+        if self.stop_outdated(scope) {
+            self.activity = Activity::Stopping;
+            return;
+        }
+
+        if let Applied::Blocked { is_new } = self.resizer().apply(scope) {
+            if is_new {
+                self.publish(scope);
+            }
+            self.retry(scope);
+        }
+        self.start_stopped(scope);
+    }
+
+    /// Starts the containers that should run and do not.
+    pub fn start_stopped(&mut self, scope: &mut Scope<'_, '_>) {
+        self.restart_all(scope);
+
+        let plan = self.actions(scope.machine).start_plan();
+        for index in plan.completed {
+            self.slots[index].is_done = true;
+        }
+        self.to_start = plan.start.into();
+        self.start_next(scope);
+    }
+
+    /// Stops containers that must be restarted. Returns whether any is still stopping.
+    fn stop_outdated(&mut self, scope: &mut Scope<'_, '_>) -> bool {
+        for index in 0..self.slots.len() {
+            let slot = &self.slots[index];
+            if let Some(message) = self.actions(scope.machine).stop_reason(slot) {
+                let grace = slot.restart_grace.unwrap_or_else(|| self.spec_grace());
+                self.killer().begin(index, &message, grace, scope);
+            }
+        }
+
+        self.slots.iter().any(|slot| slot.kill.is_some() && slot.is_running(scope.machine))
+    }
+
+    /// Applies the action `RestartAllContainers`: kills all containers without a grace period and,
+    /// once they have ended, lets them run again from the first init container. The Pod keeps its
+    /// address, volumes and UID.
+    ///
+    /// **Simplified:** upstream removes the old containers at once; here their logs stay until they
+    /// are replaced again.
+    fn restart_all(&mut self, scope: &mut Scope<'_, '_>) {
+        if !self.actions(scope.machine).must_restart_all() {
+            return;
+        }
+
+        let is_affected = |slot: &ContainerSlot| slot.role != Role::Ephemeral;
+        for index in 0..self.slots.len() {
+            let slot = &self.slots[index];
+            if is_affected(slot) && slot.is_running(scope.machine) && slot.kill.is_none() {
+                self.killer().begin(index, "killing", 0, scope);
+            }
+        }
+        if self.slots.iter().any(|slot| is_affected(slot) && slot.is_running(scope.machine)) {
+            return;
+        }
+
+        let text = "a container ended as one of its restart rules says";
+        scope.ctx.record("restart all containers", self.path(), text);
+        for slot in self.slots.iter_mut().filter(|slot| is_affected(slot)) {
+            slot.is_reset = slot.current.is_some();
+            slot.is_done = false;
+            slot.ended_at = None;
+        }
+    }
+
+    /// Ends an attempt of a probe that has timed out, or begins the next one.
+    pub fn on_probe_timer(&mut self, slot: usize, kind: ProbeKind, scope: &mut Scope<'_, '_>) {
+        if slot < self.slots.len() {
+            let verdict = self.prober(slot).check_timeout(kind, scope);
+            self.on_probe_verdict(slot, verdict, scope);
+            self.prober(slot).run_if_due(kind, scope);
+        }
+    }
+
+    pub(crate) fn on_probe_verdict(
+        &mut self,
+        slot: usize,
+        verdict: Verdict,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        match verdict {
+            Verdict::Unchanged => {}
+            Verdict::ReadinessChanged => self.publish(scope),
+            Verdict::Started => {
+                self.cause = scope.cause();
+                self.publish(scope);
+                // The containers after a sidecar have been waiting for it to start.
+                if self.slots[slot].role == Role::Sidecar && self.stage == Stage::Sync {
+                    self.sync(scope);
+                }
+            }
+            Verdict::Unhealthy => {
+                self.cause = scope.cause();
+                self.sync(scope);
+            }
+        }
+    }
+
+    /// An object that the Pod refers to was read or has changed.
+    pub fn on_object(&mut self, scope: &mut Scope<'_, '_>) {
+        match (self.stage, self.activity.clone()) {
+            (Stage::Sync, Activity::Mounting) if self.step_at.is_none() => self.try_mount(scope),
+            (Stage::Sync, Activity::Container(slot, Step::ReadingPullSecrets)) => {
+                self.activity = Activity::Idle;
+                if !self.begin_container(slot, scope) {
+                    self.start_next(scope);
+                }
+            }
+            (Stage::Sync, Activity::Container(slot, Step::ReadingObjects)) => {
+                self.create_container(slot, scope)
+            }
+            (Stage::Sync, _) => self.volume_manager().schedule_refresh(scope),
+            _ => {}
+        }
+    }
+
+    /// Whether the Pod is waiting for a change of the Node.
+    #[must_use]
+    pub fn waits_for_node(&self) -> bool {
+        let is_unmirrored = matches!(self.source, Source::File { mirror: None, .. });
+        self.stage == Stage::Sync && (self.activity == Activity::Mounting || is_unmirrored)
+    }
+
+    pub fn node_changed(&mut self, scope: &mut Scope<'_, '_>) {
+        if self.activity == Activity::Mounting && self.step_at.is_none() {
+            self.try_mount(scope);
+        }
+        self.ensure_mirror(scope);
+    }
+
+    /// Writes an event about something that podlab does not simulate.
+    pub fn note_not_modelled(&mut self, id: ContainerId, note: &str, scope: &mut Scope<'_, '_>) {
+        let Some(slot) = self.slots.iter().find(|slot| slot.current == Some(id)) else { return };
+        let field = slot.field_path(&self.pod);
+        scope.field_event(
+            &self.pod,
+            field,
+            EventType::Normal,
+            "NotModelled",
+            format!("podlab: {note}"),
+        );
+    }
+}

@@ -1,0 +1,371 @@
+//! In-place resize: allocates changed resources to a running Pod, and applies them to its
+//! containers, with a restart if necessary.
+//!
+//! The Pod of a worker always has the allocated resources. The wanted ones are in
+//! [`Resize::wanted`]. Models `pkg/kubelet/allocation/allocation_manager.go`,
+//! `computePodResizeAction` and `doPodResizeAction` in
+//! `pkg/kubelet/kuberuntime/kuberuntime_manager.go`, and the messages of `pkg/kubelet/events`.
+//! **Simplified:** pending resizes are checked after every event; upstream checks them when a Pod
+//! ends, and every three minutes.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use podlab_client::EventType;
+use podlab_machine::Machine;
+use podlab_model::core::{Container, ResourceRequirements};
+use podlab_model::metav1::WireQuantity;
+use podlab_model::{Meta, Pod};
+
+use crate::container::config::{amount, cgroup};
+use crate::container::ephemeral;
+use crate::container::slot::{ContainerSlot, Role};
+use crate::resources::allocation::Refusal;
+use crate::shared::{PodNumber, Scope};
+use crate::status::conditions::ConditionValue;
+use crate::trace_path::TracePath;
+
+pub const CONDITIONS: [&str; 2] = ["PodResizePending", "PodResizeInProgress"];
+
+/// The state of an in-place resize.
+#[derive(Clone, Debug, Default)]
+pub struct Resize {
+    /// The Pod as in the API, if its resources differ from the allocated ones.
+    pub wanted: Option<Arc<Pod>>,
+    /// Why the wanted resources have not been allocated.
+    pending: Option<Refusal>,
+    /// The resources were allocated, and the containers are being resized.
+    is_in_progress: bool,
+    /// Why the containers cannot be resized at the moment.
+    error: Option<String>,
+}
+
+impl Resize {
+    pub(crate) fn is_in_progress(&self) -> bool {
+        self.is_in_progress
+    }
+
+    #[must_use]
+    pub(crate) fn conditions(&self) -> Vec<(&'static str, ConditionValue)> {
+        let pending = self.pending.as_ref().map(|it| (true, it.reason(), it.message().to_owned()));
+        let begun = match (&self.error, self.is_in_progress) {
+            (Some(error), _) => Some((true, "Error", error.clone())),
+            (None, true) => Some((true, "", String::new())),
+            (None, false) => None,
+        };
+        CONDITIONS
+            .into_iter()
+            .zip([pending, begun])
+            .filter_map(|(type_, value)| Some((type_, value?)))
+            .collect()
+    }
+}
+
+/// Whether CPU and memory are the same.
+fn is_same(one: Option<&ResourceRequirements>, other: Option<&ResourceRequirements>) -> bool {
+    let amounts = |list: Option<&ResourceRequirements>| {
+        ["cpu", "memory"].map(|name| [false, true].map(|is_limit| amount(list, is_limit, name)))
+    };
+    one == other || amounts(one) == amounts(other)
+}
+
+fn containers(pod: &Pod) -> impl Iterator<Item = &Container> {
+    pod.spec.init_containers.iter().flatten().chain(&pod.spec.containers)
+}
+
+impl ContainerSlot {
+    /// Whether the resources of the running instance can be changed.
+    fn is_resizable(&self, machine: &Machine) -> bool {
+        matches!(self.role, Role::App | Role::Sidecar) && self.is_running(machine)
+    }
+
+    /// Whether it must be restarted to apply the allocated resources.
+    #[must_use]
+    pub fn resizes_by_restart(&self, spec: &Container) -> bool {
+        let Some(actual_resources) = self.actual_resources.as_deref() else { return false };
+        let differs = |name: &str| {
+            [false, true].iter().any(|&is_limit| {
+                amount(Some(actual_resources), is_limit, name)
+                    != amount(spec.resources.as_ref(), is_limit, name)
+            })
+        };
+        let mut policies = spec.resize_policy.iter().flatten();
+        policies.any(|policy| {
+            policy.restart_policy == "RestartContainer" && differs(&policy.resource_name)
+        })
+    }
+}
+
+/// Restores the allocated resources after a restart of the kubelet. Upstream keeps them in a file
+/// (`allocated_pods_state`), podlab reads them from the last status.
+pub(crate) fn restore_allocated(pod: Arc<Pod>) -> (Arc<Pod>, Resize) {
+    let statuses =
+        pod.status.init_container_statuses.iter().flatten().chain(pod.container_statuses());
+    let allocated_resources = |one: &Container| {
+        let status = statuses.clone().find(|status| status.name == one.name)?;
+        let requests = status.allocated_resources.clone()?;
+        let before = status.resources.clone().unwrap_or_default();
+        Some(ResourceRequirements { requests: Some(requests), ..before })
+    };
+    let differs = |one: &Container| {
+        allocated_resources(one)
+            .is_some_and(|allocated| !is_same(Some(&allocated), one.resources.as_ref()))
+    };
+
+    if !containers(&pod).any(differs) {
+        return (pod, Resize::default());
+    }
+
+    let mut allocated = Pod::clone(&pod);
+    let spec = allocated.spec_mut();
+    for one in spec.init_containers.iter_mut().flatten().chain(&mut spec.containers) {
+        if let Some(resources) = allocated_resources(one) {
+            one.resources = Some(resources);
+        }
+    }
+    (Arc::new(allocated), Resize { wanted: Some(pod), ..Resize::default() })
+}
+
+/// How far a sync has come with the allocated resources.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Applied {
+    Done,
+    /// A memory limit is below the usage. `is_new`: the status does not say so yet.
+    Blocked {
+        is_new: bool,
+    },
+}
+
+/// Resizes one Pod.
+pub(crate) struct Resizer<'a> {
+    pub(crate) number: PodNumber,
+    /// With the allocated resources.
+    pub(crate) pod: &'a mut Arc<Pod>,
+    pub(crate) state: &'a mut Resize,
+    pub(crate) slots: &'a mut [ContainerSlot],
+}
+
+impl Resizer<'_> {
+    /// The Pod as read from the API, but with the resources that are allocated to it. If the two
+    /// differ, a resize is pending.
+    pub(crate) fn keep_allocated(
+        &mut self,
+        pod: Arc<Pod>,
+        is_running: bool,
+        scope: &mut Scope<'_, '_>,
+    ) -> Arc<Pod> {
+        let before = Arc::clone(self.pod);
+        let allocated_resources =
+            |name: &str| containers(&before).find(|one| one.name == name).map(|one| &one.resources);
+        let differs = |one: &Container| {
+            allocated_resources(&one.name)
+                .is_some_and(|allocated| !is_same(allocated.as_ref(), one.resources.as_ref()))
+        };
+
+        let is_wanted = is_running
+            && !Arc::ptr_eq(&before.spec, &pod.spec)
+            && !pod.metadata.is_terminating()
+            && containers(&pod).any(differs);
+        if !is_wanted {
+            let was_pending = self.state.pending.take().is_some();
+            self.state.wanted = None;
+            if was_pending {
+                scope.shared.pleg.mark(self.number, scope.ctx);
+            }
+            return pod;
+        }
+
+        scope.shared.resizes.insert(self.number);
+        let mut allocated = Pod::clone(&pod);
+        let spec = allocated.spec_mut();
+        for one in spec.init_containers.iter_mut().flatten().chain(&mut spec.containers) {
+            if let Some(resources) = allocated_resources(&one.name) {
+                one.resources.clone_from(resources);
+            }
+        }
+        self.state.wanted = Some(pod);
+        Arc::new(allocated)
+    }
+
+    /// Reports why the wanted resources cannot be allocated. Returns whether that is news.
+    pub(crate) fn refuse(&mut self, refusal: Refusal, scope: &mut Scope<'_, '_>) -> bool {
+        if self.state.pending.as_ref() == Some(&refusal) {
+            return false;
+        }
+
+        let reason = refusal.reason();
+        let message = refusal.message();
+        let wanted = self.state.wanted.as_ref().unwrap_or(self.pod);
+        let text = format!("Pod resize {reason}: {}", resources_json(wanted, message));
+        scope.pod_event(self.pod, EventType::Warning, &format!("Resize{reason}"), text);
+        scope.ctx.record(
+            "resize not granted",
+            TracePath::of(self.pod),
+            format!("{reason}: {message}"),
+        );
+
+        self.state.pending = Some(refusal);
+        true
+    }
+
+    /// Allocates the wanted resources. The next sync applies them.
+    pub(crate) fn allocate(&mut self, scope: &mut Scope<'_, '_>) {
+        let Some(wanted) = self.state.wanted.take() else { return };
+        let before = std::mem::replace(self.pod, wanted);
+
+        *self.state = Resize { is_in_progress: true, ..Resize::default() };
+
+        for slot in self.slots.iter_mut() {
+            let old = slot.spec(&before).resources.as_ref();
+            let new = slot.spec(self.pod).resources.as_ref();
+            let has = slot.actual_resources.as_deref().or(old);
+            let must_resize = slot.is_resizable(scope.machine) && !is_same(has, new);
+            slot.actual_resources = must_resize.then(|| Box::new(has.cloned().unwrap_or_default()));
+        }
+
+        scope.ctx.record("resize granted", TracePath::of(self.pod), "");
+        if self.is_resizing() {
+            let text = format!("Pod resize started: {}", resources_json(self.pod, ""));
+            scope.pod_event(self.pod, EventType::Normal, "ResizeStarted", text);
+        }
+    }
+
+    /// Whether a container still has other resources than the allocated ones.
+    fn is_resizing(&self) -> bool {
+        self.slots.iter().any(|slot| slot.actual_resources.is_some())
+    }
+
+    /// Ends a resize if all containers have the allocated resources, and returns whether it did.
+    pub(crate) fn complete(&mut self, scope: &mut Scope<'_, '_>) -> bool {
+        for slot in self.slots.iter_mut() {
+            if slot.actual_resources.is_some()
+                && !slot.is_resizable(scope.machine)
+                && slot.kill.is_none()
+            {
+                // A container that does not run gets the allocated resources when it starts.
+                slot.actual_resources = None;
+            }
+        }
+
+        let restarts = self.slots.iter().any(|slot| slot.kill.is_some());
+        if !self.state.is_in_progress || self.is_resizing() || restarts {
+            return false;
+        }
+
+        self.state.is_in_progress = false;
+        self.state.error = None;
+
+        let text = format!("Pod resize completed: {}", resources_json(self.pod, ""));
+        scope.pod_event(self.pod, EventType::Normal, "ResizeCompleted", text);
+        true
+    }
+
+    /// Applies the allocated resources to running containers.
+    pub(crate) fn apply(&mut self, scope: &mut Scope<'_, '_>) -> Applied {
+        if !self.is_resizing() {
+            return Applied::Done;
+        }
+        if let Some(error) = self.memory_limit_error(scope.machine) {
+            let is_new = self.state.error.as_ref() != Some(&error);
+            if is_new {
+                let text = format!("Pod resize error: {}", resources_json(self.pod, &error));
+                scope.pod_event(self.pod, EventType::Warning, "ResizeError", text);
+                self.state.error = Some(error);
+            }
+            return Applied::Blocked { is_new };
+        }
+
+        self.state.error = None;
+        let now = scope.now();
+        for slot in self.slots.iter_mut() {
+            let (Some(id), Some(_)) = (slot.current, slot.actual_resources.take()) else {
+                continue;
+            };
+
+            let cgroup = cgroup(slot.spec(self.pod).resources.as_ref());
+            // A container that has just ended gets the allocated resources when it starts.
+            scope.machine.update_container(now, id, cgroup).unwrap_or_default();
+            scope.ctx.record("resize container", slot.trace_path(self.pod), "without a restart");
+        }
+
+        scope.shared.pleg.mark(self.number, scope.ctx);
+        Applied::Done
+    }
+
+    /// A memory limit cannot be set below the current usage. Source: `validateMemoryResizeAction`.
+    fn memory_limit_error(&self, machine: &Machine) -> Option<String> {
+        let limit = |list: Option<&ResourceRequirements>| {
+            amount(list, true, "memory").map(|limit| limit.value().max(0) as u64)
+        };
+        let usage = |slot: &ContainerSlot| {
+            slot.current.map_or(0, |id| machine.container_usage(id).memory_bytes)
+        };
+
+        let mut errors = Vec::new();
+        let mut lowered = false;
+        for slot in self.slots.iter().filter(|slot| slot.actual_resources.is_some()) {
+            let spec = slot.spec(self.pod);
+            let (Some(new), used) = (limit(spec.resources.as_ref()), usage(slot)) else { continue };
+            let is_lower = limit(slot.actual_resources.as_deref()).is_none_or(|old| new < old);
+            lowered |= is_lower;
+            if is_lower && used > new {
+                let name = &spec.name;
+                errors.push(format!(
+                    "attempting to set container {name:?} memory limit ({new}) below current usage ({used})"
+                ));
+            }
+        }
+
+        // The limit of the Pod is the sum over its containers, and exists only if each has one.
+        let living = self.slots.iter().filter(|slot| slot.is_resizable(machine));
+        let limits: Option<Vec<u64>> =
+            living.clone().map(|slot| limit(slot.spec(self.pod).resources.as_ref())).collect();
+        let used: u64 = living.map(usage).sum();
+        if let Some(new) = limits
+            .map(|all| all.into_iter().fold(0, u64::saturating_add))
+            .filter(|new| lowered && used > *new)
+        {
+            errors.insert(
+                0,
+                format!("attempting to set pod memory limit ({new}) below current usage ({used})"),
+            );
+        }
+
+        match errors.as_slice() {
+            [] => None,
+            [one] => Some(format!("cannot decrease memory limits: {one}")),
+            many => Some(format!("cannot decrease memory limits: [{}]", many.join(", "))),
+        }
+    }
+}
+
+/// The resources of all containers as JSON, as in events. The order is that of upstream's struct.
+fn resources_json(pod: &Pod, error: &str) -> String {
+    let list = |all: &[Container]| all.iter().map(container_json).collect::<Vec<_>>().join(",");
+    let inits = pod.spec.init_containers.as_deref().filter(|all| !all.is_empty());
+    let inits = inits.map(|all| format!("\"initContainers\":[{}],", list(all))).unwrap_or_default();
+    let apps = &pod.spec.containers[..pod.spec.containers.len() - ephemeral::count(pod)];
+    let error = if error.is_empty() {
+        String::new()
+    } else {
+        format!(",\"error\":{}", serde_json::json!(error))
+    };
+    let generation = pod.metadata.common().generation.unwrap_or(0);
+    format!("{{{inits}\"containers\":[{}],\"generation\":{generation}{error}}}", list(apps))
+}
+
+fn container_json(container: &Container) -> String {
+    let resources = container.resources.as_ref();
+    let part = |name: &str, list: Option<&BTreeMap<String, WireQuantity>>| {
+        let list = list.filter(|list| !list.is_empty())?;
+        Some(format!("\"{name}\":{}", serde_json::json!(list)))
+    };
+    let limits = part("limits", resources.and_then(|all| all.limits.as_ref()));
+    let requests = part("requests", resources.and_then(|all| all.requests.as_ref()));
+    let parts: Vec<String> = [limits, requests].into_iter().flatten().collect();
+    format!(
+        "{{\"name\":{},\"resources\":{{{}}}}}",
+        serde_json::json!(container.name),
+        parts.join(",")
+    )
+}
