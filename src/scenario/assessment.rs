@@ -111,13 +111,16 @@ impl Lesson {
         if self.is_finished() {
             return;
         }
+
         let now = cluster.now();
         let arrived_at = self.arrived_at();
         for (step, state) in self.scenario.spec().steps.iter().zip(&mut self.steps) {
             let (Some(goal), Some(expr)) = (&step.goal, &mut state.expr) else { continue };
             let hold = goal.hold.map_or(SimDuration::ZERO, |hold| hold.0);
             let holds = *expr.evaluate(cluster, &self.observed, arrived_at) == Verdict::Holds;
+
             state.goal = match state.goal {
+                // Even a goal that was reached: it counts only if it holds at the end.
                 _ if !holds => GoalState::Open,
                 GoalState::Open => GoalState::Holding { since: now },
                 GoalState::Holding { since } if now.since(since) >= hold => {
@@ -125,8 +128,11 @@ impl Lesson {
                 }
                 _ => continue,
             };
+
+            // On call, a step begins when its goal first fails: that is the page.
             state.began_at.get_or_insert(now);
         }
+
         if self.goals().all(|(_, _, state)| matches!(state, GoalState::Reached { .. })) {
             (self.current, self.shown) = (self.steps.len(), self.steps.len());
         } else if now.since(arrived_at) >= assessment.time_limit.0 {
@@ -138,11 +144,13 @@ impl Lesson {
         if self.assessment().is_none() || self.is_finished() {
             return false;
         }
+
         for state in
             self.steps.iter_mut().filter(|state| !matches!(state.goal, GoalState::Reached { .. }))
         {
             state.goal = GoalState::Missed { at: now, why: Miss::TooLate };
         }
+
         true
     }
 }

@@ -93,6 +93,7 @@ pub fn all() -> Result<Vec<Arc<Scenario>>, LoadError> {
     for (file, text) in FILES {
         scenarios.push(Arc::new(read(file, text)?));
     }
+
     scenarios.sort_by_key(|scenario| scenario.label("order").map(str::to_owned));
     Ok(scenarios)
 }
@@ -108,6 +109,7 @@ pub fn find(name: &str) -> Result<Option<Arc<Scenario>>, LoadError> {
     if let Some(drawn) = super::draw::find(name) {
         return Ok(Some(drawn));
     }
+
     let found = FILES.iter().find(|(file, _)| *file == format!("scenarios/{name}.yaml"));
     found.map(|(file, text)| read(file, text).map(Arc::new)).transpose()
 }

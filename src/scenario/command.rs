@@ -76,8 +76,10 @@ impl Command {
                 "`{word}` takes one line; put each command into an entry of its own"
             ));
         }
+
         match word {
             "kubectl" => Ok(Self::Kubectl(text["kubectl".len()..].trim().to_owned())),
+            // These are programs of their own, so the line keeps its first word.
             "ssh" | "scp" | "dcim" => Ok(Self::Kubectl(text.to_owned())),
             "wait" => duration(rest).map(Self::Wait),
             "wait-goal" if rest.is_empty() => Ok(Self::WaitGoal(WAIT_GOAL_TIMEOUT)),
@@ -127,15 +129,20 @@ impl Command {
     /// # Errors
     /// The first line that is no command.
     pub fn parse_script(text: &str) -> Result<Vec<Self>, CommandError> {
+        // Editors on Windows write a byte order mark and CRLF.
         let text = podlab_model::text::with_line_feeds(text.trim_start_matches('\u{feff}'));
         let mut commands = Vec::new();
         let mut lines = text.lines().enumerate();
+
         while let Some((number, line)) = lines.next() {
             let mut whole = line.trim().to_owned();
             if whole.is_empty() || whole.starts_with('#') {
                 continue;
             }
+
             let failed = |message| CommandError { line: number + 1, message };
+
+            // A here-document belongs to its `write`.
             if let Some((head, end)) =
                 whole.clone().split_once("<<").filter(|_| whole.starts_with("write"))
             {
@@ -151,13 +158,16 @@ impl Command {
                     whole = format!("{whole}\n{next}");
                 }
             }
+
             while let Some(head) = whole.strip_suffix('\\') {
                 let head = head.trim_end().to_owned();
                 let next = lines.next().map_or("", |(_, next)| next.trim());
                 whole = format!("{head} {next}");
             }
+
             commands.push(Self::parse(&whole).map_err(failed)?);
         }
+
         Ok(commands)
     }
 }

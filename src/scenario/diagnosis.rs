@@ -23,6 +23,8 @@ pub(super) fn of_syntax(error: &ReadError, text: &str) -> Diagnosis {
         .strip_prefix("line ")
         .and_then(|rest| rest.split_once(": "))
         .map_or(message, |(_, rest)| rest);
+
+    // The parser's message seldom names the mistake, so the hint comes from the line itself.
     let line = text.lines().nth(error.place.line.saturating_sub(1)).unwrap_or_default();
     let entry = line.trim_start_matches([' ', '-']);
     let value = entry
@@ -45,6 +47,7 @@ pub(super) fn of_syntax(error: &ReadError, text: &str) -> Diagnosis {
     } else {
         "check the indentation of this line, and the quotes and brackets before it".to_owned()
     };
+
     (format!("invalid YAML: {message}"), Some(hint))
 }
 
@@ -75,6 +78,7 @@ pub(super) fn pointer_in(root: &Value, path: &str) -> String {
             };
         format!("{pointer}{separator}{step}")
     });
+    // The guess counts only if it leads to a value.
     if root.pointer(&joined).is_some() { joined } else { plain }
 }
 
@@ -90,6 +94,7 @@ impl BadValue<'_> {
     /// `message` is serde's.
     pub(super) fn diagnose(&self, message: &str) -> Diagnosis {
         let subject = self.subject();
+
         if let Some(field) = quoted(message, "unknown field `") {
             return (format!("unknown field `{field}`"), alternatives(field, message));
         }
@@ -106,6 +111,7 @@ impl BadValue<'_> {
             let hint = self.example().map_or_else(|| format!("add `{field}:`"), str::to_owned);
             return (format!("{subject} lacks `{field}`"), Some(hint));
         }
+        // For an untagged enum serde says only that no variant matches; the last word is its name.
         if message.contains("untagged enum") {
             let expected = match message.rsplit(' ').next() {
                 Some("Hint") => "a text, or have `when`, `say` and `otherwise`",
@@ -114,11 +120,13 @@ impl BadValue<'_> {
             };
             return (format!("{subject} must be {expected}"), self.cause_in_text());
         }
+
         let Some((found, expected)) =
             message.strip_prefix("invalid ").and_then(|rest| rest.rsplit_once(", expected "))
         else {
             return (message.to_owned(), None);
         };
+
         let hint = match self.value {
             _ if self.example().is_some() => self.example().map(str::to_owned),
             Value::Null => Some("give it a value, or remove the line".to_owned()),
@@ -132,6 +140,7 @@ impl BadValue<'_> {
             }
             _ => None,
         };
+
         (
             format!(
                 "{subject} must be {}, not {}",
@@ -238,6 +247,7 @@ pub(super) fn quoted<'m>(message: &'m str, before: &str) -> Option<&'m str> {
 fn alternatives(word: &str, message: &str) -> Option<String> {
     let (_, expected) = message.split_once("expected ")?;
     let known: Vec<&str> = expected.split('`').skip(1).step_by(2).collect();
+
     Some(match suggest::closest(word, known.iter().copied()) {
         Some(close) => format!("did you mean `{close}`?"),
         None if word.contains(' ') => COMMA_HINT.to_owned(),

@@ -69,6 +69,7 @@ pub fn find(name: &str) -> Option<Arc<Scenario>> {
     if kind == "night" {
         return Some(night(seed));
     }
+
     let certificate = kind.strip_prefix("exam-")?;
     let path = learning_path::all()
         .iter()
@@ -84,14 +85,19 @@ fn exam(path: &LearningPath, seed: u64) -> Arc<Scenario> {
         .replace("${exam}", path.title.get(Language::English));
     let Pool { base: mut spec, tasks: mut pool } = decode_asset(&text);
     shuffle(&mut pool, &mut stream);
+
     let weights: Vec<u32> =
         path.sections.iter().map(|domain| domain.weight.expect("a domain has one")).collect();
     let mut drawn = Vec::new();
     for ((domain, weight), count) in path.sections.iter().zip(&weights).zip(apportion(&weights)) {
         let tasks = pool.iter().filter(|task| domain.is_mapped_by(&task.maps));
+        // Adding the task's number spreads the remainder, so the points add up to the weight.
         drawn.extend(tasks.zip((0..count).map(|number| (weight + number) / count)));
     }
+
+    // Shuffled again, so that the tasks do not come domain by domain.
     shuffle(&mut drawn, &mut stream);
+
     spec["assessment"]["passMark"] = json!(path.pass_mark);
     for (task, points) in drawn {
         add_task(&mut spec, task, points, SimDuration::ZERO);
@@ -111,11 +117,14 @@ pub fn all_exam_tasks() -> Arc<Scenario> {
 fn night(seed: u64) -> Arc<Scenario> {
     let Pool { base: mut spec, tasks } =
         decode_asset(&NIGHT.replace("${number}", &seed.to_string()));
+
     let nights_per_round = (tasks.len() / TEAMS.len()) as u64;
     let round = seed.wrapping_sub(1) / nights_per_round;
     let place = seed.wrapping_sub(1) % nights_per_round;
+
     let mut order: Vec<usize> = (0..tasks.len()).collect();
     shuffle(&mut order, &mut Seed(round).stream("incidents"));
+
     let mut stream = Seed(seed).stream("night");
     let mut teams = TEAMS;
     let mut previous_start = 0;
@@ -123,6 +132,7 @@ fn night(seed: u64) -> Arc<Scenario> {
     for ((team, (earliest, latest)), index) in
         teams.iter().zip(INCIDENT_SECONDS).zip(&order[place as usize * TEAMS.len()..])
     {
+        // The pool is decoded for each team, because its placeholders are replaced in the text.
         let pool: Pool = decode_asset(&NIGHT.replace("${team}", team));
         let start = earliest + stream.below(latest - earliest);
         // The recorded solution acts once the page has come.
@@ -131,6 +141,7 @@ fn night(seed: u64) -> Arc<Scenario> {
         add_task(&mut spec, &pool.tasks[*index], 1, SimDuration::from_secs(start));
         previous_start = start;
     }
+
     finish(&night_name(seed), &spec)
 }
 
@@ -138,18 +149,22 @@ fn add_task(spec: &mut Value, task: &PoolTask, points: u32, start: SimDuration) 
     extend(&mut spec["cluster"]["nodes"], task.nodes.clone());
     extend(&mut spec["manifests"], task.manifests.clone());
     extend(&mut spec["load"], task.load.clone());
+
     for mut entry in task.timeline.clone() {
         let after = Duration::deserialize(&entry["at"])
             .unwrap_or_else(|error| panic!("{}: {error}", task.name));
         entry["at"] = json!(Duration(start + after.0));
         extend(&mut spec["timeline"], [entry]);
     }
+
     extend(&mut spec["solutions"][0]["run"], task.solution.iter().map(|line| json!(line)));
+
     let commands = format!("```\n{}\n```", task.solution.join("\n"));
     let explained = |language: Language| {
         (language.tag(), format!("{}\n\n{commands}", task.cause.get(language)))
     };
     let explanation: Value = Language::ALL.into_iter().map(explained).collect();
+
     let load = task.load.first().map(|load| &load["name"]);
     let scoring =
         json!({"points": points, "review": task.review, "load": load, "explanation": explanation});
@@ -174,6 +189,7 @@ fn apportion(weights: &[u32]) -> Vec<u32> {
     let mut by_remainder: Vec<usize> = (0..weights.len()).collect();
     by_remainder
         .sort_by_key(|index| (Reverse(weights[*index] * EXAM_TASKS % 100), weights[*index]));
+
     let left = EXAM_TASKS - counts.iter().sum::<u32>();
     by_remainder.into_iter().take(left as usize).for_each(|index| counts[index] += 1);
     counts

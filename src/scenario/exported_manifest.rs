@@ -39,6 +39,7 @@ pub(super) fn clean(object: &mut Value) {
     if object["metadata"]["resourceVersion"].as_str().is_none_or(str::is_empty) {
         return;
     }
+
     for (kind, parent, assigned) in ASSIGNED {
         if (kind.is_empty() || object["kind"] == *kind)
             && let Some(Value::Object(fields)) = object.pointer_mut(parent)

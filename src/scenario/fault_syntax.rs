@@ -35,6 +35,7 @@ impl FaultSyntax {
             schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
         let all = properties.as_object().into_iter().flatten().map(|(name, _)| name.as_str());
         let names = required.iter().copied().chain(all.filter(|name| !required.contains(name)));
+
         let field = |name: &str| {
             let type_ = &properties[name]["type"];
             Field {
@@ -44,6 +45,7 @@ impl FaultSyntax {
                 is_list: type_ == "array",
             }
         };
+
         Self {
             name: properties["kind"]["const"]
                 .as_str()
@@ -74,6 +76,7 @@ impl FaultSyntax {
     fn fill<'w>(&self, words: impl Iterator<Item = &'w str>) -> Value {
         let mut fault = json!({"kind": self.name});
         let has_namespace = self.fields.iter().any(|field| field.name == "namespace");
+
         for word in words {
             let number = word.parse::<i64>().ok();
             let is_free = |field: &&Field| field.is_list || fault.get(&field.name).is_none();
@@ -85,10 +88,12 @@ impl FaultSyntax {
             else {
                 continue;
             };
+
             let (namespace, name) = split_namespace(word);
             match &mut fault[&field.name] {
                 Value::Array(items) => items.push(word.into()),
                 slot if field.is_list => *slot = json!([word]),
+                // `shop/web-1` fills the namespace too.
                 slot if has_namespace && name != word => {
                     *slot = name.into();
                     fault["namespace"] = namespace.into();
@@ -96,6 +101,7 @@ impl FaultSyntax {
                 slot => *slot = number.map_or_else(|| word.into(), Value::from),
             }
         }
+
         fault
     }
 }
@@ -105,6 +111,7 @@ pub(super) fn parse(text: &str) -> Result<Fault, String> {
     if text.starts_with('{') {
         return serde_json::from_str(text).map_err(|error| format!("fault: {error}"));
     }
+
     let mut words = text.split_whitespace();
     let kind =
         words.next().ok_or("fault: name what breaks: NodeDown, DeletePod, StopComponent, …")?;
@@ -117,6 +124,7 @@ pub(super) fn parse(text: &str) -> Result<Fault, String> {
         });
         return Err(format!("there is no fault `{kind}`; {hint}"));
     };
+
     from_value(syntax.fill(words)).map_err(|error| {
         format!(
             "fault: {}; write `fault {}`",
@@ -134,6 +142,7 @@ pub fn to_text(fault: &Fault) -> String {
         .iter()
         .find(|known| fields["kind"] == known.name)
         .expect("the schema has every fault");
+
     let mut words = vec![syntax.name.clone()];
     for field in syntax
         .fields
@@ -146,6 +155,8 @@ pub fn to_text(fault: &Fault) -> String {
             values.iter().filter(|value| !value.is_null()).map(podlab_model::patch::go_print),
         );
     }
+
+    // Words can be ambiguous, so they are used only if they are read back as the same fault.
     Some(words.join(" "))
         .filter(|text| parse(text).as_ref() == Ok(fault))
         .unwrap_or_else(|| fields.to_string())

@@ -17,6 +17,7 @@ pub(super) fn suggest(kind: Kind, path: &[String]) -> Option<String> {
         };
         here = resolve(&root, next?)?;
     }
+
     let known = here.get("properties")?.as_object()?.keys().map(String::as_str);
     suggest::closest(last, known).map(str::to_owned)
 }

@@ -49,6 +49,7 @@ impl Goals {
                     goals.compile_expression(&format!("{at}/goal/always"), always)
                 });
             }
+
             for (number, hint) in step.hints.iter().enumerate() {
                 compiled.hints.push(match hint {
                     Hint::Plain(_) => None,
@@ -59,11 +60,13 @@ impl Goals {
             }
             goals.steps.push(compiled);
         }
+
         for (index, wrong) in spec.wrong.iter().enumerate() {
             let compiled =
                 goals.compile_expression(&format!("/spec/wrong/{index}/detect"), &wrong.detect);
             goals.wrong.push(compiled);
         }
+
         goals
     }
 

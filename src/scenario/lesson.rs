@@ -40,6 +40,7 @@ impl Lesson {
             .iter()
             .map(|detect| (detect.clone().map(CachedExpression::new), None))
             .collect();
+
         let mut lesson = Self {
             observed: ObservedObjects::of(goals.kinds()),
             arrived_at: cluster.now(),
@@ -51,6 +52,7 @@ impl Lesson {
             timeline: Timeline::of(&scenario),
             scenario,
         };
+
         match lesson.assessment() {
             Some(assessment) => lesson.begin_tasks(assessment),
             None => lesson.begin_step(cluster.now()),
@@ -238,10 +240,13 @@ impl Lesson {
             self.check_tasks(assessment, cluster);
             return self.timeline.due(cluster.now().since(self.arrived_at), &self.scenario);
         }
+
         self.check_always(cluster);
+        // One observation may complete several steps whose goals hold already.
         while self.check_goal(cluster) {}
         self.evaluate_hint_conditions(cluster);
         self.check_mistakes(cluster);
+
         self.timeline.due(cluster.now().since(self.arrived_at), &self.scenario)
     }
 
@@ -285,6 +290,7 @@ impl Lesson {
         else {
             return false;
         };
+
         self.steps[step].answer = Some(Answer { option, is_right: option == predict.answer });
         self.has_just_answered = step == self.current;
         true
@@ -294,6 +300,7 @@ impl Lesson {
         if self.next_action() != Some(LessonAction::Continue) {
             return false;
         }
+
         self.shown += 1;
         // A time limit counts from when the learner sees the task.
         if !self.is_behind() && self.step().and_then(|step| step.goal.as_ref()?.within).is_some() {
@@ -312,9 +319,11 @@ impl Lesson {
         let Some(hint) = self.scenario.spec().steps[self.current].hints.get(number) else {
             return false;
         };
+
         let holds = state.hint_conditions.get(number).is_some_and(|when| {
             when.as_ref().is_some_and(|when| when.last() == Some(&Verdict::Holds))
         });
+
         state.hints.push(hint.text(holds).clone());
         state.hint_conditions_held.push(holds);
         true
@@ -331,13 +340,16 @@ impl Lesson {
     }
 
     fn complete_step(&mut self, now: SimTime) {
+        // The screen stays on a step whose question is open or whose explanation is being read.
         let is_reading = std::mem::take(&mut self.has_just_answered) || self.question().is_some();
         if !self.is_behind() && !is_reading {
             self.shown += 1;
         }
+
         if let Some(state) = self.steps.get_mut(self.current) {
             state.goal = GoalState::Reached { at: now };
         }
+
         self.current += 1;
         self.begin_step(now);
     }
@@ -345,6 +357,7 @@ impl Lesson {
     /// Checks the `always` expressions of the present and later steps.
     fn check_always(&mut self, cluster: &Cluster) {
         for state in self.steps.iter_mut().skip(self.current) {
+            // A later step can be lost before it begins: `always` counts from the arrival.
             let Some(always) = &mut state.always else { continue };
             let why = match always.evaluate(cluster, &self.observed, self.arrived_at) {
                 Verdict::Holds => continue,
@@ -366,10 +379,12 @@ impl Lesson {
         else {
             return false;
         };
+
         if matches!(state.goal, GoalState::Missed { .. }) {
             return false;
         }
         let Some(expr) = &mut state.expr else { return false };
+
         let verdict = expr.evaluate(cluster, &self.observed, self.arrived_at);
         let since = match (verdict, &state.goal) {
             (Verdict::Broken(why), _) => {
@@ -380,13 +395,16 @@ impl Lesson {
             (Verdict::Holds, _) => Some(now),
             (Verdict::Fails, _) => None,
         };
+
         let hold = goal.hold.map_or(SimDuration::ZERO, |hold| hold.0);
+        // A goal that is done in this instant counts, even if its time is up.
         let is_done = since.is_some_and(|since| now.since(since) >= hold);
         let elapsed = now.since(state.began_at.unwrap_or(now));
         if !is_done && goal.within.is_some_and(|within| elapsed > within.0) {
             state.goal = GoalState::Missed { at: now, why: Miss::TooLate };
             return false;
         }
+
         state.goal = since.map_or(GoalState::Open, |since| GoalState::Holding { since });
         if is_done {
             self.complete_step(now);

@@ -105,6 +105,7 @@ fn read_with(
     // Spans count from behind the byte order mark.
     let text = text.trim_start_matches('\u{feff}');
     let documents = parse(text)?;
+
     let [document] = documents.as_slice() else {
         let message = format!("a scenario is one document, here are {}", documents.len());
         let (place, hint) = match documents.get(1) {
@@ -116,6 +117,7 @@ fn read_with(
         };
         return Err(LoadError::at(file, place, "", message, Some(hint.to_owned())));
     };
+
     if let Some(duplicate) = document.duplicates.first() {
         let message = format!(
             "{} is given twice; the first one would be lost",
@@ -123,8 +125,10 @@ fn read_with(
         );
         return Err(LoadError::at(file, duplicate.again.start, "", message, None));
     }
+
     let mut decoded: ScenarioFile = from_value(document.value.clone())
         .map_err(|error| explain(file, text, document, &error.path, &error.message))?;
+
     let applied = decoded.spec.timeline.iter_mut().flat_map(|entry| &mut entry.apply);
     decoded.spec.manifests.iter_mut().chain(applied).for_each(exported_manifest::clean);
     Ok(Scenario::new(file, text, decoded, document.spans.clone()))
@@ -150,6 +154,7 @@ pub(super) fn goal_error(scenario: &Scenario, wrong: &GoalError) -> LoadError {
     let span = scenario.spans.nearest(&wrong.pointer).value;
     let written = scenario.text.get(span.bytes()).unwrap_or_default();
     let error = &wrong.error;
+
     // The exact character is known only if the expression stands in one line, unfolded.
     let place = match written.find(&wrong.source) {
         Some(before) if error.line == 1 => {
@@ -158,11 +163,13 @@ pub(super) fn goal_error(scenario: &Scenario, wrong: &GoalError) -> LoadError {
         }
         _ => span.start,
     };
+
     let within = if error.line == 1 {
         format!("character {}", error.column)
     } else {
         format!("line {}, character {}", error.line, error.column)
     };
+
     let path = crate::lint::finding::path_of(&wrong.pointer);
     let message = format!("{} ({within} of the expression)", error.message);
     LoadError::at(&scenario.source, place, &path, message, error.hint.clone())
@@ -190,6 +197,7 @@ fn explain(
         }
         None => document.spans.nearest(&pointer).value.start,
     };
+
     let value = document.value.pointer(&pointer).unwrap_or(&Value::Null);
     let (message, hint) =
         BadValue { text, spans: &document.spans, pointer: &pointer, value }.diagnose(message);

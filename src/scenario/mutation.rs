@@ -18,10 +18,12 @@ pub fn weaknesses(scenario: &Arc<Scenario>, seed: u64) -> Result<Vec<String>, Ru
     let start = Run::open(Arc::clone(scenario), seed)?;
     let mut found = Vec::new();
     let mut early = std::collections::BTreeSet::new();
+
     for (index, Solution { name, run: lines }) in scenario.spec().solutions.iter().enumerate() {
         let mut run = start.clone();
         for (number, line) in lines.iter().enumerate() {
             if let Some(command) = Command::parse(line).ok().filter(Command::changes_something) {
+                // The mutant skips this command and runs the rest.
                 let mut mutant = run.clone();
                 mutant.run_all(&lines[number + 1..])?;
                 if mutant.run_until_solved(SOLVED_WITHIN) {
@@ -31,6 +33,7 @@ pub fn weaknesses(scenario: &Arc<Scenario>, seed: u64) -> Result<Vec<String>, Ru
             }
             run.run_all([line])?;
         }
+
         run.run_until_solved(SOLVED_WITHIN);
         for (step, goal, _) in run.lesson().goals() {
             if run.held_from_the_start(step) && early.insert(step) {
@@ -42,5 +45,6 @@ pub fn weaknesses(scenario: &Arc<Scenario>, seed: u64) -> Result<Vec<String>, Ru
             }
         }
     }
+
     Ok(found)
 }

@@ -63,6 +63,7 @@ impl Run {
         if let Some(refusal) = scenario.settle(&mut cluster) {
             return Err(RunError::Manifest(refusal));
         }
+
         let lesson = Lesson::begin(Arc::clone(&scenario), &cluster);
         let files = Arc::new(scenario.files().clone());
         let mut run = Self {
@@ -150,6 +151,7 @@ impl Run {
                 self.perform(LessonAction::Advance);
             }
             Command::Fault(fault) => {
+                // A fault without a target fails the command, instead of doing nothing.
                 if let Err(error) = self.cluster.preview(fault) {
                     return (1, format!("{error}\n"));
                 }
@@ -171,10 +173,13 @@ impl Run {
                 Ok(line) => line,
                 Err(message) => return (1, message + "\n"),
             };
+
         let invocation = self.next_invocation;
         self.next_invocation += 1;
         let files = Arc::clone(&self.files);
         self.cluster.submit(Input::Kubectl { invocation, line, files, stdin: None });
+
+        // The command runs until it exits or opens an editor.
         let runs = |run: &Self| run.cluster.outcome_of(invocation).is_none();
         let waits = |run: &Self| {
             run.cluster.invocation(invocation).is_some_and(|running| running.editing().is_some())
@@ -185,10 +190,12 @@ impl Run {
             self.cluster.submit(Input::Edited { invocation, text: None });
             self.run_while(COMMAND_TIME_MAX, runs);
         }
+        // Commands such as `get -w` never end by themselves.
         if runs(self) {
             self.cluster.submit(Input::Interrupt { invocation });
             self.run_while(COMMAND_TIME_MAX, runs);
         }
+
         for (name, text) in self.cluster.take_written() {
             Arc::make_mut(&mut self.files).insert(name, text);
         }
@@ -269,6 +276,7 @@ impl Run {
                 }
                 self.cluster.submit(input);
             }
+
             self.note_new_steps();
             let now = self.cluster.now();
             if !self.lesson.act(LessonAction::Advance, now) {

@@ -118,6 +118,8 @@ impl Scenario {
 
     fn set_up(&self, cluster: &mut Cluster) -> Option<String> {
         cluster.run_until(cluster.now() + BOOT_TIME);
+
+        // One by one: a later object may need the namespace or the kind that an earlier one adds.
         for (index, object) in self.spec().manifests.iter().enumerate() {
             if let Some(refusal) = apply(cluster, OWN_INVOCATIONS + index as u64, object) {
                 let place = self.place(&format!("/spec/manifests/{index}"));
@@ -127,6 +129,7 @@ impl Scenario {
                 ));
             }
         }
+
         for load in 0..self.spec().load.len() {
             cluster.submit(Input::StartLoad { load });
         }
@@ -147,6 +150,7 @@ fn apply(cluster: &mut Cluster, invocation: u64, object: &Value) -> Option<Strin
         }
         cluster.step();
     }
+
     cluster.run_until(cluster.now());
     let (code, output) = cluster.outcome_of(invocation)?;
     (code != 0).then(|| output.trim().to_owned())
@@ -161,6 +165,7 @@ fn load_spec(load: &Load, cluster: &Cluster) -> Result<LoadSpec, SpecError> {
         Some((host, port)) => (host, port.parse().map_err(|_| refused())?),
         None => (authority, if secure.is_some() { 443 } else { 80 }),
     };
+
     let first_worker = || cluster.spec().worker_names().next().unwrap_or_default();
     let otherwise = LoadSpec::default();
     Ok(LoadSpec {

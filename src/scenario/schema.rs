@@ -12,11 +12,14 @@ use super::spec::ScenarioFile;
 pub fn schema() -> String {
     let mut schema = format_schema();
     let definitions = &mut schema["$defs"];
+
     let mut by_kind = Vec::new();
     for (name, mut definition) in podlab_model::schema::definitions() {
         adapt_to_manifests(&name, &mut definition);
         definitions[name] = definition;
     }
+
+    // A manifest is checked against the type that its `kind` and `apiVersion` select.
     for kind in Kind::all() {
         let name = podlab_model::schema::of(kind)["title"]
             .as_str()
@@ -29,6 +32,7 @@ pub fn schema() -> String {
             "then": {"$ref": format!("#/$defs/{name}")},
         }));
     }
+
     let kinds: Vec<_> = Kind::all().map(Kind::name).collect();
     let versions: std::collections::BTreeSet<_> =
         Kind::all().map(|kind| kind.api_version().to_string()).collect();
@@ -38,9 +42,11 @@ pub fn schema() -> String {
         "properties": {"apiVersion": {"type": "string", "examples": versions}, "kind": {"type": "string", "examples": kinds}},
         "allOf": by_kind,
     });
+
     for (parent, field) in [("ScenarioSpec", "manifests"), ("TimelineEntry", "apply")] {
         definitions[parent]["properties"][field]["items"] = json!({"$ref": "#/$defs/Manifest"});
     }
+
     format!("{schema:#}\n")
 }
 

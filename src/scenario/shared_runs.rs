@@ -17,11 +17,13 @@ impl<'s> SharedRuns<'s> {
 
     /// The state after `script`.
     pub(super) fn after(&mut self, script: &'s [String]) -> Result<Run, RunError> {
+        // Prefixes of one script sort by length, so the last match is the longest.
         let (done, run) = self
             .saved
             .iter()
             .rfind(|(prefix, _)| script.starts_with(prefix))
             .expect("the start is saved");
+
         let mut run = run.clone();
         for length in done.len() + 1..=script.len() {
             let prefix = &script[..length];
@@ -34,6 +36,7 @@ impl<'s> SharedRuns<'s> {
                 self.saved.insert(prefix, run.clone());
             }
         }
+
         Ok(run)
     }
 }

@@ -23,6 +23,7 @@ impl Solution {
         let scenario = read("", text).ok()?;
         let existing = scenario.spans.find("/spec/solutions");
         let key = existing.or_else(|| scenario.spans.find("/spec/steps"))?.key?.start;
+
         let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
         let (end, indent) = block_below(&lines, key.line, key.column - 1);
         lines.splice(end..end, self.to_yaml().lines().map(|line| " ".repeat(indent) + line));
@@ -30,8 +31,11 @@ impl Solution {
             None => lines.insert(end, " ".repeat(key.column - 1) + "solutions:"),
             Some(_) => lines[key.line - 1] = lines[key.line - 1].replacen(" []", "", 1),
         }
+
         let newline = if text.contains("\r\n") { "\r\n" } else { "\n" };
         let edited = lines.join(newline) + newline;
+
+        // The edit works on lines, so it counts only if the result reads back as intended.
         let mut expected = scenario.spec().solutions.clone();
         expected.push(self.clone());
         let result = read("", &edited).ok()?;
@@ -56,6 +60,7 @@ fn block_below(lines: &[String], first: usize, key_indent: usize) -> (usize, usi
             *indent > key_indent || *indent == key_indent && content.starts_with('-')
         })
         .collect();
+
     let indent = inside
         .iter()
         .find(|(.., content)| content.starts_with('-'))

@@ -49,6 +49,7 @@ pub fn test(scenario: &Arc<Scenario>, seed: u64) -> Report {
     let mut report = Report { scenario: scenario.name().to_owned(), checks: Vec::new() };
     let mut add = |name: String, outcome| report.checks.push(Check { name, outcome });
     add("lint".into(), check_lint(scenario));
+
     let start = match Run::open(Arc::clone(scenario), seed) {
         Ok(start) => start,
         Err(error) => {
@@ -57,6 +58,7 @@ pub fn test(scenario: &Arc<Scenario>, seed: u64) -> Report {
         }
     };
     add("unsolved while nothing is done".into(), check_unsolved(start.clone()));
+
     let spec = scenario.spec();
     let scripts = spec
         .solutions
@@ -65,6 +67,7 @@ pub fn test(scenario: &Arc<Scenario>, seed: u64) -> Report {
         .chain(spec.wrong.iter().map(|one| &one.run[..]));
     let mut runs = SharedRuns::new(start, scripts.collect());
     let mut after = |script| runs.after(script).map_err(|error| error.to_string());
+
     let mut first_run = None;
     for solution in &spec.solutions {
         let outcome = after(&solution.run).and_then(|mut run| {
@@ -74,15 +77,18 @@ pub fn test(scenario: &Arc<Scenario>, seed: u64) -> Report {
         });
         add(format!("solution {}", solution.name), outcome);
     }
+
     for wrong in &spec.wrong {
         add(
             format!("wrong answer {}", wrong.name),
             after(&wrong.run).and_then(|run| check_wrong_answer(run, wrong)),
         );
     }
+
     if let Some((run, commands)) = first_run {
         add("same seed, same history".into(), check_determinism(scenario, seed, &run, commands));
     }
+
     report
 }
 
@@ -104,6 +110,7 @@ fn check_unsolved(mut run: Run) -> Result<String, String> {
     let idle = SimDuration::from_secs(u64::from(run.scenario().spec().minutes) * 60).min(IDLE_MAX);
     let is_solved = run.run_until_solved(idle);
     let missed: String = run.timeline_failures().iter().map(|why| format!("\n{why}")).collect();
+
     if is_solved {
         let took = run.cluster().now().since(run.lesson().arrived_at());
         let last =
@@ -113,12 +120,14 @@ fn check_unsolved(mut run: Run) -> Result<String, String> {
             parts_text(&last, &run)
         ));
     }
+
     if let Some((wrong, _)) = run.lesson().mistakes().next() {
         return Err(format!(
             "the wrong answer {} is recognised although nothing was done",
             wrong.name
         ));
     }
+
     Ok(format!("still unsolved after {idle}{missed}{}", exceeded_limits(&run)))
 }
 
@@ -148,6 +157,7 @@ fn check_wrong_answer(mut run: Run, wrong: &WrongAnswer) -> Result<String, Strin
     if run.lesson().mistakes().any(|(caught, _)| caught.name == wrong.name) {
         return Ok("recognised".into());
     }
+
     let parts = parts_text(&Breakdown::of_expressions([&wrong.detect]), &run);
     Err(format!("it is not recognised: `detect` was never true{parts}{}", failed_commands(&run)))
 }
@@ -214,9 +224,11 @@ fn check_determinism(
     first: &Run,
     commands: &[String],
 ) -> Result<String, String> {
+    // From a new boot: a copy of the first run would hide what differs in booting.
     let mut second = Run::open(Arc::clone(scenario), seed).map_err(|error| error.to_string())?;
     second.run_all(commands).map_err(|error| error.to_string())?;
     second.run_until_solved(SOLVED_WITHIN);
+
     let one = history(first.cluster());
     let other = history(second.cluster());
     match one.first_divergence(&other) {

@@ -43,11 +43,13 @@ impl Timeline {
 }
 
 fn inputs_of(entry: &TimelineEntry, number: u64, scenario: &Scenario) -> Vec<Input> {
+    // Each entry has its own thousand invocation numbers.
     let first = TIMELINE_INVOCATIONS + number * 1_000;
     let kubectl = |offset: usize, line: &str, stdin: Option<String>| {
         let files = Arc::new(scenario.files().clone());
         Input::Kubectl { invocation: first + offset as u64, line: line.to_owned(), files, stdin }
     };
+
     let fault = entry.fault.clone().map(Input::Fault);
     let applied = entry.apply.iter().enumerate();
     let applied =

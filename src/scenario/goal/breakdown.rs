@@ -67,6 +67,7 @@ impl Breakdown {
     pub(crate) fn of_expressions<'s>(sources: impl IntoIterator<Item = &'s String>) -> Self {
         let mut breakdown = Self::default();
         for source in sources {
+            // Comments go first: once the lines are joined, one would swallow the rest.
             let source =
                 source.lines().map(|line| split(line, &["//"])[0]).collect::<Vec<_>>().join(" ");
             conjuncts(&source).into_iter().for_each(|part| breakdown.add(part, 0));
@@ -91,6 +92,8 @@ impl Breakdown {
             };
             Part { depth: probe.depth, source: &probe.source, value }
         });
+
+        // Below the top level, a list or an object has no value that is worth a line.
         parts.filter(|part| part.depth == 0 || part.value != PartValue::Other).collect()
     }
 
@@ -106,6 +109,7 @@ impl Breakdown {
     }
 
     fn add_operands(&mut self, source: &str, depth: usize) {
+        // The weakest operator splits first, as in the syntax tree.
         if let Some(operands) =
             OPERATORS.iter().map(|level| split(source, level)).find(|operands| operands.len() > 1)
         {
@@ -114,6 +118,7 @@ impl Breakdown {
         if let Some(negated) = source.strip_prefix('!') {
             return self.add_operands(without_parentheses(negated), depth);
         }
+
         let Some((receiver, method, arguments)) = last_call(source) else { return };
         match (method, arguments.split_once(',')) {
             ("size", _) => {
@@ -121,6 +126,7 @@ impl Breakdown {
             }
             ("contains" | "startsWith" | "endsWith", _) => self.add(receiver, depth),
             ("all" | "exists" | "exists_one" | "filter", Some((variable, condition))) => {
+                // Each condition on the elements is shown as "so many of all".
                 let Ok(total) = Expression::compile(&format!("{receiver}.size()")) else { return };
                 self.add_operands(receiver, depth);
                 for part in conjuncts(condition) {
@@ -196,6 +202,7 @@ fn split<'s>(source: &'s str, operators: &[&str]) -> Vec<&'s str> {
 }
 
 fn conjuncts(source: &str) -> Vec<&str> {
+    // `&&` binds more tightly than `?` and `||`, so beside these it joins no conjuncts.
     if split(source, &["?", "||"]).len() > 1 { vec![source.trim()] } else { split(source, &["&&"]) }
 }
 

@@ -44,7 +44,9 @@ impl CachedExpression {
     ) -> &Verdict {
         let dependencies = &self.expression.dependencies;
         let changed = observed.changed(&dependencies.kinds, dependencies.exits);
+        // What is not in etcd has no revision, and is read again every second.
         let key = CacheKey { changed, second: dependencies.clock.then(|| cluster.now().as_secs()) };
+
         let is_recent = self.evaluated_at.as_secs() == cluster.now().as_secs();
         self.last.take_if(|(last, _)| {
             *last != key && !(is_recent && observed.count(&dependencies.kinds) > MANY_OBJECTS)
@@ -52,6 +54,7 @@ impl CachedExpression {
         if self.last.is_none() {
             self.evaluated_at = cluster.now();
         }
+
         let evaluate =
             || (key, self.expression.evaluate(&Resolver { cluster, observed, arrived_at }));
         &self.last.get_or_insert_with(evaluate).1

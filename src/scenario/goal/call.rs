@@ -286,6 +286,7 @@ pub(super) fn encode(name: &str, arguments: &[Argument]) -> String {
 pub(super) fn decode(key: &str) -> Option<Call> {
     let mut parts = key.strip_suffix(SEPARATOR)?.split(SEPARATOR);
     let name = parts.next()?;
+
     let argument = |part: &str| match part.split_at_checked(1)? {
         ("t", text) => Some(Argument::Text(text.to_owned())),
         ("n", number) => number.parse().ok().map(Argument::Number),
@@ -298,9 +299,11 @@ pub(super) fn decode(key: &str) -> Option<Call> {
 impl Call {
     pub(super) fn new(name: &str, arguments: &[Argument]) -> Result<Self, String> {
         let reader = ArgumentReader { name, arguments };
+        // `events` takes a reason where the other plurals take a selector.
         if let Some(kind) = Kind::all().find(|kind| kind.plural() == name && *kind != Kind::Event) {
             return reader.list(kind, 0);
         }
+
         Ok(match name {
             "list" => return reader.list(reader.kind(0)?, 1),
             "get" => {
@@ -419,6 +422,7 @@ impl ArgumentReader<'_> {
         let (namespace, selector) = if kind.is_namespaced() {
             (self.text(first).unwrap_or_default(), self.text(first + 1).unwrap_or_default())
         } else {
+            // A cluster-scoped kind takes its selector first, or after an empty namespace.
             let words =
                 (self.text(first).unwrap_or_default(), self.text(first + 1).unwrap_or_default());
             (String::new(), if words.1.is_empty() { words.0 } else { words.1 })
@@ -446,10 +450,12 @@ impl ArgumentReader<'_> {
             Err(_) if may_lack => return Ok(None),
             Err(error) => return Err(error),
         };
+
         let known = podlab_cluster::ComponentName::ALL.map(podlab_cluster::ComponentName::as_str);
         if known.contains(&word.as_str()) {
             return Ok(Some(word));
         }
+
         let close = suggest::closest(&word, known).map_or_else(|| known.join(", "), str::to_owned);
         Err(format!("{}(): there is no component '{word}'; did you mean {close}?", self.name))
     }

@@ -80,8 +80,10 @@ impl ContainerExits {
         if pod.status.has_no_exits() {
             return false;
         }
+
         let before = self.all.len();
         for status in pod.container_statuses() {
+            // `lastState` is that of the run before the last restart.
             let last = terminated(status.last_state.as_ref());
             if let Some(ended) = last {
                 self.add(pod, &status.name, status.restart_count.wrapping_sub(1), ended);
@@ -90,6 +92,7 @@ impl ContainerExits {
                 self.add(pod, &status.name, status.restart_count, ended);
             }
         }
+
         self.all.len() != before
     }
 
@@ -100,9 +103,11 @@ impl ContainerExits {
         if !self.known.insert((Arc::from(meta.uid()), Arc::from(container), attempt)) {
             return;
         }
+
         let at = ended.finished_at.as_ref().map_or(SimTime::ZERO, |at| time::sim_time(at.0));
         let deletion_requested_at =
             deletion_requested_at(pod).filter(|deletion_requested_at| at >= *deletion_requested_at);
+
         self.all.push(Arc::new(ContainerExit {
             namespace: meta.namespace().into(),
             pod: meta.name().into(),

@@ -77,6 +77,7 @@ impl Expression {
             ExpressionError { message, line, column, hint: hint.map(str::to_owned) }
         })?;
         TypeCheck::run(&program, source)?;
+
         let mut dependencies = Dependencies::default();
         collect_dependencies(program.expression(), &mut dependencies);
         Ok(Self { program: Arc::new(program), dependencies })
@@ -119,6 +120,7 @@ impl Expression {
             return PartValue::Broken(error);
         }
         context.set_variable_resolver(world);
+
         match Value::resolve_val(self.program.expression(), &context) {
             Ok(value) => match (value.downcast_ref::<CelBool>(), argument(&*value)) {
                 (Some(flag), _) => PartValue::Flag(*flag.inner()),
@@ -141,6 +143,7 @@ fn syntax_error(source: &str, line: usize, column: usize) -> (String, Option<&'s
         source.lines().nth(line - 1).unwrap_or_default().chars().skip(column - 1).collect();
     let word: String = rest.chars().take_while(char::is_ascii_alphanumeric).collect();
     let token = if word.is_empty() { rest.chars().take(1).collect() } else { word };
+
     let hint = match token.to_lowercase().as_str() {
         "=" if rest.starts_with("=>") => Some("write it like pods('default').all(p, p.ready)"),
         "=" => Some("compare with `==`"),
@@ -156,6 +159,7 @@ fn syntax_error(source: &str, line: usize, column: usize) -> (String, Option<&'s
         }
         _ => None,
     };
+
     (
         if token.is_empty() {
             "the expression is incomplete".to_owned()
@@ -200,10 +204,13 @@ fn answer_call<'c, 'v>(
         let own = name.get(&CelString::from("name"))?;
         arguments.extend(argument(&*own));
     }
+
     for value in &asked.args {
         let refused = || ExecutionError::function_error(name, "it takes texts and whole numbers");
         arguments.push(argument(&**value).ok_or_else(refused)?);
     }
+
+    // The resolver can only say "no such variable", so wrong arguments are reported here.
     Call::new(name, &arguments).map_err(|error| ExecutionError::function_error(name, error))?;
     let answer = asked.ptx.get_variable(call::encode(name, &arguments));
     answer.ok_or_else(|| ExecutionError::no_such_key(name))
@@ -247,6 +254,7 @@ fn add_call(call: &CallExpr, dependencies: &mut Dependencies) {
     let arguments: Vec<Argument> = call.args.iter().map_while(super::type_check::literal).collect();
     let parsed = Call::new(&call.func_name, &arguments);
     dependencies.object_names.extend(parsed.iter().filter_map(object_names).flatten());
+
     match parsed {
         Ok(Call::Load(name)) => {
             dependencies.loads.insert(name);
@@ -260,9 +268,11 @@ fn add_call(call: &CallExpr, dependencies: &mut Dependencies) {
         }
         _ => {}
     }
+
     if let Some(kind) = Kind::all().find(|kind| kind.plural() == call.func_name) {
         dependencies.kinds.insert(kind);
     }
+
     match call.func_name.as_str() {
         "get" | "list" | "exists" => match call.args.first().and_then(super::type_check::literal) {
             Some(Argument::Text(word)) => dependencies.kinds.extend(Kind::from_word(&word)),

@@ -130,6 +130,7 @@ fn other_entries(object: &Object) -> Vec<(String, Any)> {
     let mut entries = entries_of(&json);
     let mut add = |name: &str, value: Any| entries.push((name.to_owned(), value));
     add("annotations", Box::new(Map::new(entries_of(&json["metadata"]["annotations"]))));
+
     match object {
         Object::Pod(pod) => add_pod(pod, &mut add),
         Object::Node(node) => add_node(node, &mut add),
@@ -154,10 +155,12 @@ fn add_pod(pod: &Pod, add: &mut impl FnMut(&str, Any)) {
     for (name, amount) in requests.flatten() {
         *sums.entry(name.clone()).or_default() += milli(amount);
     }
+
     // `cpu` and `memory` always exist, also in Pods without requests.
     for name in ["cpu", "memory"] {
         sums.entry(name.to_owned()).or_default();
     }
+
     add("requests", Box::new(Map::new(sums.into_iter().map(|(name, sum)| (name, number(sum))))));
 }
 

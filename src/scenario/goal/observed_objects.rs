@@ -57,6 +57,7 @@ impl ObservedObjects {
         if store.revision() == self.last_revision {
             return;
         }
+
         let everything = KeyRange::prefix("/registry/");
         // After a restore or a compaction the events are incomplete, so everything is read again.
         let starts_anew =
@@ -78,6 +79,8 @@ impl ObservedObjects {
                 self.insert_object(&object);
             }
         }
+
+        // Exits are recorded even if no goal lists Pods.
         let pods = storage_key::range(Kind::Pod, "");
         for object in store.iter(&pods).filter_map(|entry| Stored::read(entry)) {
             self.record_exits(&object, revision);
@@ -89,6 +92,7 @@ impl ObservedObjects {
         let Some(kind) = kind.filter(|kind| *kind == Kind::Pod || self.kinds.contains(kind)) else {
             return;
         };
+
         let current = event.current.as_deref().and_then(Stored::read);
         if let Some(object) = &current {
             self.record_exits(object, event.revision);
@@ -96,6 +100,7 @@ impl ObservedObjects {
         if !self.kinds.contains(&kind) {
             return;
         }
+
         self.changed.insert(kind, event.revision);
         if let Some(object) = current {
             self.insert_object(&object);
@@ -125,6 +130,7 @@ impl ObservedObjects {
         kind: Kind,
         namespace: &str,
     ) -> impl Iterator<Item = &ObservedObject> {
+        // The keys sort by namespace, so its objects are one range.
         let first = (Arc::from(namespace), Arc::default());
         let all =
             self.objects.get(&kind).map(|objects| objects.range(first..)).into_iter().flatten();

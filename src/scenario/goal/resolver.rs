@@ -144,6 +144,7 @@ impl Resolver<'_> {
                 ("ended", at(alert.ended_at)),
             ])
         };
+
         let pages = self
             .cluster
             .pages()
@@ -158,6 +159,7 @@ impl Resolver<'_> {
         };
         let node =
             self.cluster.components().into_iter().find(leads).map(|state| state.node.to_string());
+
         // A leader of etcd without a majority still reports itself as leader until its next
         // heartbeat.
         let lacks_quorum =
@@ -182,6 +184,7 @@ impl Resolver<'_> {
                 ("quota", count(quota)),
             ])
         };
+
         map([
             ("members", Box::new(List::new(control_planes.iter().map(member))) as Any),
             ("up", count(self.running_members() as u64)),
@@ -214,6 +217,7 @@ impl Resolver<'_> {
         let is_meant = |name: &str| container.is_none_or(|container| container == name);
         let containers =
             node.machine.containers().filter(|c| c.sandbox == sandbox && is_meant(&c.config.name));
+
         let mut written = String::new();
         for line in containers.flat_map(|container| container.log.lines()) {
             written.push_str(&line.text);

@@ -53,6 +53,7 @@ impl<'p> TypeCheck<'p> {
             Expr::Call(called) => before.strip_suffix(called.func_name.as_str()).unwrap_or(before),
             _ => before,
         };
+
         let line = before.matches('\n').count() + 1;
         let column = before.rsplit('\n').next().unwrap_or_default().chars().count() + 1;
         ExpressionError { message, line, column, hint }
@@ -77,9 +78,11 @@ impl<'p> TypeCheck<'p> {
         if let Some(shape) = self.variables.get(name).and_then(|shapes| shapes.last()) {
             return Ok(shape.clone());
         }
+        // Macros expand to variables that begin with `@`.
         if name.starts_with('@') || TYPES.contains(&name) {
             return Ok(Shape::Unknown);
         }
+
         let known = || self.variables.keys().map(String::as_str);
         let hint = if call::find(name, false).is_some() {
             Some(format!("{name} is a function: {}", call::usage(name)))
@@ -103,6 +106,7 @@ impl<'p> TypeCheck<'p> {
                 );
                 Err(self.error(at, format!("there is no field `{field}` here"), Some(hint)))
             }
+            // Only `etcd()` has these two fields.
             Shape::Fields(fields) if fields.contains(&"quorum") && field == "members" => {
                 Ok(Shape::List(Box::new(Shape::Unknown)))
             }
@@ -115,6 +119,7 @@ impl<'p> TypeCheck<'p> {
                     };
                     return Ok(shape);
                 }
+
                 let path: Vec<String> = path.into_iter().chain([field.to_owned()]).collect();
                 if is_unknown(kind, &path) {
                     let own = suggest::closest(field, object_value::fields(kind))
@@ -145,7 +150,9 @@ impl<'p> TypeCheck<'p> {
         for argument in &called.args {
             shapes.push(self.shape(argument)?);
         }
+
         let name = called.func_name.as_str();
+        // CEL's name for the index operator.
         if name == "_[_]" {
             return Ok(match shapes.into_iter().next() {
                 Some(Shape::List(element)) => *element,
@@ -155,10 +162,12 @@ impl<'p> TypeCheck<'p> {
                 _ => Shape::Unknown,
             });
         }
+
         let is_operator = !name.starts_with(|first: char| first.is_ascii_alphabetic());
         if is_operator || call::STANDARD.contains(&name) {
             return Ok(Shape::Unknown);
         }
+
         let Some((least, most)) = call::find(name, target.is_some()) else {
             return Err(self.unknown_function(at, name, target.is_some()));
         };
@@ -174,6 +183,7 @@ impl<'p> TypeCheck<'p> {
                 Some(format!("for example {}", call::usage(name))),
             ));
         }
+
         self.arguments(at, called)?;
         Ok(result_shape(called))
     }
@@ -196,6 +206,7 @@ impl<'p> TypeCheck<'p> {
         else {
             return Ok(());
         };
+
         if called.target.is_some() {
             arguments.insert(0, Argument::Text(String::new()));
         }
@@ -213,6 +224,7 @@ impl<'p> TypeCheck<'p> {
             }
             _ => Shape::Unknown,
         };
+
         self.shape(&loops.accu_init)?;
         let names =
             [Some(loops.iter_var.clone()), loops.iter_var2.clone(), Some(loops.accu_var.clone())];
@@ -222,12 +234,14 @@ impl<'p> TypeCheck<'p> {
             .zip(shapes)
             .filter_map(|(name, shape)| Some((name?, shape)))
             .collect();
+
         for (name, shape) in &bound {
             self.variables.entry(name.clone()).or_default().push(shape.clone());
         }
         for part in [&loops.loop_cond, &loops.loop_step, &loops.result] {
             self.shape(part)?;
         }
+
         for (name, _) in &bound {
             if let Some(shapes) = self.variables.get_mut(name) {
                 shapes.pop();
@@ -236,6 +250,7 @@ impl<'p> TypeCheck<'p> {
                 }
             }
         }
+
         // `filter` keeps the type of its elements. It is the only macro with a conditional loop
         // step.
         let keeps = matches!(&loops.loop_step.expr, Expr::Call(step) if step.func_name == "_?_:_" && is_list(&loops.accu_init.expr));
@@ -262,10 +277,12 @@ fn result_shape(called: &CallExpr) -> Shape {
     if let Some(kind) = Kind::all().find(|kind| kind.plural() == name) {
         return Shape::List(Box::new(object(kind)));
     }
+
     let kind = match called.args.first().and_then(literal) {
         Some(Argument::Text(word)) => Kind::from_word(&word),
         _ => None,
     };
+
     match (name, kind) {
         ("get", Some(kind)) => object(kind),
         ("list", Some(kind)) => Shape::List(Box::new(object(kind))),

@@ -22,6 +22,7 @@ impl Lint<'_> {
         for (index, wrong) in spec.wrong.iter().enumerate() {
             self.script(&format!("/spec/wrong/{index}"), &wrong.run);
         }
+
         for (index, entry) in spec.timeline.iter().enumerate() {
             let at = format!("/spec/timeline/{index}");
             if let Some(fault) = &entry.fault {
@@ -52,12 +53,15 @@ impl Lint<'_> {
         if lines.is_empty() {
             self.error(&format!("{at}/run"), "there is no command", None);
         }
+
         let mut files = self.scenario.files().clone();
         let mut kubeconfig = Arc::new(self.scenario.spec().cluster.kubeconfig());
         for (number, line) in lines.iter().enumerate() {
             let pointer = format!("{at}/run/{number}");
             match Command::parse(line) {
                 Err(message) => self.error(&pointer, message, None),
+                // Pods have no names before there is a cluster, and any name will do for the
+                // syntax.
                 Ok(Command::Kubectl(line)) => match expand_pods(&line, |_| Ok("pod".to_owned())) {
                     Ok(line) => self.kubectl(&pointer, &line, &files, &mut kubeconfig),
                     Err(message) => self.error(&pointer, message, None),
@@ -86,12 +90,14 @@ impl Lint<'_> {
         let mut invocation =
             Invocation::new(line, Workspace { files, ..Workspace::default() }, defaults);
         let steps = invocation.start(SimTime::ZERO);
+        // `kubectl config` changes what the later lines of the script may name.
         if let Some(Step::Kubeconfig(changed)) = steps.first() {
             *kubeconfig = Arc::clone(changed);
         }
         if !steps.iter().any(|step| matches!(step, Step::Exit { code } if *code != 0)) {
             return;
         }
+
         let said = steps.iter().filter_map(|step| match step {
             Step::Output { text, .. } => text.lines().next(),
             _ => None,

@@ -38,6 +38,7 @@ impl Lint<'_> {
         });
         let defined = defined_kinds(spec);
         let known = Known { catalogue: catalogue.as_deref(), defined: &defined };
+
         for (index, object) in spec.manifests.iter().enumerate() {
             self.manifest(&format!("/spec/manifests/{index}"), object, &known);
         }
@@ -53,6 +54,7 @@ impl Lint<'_> {
             let hint = "give each object an entry of its own: `- apiVersion: …`".to_owned();
             return self.error(at, "this is not one Kubernetes object", hint);
         }
+
         let mut unknown = Vec::new();
         let is_it = |kind: &&Kind| {
             value["kind"] == kind.info().name && value["apiVersion"] == *kind.api_version()
@@ -77,9 +79,11 @@ impl Lint<'_> {
                 return self.error(&pointer, message, hint);
             }
         };
+
         for path in unknown {
             let (parent, _) = path.rsplit_once('.').unwrap_or(("", &path));
             let place = self.scenario.spans.find(&format!("{at}{}", pointer_of_field(&path)));
+            // If the field has no place of its own in the text, its parent stands in.
             let pointer = if place.is_some() {
                 format!("{at}{}", pointer_of_field(&path))
             } else {
@@ -87,6 +91,7 @@ impl Lint<'_> {
             };
             self.error(&pointer, format!("unknown field \"{path}\""), field_hint(&object, &path));
         }
+
         if let Some(catalogue) = known.catalogue {
             self.images(at, value, catalogue);
         }
@@ -145,6 +150,7 @@ fn field_hint(object: &Object, path: &str) -> Option<String> {
     {
         return Some(format!("did you mean `{close}`?"));
     }
+
     let singular = object.kind().info().singular;
     let parent = path.rsplit_once('.').map_or("", |(parent, _)| parent);
     let explained =

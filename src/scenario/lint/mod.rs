@@ -71,6 +71,7 @@ pub fn lint(scenario: &Scenario) -> Vec<Finding> {
     lint.commands();
     lint.names();
     lint.cluster();
+
     lint.findings.sort_by_key(|finding| (finding.line, finding.column));
     lint.findings
 }
@@ -147,6 +148,7 @@ impl Lint<'_> {
                 );
                 self.warning(&pointer, format!("podlab knows no label \"{key}\""), hint);
             }
+
             if key == "track" && !TRACKS.contains(&value.as_str()) {
                 let close = suggest::closest(&value, TRACKS);
                 let hint = close.map_or_else(
@@ -155,6 +157,7 @@ impl Lint<'_> {
                 );
                 self.warning(&pointer, format!("there is no track \"{value}\""), hint);
             }
+
             if key == "level" && !matches!(value.as_str(), "1" | "2" | "3" | "4" | "5") {
                 self.error(
                     &pointer,
@@ -180,6 +183,7 @@ impl Lint<'_> {
             let hint = "give at least one step a goal".to_owned();
             self.error("/spec/steps", "nothing has to be done in this scenario", hint);
         }
+
         for (index, step) in steps.iter().enumerate() {
             self.step(&format!("/spec/steps/{index}"), step);
         }
@@ -204,6 +208,7 @@ impl Lint<'_> {
                 self.warning(&format!("{at}/predict"), "the question lacks `because`", hint);
             }
         }
+
         let is_task = self.scenario.spec().assessment.is_some();
         let is_plain_goal =
             step.goal.as_ref().is_some_and(|goal| goal.within.is_none() && goal.always.is_none());
@@ -214,6 +219,7 @@ impl Lint<'_> {
                 None,
             );
         }
+
         let Some(goal) = &step.goal else { return };
         if step.hints.len() != HINTS && !is_task {
             let hint = "three: a nudge, a direction, the answer".to_owned();
@@ -244,6 +250,7 @@ impl Lint<'_> {
             let hint = "add the one that tempts most, with `detect` and `because`".to_owned();
             self.warning("/spec/wrong", "there is no wrong answer", hint);
         }
+
         let solutions: Vec<&str> =
             spec.solutions.iter().map(|solution| solution.name.as_str()).collect();
         let wrong: Vec<&str> = spec.wrong.iter().map(|wrong| wrong.name.as_str()).collect();
@@ -274,6 +281,7 @@ impl Lint<'_> {
             };
             self.error(pointer, error.to_string(), None);
         }
+
         let known = self.machines();
         for (index, load) in self.scenario.spec().load.iter().enumerate() {
             if let Some(node) = load.node.as_ref().filter(|node| !known.contains(node)) {

@@ -22,6 +22,7 @@ impl Lint<'_> {
             spec.solutions.iter().map(|one| &one.run).chain(spec.wrong.iter().map(|one| &one.run));
         let addons: Vec<_> = spec.cluster.addons.iter().map(|addon| addon.manifest()).collect();
         let scripts: Vec<_> = scripts.collect();
+
         // Objects also come from commands and files, so every word of those may be a name.
         let sources = json!([
             spec.manifests,
@@ -34,6 +35,7 @@ impl Lint<'_> {
         ]);
         let sources = sources.to_string().replace("\\n", " ");
         let known: BTreeSet<&str> = words(&sources).chain(words(IMPLICIT_NAMES)).collect();
+
         for (pointer, expression) in &goals.by_pointer {
             self.names_in(pointer, expression, &known);
         }
@@ -56,6 +58,7 @@ impl Lint<'_> {
             };
             self.warning(at, format!("there is no load \"{name}\""), hint);
         }
+
         for name in expression.object_names().flat_map(|text| words(text)).collect::<BTreeSet<_>>()
         {
             self.object_name(at, name, known);
@@ -65,6 +68,7 @@ impl Lint<'_> {
     /// Controllers make up names too, so only a name that is close to a known one counts as
     /// misspelt.
     fn object_name(&mut self, at: &str, name: &str, known: &BTreeSet<&str>) {
+        // Without an ordinal, as in `web-0` or `node-2`.
         let stem = name
             .trim_end_matches(|letter: char| letter.is_ascii_digit())
             .strip_suffix('-')
@@ -78,6 +82,7 @@ impl Lint<'_> {
         {
             return;
         }
+
         if let Some(close) = suggest::closest(stem, known.iter().copied()) {
             let message =
                 format!("no manifest, file or command of this scenario mentions \"{stem}\"");

@@ -29,6 +29,7 @@ impl Lint<'_> {
             let hint = "say what to take home and where to look at it once more".to_owned();
             self.warning("/spec", "there is no debrief", hint);
         }
+
         for (index, step) in spec.steps.iter().enumerate() {
             let at = format!("/spec/steps/{index}");
             self.text(&format!("{at}/say"), &step.say, true);
@@ -46,6 +47,7 @@ impl Lint<'_> {
                 self.hint(&format!("{at}/hints/{number}"), number, hint);
             }
         }
+
         for (index, wrong) in spec.wrong.iter().enumerate() {
             self.text(&format!("/spec/wrong/{index}/because"), &wrong.because, true);
         }
@@ -96,11 +98,14 @@ impl Lint<'_> {
             }
             return;
         }
+
+        // A hint that lacks a field of its `when` form is decoded as a text by language.
         if text.tags().contains(&"when") {
             return self.error(at, "a hint with `when` also needs `say` and `otherwise`", None);
         }
         for tag in text.tags() {
             if !Language::ALL.iter().any(|language| language.tag() == tag) {
+                // An unquoted `: ` turns the start of a sentence into a key.
                 let is_sentence = tag.contains(' ') || tag.starts_with(char::is_uppercase);
                 let hint =
                     if is_sentence { COLON_HINT } else { "languages are en, zh-Hant and zh-Hans" }
@@ -108,8 +113,10 @@ impl Lint<'_> {
                 return self.error(at, format!("\"{tag}\" is no language of podlab"), hint);
             }
         }
+
         self.check_cut_off(at);
         text.tags().iter().for_each(|tag| self.check_cut_off(&format!("{at}/{tag}")));
+
         self.text_count += 1;
         for language in Language::ALL {
             if !text.has(language) {
@@ -148,6 +155,7 @@ impl Lint<'_> {
         else {
             return;
         };
+
         let describe = |(language, pointers): (&Language, &Vec<String>)| {
             if pointers.len() == self.text_count {
                 return format!("{language} (all texts)");
@@ -164,6 +172,7 @@ impl Lint<'_> {
                 ),
             }
         };
+
         let missing: Vec<String> = self.untranslated.iter().map(describe).collect();
         self.warning(&first, format!("{MISSING_TRANSLATIONS}: {}", missing.join(", ")), None);
     }
