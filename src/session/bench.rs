@@ -56,6 +56,7 @@ impl Bench {
             etcd_quota: "8Gi".into(),
             ..ClusterSpec::default()
         };
+
         let catalogue = Catalogue::built_in().map_err(SpecError::Images)?;
         let mut cluster = Cluster::boot(spec, Arc::new(catalogue), Seed(1), Recording::Off)?;
         cluster.run_until(SimTime::ZERO + BOOT);
@@ -116,6 +117,7 @@ pub fn scenario(nodes: u32, control_planes: u32, pods: u32) -> Result<Scenario, 
         .collect();
     let manifests = if pods == 0 { " []" } else { &manifests };
     let settle = START_SECONDS + pods / PODS_PER_SECOND;
+
     let text = format!(
         "apiVersion: podlab.dev/v1
 kind: Scenario

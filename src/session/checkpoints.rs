@@ -61,8 +61,10 @@ impl Checkpoints {
         // Files and logs that keep changing are in every checkpoint anew.
         let data = (cluster.held_bytes() / BYTES_PER_OBJECT) as usize;
         let objects = (NODE_WEIGHT * cluster.nodes().len() + cluster.count_of(Kind::Pod)).max(data);
+        // Fewer checkpoints lie further apart, so that they cover as much time.
         let count_max = (OBJECTS_MAX / objects.max(1)).clamp(COUNT_MIN, COUNT_MAX);
         self.interval = self.interval.max(INTERVAL * (COUNT_MAX / count_max) as u64);
+
         while self.all.len() >= count_max {
             // The first one is the start of the session and always stays.
             let mut index = 0;
@@ -72,6 +74,7 @@ impl Checkpoints {
             });
             self.interval = self.interval * 2;
         }
+
         self.all.push(Arc::new(checkpoint));
     }
 

@@ -29,6 +29,7 @@ impl Session {
                 || request.subresource == Subresource::Log
                 || request.subresource.is_upgraded()
         };
+
         let mut open = BTreeSet::new();
         for entry in self.journal.entries() {
             match &entry.input {
@@ -37,7 +38,9 @@ impl Session {
                 _ => continue,
             };
         }
+
         open.into_iter().for_each(|call| self.cancel_request(call));
+        // Nobody is left to take the answers.
         self.cluster.take_external_messages();
     }
 

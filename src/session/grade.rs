@@ -76,14 +76,17 @@ impl Grade {
         let class = header.class.unwrap_or_default();
         let mut replay = attempt.replay()?.without_checkpoints();
         while replay.advance() {}
+
         let session = replay.session();
         let diverged = replay.diverged_after();
         let lesson = session.lesson();
         let seconds = diverged.map(SimDuration::as_secs);
+        // After a divergence, a goal that is missed may have been reached in the original run.
         let unreached =
             if diverged.is_some() { GoalResult::Unknown } else { GoalResult::NotReached };
         let mut goals = goal_grades(session, &class, unreached, language);
         add_actions(&mut goals, session);
+
         let divergence = seconds.map(|seconds| {
             format!(
                 "after {seconds} s the replay differs from what podlab {} recorded; goals that it does not reach are unknown",
@@ -94,6 +97,7 @@ impl Grade {
         let limits = limits.map(|exceeded| {
             format!("after {} s: {exceeded}", exceeded.at.since(lesson.arrived_at()).as_secs())
         });
+
         let score = lesson.score();
         Ok(Self {
             person: class.person,
@@ -142,10 +146,12 @@ fn goal_grades(
             commands: Vec::new(),
         });
     }
+
     for (index, (step, progress)) in
         lesson.scenario().spec().steps.iter().zip(lesson.steps()).enumerate()
     {
         let Some(goal) = goal_of_step(&mut goals, index) else { break };
+        // A rewind removes hints and answers from the inputs; the class's server remembers them.
         goal.hints += progress
             .hints
             .len()
@@ -180,11 +186,13 @@ fn add_actions(goals: &mut [GoalGrade], session: &Session) {
         });
         ends.min().map_or(lesson.steps().len(), |(_, index)| index)
     };
+
     for (wrong, mistake) in lesson.mistakes() {
         if let Some(goal) = goal_of_step(goals, step_at(mistake.at)) {
             goal.wrong_answers.push(wrong.name.clone());
         }
     }
+
     let mut typed = Vec::new();
     for entry in session.learner_inputs() {
         if let Some(goal) = goal_of_step(goals, step_at(entry.at)) {
@@ -219,6 +227,7 @@ fn commands(input: &Input, typed: &mut Vec<u8>) -> Vec<String> {
                     b'\r' => {
                         lines.push(format!("$ {}", String::from_utf8_lossy(&std::mem::take(typed))))
                     }
+                    // Backspace.
                     0x7f => drop(typed.pop()),
                     b' '.. => typed.push(*byte),
                     _ => {}
@@ -250,6 +259,7 @@ pub fn to_csv(grades: &[Grade]) -> String {
             writer.write_record(row.map(without_formula)).expect("all rows have the same length");
         }
     }
+
     String::from_utf8(writer.into_inner().expect("memory takes every write"))
         .expect("all cells are text")
 }

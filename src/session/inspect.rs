@@ -61,11 +61,13 @@ pub fn inspect_pod(cluster: &Cluster, pod: &ObjectKey) -> Option<PodInspection> 
             cluster.nodes().iter().find(|node| sandboxes_of(&node.machine, pod).next().is_some())?
         }
     };
+
     let sandboxes: Vec<&Sandbox> = sandboxes_of(&node.machine, pod).collect();
     let ip = sandboxes.last()?.config.ip.map(|ip| ip.to_string()).unwrap_or_default();
     let mut containers: Vec<&Container> =
         sandboxes.iter().flat_map(|sandbox| sandbox.containers.values()).collect();
     containers.sort_by_key(|container| container.id);
+
     // Only the newest instance of each container.
     let newest = |container: &&Container| {
         !containers
@@ -87,6 +89,7 @@ fn inspect_container(machine: &Machine, container: &Container) -> ContainerInspe
     let own = machine.processes(container.sandbox).into_iter();
     let processes: Vec<ProcessInfo> =
         own.filter(|process| process.container == Some(container.id)).collect();
+
     let sandbox = machine.sandboxes().find(|sandbox| sandbox.id == container.sandbox);
     let listeners = sandbox.into_iter().flat_map(|sandbox| {
         let listeners = sandbox.listeners.iter();
@@ -94,6 +97,7 @@ fn inspect_container(machine: &Machine, container: &Container) -> ContainerInspe
     });
     let ports = listeners.filter(|(_, process)| process.container == Some(container.id));
     let ports = ports.map(|(port, process)| (port, process.pid)).collect();
+
     let usage = machine.container_usage(container.id);
     let mut files = Vec::new();
     add_changed_files("", &container.root, Some(&container.image.root), &mut files);
@@ -135,7 +139,9 @@ fn process_tree(processes: &[ProcessInfo]) -> Vec<(usize, ProcessInfo)> {
             add_children(child.pid, depth + 1, all, out);
         }
     }
+
     let mut out = Vec::new();
+    // A process whose parent is not in this container begins a tree of its own.
     for root in
         processes.iter().filter(|one| !processes.iter().any(|other| other.pid == one.parent))
     {
@@ -151,9 +157,11 @@ fn add_changed_files(
     image: Option<&Directory>,
     out: &mut Vec<(String, u64)>,
 ) {
+    // A folder that was never written is still shared with the image.
     if image.is_some_and(|image| image.is_same_as(folder)) {
         return;
     }
+
     for (name, node) in folder.iter() {
         let before = image.and_then(|image| image.entry(name));
         let full = format!("{path}/{name}");

@@ -64,6 +64,7 @@ impl Pace {
         if self.is_paused {
             return SimDuration::ZERO;
         }
+
         let thousandths = wall_micros.saturating_mul(self.speed).saturating_add(self.remainder);
         self.remainder = thousandths % 1_000;
         SimDuration::from_micros(thousandths / 1_000)

@@ -170,6 +170,7 @@ pub fn pod_terminations(cluster: &Cluster) -> Vec<PodTermination> {
         add_network_events(cluster, termination);
         termination.moments.sort_by_key(|event| (event.at, event.what.rank()));
     }
+
     terminations.sort_by_key(|termination| termination.started_at);
     terminations.reverse();
     terminations
@@ -179,11 +180,13 @@ pub fn pod_terminations(cluster: &Cluster) -> Vec<PodTermination> {
 fn terminations_in_trace(cluster: &Cluster) -> Vec<PodTermination> {
     let causes: Vec<&Cause> =
         cluster.trace().iter().rev().take(CAUSES_MAX).map(|(_, cause)| cause).collect();
+
     let mut done = Vec::new();
     let mut open: BTreeMap<String, PodTermination> = BTreeMap::new();
     for cause in causes.into_iter().rev() {
         let Some((path, container)) = split_pod_path(&cause.object) else { continue };
         let Some(what) = termination_event(cause, container) else { continue };
+
         let begins = matches!(
             what,
             TerminationEvent::Deleted { .. }
@@ -204,10 +207,13 @@ fn terminations_in_trace(cluster: &Cluster) -> Vec<PodTermination> {
                 }
             }
         };
+
         if let Some(node) = cause.actor.strip_prefix("kubelet ") {
             termination.node = node.into();
         }
         termination.moments.push(TimedEvent { at: cause.at, what });
+
+        // The restart of a container ends with its exit; the Pod stays in the API.
         let is_restart = !termination.moments.iter().any(|event| {
             matches!(
                 event.what,
@@ -222,6 +228,7 @@ fn terminations_in_trace(cluster: &Cluster) -> Vec<PodTermination> {
             open.insert(path.to_owned(), termination);
         }
     }
+
     done.extend(open.into_values());
     done
 }
@@ -273,6 +280,7 @@ fn add_container_events(cluster: &Cluster, termination: &mut PodTermination) {
     let until = termination.ended_at.unwrap_or(SimTime::MAX);
     let within = |at: SimTime| at >= termination.started_at && at <= until;
     let Some(node) = cluster.node(&termination.node) else { return };
+
     let mut moments = Vec::new();
     for known in node.machine.termination_records(&termination.pod.namespace, &termination.pod.name)
     {
@@ -282,6 +290,7 @@ fn add_container_events(cluster: &Cluster, termination: &mut PodTermination) {
         if !touched {
             continue;
         }
+
         for record in known.signal_records.iter().filter(|record| within(record.at)) {
             moments.push(TimedEvent {
                 at: record.at,
@@ -291,6 +300,7 @@ fn add_container_events(cluster: &Cluster, termination: &mut PodTermination) {
         for line in known.lines.iter().filter(|line| within(line.at)) {
             moments.push(TimedEvent { at: line.at, what: log_line(name, line) });
         }
+        // Processes that end with their container are not listed one by one.
         for removed in known
             .process_exits
             .iter()
@@ -303,6 +313,9 @@ fn add_container_events(cluster: &Cluster, termination: &mut PodTermination) {
             };
             moments.push(TimedEvent { at: removed.at, what });
         }
+
+        // The kubelet reports an exit later than it happens, and the trace does not name the
+        // container.
         if let Some(exit) = exit {
             let exited = |event: &&mut TimedEvent<TerminationEvent>| matches!(&event.what, TerminationEvent::Exited { container, .. } if container.is_empty());
             if let Some(event) =
@@ -339,12 +352,14 @@ fn add_network_events(cluster: &Cluster, termination: &mut PodTermination) {
         if removed.at < termination.started_at || removed.at > until {
             continue;
         }
+
         let service = &removed.service.1;
         let endpoint_removed = |at, by| TimedEvent {
             at,
             what: TerminationEvent::EndpointRemoved { service: Arc::clone(service), by },
         };
         termination.moments.push(endpoint_removed(removed.at, Arc::default()));
+
         let nodes = cluster.nodes().iter().filter(|node| node.is_on);
         let mut learnt: Vec<_> = nodes
             .filter_map(|node| {
@@ -360,6 +375,7 @@ fn add_network_events(cluster: &Cluster, termination: &mut PodTermination) {
             .moments
             .extend(shown.map(|(_, (at, name))| endpoint_removed(at, Arc::clone(name))));
     }
+
     let from = termination.started_at.as_secs();
     let to = termination
         .ended_at
@@ -391,6 +407,7 @@ pub fn counterpart<'a>(
     let family = |key: &ObjectKey| {
         key.name.rsplit_once('-').map_or(key.name.to_string(), |(family, _)| family.to_owned())
     };
+
     let same = terminations.iter().find(|termination| termination.pod == *pod);
     let related = || {
         terminations.iter().find(|termination| {

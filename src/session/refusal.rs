@@ -62,11 +62,13 @@ fn quota(cluster: &Cluster, namespace: &str, message: &str) -> Option<Refusal> {
             (between(message, "failed quota: ", ":")?, between(message, "must specify ", "\n")?)
         }
     };
+
     let object = ObjectKey::new(Kind::ResourceQuota, namespace, name);
     let found = cluster.object(&object)?;
     let status = ResourceQuota::of(&found)?.status.clone().unwrap_or_default();
     let hard = status.hard.unwrap_or_default();
     let used = status.used.unwrap_or_default();
+
     let named = |resource: &&String| {
         resources
             .split([',', ';', ' '])
@@ -118,6 +120,7 @@ fn pod_security(cluster: &Cluster, namespace: &str, message: &str) -> Option<Ref
     let object = ObjectKey::new(Kind::Namespace, "", namespace);
     let found = cluster.object(&object)?;
     let labels = Namespace::of(&found)?.metadata.label_map().clone();
+
     let mut labels =
         labels.into_iter().filter(|(key, _)| key.starts_with("pod-security.kubernetes.io/enforce"));
     let rule =
@@ -133,6 +136,7 @@ fn webhooks(cluster: &Cluster, message: &str) -> Vec<Refusal> {
         "\"",
     ));
     let Some(name) = name else { return Vec::new() };
+
     let mut found = Vec::new();
     let mut add =
         |kind: Kind, configuration: &str, client: &WebhookClientConfig, policy: Option<&str>| {
@@ -143,12 +147,14 @@ fn webhooks(cluster: &Cluster, message: &str) -> Vec<Refusal> {
             );
             found.push(Refusal { object: ObjectKey::new(kind, "", configuration), rule });
         };
+
     for one in all::<ValidatingWebhookConfiguration>(cluster, "") {
         for hook in one.webhooks.iter().flatten().filter(|hook| hook.name == name) {
             let kind = Kind::ValidatingWebhookConfiguration;
             add(kind, one.metadata.name(), &hook.client_config, hook.failure_policy.as_deref());
         }
     }
+
     for one in all::<MutatingWebhookConfiguration>(cluster, "") {
         for hook in one.webhooks.iter().flatten().filter(|hook| hook.name == name) {
             let kind = Kind::MutatingWebhookConfiguration;
@@ -180,6 +186,7 @@ fn policy(cluster: &Cluster, message: &str) -> Vec<Refusal> {
     let Some(name) = between(message, "ValidatingAdmissionPolicy '", "'") else {
         return Vec::new();
     };
+
     let mut found = Vec::new();
     let object = ObjectKey::new(Kind::ValidatingAdmissionPolicy, "", name);
     if let Some(policy) = cluster.object(&object) {
@@ -190,6 +197,7 @@ fn policy(cluster: &Cluster, message: &str) -> Vec<Refusal> {
             spec.validations.iter().flatten().map(|one| one.expression.trim().to_owned());
         found.push(Refusal { object, rule: expressions.collect::<Vec<_>>().join(" and ") });
     }
+
     let binding = between(message, "with binding '", "'").unwrap_or_default();
     let object = ObjectKey::new(Kind::ValidatingAdmissionPolicyBinding, "", binding);
     if let Some(binding) = cluster.object(&object) {
@@ -210,6 +218,7 @@ fn mutating_policy(cluster: &Cluster, message: &str) -> Option<Refusal> {
     let object = ObjectKey::new(Kind::MutatingAdmissionPolicy, "", name);
     let found = cluster.object(&object)?;
     let spec = MutatingAdmissionPolicy::of(&found)?.spec.clone().unwrap_or_default();
+
     let expressions = spec.mutations.iter().flatten().filter_map(|one| {
         let applied = one.apply_configuration.as_ref().and_then(|it| it.expression.clone());
         applied.or_else(|| one.json_patch.as_ref().and_then(|it| it.expression.clone()))

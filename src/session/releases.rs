@@ -51,6 +51,7 @@ pub fn releases(cluster: &Cluster) -> Vec<Release> {
     if cluster.count_of(Kind::Pod) > PODS_MAX {
         return Vec::new();
     }
+
     let mut pods = cluster.all::<Pod>();
     pods.sort_by_key(|pod| (pod.metadata.created_at(), pod.metadata.shared_name()));
     let mut services = cluster.all::<Service>();
@@ -60,11 +61,13 @@ pub fn releases(cluster: &Cluster) -> Vec<Release> {
             service.metadata.resource_version.as_deref().and_then(|text| text.parse::<u64>().ok());
         (service.metadata.created_at(), revision)
     });
+
     let own = services.iter().filter(|service| service.metadata.namespace() != "kube-system");
     own.filter_map(|service| release(cluster, service, &pods)).collect()
 }
 
 fn release(cluster: &Cluster, service: &Service, pods: &[Arc<Pod>]) -> Option<Release> {
+    // A Service without a selector chooses no Pods.
     let selector =
         service.spec.as_ref()?.selector.as_ref().filter(|selector| !selector.is_empty())?;
     let is_meant = |pod: &&Arc<Pod>| {
@@ -72,6 +75,7 @@ fn release(cluster: &Cluster, service: &Service, pods: &[Arc<Pod>]) -> Option<Re
             && !pod.is_terminal()
             && selector.iter().all(|(key, value)| pod.metadata.label(key) == Some(value))
     };
+
     let (mut versions, mut workloads): (Vec<Version>, Vec<ObjectKey>) = (Vec::new(), Vec::new());
     for pod in pods.iter().filter(is_meant) {
         let id = fingerprint(&pod.spec.containers);
@@ -83,11 +87,13 @@ fn release(cluster: &Cluster, service: &Service, pods: &[Arc<Pod>]) -> Option<Re
                 versions.push(Version { images, id: id.into(), pods: vec![Arc::clone(pod)] });
             }
         }
+
         let workload = workload(cluster, pod);
         if let Some(workload) = workload.filter(|workload| !workloads.contains(workload)) {
             workloads.push(workload);
         }
     }
+
     let service =
         ObjectKey::new(Kind::Service, service.metadata.namespace(), service.metadata.name());
     (!versions.is_empty()).then_some(Release { service, versions, workloads })
@@ -105,6 +111,7 @@ fn workload(cluster: &Cluster, pod: &Pod) -> Option<ObjectKey> {
     let owner = pod.metadata.controller()?;
     let kind = Kind::from_gvk(&owner.api_version, &owner.kind)?;
     let key = ObjectKey::new(kind, pod.metadata.namespace(), owner.name.as_str());
+    // One level more leads from a ReplicaSet to its Deployment.
     let above = cluster.object(&key).and_then(|object| {
         let owner = object.controller()?.clone();
         Some(ObjectKey::new(
@@ -132,6 +139,7 @@ impl ReleaseHistory {
         if !self.0.is_due(cluster.now()) {
             return;
         }
+
         self.0.sample(cluster.now(), || {
             let of = |release: Release| {
                 let of = move |version: &Version| {
@@ -168,6 +176,7 @@ impl ReleaseHistory {
                 }
             }
         }
+
         ready
     }
 }

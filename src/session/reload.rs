@@ -18,6 +18,7 @@ impl Session {
             let mut line: Value =
                 serde_json::from_str(line).expect("an attempt consists of JSON lines");
             if index == 0 {
+                // The header gets the new text, and loses the hash of the old one.
                 (line["scenario"], line["sha256"]) = (json!(edited.text), Value::Null);
             } else if let Some(Value::Object(files)) = line.get_mut("files") {
                 // Files that the learner has not touched follow the scenario.
@@ -30,10 +31,12 @@ impl Session {
             }
             text += &format!("{line}\n");
         }
+
         let mut session = Attempt::parse(&edited.source, &text)?
             .replay()
             .map_err(|error| error.to_string())?
             .finish();
+
         session.pace = self.pace;
         session.look_at(session.arrived_at() + self.now().since(self.arrived_at()));
         Ok(session)

@@ -66,10 +66,12 @@ impl Script {
         let catalogue = Arc::new(Catalogue::built_in()?);
         let mut machine = Machine::new(MachineConfig::worker("node-1"), catalogue);
         let id = self.start(&mut machine)?;
+
         let mut signals: Vec<(SimTime, Signal)> =
             self.signals.iter().map(|(after, it)| (SimTime::ZERO + *after, *it)).collect();
         signals.sort_by_key(|(at, _)| *at);
         let mut signals = signals.into_iter().peekable();
+
         let mut events = Vec::new();
         let end = SimTime::ZERO + self.timeout;
         let has_exited = |machine: &Machine| {
@@ -77,12 +79,14 @@ impl Script {
         };
         let mut ledger = Ledger::default();
         let mut exceeded = BTreeSet::new();
+
         while !has_exited(&machine) {
             let sent_at = signals.peek().map_or(SimTime::MAX, |(at, _)| *at);
             let now = machine.next_at().unwrap_or(SimTime::MAX).min(sent_at);
             if now > end {
                 break;
             }
+
             let happened = machine.advance(now);
             events.extend(happened.into_iter().filter_map(|event| match event.what {
                 MachineEventKind::NotModelled { note, .. } => {
@@ -90,6 +94,7 @@ impl Script {
                 }
                 _ => None,
             }));
+
             if ledger.is_due(&machine) {
                 let news = ledger
                     .measure(&mut machine, now)
@@ -100,14 +105,17 @@ impl Script {
                     what: ScriptEvent::Note(limit.message(0)),
                 }));
             }
+
             if let Some((at, signal)) = signals.next_if(|(at, _)| *at <= now)
                 && !has_exited(&machine)
             {
                 machine.signal(at, id, signal, CauseId::NONE).map_err(|error| error.to_string())?;
             }
         }
+
         events.extend(rotation_note(&machine, id));
         events.extend(container_events(&machine, id));
+        // The exit comes last among the events of its instant.
         events.sort_by_key(|event| (event.at, matches!(event.what, ScriptEvent::Exit(..))));
         Ok(events)
     }
@@ -119,6 +127,7 @@ impl Script {
             Dialect::Ash => ("busybox", "sh"),
         };
         machine.preload_image(image).map_err(|error| error.to_string())?;
+
         let mut command = vec![shell.to_owned()];
         let mut mounts = Vec::new();
         match &self.file {
@@ -142,6 +151,7 @@ impl Script {
             }
         }
         command.extend(self.arguments.iter().cloned());
+
         let none = CauseId::NONE;
         let config = SandboxConfig {
             hostname: "podlab".into(),
@@ -150,6 +160,7 @@ impl Script {
         };
         let sandbox =
             machine.run_sandbox(SimTime::ZERO, config, none).map_err(|error| error.to_string())?;
+
         let config = ContainerConfig {
             name: "script".into(),
             image: image.into(),
@@ -184,6 +195,7 @@ fn container_events(machine: &Machine, id: ContainerId) -> Vec<TimedScriptEvent>
         };
         TimedEvent { at: line.at, what }
     };
+
     let records = machine.signal_records(id).iter();
     let signals = records
         .map(|record| TimedEvent { at: record.at, what: ScriptEvent::Signal(record.describe()) });

@@ -67,6 +67,7 @@ pub fn service_backends(cluster: &Cluster, service: &Service, pods: &[Object]) -
     let selector: BTreeMap<String, String> = spec.selector.unwrap_or_default();
     let ports = spec.ports.unwrap_or_default();
     let namespace = service.metadata.namespace();
+
     let pods_in_namespace =
         || pods.iter().filter_map(Pod::of).filter(|pod| pod.metadata.namespace() == namespace);
     let matches_selector =
@@ -79,6 +80,7 @@ pub fn service_backends(cluster: &Cluster, service: &Service, pods: &[Object]) -
     } else {
         None
     };
+
     ServiceBackends {
         selector: selector.into_iter().collect(),
         ports: ports.iter().map(port_text).collect(),
@@ -120,6 +122,7 @@ fn backend(cluster: &Cluster, pod: &Pod, ports: &[ServicePort]) -> Backend {
     };
     let sandbox =
         cluster.node(pod.node_name()).and_then(|node| node.machine.sandboxes().find(is_own));
+
     Backend {
         pod: key_of(pod),
         node: pod.node_name().to_owned(),
@@ -130,6 +133,7 @@ fn backend(cluster: &Cluster, pod: &Pod, ports: &[ServicePort]) -> Backend {
 }
 
 fn port_state(pod: &Pod, port: &ServicePort, sandbox: Option<&Sandbox>) -> PortState {
+    // A named target port is looked up in each Pod; without one, it is the port itself.
     let number = match &port.target_port {
         Some(IntOrString::String(name)) => {
             let named =
@@ -147,6 +151,7 @@ fn port_state(pod: &Pod, port: &ServicePort, sandbox: Option<&Sandbox>) -> PortS
         None => port.port,
     };
     let number = u16::try_from(number).unwrap_or(0);
+
     let Some(sandbox) = sandbox else { return PortState::NotListening(number, Vec::new()) };
     if sandbox.listens_externally(number) {
         return PortState::Listening(number);

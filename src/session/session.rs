@@ -94,6 +94,7 @@ impl Session {
         if let Some(refusal) = refused {
             return Err(SessionError::Manifest(refusal));
         }
+
         let lesson = Lesson::begin(Arc::clone(&scenario), &cluster);
         let files = Arc::new(scenario.files().clone());
         let mut session = Self {
@@ -116,6 +117,7 @@ impl Session {
             releases: ReleaseHistory::default(),
             witness: None,
         };
+
         session.checkpoint();
         Ok(session)
     }
@@ -262,6 +264,7 @@ impl Session {
             line: line.to_owned(),
             files,
         });
+
         let has_terminal =
             self.cluster.invocation(number).is_some_and(|running| running.has_terminal());
         if has_terminal && self.pace.is_paused() {
@@ -332,13 +335,16 @@ impl Session {
         let now = self.cluster.now();
         // An input comes after everything else that is due at its instant, in a replay too.
         self.cluster.run_until(now);
+
         if self.keeps_journal {
             self.journal.push(now, input.clone());
         }
         self.tell_input(&input);
+
         if is_observe_note(&input) {
             return self.observe();
         }
+
         self.lesson.apply_input(&input, now);
         self.cluster.submit(input);
     }
@@ -348,6 +354,7 @@ impl Session {
         // Handles the input first, so that kubectl no longer waits for an editor that was just
         // closed.
         self.advance(self.cluster.now());
+
         let end = self.cluster.now() + time_limit;
         while !self
             .cluster
@@ -360,6 +367,7 @@ impl Session {
             };
             self.advance(at);
         }
+
         self.observe_if_paused();
         true
     }
@@ -375,6 +383,7 @@ impl Session {
     /// happened.
     pub fn tick(&mut self, wall_micros: u64) -> bool {
         let span = self.pace.advance(wall_micros);
+
         let before = self.cluster.steps();
         if span > SimDuration::ZERO && self.past.is_none() {
             self.run_until(self.cluster.now() + span);
@@ -400,6 +409,7 @@ impl Session {
         self.past = None;
         let before = self.cluster.revision();
         let end = self.cluster.now() + SimDuration::from_secs(600);
+
         while self.cluster.revision() == before
             && let Some(at) = self.cluster.next_at().filter(|at| *at <= end)
         {
@@ -414,6 +424,7 @@ impl Session {
             self.cluster.run_until(at);
             self.observe();
         }
+
         self.tell_position(until);
         self.cluster.run_until(until);
         for (name, text) in self.cluster.take_written() {
@@ -422,10 +433,12 @@ impl Session {
     }
 
     fn observe(&mut self) {
+        // Inputs of the timeline are journalled too, so that a rewind repeats them.
         for input in self.lesson.observe(&self.cluster) {
             self.timeline_entries.insert(self.journal.len());
             self.submit(input);
         }
+
         self.usage.sample(&self.cluster);
         self.releases.sample(&self.cluster);
         if self.checkpoints.is_due(self.cluster.now()) {

@@ -42,12 +42,15 @@ pub(super) fn absent_component(cluster: &Cluster, object: &Object) -> Option<Abs
         components.iter().any(|state: &ComponentState| state.component == wanted && state.is_leader)
     };
     let missing = |wanted| (!leads(wanted)).then_some(AbsentComponent::Component(wanted));
+
     let Some(pod) = Pod::of(object) else {
         return MANAGED
             .contains(&object.kind())
             .then(|| missing(ComponentName::KubeControllerManager))
             .flatten();
     };
+
+    // A Pod with a node waits for its kubelet, any other for its scheduler.
     let node = pod.node_name();
     if !node.is_empty() {
         let kubelet = components
@@ -57,6 +60,7 @@ pub(super) fn absent_component(cluster: &Cluster, object: &Object) -> Option<Abs
             .filter(|state| !state.is_up)
             .map(|state| AbsentComponent::Kubelet(Arc::clone(&state.node)));
     }
+
     let name = pod.spec.scheduler_name.as_deref().unwrap_or_default();
     let is_served = |name: &str| {
         cluster.leading_scheduler().is_none_or(|it| it.profiles().named(name).is_some())
@@ -101,6 +105,8 @@ fn pod_summary(cluster: &Cluster, pod: &Pod) -> String {
         let message = condition.message.as_deref();
         return format!("{}: {}", reason.unwrap_or_default(), message.unwrap_or_default());
     }
+
+    // The status of a Pod on a lost node is stale, so the node's condition says more.
     let node = cluster.object(&ObjectKey::new(Kind::Node, "", pod.node_name()));
     if let Some(lost) = node
         .as_ref()
@@ -110,6 +116,7 @@ fn pod_summary(cluster: &Cluster, pod: &Pod) -> String {
     {
         return format!("{}: {lost}", pod.node_name());
     }
+
     let all =
         || pod.status.init_container_statuses.iter().flatten().chain(pod.container_statuses());
     let waiting = |status: &ContainerStatus| {
@@ -126,6 +133,8 @@ fn pod_summary(cluster: &Cluster, pod: &Pod) -> String {
             status.name, ended.exit_code
         ))
     };
+
+    // The most specific first: why a container waits, how it failed, why it is not ready.
     let waits = all().find_map(waiting).map(|summary| summary.trim_end_matches(": ").to_owned());
     let failed =
         all().filter(|_| pod.phase() == "Failed").find_map(|status| ended(status, &status.state));

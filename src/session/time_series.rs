@@ -42,11 +42,13 @@ impl<Key: Ord + Clone, Value: Clone> TimeSeries<Key, Value> {
         if !self.is_due(now) {
             return;
         }
+
         self.next_at = now + self.interval;
         let series = Arc::make_mut(&mut self.series);
         for (key, seen) in all() {
             series.entry(key).or_default().push_back((now, seen));
         }
+
         let oldest = now.saturating_sub(self.retention);
         for values in series.values_mut() {
             while values.front().is_some_and(|(at, _)| *at < oldest) {

@@ -37,14 +37,17 @@ impl Session {
         if at >= self.cluster.now() {
             return;
         }
+
         let past = self.replay_to(at);
         self.past = None;
+        // A new branch tells recorders that the journal was cut.
         self.branch = Branch::default();
         self.cluster = past.cluster;
         // The replay repeats answers and files that were already delivered.
         self.cluster.take_external_messages();
         self.cluster.take_written();
         self.lesson = past.lesson;
+
         self.journal.truncate(past.journal_len);
         self.timeline_entries.retain(|index| *index < past.journal_len);
         self.checkpoints.truncate_after(at);
@@ -99,7 +102,9 @@ impl Session {
         let from = self.checkpoints.latest_until(at);
         let mut cluster = from.cluster.clone();
         let mut lesson = from.lesson.clone();
+        // In a class, texts may have arrived since the checkpoint was made.
         lesson.set_texts(&self.scenario);
+
         let mut journal_len = from.journal_len;
         for entry in &self.journal.entries()[from.journal_len..] {
             if entry.at > at {
@@ -114,6 +119,7 @@ impl Session {
             }
             journal_len += 1;
         }
+
         replay_until(&mut cluster, &mut lesson, at);
         Checkpoint { at, cluster, lesson, journal_len }
     }

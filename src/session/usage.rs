@@ -41,12 +41,14 @@ impl Default for UsageHistory {
 fn samples(cluster: &Cluster) -> Vec<(Key, Sample)> {
     let at = cluster.now();
     let mut samples = Vec::new();
+    // Counts no further than the limit.
     let count = cluster
         .nodes()
         .iter()
         .flat_map(|node| node.machine.containers())
         .take(CONTAINERS_MAX + 1)
         .count();
+
     for node in cluster.nodes().iter().filter(|node| node.is_on) {
         let machine = &node.machine;
         let sample = Sample { at, cpu: machine.usage().cpu_milli, memory: machine.memory_used() };
@@ -62,6 +64,7 @@ fn samples(cluster: &Cluster) -> Vec<(Key, Sample)> {
             }
         }
     }
+
     samples
 }
 

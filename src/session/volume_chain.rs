@@ -72,6 +72,7 @@ pub fn chain_starts(pods: &[Object], claims: &[Object], volumes: &[Object]) -> V
             used.extend(claim.map(|name| (namespace, name)));
         }
     }
+
     let unused =
         claims.iter().filter(|claim| !used.contains(&(claim.namespace(), claim.name().to_owned())));
     starts.extend(unused.filter_map(PersistentVolumeClaim::of).cloned().map(ChainStart::Claim));
@@ -104,6 +105,7 @@ impl<'a> VolumeChain<'a> {
             persistent: None,
             spec: None,
         };
+
         match start {
             ChainStart::Pod(pod, index) => {
                 let volume = &pod.spec.volumes.as_deref().unwrap_or_default()[*index];
@@ -118,6 +120,7 @@ impl<'a> VolumeChain<'a> {
             ChainStart::Claim(claim) => chain.claim = Some(Arc::clone(claim)),
             ChainStart::Volume(volume) => chain.persistent = Some(Arc::clone(volume)),
         }
+
         if let Some(name) =
             chain.claim.as_ref().and_then(|claim| claim.spec.as_ref()?.volume_name.as_ref())
         {
@@ -226,6 +229,7 @@ impl<'a> VolumeChain<'a> {
             .map(|id| &*id.name)
             .or(spec.csi.as_ref().map(|csi| &*csi.volume_handle))
             .or(path)?;
+
         Some(link(
             name,
             [

@@ -92,7 +92,9 @@ impl VolumeChain<'_> {
             .user
             .filter(|(pod, _)| pod.has_phase(PodPhase::Pending))
             .map(|(pod, _)| &*pod.metadata);
+        // An unbound claim explains more than the Pod that waits for it.
         let uid = &claim.or(pod)?.uid;
+
         let own =
             events.iter().filter_map(Event::of).filter(|event| event.involved_object.uid == *uid);
         let is_warning = |event: &Event| event.type_.as_deref() == Some("Warning");
@@ -108,7 +110,9 @@ impl VolumeChain<'_> {
         if claim.metadata.is_terminating() {
             return Some(VolumeProblem::ClaimTerminating);
         }
+
         let spec = claim.spec.as_ref().filter(|_| !is_bound(claim))?;
+        // A claim that names its volume is never provisioned.
         let name = spec
             .storage_class_name
             .as_ref()
@@ -117,6 +121,8 @@ impl VolumeChain<'_> {
         let Some(class) = read::<StorageClass>(self.cluster, "", name) else {
             return Some(VolumeProblem::ClassMissing(name.clone()));
         };
+
+        // Such a class provisions only after the scheduler has chosen a node for the Pod.
         let is_delayed = class.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer")
             && claim.metadata.annotation("volume.kubernetes.io/selected-node").is_none();
         match driver_of(&class.provisioner) {
@@ -141,6 +147,7 @@ impl VolumeChain<'_> {
         let Some(volume) = &self.spec else {
             return RemovedType::of_inline(self.user?.1).map(VolumeProblem::Removed);
         };
+
         if matches!(self.persistent.as_deref().and_then(phase_of), Some("Released" | "Failed")) {
             return Some(VolumeProblem::Released);
         }
@@ -157,6 +164,7 @@ impl VolumeChain<'_> {
         let Some(node) = self.pod_node() else {
             return self.pinned().or(Some(VolumeProblem::Unscheduled));
         };
+
         let holder = self.holder();
         let is_attached =
             holder.as_ref().is_some_and(|holder| holder.metadata.name == node.metadata.name);
@@ -165,6 +173,7 @@ impl VolumeChain<'_> {
         else {
             return self.awaits_mount(pod).then_some(VolumeProblem::Mounting);
         };
+
         let zone = self
             .disk()
             .and_then(|disk| disk.zone.as_deref())
@@ -172,6 +181,7 @@ impl VolumeChain<'_> {
         if let Some(zone) = zone.filter(|zone| node.metadata.label(ZONE_LABEL) != Some(zone)) {
             return Some(VolumeProblem::OtherZone(zone.to_owned()));
         }
+
         Some(match holder.filter(|_| !volume.allows_multi_attach()) {
             Some(holder) if is_ready(&holder) => {
                 VolumeProblem::HeldBy(holder.metadata.name().to_owned())

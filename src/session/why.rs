@@ -66,9 +66,11 @@ impl WhyLink {
 pub fn why(cluster: &Cluster, key: &ObjectKey) -> Why {
     let chain = cluster.last_cause(key).map(|cause| chain(cluster, cause)).unwrap_or_default();
     let Some(object) = cluster.object(key) else {
+        // A Pod that is gone may have been the victim of a preemption.
         let room = if key.kind == Kind::Pod { cluster.recent_preemption(key) } else { None };
         return Why { state: format!("{key} does not exist"), chain, room, ..Why::default() };
     };
+
     let mut why = Why {
         state: status_summary(cluster, key, &object),
         standing: cluster.rollout_status(key),
@@ -77,6 +79,7 @@ pub fn why(cluster: &Cluster, key: &ObjectKey) -> Why {
         order: cluster.deletion_order(key),
         ..Why::default()
     };
+
     if let Some(pod) = Pod::of(&object) {
         if pod.node_name().is_empty() {
             why.counterfactuals = cluster.counterfactuals(pod);
@@ -86,6 +89,7 @@ pub fn why(cluster: &Cluster, key: &ObjectKey) -> Why {
         why.room = if is_about_room { cluster.recent_preemption(key) } else { None };
         why.signals = signals(cluster, key);
     }
+
     let said = match &why.standing {
         Some(RolloutStatus::CreateFailed(text)) => text,
         _ => &why.state,
@@ -107,6 +111,7 @@ fn signals(cluster: &Cluster, key: &ObjectKey) -> Vec<SignalRecord> {
             signals.extend(records.cloned());
         }
     }
+
     signals.sort_by_key(|record| record.at);
     signals
 }

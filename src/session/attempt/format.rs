@@ -95,9 +95,11 @@ impl Header {
         let value =
             serde_json::from_str::<Value>(line).ok().filter(|value| value["format"] == FORMAT);
         let value = value.ok_or("this is no attempt of podlab")?;
+        // Checked before decoding, since another version may have other fields.
         if value["version"] != VERSION {
             return Err(format!("an attempt of version {} needs a newer podlab", value["version"]));
         }
+
         let header = Self::deserialize(value).map_err(|error| error.to_string())?;
         if header.sha256.as_ref().is_some_and(|hash| *hash != scenario_hash(&header.scenario)) {
             return Err(
@@ -105,6 +107,7 @@ impl Header {
                     .to_owned(),
             );
         }
+
         Ok(header)
     }
 
@@ -123,11 +126,13 @@ impl Entry {
         {
             let entry: Self = serde_json::from_str(line)
                 .map_err(|error| format!("{number}: damaged line: {error}"))?;
+
             if entries.back().is_some_and(|before| entry.at < before.at) {
                 return Err(format!("{number}: `at` is earlier than in the line before"));
             }
             entries.push_back(entry);
         }
+
         Ok(entries)
     }
 

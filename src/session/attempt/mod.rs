@@ -41,14 +41,17 @@ impl Attempt {
     /// A message that begins with `file` and the line.
     pub fn parse(file: &str, text: &str) -> Result<Self, String> {
         let text = text.trim_start_matches('\u{feff}');
+        // Blank lines may come first, and errors have to count them.
         let start = text.len() - text.trim_start().len();
         let (first, rest) = text[start..].split_once('\n').unwrap_or((text, ""));
         let number = 1 + text[..start].matches('\n').count();
+
         let header = Header::parse(first).map_err(|error| format!("{file}:{number}: {error}"))?;
         let scenario = load_stored(&header.source, &header.scenario)
             .map_err(|error| format!("{file}:{number}: {error}"))?;
         let entries =
             Entry::parse_all(rest, number + 1).map_err(|error| format!("{file}:{error}"))?;
+
         Ok(Self { header, scenario: Arc::new(scenario), entries })
     }
 
@@ -91,6 +94,7 @@ impl Attempt {
                 _ => {}
             }
         }
+
         let source = format!("{}.yaml", self.scenario.name()).into();
         Header { source, class: None, ..self.header.clone() }.line() + &self.lines()
     }

@@ -47,18 +47,24 @@ impl Recorder {
             let files = Arc::new(session.scenario.files().clone());
             *self = Self { branch: session.branch.clone(), files, ..Self::default() };
         }
+
         let mut inputs = String::new();
         let new = session.journal.entries().iter().enumerate().skip(self.journal_len);
+        // The replay makes the inputs of the timeline by itself.
         for (_, entry) in new.filter(|(index, _)| !session.timeline_entries.contains(index)) {
             let mut input = entry.input.clone();
             let files = take_files_and_cookies(&mut input).and_then(|files| self.if_changed(files));
             inputs += &Entry { files, input: Some(input), ..self.entry(session, entry.at) }.line();
         }
+
+        // Files may also change without an input, in the editor.
         if let files @ Some(_) = self.if_changed(Arc::clone(&session.files)) {
             inputs += &Entry { files, ..self.entry(session, session.present()) }.line();
         }
+
         self.journal_len = session.journal.len();
         (self.is_paused, self.step) = (session.pace.is_paused(), session.lesson.shown());
+
         let clock = Entry {
             paused: self.is_paused,
             step: Some(self.step),

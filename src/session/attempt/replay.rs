@@ -54,6 +54,7 @@ impl Replay {
         if entries.front().is_some_and(|first| first.at < self.duration) {
             return Err("the attempt was rewound".to_owned());
         }
+
         self.duration = entries.back().map_or(self.duration, |last| last.at);
         self.entries.extend(entries);
         Ok(())
@@ -65,6 +66,7 @@ impl Replay {
         while let Some(entry) = self.entries.pop_front_if(|entry| entry.at <= until) {
             self.apply(entry);
         }
+
         if !self.entries.is_empty() {
             self.session.advance(self.instant(until));
         }
@@ -115,6 +117,7 @@ impl Replay {
         let at = self.instant(entry.at);
         let session = &mut self.session;
         session.advance(at);
+
         match entry.history.filter(|_| !self.has_diverged) {
             Some(recorded) if recorded == self.fingerprint.before(&session.cluster, at) => {
                 self.agrees_until = entry.at
@@ -122,6 +125,7 @@ impl Replay {
             Some(_) => self.has_diverged = true,
             None => {}
         }
+
         if let Some(files) = entry.files {
             self.files = files;
         }
@@ -129,11 +133,13 @@ impl Replay {
         if entry.paused != session.pace.is_paused() {
             session.pace.toggle();
         }
+
         let Some(mut input) = entry.input else { return };
         match &mut input {
             Input::Kubectl { invocation, files, .. }
             | Input::AtTerminal { invocation, files, .. } => {
                 *files = Arc::clone(&self.files);
+                // The session may go on after the replay, and must not use a number twice.
                 session.next_invocation = invocation.saturating_add(1);
             }
             Input::Api { call, .. } => session.next_call = *call,

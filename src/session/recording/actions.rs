@@ -35,6 +35,7 @@ pub(super) fn of(session: &Session) -> (Vec<Action>, Vec<String>) {
         .iter()
         .enumerate()
         .filter_map(|(step, progress)| Some((step, progress.answer?.option)));
+
     for entry in session
         .learner_inputs()
         .take_while(|entry| session.lesson.solved_at().is_none_or(|end| entry.at <= end))
@@ -45,17 +46,20 @@ pub(super) fn of(session: &Session) -> (Vec<Action>, Vec<String>) {
             .rposition(|step| step.began_at.is_some_and(|began| began <= at))
             .unwrap_or(0);
         let mut add = |command| actions.push(Action { at, step, command, is_answer: false });
+
         match &entry.input {
             Input::Kubectl { invocation, line, files, .. }
             | Input::AtTerminal { invocation, line, files }
                 if !is_read_only(line) && !was_refused(session, *invocation) =>
             {
+                // A file is written just before the first command that could read it.
                 for (name, text) in
                     files.iter().filter(|(name, text)| known_files.get(*name) != Some(text))
                 {
                     add(format!("write {name}\n{text}"));
                 }
                 known_files.clone_from(files);
+                // Pod names are random, so they are looked up as they were at that instant.
                 past.look_at(at);
                 match kubectl(session, past.cluster(), *invocation, line) {
                     Some(commands) => commands.into_iter().for_each(add),
@@ -115,6 +119,7 @@ fn kubectl(session: &Session, cluster: &Cluster, number: u64, line: &str) -> Opt
             _ => {}
         }
     }
+
     let lines = if !edits.is_empty() {
         // An editor opens again after an error, so the last text of each object counts.
         let patches: std::collections::BTreeMap<_, _> =
@@ -125,6 +130,7 @@ fn kubectl(session: &Session, cluster: &Cluster, number: u64, line: &str) -> Opt
     } else {
         vec![words::split(line).ok()?]
     };
+
     let pods = cluster.all::<Pod>();
     let word = |word: &String| {
         let pod =
@@ -156,23 +162,29 @@ fn as_patch(cluster: &Cluster, text: &str) -> Option<(ObjectKey, Vec<String>)> {
     let name = edited["kind"].as_str()?;
     let custom = podlab_cluster::discovery::custom_kinds(cluster);
     let kind = Kind::all().chain(custom).find(|kind| kind.info().matches_gvk(version, name))?;
+
     let meta = &edited["metadata"];
     let key = ObjectKey::new(
         kind,
         meta["namespace"].as_str().unwrap_or_default(),
         meta["name"].as_str()?,
     );
+
     let [before, after] = [cluster.object(&key)?.to_value(), edited].map(|mut object| {
+        // These change by themselves, and must not end up in the patch.
         object["status"] = Value::Null;
         for field in ["resourceVersion", "managedFields"] {
             object["metadata"][field] = Value::Null;
         }
         object
     });
+
     let mut words = vec!["patch".to_owned(), kind.info().singular.to_owned(), key.name.to_string()];
     if kind.is_namespaced() && *key.namespace != *cluster.namespace() {
         words.extend(["-n".to_owned(), key.namespace.to_string()]);
     }
+
+    // Custom resources do not support strategic merge patches.
     let patch = if matches!(kind, Kind::Custom(_)) {
         words.push("--type=merge".to_owned());
         merge_two_way(&before, &after)
@@ -196,11 +208,13 @@ fn with_script(mut words: Vec<String>, keys: &[u8]) -> Option<Vec<String>> {
             _ => script.push(key),
         }
     }
+
     let script = script.trim().trim_end_matches("\nexit").to_owned();
     if words.len() == 2 && words[0] == "ssh" {
         words.push(script);
         return Some(words);
     }
+
     if !words.iter().any(|word| word == "exec") || !words.last()?.ends_with("sh") {
         return None;
     }
@@ -226,6 +240,7 @@ fn by_label(cluster: &Cluster, mut fault: Fault) -> Fault {
 /// The labels of a Pod whose name is random, without the generated ones.
 fn selector_of(pod: &Pod) -> Option<String> {
     let labels = pod.metadata.label_map();
+    // A StatefulSet's Pods have a `generateName` too, but their names are stable.
     let is_random = pod.metadata.common().generate_name.is_some()
         && !labels.contains_key("statefulset.kubernetes.io/pod-name");
     let stable = labels

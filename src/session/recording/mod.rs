@@ -33,6 +33,7 @@ impl Session {
     pub fn recording(&self) -> Result<Recording, RunError> {
         let (actions, omitted) = actions::of(self);
         let start = Run::open(Arc::clone(&self.scenario), self.seed)?;
+
         let play = |keeps_pauses| {
             let mut script = Script { run: start.clone(), commands: Vec::new() };
             actions.iter().try_for_each(|action| script.add(action, keeps_pauses))?;
@@ -45,6 +46,7 @@ impl Session {
                 omitted: omitted.clone(),
             })
         };
+
         let brief = play(false)?;
         if brief.outcome.is_err() && self.lesson.is_solved() { play(true) } else { Ok(brief) }
     }
@@ -63,6 +65,7 @@ impl Script {
         if keeps_pauses && action.at >= now + SimDuration::from_secs(1) {
             self.push(format!("wait {}", SimDuration::from_secs(action.at.since(now).as_secs())))?;
         }
+
         // A script may have passed the step already, and the answer would go to the next question.
         if action.is_answer && self.run.lesson().current() != action.step {
             return Ok(());
@@ -71,11 +74,13 @@ impl Script {
     }
 
     fn wait_for_step(&mut self, step: usize) -> Result<(), RunError> {
+        // After a wait that has failed, more waits would never end.
         let is_stuck = |run: &Run| {
             run.transcript()
                 .iter()
                 .any(|entry| entry.code != 0 && entry.command.starts_with("wait-goal"))
         };
+
         while self.run.lesson().current() < step && !is_stuck(&self.run) {
             self.push(WAIT_FOR_GOAL.to_owned())?;
         }
