@@ -88,6 +88,7 @@ impl ActiveSession {
                     TimeCommand::StepEvent => self.session.step_event(),
                     _ => self.session.run_for(SimDuration::from_secs(1)),
                 }
+                // Lets the other copy of a fork catch up.
                 self.tick(0);
             }
             TimeCommand::Faster => self.session.pace_mut().faster(),
@@ -139,6 +140,7 @@ impl ActiveSession {
     fn scrub_width(&self) -> SimDuration {
         let whole = self.session.present().since(self.session.arrived_at());
         let step = whole / SCRUB_STEPS;
+        // Whole seconds, so that the clock moves evenly.
         if step < SCRUB_MIN { SCRUB_MIN } else { SimDuration::from_secs(step.as_secs()) }
     }
 
@@ -146,6 +148,7 @@ impl ActiveSession {
         if !self.session.is_in_the_past() {
             return "said-rewind-where";
         }
+
         self.session.rewind(self.session.now());
         self.epoch += 1;
         "said-rewound"
@@ -154,6 +157,7 @@ impl ActiveSession {
     fn fork(&mut self) -> &'static str {
         let fork = self.session.fork();
         self.session.look_at_present();
+
         self.other = Some(std::mem::replace(&mut self.session, fork));
         self.is_fork = true;
         self.epoch += 1;
@@ -162,6 +166,7 @@ impl ActiveSession {
 
     fn swap(&mut self) -> Option<&'static str> {
         let other = self.other.as_mut()?;
+
         other.look_at_present();
         std::mem::swap(&mut self.session, other);
         self.session.look_at_present();

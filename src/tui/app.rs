@@ -111,14 +111,17 @@ impl App {
     pub(super) fn attach_as(&mut self, mut session: Session, opening: Opening) {
         self.begin_attempt(&mut session, opening);
         self.host.close_connections();
+
         self.notifier = LessonNotifier::of(session.lesson());
         self.known_limit = session.exceeded_limit().filter(|_| opening != Opening::New);
         let is_persistent =
             !self.attempts.is_viewing && self.lesson_list.open_at(session.scenario().name());
+
         self.sessions_opened += 1;
         self.active = Some(ActiveSession::new(session));
         self.is_dirty = true;
         self.show(View::Lesson);
+
         if is_persistent {
             self.save_progress();
         }
@@ -185,6 +188,7 @@ impl App {
             Event::ScrollDown => self.dispatch(&Action::Down),
             Event::Ignored => return,
         }
+
         self.is_dirty = true;
         self.settle();
     }
@@ -194,11 +198,14 @@ impl App {
         if self.attempts.loading.is_some() {
             return self.advance_loading();
         }
+
         self.retry_saving(wall_micros);
         self.sync_class(wall_micros);
+
         let Some(active) = self.active.as_mut().filter(|active| active.is_running()) else {
             return;
         };
+
         active.tick(wall_micros);
         self.save_attempt(wall_micros);
         self.early_command.take_if(|early| early.expires_after(wall_micros));
@@ -213,6 +220,7 @@ impl App {
         let Some(active) = self.active.as_mut() else { return };
         active.console.run_queued(&mut active.session);
         active.refresh();
+
         let is_progress =
             !self.attempts.is_viewing && self.lesson_list.record(active.session.lesson());
         self.notify_lesson_progress();
@@ -220,6 +228,7 @@ impl App {
         if is_progress {
             self.save_progress();
         }
+
         self.save_attempt(0);
         self.open_editor();
     }
@@ -230,11 +239,13 @@ impl App {
         else {
             return;
         };
+
         let lesson = active.session.lesson();
         let mut notifier = self.notifier.since(lesson, &self.locale);
         let has_more_to_read = notifier.as_ref().is_some_and(|notification| {
             notification.meaning == Meaning::Good || lesson.assessment().is_some()
         });
+
         let front = self.front().name();
         if has_more_to_read
             && lesson.is_finished()
@@ -249,6 +260,7 @@ impl App {
         {
             self.notification = Some(notification);
         }
+
         if has_more_to_read {
             self.restore_speed();
         }
@@ -276,6 +288,7 @@ impl App {
         let wanted =
             active.session.cluster().invocation(number).and_then(|running| running.editing());
         let is_open = self.stack.iter().any(|screen| screen.name() == ScreenName::Editor);
+
         if let Some(wanted) =
             wanted.filter(|_| !is_open && (!self.attempts.is_viewing || self.is_running()))
         {
@@ -290,6 +303,7 @@ impl App {
         // While the user types, persistent messages stay until enter or esc.
         let is_letter = name.takes_text() && !matches!(key.code, KeyCode::Enter | KeyCode::Esc);
         self.notification.take_if(|notification| !(notification.is_persistent && is_letter));
+
         if !self.class_key(key)
             && !self.recognise_command(key)
             && let Some(action) = keymap::action(name, key)
@@ -301,6 +315,7 @@ impl App {
     fn click(&mut self, column: u16, row: u16) {
         self.notification = None;
         let is_view = self.stack.len() == 2 && self.active.is_some();
+        // The tabs are in the second row, and only a view shows them.
         let tab = (row == 1 && is_view)
             .then(|| {
                 top_bar::view_at(
@@ -323,10 +338,13 @@ impl App {
         if self.session().is_some_and(|session| assessment::forbids(session, action)) {
             return self.notify(self.locale.text("exam-not-now"), Meaning::Warning);
         }
+
         let mut front = self.stack.pop().expect("home is always open");
+        // The screen is off the stack while it runs, because its context borrows the app.
         let commands = front.update(action, &self.context_of(front.as_ref()));
         let name = front.name();
         self.stack.push(front);
+
         if commands.is_empty() {
             self.handle_default(action, name);
         }
@@ -387,6 +405,7 @@ impl App {
         let has_hall = self.session().is_some_and(|session| session.cluster().hall().is_some());
         let is_assessment =
             self.session().is_some_and(|session| session.lesson().assessment().is_some());
+
         self.stack.push(match view {
             View::Lesson if is_assessment => Box::new(screen::tasks::TasksScreen::default()),
             View::Lesson => Box::new(screen::lesson::LessonScreen::default()),

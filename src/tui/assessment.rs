@@ -83,6 +83,7 @@ pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
     let language = context.language();
     let is_exam =
         lesson.assessment().is_some_and(|assessment| assessment.kind == AssessmentKind::Exam);
+
     let mut review = Vec::new();
     let mut reached = String::new();
     let mut details = String::new();
@@ -90,10 +91,12 @@ pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
         let step = &spec.steps[index];
         let is_reached = matches!(state, GoalState::Reached { .. });
         let title = format!("{}. {}", index + 1, goal.title.get(language));
+        // A solved task of an exam needs no explanation; every incident of a night gets one.
         if is_exam && is_reached {
             reached += &format!("- {} (+{})\n", goal.title.get(language), step.points());
             continue;
         }
+
         details += &if is_exam {
             format!("## {title} (0/{})\n\n{}\n\n", step.points(), step.say.get(language))
         } else {
@@ -103,6 +106,7 @@ pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
         details += &format!("{}\n\n", task.explanation.get(language));
         review.extend(task.review.iter().filter(|_| !is_reached));
     }
+
     let lessons = context
         .lesson_list
         .scenarios
@@ -111,6 +115,7 @@ pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
     let review: String = lessons
         .map(|it| format!("- {} (`{}`)\n", it.spec().title.get(language), it.name()))
         .collect();
+
     let section = |id: &str, list: String| {
         if list.is_empty() { list } else { format!("## {}\n\n{list}\n", context.text(id)) }
     };
@@ -130,11 +135,13 @@ fn verdict(context: &ScreenContext<'_>, session: &Session) -> String {
     let all = (0..lesson.steps().len()).filter_map(|step| requests(session, step));
     let (lost, total) = all.fold((0, 0), |sum, (lost, total)| (sum.0 + lost, sum.1 + total));
     let took = lesson.ended_at().map_or(SimDuration::ZERO, |at| at.since(lesson.arrived_at()));
+
     let id = match assessment.kind {
         AssessmentKind::OnCall => "night-verdict",
         AssessmentKind::Exam if score.percent() >= assessment.pass_mark.into() => "exam-passed",
         AssessmentKind::Exam => "exam-failed",
     };
+
     let values = [
         ("points", score.points.into()),
         ("most", score.points_max.into()),

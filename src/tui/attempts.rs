@@ -60,6 +60,7 @@ impl App {
                 .and_then(|text| Summary::of(complete_lines(&text)));
             self.lesson_list.set_attempt(&lesson, summary);
         }
+
         self.attempts.store = Some(store);
         self.stack[0] = self.home_screen();
     }
@@ -76,12 +77,14 @@ impl App {
             kept.header.seed == self.start.seed
                 && (is_built_in || kept.scenario.text == scenario.text)
         };
+
         let resumed = match self.unfinished_attempt(scenario.name()) {
             Ok(Some(kept)) if fits(&kept.attempt) => {
                 self.go_on_with(scenario.name(), kept).map(|()| true)
             }
             other => other.map(|_| false),
         };
+
         if resumed != Ok(true) {
             self.open(scenario).map_err(|error| error.to_string())?;
         }
@@ -186,6 +189,7 @@ impl App {
         let finished = self.attempts.loading.take_if(|(replay, _)| !replay.advance());
         self.is_dirty |= before != self.loading_percent();
         let Some((replay, opening)) = finished else { return };
+
         let diverged = replay.diverged_after();
         let mut session = replay.finish();
         session.cancel_all_requests();
@@ -194,6 +198,7 @@ impl App {
             session.pace_mut().pause();
             session.look_at(at.map_or(session.present(), |at| session.arrived_at() + at));
         }
+
         let (id, time, meaning) = match (diverged, opening) {
             _ if let Some(id) = self.attempts.greeting.take() => {
                 (id, session.elapsed(), Meaning::Warning)
@@ -202,6 +207,7 @@ impl App {
             (None, Opening::Viewed(_)) => ("attempt-viewed", session.elapsed(), Meaning::Accent),
             (None, _) => ("attempt-continued", session.elapsed(), Meaning::Accent),
         };
+
         // The file that was recorded by another version stays as it is, for grading.
         self.attach_as(
             session,
@@ -217,6 +223,7 @@ impl App {
                 meaning,
             );
         }
+
         self.settle();
     }
 
@@ -269,13 +276,16 @@ impl App {
         let (Some(autosave), Some(active)) = (&mut self.attempts.autosave, &self.active) else {
             return;
         };
+
         let session = &active.session;
         let lesson = active.session.present_lesson();
         let summary =
             Summary { at: session.elapsed(), step: lesson.shown(), finished: lesson.is_finished() };
         self.lesson_list.set_attempt(session.scenario().name(), Some(summary));
+        // A new `Autosave` writes the whole attempt anew.
         *autosave = Autosave::default();
         self.save_attempt(0);
+
         self.attempts.autosave = None;
         if let Some(store) = &mut self.attempts.store {
             store.end();

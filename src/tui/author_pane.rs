@@ -50,11 +50,13 @@ impl App {
                 if first.severity == Severity::Error { Meaning::Bad } else { Meaning::Warning };
             (first.to_string(), meaning, findings.len())
         });
+
         let goals = scenario
             .spec()
             .steps
             .iter()
             .map(|step| step.goal.as_ref().map(Breakdown::of).unwrap_or_default());
+
         let version = self.author.as_ref().map_or(1, |pane| pane.version + 1);
         self.author =
             Some(AuthorPane { mode, version, load_error: None, finding, goals: goals.collect() });
@@ -67,6 +69,7 @@ impl App {
         self.is_dirty = true;
         let old = &active.session;
         let mode = pane.mode;
+
         let scenario = text.and_then(|text| {
             load(&old.scenario().source, &text).map_err(|error| error.to_string())
         });
@@ -74,6 +77,7 @@ impl App {
             Err(error) => pane.load_error = Some(error),
             Ok(session) => {
                 let view = self.view;
+                // What the author is typing survives the reload.
                 let typing = self.stack.pop_if(|screen| {
                     matches!(screen.name(), ScreenName::Prompt | ScreenName::Editor)
                 });
@@ -93,10 +97,13 @@ impl App {
         let lesson = session.lesson();
         let columns = usize::from(area.width.saturating_sub(2)).max(1);
         let rows = usize::from((area.height / HEIGHT_DIVISOR).saturating_sub(1));
+
         let mut lines = self.problem_lines(pane, columns);
+
         let id =
             if pane.mode == AuthorMode::Record { "author-recording" } else { "author-watching" };
         let mut caption = self.locale.with(id, &[("version", pane.version.into())]);
+        // The goal of the present step, or the last one once the lesson is solved.
         let steps = || lesson.goals().map(|(step, ..)| step);
         if let Some(step) =
             steps().find(|step| *step >= lesson.current()).or_else(|| steps().last())
@@ -114,11 +121,13 @@ impl App {
             let parts = most_telling(parts, rows.saturating_sub(lines.len()));
             lines.extend(parts.iter().map(|part| self.part_line(part, columns)));
         }
+
         if rows > 0 && lines.len() > rows {
             let more =
                 self.locale.with("author-more", &[("count", (lines.len() - rows + 1).into())]);
             lines[rows - 1] = text::line(more, self.theme.style(Meaning::Muted));
         }
+
         let height = (lines.len().min(rows) as u16 + 1).min(area.height);
         let own = Rect { y: area.bottom() - height, height, ..area };
         let caption = text::line(caption, self.theme.style(Meaning::Accent));
@@ -137,6 +146,7 @@ impl App {
             (None, Some((first, meaning, count))) => (format!("(1/{count}) {first}"), *meaning),
             (None, None) => return Vec::new(),
         };
+
         let lines = message.lines().flat_map(|line| text::wrap(line.trim(), columns));
         lines.map(|line| text::line(line, self.theme.style(meaning))).collect()
     }
@@ -154,6 +164,7 @@ impl App {
             }
             value => (value.to_string(), Meaning::Text),
         };
+
         let gap = VALUE_WIDTH.saturating_sub(text::width(&value)) + 1 + 2 * part.depth;
         let value = value + &" ".repeat(gap);
         let source = text::squeeze(
@@ -171,6 +182,7 @@ fn most_telling(parts: Vec<Part<'_>>, rows: usize) -> Vec<Part<'_>> {
     if parts.len() <= rows {
         return parts;
     }
+
     let (holding, failing): (Vec<_>, Vec<_>) = parts
         .chunk_by(|_, next| next.depth > 0)
         .partition(|group| group[0].value == PartValue::Flag(true));

@@ -31,12 +31,15 @@ impl Autosave {
         if self.unsaved_micros < CLOCK_INTERVAL_MICROS && !self.recorder.has_news(session) {
             return None;
         }
+
         let change = self.recorder.record(session);
         if change.is_from_start {
             self.text = Header::new(session.scenario(), session.seed()).line();
         }
         self.text += &change.inputs;
         self.unsaved_micros = 0;
+
+        // After a failed write the store may hold a part of a line, so appending is no option.
         let is_wasteful = self.outdated_bytes > self.text.len().max(OUTDATED_BYTES_MIN);
         let written = if change.is_from_start || self.has_failed || is_wasteful {
             self.outdated_bytes = 0;
@@ -45,6 +48,7 @@ impl Autosave {
             self.outdated_bytes += change.clock.len();
             store.append(&(change.inputs + &change.clock))
         };
+
         let had_failed = std::mem::replace(&mut self.has_failed, written.is_err());
         written.err().filter(|_| !had_failed)
     }

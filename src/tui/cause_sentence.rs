@@ -20,15 +20,18 @@ pub fn sentence(locale: &Locale, link: &WhyLink, about: &ObjectKey) -> String {
         }
         _ => format!("did-{}", link.verb.replace(' ', "-")),
     };
+    // A verb without a text of its own is shown as the trace has it.
     if !locale.has(&id) {
         return link.sentence();
     }
+
     let text = link.text.strip_prefix("to ").unwrap_or(&link.text);
     let values = [
         ("who", actor_text(locale, &link.actor).into()),
         ("what", object_text(locale, &link.object, about).into()),
         ("text", text.into()),
     ];
+    // Texts put spaces around their values for Latin names, but a value may be Chinese too.
     let sentence = remove_spaces_in_chinese(&locale.with(&id, &values));
     if text.is_empty() || id == "did-manifests" || sentence.contains(text) {
         return sentence;
@@ -45,6 +48,7 @@ fn fault(locale: &Locale, link: &WhyLink) -> String {
         }
         kebab.push(letter.to_ascii_lowercase());
     }
+
     let ids = [
         format!("fault-{kebab}"),
         format!("fault-{}", kebab.split('-').next().unwrap_or_default()),
@@ -53,6 +57,7 @@ fn fault(locale: &Locale, link: &WhyLink) -> String {
         .iter()
         .find(|id| locale.has(id))
         .map_or_else(|| link.verb.to_owned(), |id| locale.text(id));
+
     let text = if *link.text == *link.object { "" } else { &link.text };
     let sentence = locale
         .with("did-fault", &[("fault", name.into()), ("what", link.object.to_string().into())]);
@@ -93,6 +98,7 @@ fn object_text(locale: &Locale, path: &str, about: &ObjectKey) -> String {
         Some((name, container)) => (name, Some(container)),
         None => (&*key.name, None),
     };
+
     let is_it = key.kind == about.kind && key.namespace == about.namespace && *name == *about.name;
     let place = if matches!(&*key.namespace, "" | "default") {
         String::new()
@@ -100,6 +106,7 @@ fn object_text(locale: &Locale, path: &str, about: &ObjectKey) -> String {
         format!("{}/", key.namespace)
     };
     let whole = format!("{} {place}{name}", key.kind);
+
     match (container, is_it) {
         (None, true) => locale.with("did-it", &[("kind", key.kind.name().into())]),
         (None, false) => whole,
@@ -128,6 +135,7 @@ pub fn collapse_repeats(links: Vec<(SimTime, String)>) -> Vec<ChainEntry> {
     while next < links.len() {
         entries.push(ChainEntry::Single(links[next].0, links[next].1.clone()));
         next += 1;
+
         let repeats = |size: usize| {
             let sentence = |index: usize| links.get(index).map(|(_, sentence)| sentence);
             let same = (next..links.len())
@@ -143,6 +151,7 @@ pub fn collapse_repeats(links: Vec<(SimTime, String)>) -> Vec<ChainEntry> {
             entries.push(ChainEntry::Repeated(links[next - 1].0, repeats));
         }
     }
+
     entries
 }
 

@@ -25,11 +25,14 @@ pub fn completions(before: &str, context: &ScreenContext<'_>) -> (String, Vec<St
             .filter(|object| namespace.is_empty() || object.namespace() == namespace);
         near.map(|object| object.name().to_owned()).collect()
     };
+
     let namespace = context.cluster().map_or("", |cluster| cluster.namespace());
     let flag = typed.split_once('=').map_or("", |(flag, _)| flag);
     let of_flag =
         |values: Vec<String>| values.iter().map(|value| format!("{flag}={value}")).collect();
+
     let mut completions = match words.as_slice() {
+        // What follows `--` is the container's command, of which nothing is known.
         _ if words.contains(&"--") => Vec::new(),
         ["ssh"] => context
             .cluster()
@@ -50,6 +53,7 @@ pub fn completions(before: &str, context: &ScreenContext<'_>) -> (String, Vec<St
         }
         _ => complete(before, before.len(), namespace, &lister),
     };
+
     if words.is_empty() {
         completions
             .extend(OWN_WORDS.into_iter().filter(|word| *word != "docker").map(str::to_owned));
@@ -84,6 +88,7 @@ fn containers(context: &ScreenContext<'_>, words: &[&str]) -> Vec<String> {
             .clone()
             .any(|name| format!("{}-", pod.metadata.name()).starts_with(&format!("{name}-")))
     };
+
     let pods = objects(context, Kind::Pod, words)
         .into_iter()
         .filter_map(Object::get::<Pod>)

@@ -70,6 +70,7 @@ impl Console {
             self.dropped += 1;
             self.shown_from = self.shown_from.saturating_sub(1);
         }
+
         self.entries.push(ConsoleEntry { line: line.to_owned(), output, step });
     }
 
@@ -159,6 +160,7 @@ impl Console {
     pub fn is_in_shell(&self, session: &Session) -> bool {
         let command =
             self.last_run().and_then(|line| line.split_once(" -- ")).map(|(_, command)| command);
+        // Without a command, as in `ssh node-1`, the terminal is taken for a shell.
         let is_shell = command.is_none_or(|command| {
             command.split(' ').next().is_some_and(|word| word.ends_with("sh"))
         });

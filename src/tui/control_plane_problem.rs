@@ -48,6 +48,7 @@ fn sentence(locale: &Locale, problem: &Problem) -> String {
             (id, vec![("version", version.to_string()), ("server", server.to_string())])
         }
     };
+
     let (_, component, node) = problem.subject();
     let mut values = vec![("component", component.into()), ("node", node.into())];
     values.extend(details.into_iter().map(|(name, value)| (name, value.into())));

@@ -44,6 +44,7 @@ impl App {
         let (KeyCode::Char(letter @ 'a'..='z'), false) = (key.code, key.modifiers.ctrl) else {
             return false;
         };
+
         if let Some(mut early) = early {
             early.letters.push(letter);
             early.pause_micros = 0;
@@ -57,6 +58,7 @@ impl App {
             }
             self.early_command = (!words.is_empty()).then_some(early);
         }
+
         if keymap::has_prompt(front) {
             let view = self.view;
             let screens = self.stack.len();
@@ -85,10 +87,12 @@ impl App {
                 self.close_editor(None);
             }
         }
+
         self.stack.truncate(early.screens);
         if let Some(view) = early.view.filter(|_| early.view != self.view) {
             self.show(view);
         }
+        // `g` and `k` have moved the cursor.
         if early.letters.starts_with(['g', 'k']) {
             self.dispatch(&Action::UndoMove);
         }

@@ -29,6 +29,7 @@ impl App {
                 [("count", errors.len().into()), ("error", first.replace("\n ", ";").into())];
             self.notify(self.locale.with("home-unusable", &values), Meaning::Warning);
         }
+
         self.stack[0] = self.home_screen();
         if are_selected {
             self.dispatch(&Action::Top);

@@ -106,6 +106,7 @@ impl App {
         if !self.leave_class_session() {
             return;
         }
+
         self.close_attempt();
         self.active = None;
         self.view = None;
@@ -125,6 +126,7 @@ impl App {
         active.session.look_at_present();
         active.console.enqueue(line.to_owned(), Origin::Typed);
         active.console.run_queued(&mut active.session);
+
         if self.front().name() != ScreenName::Prompt {
             self.stack.push(Box::new(screen::prompt::Prompt::new("")));
         }
@@ -137,10 +139,12 @@ impl App {
 
     fn fault(&mut self, fault: Fault) {
         let Some(active) = self.active.as_mut() else { return };
+
         let name =
             format!("{} {}", self.locale.text(screen::fault::caption(&fault)), fault.target());
         let done = format!("{} {}", self.locale.text("said-fault"), name.trim_end());
         let undo = super::fault_effect::undo(&self.locale, &fault);
+
         active.session.look_at_present();
         match active.session.cluster().preview(&fault).and_then(|_| active.session.fault(fault)) {
             Ok(()) if let Some(undo) = undo => {

@@ -50,6 +50,7 @@ pub fn absent_component(locale: &Locale, absent: &AbsentComponent) -> String {
 pub fn rollout_status(context: &ScreenContext<'_>, rollout: &RolloutStatus) -> Vec<String> {
     let locale = context.locale;
     let one = |id: &str, values: &[(&'static str, FluentValue<'_>)]| vec![locale.with(id, values)];
+
     match rollout {
         RolloutStatus::NotObserved => one("standing-not-observed", &[]),
         RolloutStatus::Complete => one("standing-complete", &[]),
@@ -95,6 +96,7 @@ fn new_pods(locale: &Locale, waiting: &RollingUpdateStatus) -> Vec<String> {
         ("available", waiting.available.0.into()),
         ("least", waiting.available.1.into()),
     ];
+
     let mut sentences = vec![locale.with("standing-new-pods", &values)];
     sentences.extend(
         waiting
@@ -133,6 +135,7 @@ pub fn preemption(locale: &Locale, preemptor: &str, info: &PreemptionInfo) -> Ve
             victims.iter().map(|(pod, priority)| format!("{pod} ({priority})")).collect();
         join_names(locale, &sentences)
     };
+
     let values = [
         ("preemptor", preemptor.into()),
         ("priority", info.priority.into()),
@@ -140,6 +143,7 @@ pub fn preemption(locale: &Locale, preemptor: &str, info: &PreemptionInfo) -> Ve
         ("victims", victims(&info.victims).into()),
     ];
     let mut sentences = vec![locale.with("room-made", &values)];
+
     sentences.extend(info.rivals.iter().take(NAMED_MAX).map(|rival| {
         let measure = locale.text(match rival.measure {
             PreemptionCriterion::Budgets => "measure-budgets",
@@ -167,6 +171,7 @@ pub fn counterfactual(locale: &Locale, one: &Counterfactual) -> String {
         all.extend(values.iter().map(|(name, value)| (*name, FluentValue::from(value.clone()))));
         locale.with(id, &all)
     };
+
     match one {
         Counterfactual::WithoutGates { gates } => {
             with("if-no-gates", String::new(), &[("gates", join_names(locale, gates))])

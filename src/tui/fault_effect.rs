@@ -20,14 +20,17 @@ pub fn effect(context: &ScreenContext<'_>, fault: &Fault) -> Option<String> {
         _ => caption(fault).replacen("fault", "effect", 1),
     };
     let general = context.locale.has(&id).then(|| context.text(&id))?;
+
     let node = match fault {
         Fault::NodeDown { node } | Fault::NodeShutdown { node } => node,
+        // The palette puts the node that is newly cut off last.
         Fault::Partition { nodes } => nodes.last()?,
         _ => return Some(general),
     };
     let loss = control_plane_loss(cluster, node)
         .map(|id| context.text(id))
         .or_else(|| pods_on(context, node))?;
+
     Some(format!("{general}\n{loss}"))
 }
 
@@ -35,9 +38,11 @@ fn control_plane_loss(cluster: &Cluster, node: &str) -> Option<&'static str> {
     let mut members = cluster.components();
     members.retain(|state| state.component == ComponentName::Etcd);
     members.iter().find(|member| *member.node == *node)?;
+
     let left = members
         .iter()
         .filter(|it| it.is_up && *it.node != *node && !cluster.is_partitioned(&it.node));
+    // etcd needs a majority of all its members, running or not.
     Some(if left.count() > members.len() / 2 { "effect-quorum-kept" } else { "effect-quorum-lost" })
 }
 
@@ -47,6 +52,7 @@ fn pods_on(context: &ScreenContext<'_>, node: &str) -> Option<String> {
         .filter(|pod| !pod.is_terminal() && !status::is_static_pod(pod))
         .map(|pod| pod.metadata.name())
         .collect();
+
     let (named, rest) = names.split_at(names.len().min(NAMED_MAX));
     let mut list = named.join(&context.text("list-comma"));
     if !rest.is_empty() {
@@ -54,6 +60,7 @@ fn pods_on(context: &ScreenContext<'_>, node: &str) -> Option<String> {
             .locale
             .with("list-more", &[("named", list.into()), ("count", rest.len().into())]);
     }
+
     Some(context.locale.with(
         if names.is_empty() { "effect-no-pods" } else { "effect-pods" },
         &[("pods", list.into())],

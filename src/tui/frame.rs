@@ -49,6 +49,7 @@ impl App {
             self.draw_loading(percent, buffer);
             return None;
         }
+
         let cursor = self.frame(buffer);
         self.share_frame(buffer);
         cursor
@@ -65,17 +66,21 @@ impl App {
             );
             return None;
         }
+
         let context = self.context(self.front().name());
+        // Drawing begins with the last screen that covers everything behind it.
         let is_whole = |cover| {
             cover == Cover::Whole || cover == Cover::Beside && context.body.width < BESIDE_MIN
         };
         let first =
             self.stack.iter().rposition(|screen| is_whole(screen.cover(&context))).unwrap_or(0);
+
         let last = self.front().cover(&context);
         // The screen behind a bottom pane gets the rows above it, so that both are visible.
         let taken =
             if matches!(last, Cover::Bottom(_)) { covered(context.body, last).height } else { 0 };
         let left = Rect { height: context.body.height - taken, ..context.body };
+
         let mut cursor = None;
         let front = self.stack.len() - 1;
         for (place, screen) in self.stack.iter().enumerate().skip(first) {
@@ -85,12 +90,14 @@ impl App {
             if is_between && matches!(last, Cover::Beside | Cover::Bottom(_)) {
                 continue;
             }
+
             let body = if matches!(cover, Cover::Bottom(_)) { context.body } else { left };
             let area = covered(body, cover);
             let context = ScreenContext { body: area, is_front: place == front, ..context };
             screen.draw(&context, area, buffer);
             cursor = screen.cursor(&context, area);
         }
+
         self.bars(&context, buffer);
         cursor
     }
@@ -107,6 +114,7 @@ impl App {
             top_bar::draw(context, &path, self.view, Rect { height: 2, ..area }, buffer);
             time_bar::draw(context, Rect { y: area.bottom() - 2, height: 1, ..area }, buffer);
         }
+
         let line = Rect { y: area.bottom() - 1, height: 1, ..area };
         match &self.notification {
             Some(notification) => {

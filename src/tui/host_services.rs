@@ -98,6 +98,7 @@ impl App {
         if self.host.kubeconfig().is_none() {
             return;
         }
+
         let session = self.active.as_mut().map(|active| &mut active.session);
         if self.host.handle_requests(session) {
             self.is_dirty = true;

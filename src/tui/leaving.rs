@@ -42,6 +42,7 @@ impl App {
         } else {
             !lesson.is_solved() && !lesson.is_finished()
         };
+
         match () {
             () if self.has_unsaved_work() => Some("confirm-unsaved"),
             () if self.is_viewing() || self.class.is_some() => None,

@@ -78,6 +78,7 @@ impl LessonList {
             }
             None => self.scenarios.retain(|other| other.name() != lesson.name()),
         }
+
         self.scenarios.insert(self.own, lesson);
         self.own += 1;
         Ok(())
@@ -148,6 +149,7 @@ impl LessonList {
         if name == "sandbox" {
             return Self::sandbox().map_err(|error| error.to_string());
         }
+
         self.get(name).cloned().or_else(|| catalog::find(name).ok()?).ok_or_else(|| {
             let close =
                 suggest::closest(name, self.scenarios.iter().map(|scenario| scenario.name()));
@@ -198,6 +200,7 @@ impl LessonList {
             lesson.hints_taken(),
             seconds,
         );
+
         self.progress != before
     }
 
@@ -211,6 +214,7 @@ impl LessonList {
         let Some(store) = &self.store else { return };
         let saved = store.load().and_then(|stored| {
             self.progress.merge(&stored);
+            // The stored language is the newer one, unless the learner has just chosen another.
             if !self.is_language_unsaved && stored.language.is_some() {
                 self.progress.language = stored.language;
             }

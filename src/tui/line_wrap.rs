@@ -18,6 +18,7 @@ pub fn wrap(pieces: &[Piece], columns: usize) -> Vec<Vec<Piece>> {
     let columns = columns.max(2);
     let mut lines = vec![Vec::new()];
     let mut used = 0;
+
     for atom in atoms(pieces) {
         let size: usize = atom.iter().map(|(text, _)| text.width()).sum();
         let is_blank = atom.iter().all(|(text, _)| text.trim().is_empty());
@@ -26,6 +27,7 @@ pub fn wrap(pieces: &[Piece], columns: usize) -> Vec<Vec<Piece>> {
             lines.push(Vec::new());
             used = 0;
         }
+
         if is_blank && used + size > columns {
             // The next word goes to a new line, so that two columns of a table do not run together.
             used = columns;
@@ -36,7 +38,9 @@ pub fn wrap(pieces: &[Piece], columns: usize) -> Vec<Vec<Piece>> {
         if is_blank && used == 0 && lines.len() > 1 {
             continue;
         }
+
         for (text, style) in atom {
+            // A word that is wider than the line is broken anywhere.
             for grapheme in text.graphemes(true) {
                 if used + grapheme.width() > columns {
                     lines.push(Vec::new());
@@ -47,6 +51,7 @@ pub fn wrap(pieces: &[Piece], columns: usize) -> Vec<Vec<Piece>> {
             }
         }
     }
+
     lines
 }
 

@@ -59,6 +59,7 @@ impl Locale {
                 return bundle.format_pattern(pattern, args, &mut Vec::new()).into_owned();
             }
         }
+
         debug_assert!(false, "there is no text \"{id}\"");
         id.to_owned()
     }
@@ -78,6 +79,7 @@ fn bundle(language: Language) -> FluentBundle<FluentResource> {
     let mut bundle = FluentBundle::new_concurrent(vec![identifier]);
     // Terminals would show the Unicode isolation marks.
     bundle.set_use_isolating(false);
+
     let resource = FluentResource::try_new(source(language).to_owned())
         .unwrap_or_else(|(resource, _)| resource);
     bundle.add_resource_overriding(resource);

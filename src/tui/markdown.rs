@@ -212,6 +212,7 @@ impl Writer {
         if self.pieces.is_empty() {
             return;
         }
+
         let pieces = std::mem::take(&mut self.pieces);
         let quote = format!("{} ", self.theme.pick("▎", "|")).repeat(self.quotes);
         let bullet = self
@@ -220,6 +221,7 @@ impl Writer {
             .unwrap_or_else(|| if self.lists.is_empty() { String::new() } else { "  ".into() });
         let first = format!("{}{quote}{bullet}", " ".repeat(self.indent()));
         let rest = format!("{}{quote}{}", " ".repeat(self.indent()), " ".repeat(bullet.width()));
+
         let available = self.columns.saturating_sub(first.width()).max(4);
         for (number, line) in wrap(&pieces, available).into_iter().enumerate() {
             let head = if number == 0 { first.clone() } else { rest.clone() };
@@ -240,6 +242,7 @@ impl Writer {
                 .map(|line| vec![(line.to_owned(), self.theme.style(Meaning::Input))])
                 .collect(),
         };
+
         let available = self.columns.saturating_sub(indent.width() + 2).max(4);
         for line in painted {
             let is_long = line.iter().map(|(text, _)| text.width()).sum::<usize>() > available;
@@ -273,6 +276,7 @@ pub fn paint_yaml(text: &str, theme: Theme) -> Vec<Vec<Piece>> {
         yaml::Class::Anchor => theme.style(Meaning::Key),
         yaml::Class::Comment | yaml::Class::Punctuation => theme.style(Meaning::Muted),
     };
+
     let mut pieces: Vec<Piece> = Vec::new();
     let mut at = 0;
     for piece in yaml::highlight(text) {
@@ -281,6 +285,8 @@ pub fn paint_yaml(text: &str, theme: Theme) -> Vec<Vec<Piece>> {
         at = piece.bytes.end;
     }
     pieces.push((text[at..].to_owned(), plain));
+
+    // A piece may span lines, as a block scalar does.
     let mut lines = vec![Vec::new()];
     for (text, style) in pieces {
         for (number, part) in text.split('\n').enumerate() {
@@ -292,6 +298,7 @@ pub fn paint_yaml(text: &str, theme: Theme) -> Vec<Vec<Piece>> {
             }
         }
     }
+
     if text.ends_with('\n') {
         lines.pop();
     }

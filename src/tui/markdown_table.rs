@@ -68,11 +68,14 @@ impl MarkdownTable {
             |row: &Vec<Vec<Piece>>, column: usize| row.get(column).map_or(0, |cell| width(cell));
         let natural = |column| self.rows.iter().map(|row| cell(row, column)).max().unwrap_or(0);
         let mut widths: Vec<usize> = (0..count).map(natural).collect();
+
         let available = columns.saturating_sub(count.saturating_sub(1) * GAP);
         let cells = |column: usize| self.rows.iter().filter_map(move |row| row.get(column));
         let least: Vec<usize> = (0..count)
             .map(|column| cells(column).map(|cell| longest_word(cell)).fold(WIDTH_MIN, usize::max))
             .collect();
+
+        // The widest column gives up one cell at a time.
         while widths.iter().sum::<usize>() > available {
             let widest = (0..count)
                 .filter(|column| widths[*column] > least[*column])

@@ -74,6 +74,7 @@ impl LessonNotifier {
         if let Some(assessment) = lesson.assessment() {
             return self.of_assessment(before, assessment.kind, lesson, locale);
         }
+
         let (text, meaning) = if self.is_solved && !before.is_solved {
             (locale.text("said-solved"), Meaning::Good)
         } else if self.is_lost && !before.is_lost {

@@ -36,10 +36,12 @@ impl ObjectCache {
         let at = session.is_in_the_past().then(|| session.now());
         let stamp =
             CacheKey { epoch, credentials: session.cluster().kubeconfig().credentials(), at };
+        // Lists are filled on first use, so only the kinds on the screen are decoded.
         if stamp != self.stamp || self.lists.is_empty() {
             self.stamp = stamp;
             self.lists = Kind::all().map(|kind| (kind, OnceCell::new())).collect();
         }
+
         for (kind, list) in &mut self.lists {
             if list
                 .get()
@@ -48,6 +50,8 @@ impl ObjectCache {
                 list.take();
             }
         }
+
+        // Both are made from the list of Pods.
         if self.lists[&Kind::Pod].get().is_none() {
             self.by_node.take();
             self.strip.take();

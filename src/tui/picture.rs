@@ -41,6 +41,7 @@ pub fn svg(buffer: &Buffer) -> String {
     let height = u32::from(buffer.area.height) * CELL.1;
     let full_width = width + 2 * MARGIN;
     let full_height = height + 2 * MARGIN;
+
     let mut out = String::new();
     // Writing into a String cannot fail.
     let _ = writeln!(
@@ -49,6 +50,7 @@ pub fn svg(buffer: &Buffer) -> String {
 <rect width="100%" height="100%" rx="8" fill="{BACKGROUND}"/>
 <g transform="translate({MARGIN} {MARGIN})" font-family="DejaVu Sans Mono, Menlo, Consolas, WenQuanYi Zen Hei, Noto Sans Mono CJK TC, monospace" font-size="15" xml:space="preserve">"#
     );
+
     for row in 0..buffer.area.height {
         backgrounds(&mut out, buffer, row);
         characters(&mut out, buffer, row);
@@ -94,6 +96,7 @@ fn backgrounds(out: &mut String, buffer: &Buffer, row: u16) {
             );
         }
     };
+
     for (column, cell) in row_cells(buffer, row) {
         let (from, to) =
             (u32::from(column), u32::from(column) + cell.symbol().width().max(1) as u32);
@@ -106,6 +109,7 @@ fn backgrounds(out: &mut String, buffer: &Buffer, row: u16) {
             (None, _) => flush(&mut run),
         }
     }
+
     flush(&mut run);
 }
 
@@ -116,6 +120,7 @@ fn characters(out: &mut String, buffer: &Buffer, row: u16) {
         if symbol.trim().is_empty() && !cell.modifier.contains(Modifier::UNDERLINED) {
             continue;
         }
+
         let mut style = String::new();
         if cell.modifier.contains(Modifier::BOLD) {
             style.push_str(r#" font-weight="bold""#);
@@ -129,6 +134,7 @@ fn characters(out: &mut String, buffer: &Buffer, row: u16) {
         if cell.modifier.contains(Modifier::DIM) {
             style.push_str(r#" opacity="0.6""#);
         }
+
         let x = u32::from(column) * CELL.0;
         let fill = colours(cell).0;
         let _ = writeln!(

@@ -54,6 +54,7 @@ pub fn screenshot(shot: Screenshot) -> Result<Buffer, ScreenshotError> {
         Locale::new(shot.language),
         Start { seed: shot.seed, speed: 1_000 },
     );
+
     if let Some(scenario) = shot.scenario {
         app.open(scenario).map_err(io::Error::other)?;
     }
@@ -61,6 +62,7 @@ pub fn screenshot(shot: Screenshot) -> Result<Buffer, ScreenshotError> {
         session.run_for(shot.at);
         session.pace_mut().pause();
     }
+
     app.settle();
     Ok(run_keys(&mut app, keys, shot.size))
 }
@@ -76,6 +78,7 @@ pub fn run_keys(app: &mut App, keys: Keys, (width, height): (u16, u16)) -> Buffe
         app.draw(area, &mut buffer);
         buffer
     };
+
     app.on(Event::Resize(width, height));
     let mut frame = draw(app);
     for step in keys.0 {

@@ -24,6 +24,7 @@ pub fn describe(locale: &Locale, record: &SignalRecord) -> String {
         SignalOutcome::Terminated => locale.text("fate-ends"),
         SignalOutcome::NoEffect => locale.text("fate-no-effect"),
     };
+
     let values = [
         ("signal", record.signal.to_string().into()),
         ("sender", sender.into()),

@@ -32,6 +32,7 @@ pub fn word_meaning(status: &str) -> Meaning {
         }
         "Completed" | "Succeeded" | "Terminating" => Meaning::Gone,
         "Warning" | "SchedulingGated" | "Unknown" | "Lost" => Meaning::Warning,
+        // `Init:1/2` is progress; `Init:Error` is left to the test for failures.
         other if other.starts_with("Init:") && other.contains('/') => Meaning::Busy,
         other if other.starts_with("Ready,") => Meaning::Warning,
         other if other.starts_with("NotReady") => Meaning::Bad,
@@ -47,6 +48,7 @@ pub fn event_meaning(event: &Event) -> Meaning {
     let reason = event.reason.as_deref().unwrap_or_default();
     let has = |parts: &[&str]| parts.iter().any(|part| reason.contains(part));
     match event.type_.as_deref().unwrap_or_default() {
+        // `NodeHasNoDiskPressure` contains `Pressure`, but is good news.
         "Normal" if has(&["HasNo"]) => Meaning::Good,
         "Normal"
             if is_failure(reason)

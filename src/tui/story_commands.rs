@@ -23,12 +23,15 @@ pub fn all(context: &ScreenContext<'_>) -> Vec<String> {
         .shown()
         .checked_sub(1)
         .map_or_else(Vec::new, |before| skipped_commands(context, &steps[before]));
+
     commands
         .extend(steps.get(lesson.shown()).into_iter().flat_map(|step| commands_of(context, step)));
+
     let hints = lesson.steps().get(lesson.shown()).into_iter().flat_map(|state| &state.hints);
     commands.extend(hints.flat_map(|hint| {
         parse_commands(hint.get(context.language()).split('`').skip(1).step_by(2))
     }));
+
     if lesson.is_behind() {
         commands.retain(|command| is_read_only(command));
     }
@@ -42,6 +45,7 @@ pub fn all(context: &ScreenContext<'_>) -> Vec<String> {
 pub fn next(context: &ScreenContext<'_>, typed: &str) -> Option<usize> {
     let commands = all(context);
     let is_next = |command: &String| command.len() > typed.len() && command.starts_with(typed);
+
     let last = context
         .active
         .and_then(|active| active.console.queued().last().or(active.console.last_run()));
@@ -50,6 +54,7 @@ pub fn next(context: &ScreenContext<'_>, typed: &str) -> Option<usize> {
     let again = behind.filter(|place| {
         commands.get(*place).is_some_and(|next| is_next(next) && !is_read_only(next))
     });
+
     again.or_else(|| {
         commands.iter().position(|command| is_next(command) && !has_run(context, command))
     })

@@ -15,6 +15,7 @@ pub fn is_offered(context: &ScreenContext<'_>, tab: View, number: usize) -> bool
     let lesson = session.lesson();
     let cluster = session.cluster();
     let track = lesson.scenario().label("track");
+
     let is_useful = match tab {
         View::Lesson | View::Topology => true,
         View::Table(_) | View::Events => track != Some("first-steps"),
@@ -24,6 +25,7 @@ pub fn is_offered(context: &ScreenContext<'_>, tab: View, number: usize) -> bool
         View::Load => !cluster.loads().is_empty(),
         _ => false,
     };
+
     let names = [format!("`{number}`"), format!("{} view", tab.word())];
     is_useful
         || lesson.is_sandbox()

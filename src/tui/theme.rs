@@ -88,6 +88,7 @@ impl Theme {
             } else {
                 Colours::Sixteen
             };
+
         let is_ascii =
             variable("PODLAB_ASCII").is_some_and(|value| !value.is_empty()) || term == "dumb";
         Self { colours, glyphs: if is_ascii { Glyphs::Ascii } else { Glyphs::Unicode } }

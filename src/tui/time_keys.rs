@@ -35,6 +35,7 @@ impl App {
         } else {
             active.apply_time_command(command)
         };
+
         if matches!(
             command,
             TimeCommand::Rewind | TimeCommand::SwapBranches | TimeCommand::DropBranch
@@ -45,13 +46,16 @@ impl App {
         if *command == TimeCommand::Rewind {
             active.console.discard_undone(&active.session, &self.locale.text("prompt-undone"));
         }
+
         let is_shown = self.front().name() == ScreenName::Compare;
         if *command == TimeCommand::Fork && !is_shown {
             self.stack.push(Box::new(screen::compare::Compare::default()));
         }
         if *command == TimeCommand::DropBranch {
+            // There is nothing left to compare.
             self.stack.truncate(2);
         }
+
         if let Some(notification) = notification {
             self.notify(self.locale.text(notification), Meaning::Accent);
         }

@@ -28,10 +28,12 @@ pub fn lease(
             if running.clone().any(|state| state.is_leader) {
                 return None;
             }
+
             let started = running.map(|state| state.since).min()?;
             let mut leases = context.objects(Kind::Lease).iter().filter_map(Lease::of);
             let spec =
                 leases.find(|lease| lease.metadata.name() == component.as_str())?.spec.as_ref()?;
+
             // A candidate does not trust the clock of another machine: it counts from when it first
             // saw the last renewal.
             let seen = started.max(time::sim_time(spec.renew_time.as_ref()?.0));

@@ -117,17 +117,20 @@ impl App {
             Role::Teacher(teacher) => teacher.client.receive(),
         };
         self.is_dirty |= has_news || link.loading_percent.take().is_some();
+
         if let Some((id, update)) =
             link.attempt().and_then(|attempt| Some((attempt.id(), attempt.update()?)))
         {
             self.apply_update(id, update);
         }
+
         self.follow_renumbering();
         while let Some(instruction) = self.link().attempt().and_then(AttemptCopy::take_instruction)
         {
             self.follow_instruction(instruction);
             self.record_for_class(CLOCK_MICROS);
         }
+
         let session = self.active.as_mut().map(|active| &mut active.session);
         match &mut self.class.as_mut().expect("it was there above").role {
             Role::Seat(seat) => seat.sync(session, has_recorded || has_news),
@@ -142,9 +145,11 @@ impl App {
     fn record_for_class(&mut self, wall_micros: u64) -> bool {
         let (Some(link), Some(active)) = (&mut self.class, &self.active) else { return false };
         let is_watched = !matches!(&link.role, Role::Seat(seat) if !seat.client.state.is_watched);
+
         link.unsent_micros += wall_micros;
         let is_due =
             link.unsent_micros >= if is_watched { WATCHED_CLOCK_MICROS } else { CLOCK_MICROS };
+
         let has_recorded =
             link.attempt().is_some_and(|attempt| attempt.record(&active.session, is_due));
         if has_recorded {
@@ -181,10 +186,12 @@ impl App {
                     self.notify(self.locale.text("class-input-dropped"), Meaning::Warning);
                 }
             }
+            // Whoever tries something on a copy is not interrupted by news of the original.
             Update::Show(_) if is_same_attempt && self.is_on_own_copy() => {}
             Update::Show(mut session) => {
                 (self.link().shown, self.link().followed) = (Some(id), Some(end_of(&session)));
                 session.pace_mut().pause();
+
                 let last_command = |app: &Self| {
                     app.active.as_ref().and_then(|active| active.console.last_invocation())
                 };
@@ -232,6 +239,7 @@ impl App {
                 self.locale.text("class-set-back")
             }
         };
+
         self.settle();
         self.notify(text, Meaning::Warning);
     }
@@ -259,6 +267,7 @@ impl App {
             seat.hides_screen = key.code == KeyCode::Esc || key.modifiers.ctrl;
             return true;
         }
+
         let is_for_menu = key.code == KeyCode::Char('o') && key.modifiers.ctrl;
         if is_for_menu {
             self.execute(if is_menu_open {
@@ -274,6 +283,7 @@ impl App {
     pub(crate) fn leave_class_session(&mut self) -> bool {
         self.record_for_class(CLOCK_MICROS);
         let Some(link) = &mut self.class else { return true };
+
         let Role::Teacher(teacher) = &mut link.role else {
             self.class_command(ClassCommand::Menu);
             return false;
@@ -295,6 +305,7 @@ impl App {
                 vec![teacher.status(&self.locale, self.is_on_own_copy())],
             ),
         };
+
         match problem {
             Some(Problem::Offline) => {
                 lines.insert(0, (self.locale.text("class-offline"), Meaning::Warning))
@@ -302,6 +313,7 @@ impl App {
             Some(Problem::Refused(message)) => lines.insert(0, (message, Meaning::Bad)),
             None => {}
         }
+
         // The texts come from the network, and the plain mode prints them as they are.
         lines
             .into_iter()
@@ -317,11 +329,13 @@ impl App {
         if let Some((last, _)) = status.last_mut() {
             *last = format!("ctrl-o {} | {last}", self.locale.text("key-class-menu"));
         }
+
         let columns = usize::from(area.width).saturating_sub(2).max(1);
         let wrapped = |(line, meaning): &(String, Meaning)| {
             text::wrap(line, columns).into_iter().zip(std::iter::repeat(*meaning))
         };
         let mut rest = area;
+        // The bar grows upwards, and the lasting part of the status is never cut off.
         for (row, meaning) in
             status.iter().flat_map(wrapped).collect::<Vec<_>>().iter().rev().take(BAR_ROWS_MAX)
         {
@@ -335,6 +349,7 @@ impl App {
                 style,
             );
         }
+
         match &link.role {
             Role::Seat(seat) if let Some(screen) = seat.shared_screen() => {
                 shared_screen::draw(screen, rest, buffer);

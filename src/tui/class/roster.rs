@@ -51,6 +51,7 @@ fn cells(context: &ScreenContext<'_>, teacher: &Teacher, (id, need): (SeatId, Ne
         Need::Away => ("class-need-away", Meaning::Muted),
         Need::Finished => ("class-need-finished", Meaning::Good),
     };
+
     let lesson = client.lessons.get(seat.lesson);
     let steps = lesson.map_or(0, |lesson| lesson.spec().steps.len());
     let wrong = seat
@@ -58,6 +59,7 @@ fn cells(context: &ScreenContext<'_>, teacher: &Teacher, (id, need): (SeatId, Ne
         .iter()
         .filter_map(|index| Some(lesson?.spec().wrong.get(*index)?.name.as_str()));
     let idle = minutes_and_seconds(SimDuration::from_secs(client.seconds_without_progress(seat)));
+
     let cells = [
         (
             format!("{} {}", if teacher.marked.contains(&id) { "*" } else { " " }, seat.name),
@@ -86,12 +88,15 @@ impl Screen for Roster {
         let Some(teacher) = context.class.and_then(ClassLink::teacher) else { return Vec::new() };
         let ranking = teacher.client.ranking();
         let cursor = Roster::cursor(self, &ranking);
+
         if let Some(moved) =
             scroll::moved(cursor, action, ranking.len(), usize::from(context.body.height) / 2)
         {
+            // On the top row the cursor follows no seat, so it shows who needs help most.
             self.selected = ranking.get(moved).filter(|_| moved > 0).map(|(seat, _)| *seat);
             return vec![UiCommand::Handled];
         }
+
         match (action, ranking.get(cursor)) {
             (Action::Enter, Some((seat, _))) => vec![UiCommand::Class(ClassCommand::Watch(*seat))],
             (Action::Mark, Some((seat, _))) => vec![UiCommand::Class(ClassCommand::Mark(*seat))],
@@ -117,6 +122,7 @@ impl Screen for Roster {
                 .map_or_else(|| context.text("class-connecting"), |percent| format!("{percent} %"));
             return text::put_at(buffer, area, (2, 1), &waiting, context.style(Meaning::Muted));
         };
+
         let client = &teacher.client;
         let ranking = teacher.client.ranking();
         let lesson = client
@@ -125,6 +131,7 @@ impl Screen for Roster {
             .map_or("", |lesson| lesson.spec().title.get(context.language()));
         let caption = format!("{} {}: {lesson}", self.title(context), client.class.code);
         let inside = pane::frame(buffer, area, context.theme, &caption, pane::Focus::Here);
+
         let values = [
             ("seats", ranking.len().into()),
             ("finished", client.seats.values().filter(|seat| seat.is_finished).count().into()),
@@ -135,6 +142,7 @@ impl Screen for Roster {
             .locale
             .with(if ranking.is_empty() { "class-empty" } else { "class-summary" }, &values);
         text::put_at(buffer, inside, (2, 0), &summary, context.style(Meaning::Accent));
+
         let table =
             Rect { height: inside.height.saturating_sub(1), ..inside.inner(Margin::new(0, 1)) };
         let cursor = Roster::cursor(self, &ranking);
@@ -146,6 +154,7 @@ impl Screen for Roster {
             .take(height)
             .map(|seat| cells(context, teacher, *seat))
             .collect();
+
         let mut captions = CAPTIONS.map(|id| context.text(id));
         captions[0].insert_str(0, "  ");
         Grid {

@@ -36,6 +36,7 @@ impl Seat {
         let is_playing = self.client.attempt.as_ref().is_some_and(|attempt| attempt.is_playing());
         if let Some(session) = session.filter(|_| is_playing) {
             let is_paused = self.client.state.is_paused || self.shared_screen().is_some();
+            // Only a pause of the teacher is lifted; the learner's own stays.
             match (std::mem::replace(&mut self.is_paused, is_paused), is_paused) {
                 (_, true) => session.pace_mut().pause(),
                 (true, false) => session.pace_mut().resume(),
@@ -45,6 +46,7 @@ impl Seat {
                 self.save_error = (self.save)(&self.client.saved_text()).err();
             }
         }
+
         self.client.send();
     }
 
@@ -55,6 +57,7 @@ impl Seat {
             .attempt
             .as_ref()
             .is_some_and(|attempt| attempt.is_finished() && attempt.is_handed_in());
+
         let (id, meaning) = match () {
             () if state.name.is_empty() => ("class-connecting", Meaning::Muted),
             () if state.has_ended => ("class-seat-ended", Meaning::Warning),
@@ -67,6 +70,7 @@ impl Seat {
             () if is_handed_in => ("class-seat-handed-in", Meaning::Good),
             () => ("class-seat", Meaning::Muted),
         };
+
         let message = state.message.iter().filter(|(version, _)| *version != self.read_message);
         let mut lines: Vec<_> = message
             .map(|(_, text)| (locale.with("class-says", &[("text", text.into())]), Meaning::Key))

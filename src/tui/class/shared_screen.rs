@@ -23,12 +23,14 @@ pub(super) fn capture(area: Rect, buffer: &Buffer) -> SharedScreen {
                 cell.bg.to_string(),
                 cell.modifier.bits(),
             );
+            // Cells of the same style are joined, since every seat downloads every frame.
             match pieces.last_mut() {
                 Some(last) if (&last.1, &last.2, last.3) == (&piece.1, &piece.2, piece.3) => {
                     last.0 += &piece.0
                 }
                 _ => pieces.push(piece),
             }
+            // A wide character covers the next cell too.
             x += text::width(cell.symbol()).max(1) as u16;
         }
         pieces

@@ -70,6 +70,7 @@ impl Teacher {
                 self.client.show(Some(sharing.drawn.clone()));
             }
         }
+
         self.client.send();
     }
 
@@ -88,6 +89,7 @@ impl Teacher {
             None if class.now >= class.ends_at => ("class-ended", Meaning::Warning),
             None => ("class-orders-to", if hands > 0 { Meaning::Busy } else { Meaning::Muted }),
         };
+
         (
             locale.with(id, &[("name", self.targets_text(locale).into()), ("hands", hands.into())]),
             meaning,
@@ -126,6 +128,7 @@ impl App {
         let Some(Role::Teacher(teacher)) = self.class.as_mut().map(|link| &mut link.role) else {
             return;
         };
+
         let locale = &self.locale;
         let session = self.active.as_ref().map(|active| &active.session);
         match command {
@@ -146,6 +149,7 @@ impl App {
             }
             ClassCommand::Watch(seat) => {
                 teacher.client.watch(Some(seat));
+                // Opening a seat answers its raised hand.
                 teacher.client.order(Some(vec![seat]), Order::LowerHand);
             }
             ClassCommand::Mark(seat) => teacher.marked = &teacher.marked ^ &[seat].into(),

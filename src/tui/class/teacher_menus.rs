@@ -37,6 +37,7 @@ pub(super) fn main(
         let question = locale.with(id, &[("name", teacher.targets_text(locale).into())]);
         UiCommand::Open(Box::new(Confirm::new(question, command)))
     };
+
     let is_watching = teacher.watched().is_some();
     let is_taken = teacher.has_taken_over();
     let is_sharing = teacher.sharing.is_some() || teacher.client.class.is_screen_shared;
@@ -46,6 +47,7 @@ pub(super) fn main(
         .get(present_lesson(teacher))
         .filter(|_| session.is_none() && !is_watching);
     let pause = if teacher.are_targets_paused() { "class-resume" } else { "class-pause" };
+
     let items = [
         is_sharing.then_some(("class-stop-sharing", UiCommand::Class(ClassCommand::ToggleSharing))),
         is_on_own_copy
@@ -75,6 +77,7 @@ pub(super) fn main(
             }
         }),
     ];
+
     let items =
         items.into_iter().flatten().map(|(id, command)| (locale.text(id), command)).collect();
     let code = teacher.watched().filter(|_| !is_sharing).map(|seat| grouped(&seat.secret));
@@ -106,6 +109,7 @@ pub(super) fn faults(teacher: &Teacher, locale: &Locale, session: Option<&Sessio
         )
         .collect();
     faults.reverse();
+
     let lesson = teacher.client.lessons.get(present_lesson(teacher));
     for node in lesson
         .into_iter()
@@ -116,6 +120,7 @@ pub(super) fn faults(teacher: &Teacher, locale: &Locale, session: Option<&Sessio
         let up = Fault::NodeUp { node: node.clone() };
         faults.extend([down, up, Fault::Partition { nodes: vec![node] }]);
     }
+
     faults.extend([
         Fault::Heal,
         Fault::RegistryDown { registry: None },
@@ -127,6 +132,7 @@ pub(super) fn faults(teacher: &Teacher, locale: &Locale, session: Option<&Sessio
             Fault::StartComponent { component, node: None },
         ]);
     }
+
     let item = |fault: Fault| {
         (
             format!("{} {}", locale.text(fault::caption(&fault)), fault.target()),

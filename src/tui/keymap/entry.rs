@@ -49,6 +49,7 @@ impl Entry {
         {
             return false;
         }
+
         match self.scope {
             Scope::Everywhere => !screen.takes_text(),
             Scope::Session => {

@@ -25,6 +25,7 @@ pub(super) fn session() -> Vec<Entry> {
         entry(letter('q'), Action::Quit, "key-leave", scope, 7),
         entry(key(KeyCode::Esc), Action::Back, "key-back", Scope::On(BASES), 0),
     ];
+
     let digits = ('1'..='9').zip(View::TABS);
     all.extend(
         digits.map(|(digit, view)| {

@@ -57,10 +57,12 @@ pub(super) fn from_markdown(markdown: &str) -> Vec<Block> {
     let mut text = String::new();
     // The next numbers of the open lists; `None` for bullets.
     let mut lists: Vec<Option<u64>> = Vec::new();
+
     let flush = |text: &mut String| {
         let paragraph = std::mem::take(text);
         (!paragraph.trim().is_empty()).then(|| Block::Text(paragraph.trim().to_owned()))
     };
+
     for event in
         Parser::new_ext(&with_separators(markdown), Options::ENABLE_TABLES).map(without_separators)
     {
@@ -104,6 +106,7 @@ pub(super) fn from_markdown(markdown: &str) -> Vec<Block> {
             _ => {}
         }
     }
+
     blocks
 }
 

@@ -31,13 +31,17 @@ impl PlainMode {
         let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
         let terminal =
             app.active.as_ref().and_then(|active| active.console.at_terminal(&active.session));
+
         let stays_on_screen =
             std::mem::replace(&mut self.is_on_screen, word == "keys") && word == "keys";
+        // Every line starts from the lesson, except that `keys` goes on where `keys` has left off.
         if app.active.is_some() && !stays_on_screen {
             app.show(View::Lesson);
         }
+
         let mut blocks = Vec::new();
         match (word, rest.trim()) {
+            // While a shell has the terminal, every line is its input; `stop` is ctrl-c.
             _ if let Some(invocation) = terminal => {
                 let keys = if line == "stop" { "\x03".to_owned() } else { format!("{line}\r") };
                 app.execute(UiCommand::TypeAtTerminal(invocation, keys.into_bytes()));
@@ -78,6 +82,7 @@ impl PlainMode {
             ("fault", words) => blocks = inject_fault(app, words),
             (word, rest) => blocks.extend(session_command(app, word, rest).map(Block::Text)),
         }
+
         app.settle();
         blocks.extend(self.poll(app));
         blocks
@@ -102,6 +107,7 @@ fn session(app: &mut App) -> &mut Session {
 fn session_command(app: &mut App, word: &str, rest: &str) -> Option<String> {
     let lesson = session(app).lesson();
     let options = lesson.shown_question().map_or(0, |question| question.options.len());
+
     match (word, rest) {
         ("next", "") if options > 0 => return Some(app.locale.text("plain-answer-first")),
         ("next", "") if let Some(next) = lesson.next_action() => {
@@ -130,9 +136,13 @@ fn session_command(app: &mut App, word: &str, rest: &str) -> Option<String> {
             if app.is_command_running() && !is_queued {
                 app.interrupt();
             }
+
+            // The line goes through the prompt, so that `ls`, `cat` and `vi` work as on the
+            // screens.
             app.stack.push(Box::new(Prompt::new("")));
             app.dispatch(&Action::Paste(format!("{word} {rest}")));
             app.dispatch(&Action::Enter);
+
             if is_queued {
                 return Some(app.locale.text("plain-queued"));
             }
@@ -191,6 +201,7 @@ fn press_keys(app: &mut App, keys: &str) -> Block {
 fn why(app: &App, object: &str) -> Vec<Block> {
     let context = app.context(ScreenName::Lesson);
     let cluster = context.cluster().expect("a session is open");
+
     let (object, namespace) = object.split_once(" -n ").unwrap_or((object, cluster.namespace()));
     let (kind, name) = object.split_once(['/', ' ']).unwrap_or(("pod", object));
     let key = Kind::from_word(kind)
@@ -200,6 +211,7 @@ fn why(app: &App, object: &str) -> Vec<Block> {
             WhyScreen::new(key).lines(&context, UNWRAPPED).into_iter().map(|line| line.to_string());
         return lines.filter(|line| !line.trim().is_empty()).map(Block::Text).collect();
     }
+
     let pods =
         context.objects(Kind::Pod).iter().filter(|pod| pod.namespace() == cluster.namespace());
     let offers = pods.map(|pod| Block::command(format!("why pod/{}", pod.name())));
@@ -224,5 +236,6 @@ fn inject_fault(app: &mut App, words: &str) -> Vec<Block> {
             names.push(offer);
         }
     }
+
     if names.is_empty() { vec![Block::Text(context.text("plain-no-fault"))] } else { names }
 }

@@ -50,17 +50,20 @@ impl PlainMode {
         if app.loading_percent().is_some() {
             return Vec::new();
         }
+
         let place =
             if app.active.is_some() { Place::Session(app.sessions_opened) } else { Place::Home };
         let is_new = self.place != Some(place);
         if is_new {
             *self = Self { place: Some(place), ..Self::default() };
         }
+
         // Persistent messages point to the story, which is printed here anyway.
         let message = app.notification.take().filter(|notification| !notification.is_persistent);
         let mut blocks: Vec<Block> =
             message.map(|message| Block::Text(message.text)).into_iter().collect();
         blocks.extend(self.new_class_status(app));
+
         let context = app.context(ScreenName::Lesson);
         let Some(active) = &app.active else {
             blocks.extend(
@@ -71,12 +74,15 @@ impl PlainMode {
             );
             return blocks;
         };
+
         let lesson = active.session.lesson();
         let parts = story::parts(lesson);
         let new_parts = parts.iter().filter(|part| !self.printed_parts.contains(part));
         let story: Vec<Block> =
             new_parts.flat_map(|part| story::blocks(*part, lesson, &context)).collect();
+        // Replaced and not extended: what a rewind has removed is printed again when it returns.
         self.printed_parts = parts.into_iter().collect();
+
         blocks.extend(self.new_output(active));
         blocks.extend(story);
 
@@ -118,6 +124,7 @@ impl PlainMode {
                         .map_or("", |running| running.output()),
                 ),
             };
+
             let printed = match self.printed_output {
                 Some((last, bytes)) if last == number => bytes,
                 _ => {
@@ -125,6 +132,7 @@ impl PlainMode {
                     0
                 }
             };
+
             // After a rewind the output may be shorter than what was printed.
             match output.get(printed..).unwrap_or_default() {
                 "" => {}

@@ -48,6 +48,7 @@ pub(super) fn parts(lesson: &Lesson) -> Vec<Part> {
         parts.extend((lesson.is_finished() && !is_withheld(&spec.debrief)).then_some(Part::Report));
         return parts;
     }
+
     for (index, (step, state)) in
         spec.steps.iter().zip(lesson.steps()).enumerate().take(lesson.shown() + 1)
     {
@@ -65,6 +66,7 @@ pub(super) fn parts(lesson: &Lesson) -> Vec<Part> {
         }
         parts.extend((0..state.hints.len()).map(|hint| Part::Hint(index, hint)));
     }
+
     let missed = lesson.goals().filter(|(_, _, state)| matches!(state, GoalState::Missed { .. }));
     parts.extend(missed.map(|(index, ..)| Part::Missed(index)));
     for (wrong, _) in lesson.mistakes().filter(|(_, mistake)| mistake.is_present) {
@@ -73,6 +75,7 @@ pub(super) fn parts(lesson: &Lesson) -> Vec<Part> {
         );
     }
     parts.extend(lesson.solved_at().filter(|_| lesson.is_finished()).map(|_| Part::Debrief));
+
     // In a class these are printed when they have come.
     parts.retain(|part| match *part {
         Part::Explanation(step) => {
@@ -89,6 +92,7 @@ pub(super) fn parts(lesson: &Lesson) -> Vec<Part> {
 pub(super) fn blocks(part: Part, lesson: &Lesson, context: &ScreenContext<'_>) -> Vec<Block> {
     let spec = lesson.scenario().spec();
     let language = context.language();
+
     let section = |heading: String, markdown: &str| {
         [vec![Block::Heading(heading)], from_markdown(markdown)].concat()
     };
@@ -108,6 +112,7 @@ pub(super) fn blocks(part: Part, lesson: &Lesson, context: &ScreenContext<'_>) -
     };
     let choice =
         |line: &str, id: &str| Block::Choice { line: line.to_owned(), label: context.text(id) };
+
     match part {
         Part::Title => section(spec.title.get(language).to_owned(), &context.text("plain-lesson")),
         Part::Step(step) if lesson.is_sandbox() => {
@@ -182,6 +187,7 @@ pub(super) fn home(context: &ScreenContext<'_>) -> Vec<Block> {
         Block::Heading(format!("podlab: {}", context.text("home-tagline"))),
         Block::Text(context.text("plain-home")),
     ];
+
     let mut others =
         other_entries(context).into_iter().map(|(line, label)| Block::Choice { line, label });
     blocks.extend(list.last_unfinished().and_then(|_| others.next()));
@@ -204,6 +210,7 @@ pub(super) fn home(context: &ScreenContext<'_>) -> Vec<Block> {
             });
         }
     }
+
     blocks.extend([Block::Heading(context.text("track-practice"))].into_iter().chain(others));
     blocks.extend([Block::Heading(context.text("track-sandbox")), Block::command("sandbox")]);
     blocks

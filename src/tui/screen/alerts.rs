@@ -34,6 +34,7 @@ fn rules(context: &ScreenContext<'_>, monitor: &Monitor, width: usize) -> Vec<Li
             }
             None => ("alerts-quiet", Meaning::Good),
         };
+
         let head = format!(
             "  {} {}",
             context.theme.symbol(meaning),
@@ -80,6 +81,7 @@ fn lines(context: &ScreenContext<'_>, width: usize) -> Vec<Line<'static>> {
     let muted =
         |id: &str| text::line(format!("  {}", context.text(id)), context.style(Meaning::Muted));
     let headed = |id: &str| text::line(context.text(id), context.style(Meaning::Accent));
+
     let mut lines = Vec::new();
     for monitor in cluster.monitors() {
         let known =
@@ -88,6 +90,7 @@ fn lines(context: &ScreenContext<'_>, width: usize) -> Vec<Line<'static>> {
             (context.text("alerts-rules"), context.style(Meaning::Accent)),
             (format!("  {known}"), context.style(Meaning::Muted)),
         ]));
+
         if let Some(complaint) = monitor.config_error() {
             let text = context.locale.with("alerts-unread", &[("error", complaint.into())]);
             let text = text::wrap(&text, width.saturating_sub(5)).into_iter().enumerate();
@@ -96,16 +99,19 @@ fn lines(context: &ScreenContext<'_>, width: usize) -> Vec<Line<'static>> {
                 text::line(format!("  {symbol} {part}"), context.style(Meaning::Bad))
             }));
         }
+
         let rules = rules(context, monitor, width);
         lines.extend(if rules.is_empty() { vec![muted("alerts-no-rules")] } else { rules });
         lines.push(Line::default());
     }
+
     if lines.is_empty() && cluster.pages().is_empty() {
         return text::wrap(&context.text("alerts-none"), width.saturating_sub(4))
             .into_iter()
             .map(|line| text::line(format!("  {line}"), context.style(Meaning::Muted)))
             .collect();
     }
+
     lines.push(headed("alerts-calls"));
     if cluster.pages().is_empty() {
         lines.push(muted("alerts-no-calls"));

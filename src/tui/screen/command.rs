@@ -65,6 +65,8 @@ impl CommandLine {
             }
             _ => {}
         }
+
+        // The beginning of a name stands for its first completion.
         match View::from_word(&typed).or_else(|| first.as_deref().and_then(View::from_word)) {
             Some(view) => vec![UiCommand::View(view)],
             None => {
@@ -120,6 +122,7 @@ impl Screen for CommandLine {
             Span::styled(typed.clone(), context.style(Meaning::Input)),
             Span::raw("   "),
         ]);
+
         for (number, offer) in self.offers().into_iter().enumerate() {
             let meaning =
                 if number == 0 && !typed.is_empty() { Meaning::Accent } else { Meaning::Muted };

@@ -70,15 +70,18 @@ fn states(cluster: &Cluster) -> States {
         let key = ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
         states.insert(short_name(&key, cluster), (format!("{status}{node}"), meaning));
     }
+
     for node in cluster.all::<Node>() {
         states.insert(format!("node/{}", node.metadata.name()), status::node_status(&node));
     }
+
     for kind in Kind::all().filter(|kind| !IGNORED_KINDS.contains(kind)) {
         for object in cluster.objects(kind) {
             states
                 .insert(short_name(&object.key(), cluster), (row(&object, cluster), Meaning::Text));
         }
     }
+
     for load in cluster.loads() {
         let sent = load.total().total();
         let lost = load.total().lost();
@@ -105,6 +108,7 @@ impl Compare {
                 (name.clone(), differs)
             })
             .collect();
+
         // Equal rows are left out, except those of Pods, nodes and clients.
         let has_no_status = |name: &String| {
             here.get(name).or(there.get(name)).is_some_and(|(_, meaning)| *meaning == Meaning::Text)
@@ -131,11 +135,13 @@ fn column(
             .unwrap_or_else(|| (context.text("compare-absent"), Meaning::Gone));
         let symbol = if *differs { context.theme.pick("≠", "!") } else { " " };
         let ellipsis = context.theme.pick("…", "~");
+
         // The name gets at least half of the line.
         let state = text::cut(&state, usize::from(inside.width / 2).max(10), ellipsis);
         let state_width = text::width(&state) + 2;
         let available = usize::from(inside.width).saturating_sub(state_width + 4);
         let name_meaning = if *differs { Meaning::Text } else { Meaning::Muted };
+
         let line: Line<'_> = text::spans(vec![
             (format!("{symbol} "), context.style(Meaning::Warning)),
             (
@@ -171,6 +177,7 @@ impl Screen for Compare {
             Some((here, there)) => Self::rows(&states(here), &states(there)).len(),
             None => 0,
         };
+
         if let Some(top) = scroll::scrolled(
             self.top,
             action,
@@ -180,6 +187,7 @@ impl Screen for Compare {
             self.top = top;
             return vec![UiCommand::Handled];
         }
+
         match action {
             Action::SwapBranches => vec![UiCommand::Time(TimeCommand::SwapBranches)],
             Action::DropBranch => vec![UiCommand::Time(TimeCommand::DropBranch)],
@@ -190,17 +198,20 @@ impl Screen for Compare {
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let Some(active) = context.active else { return };
         let Some(other) = &active.other else { return };
+
         let here = states(active.session.cluster());
         let there = states(other.cluster());
         let rows = Self::rows(&here, &there);
         let differs = rows.iter().filter(|(_, differs)| *differs).count();
         let text = context.locale.with("compare-count", &[("count", differs.into())]);
         text::put_at(buffer, area, (1, 0), &text, context.style(Meaning::Accent));
+
         let area = Rect { y: area.y + 1, height: area.height.saturating_sub(1), ..area };
         let top =
             self.top.min(rows.len().saturating_sub(usize::from(area.height).saturating_sub(2)));
         let left = Rect { width: area.width / 2, ..area };
         let right = Rect { x: left.right(), width: area.width - left.width, ..area };
+
         let caption =
             |name: &str, session: &Session| format!("{name}  {}", context.clock(session.now()));
         let a = caption("A", if active.is_fork { other } else { &active.session });

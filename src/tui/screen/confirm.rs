@@ -52,9 +52,11 @@ impl Screen for Confirm {
         let height = (lines.len() as u16 + 4).min(area.height);
         let area = Rect { height, ..area };
         let inside = pane::popup(buffer, area, context.theme, &context.text("confirm-title"));
+
         for (row, line) in (0..).zip(&lines) {
             text::put_at(buffer, inside, (1, row), line, context.style(Meaning::Text));
         }
+
         let row = lines.len() as u16 + 1;
         let yes = format!("enter {}   esc {}", context.text("key-yes"), context.text("key-no"));
         text::put_at(buffer, inside, (1, row), &yes, context.style(Meaning::Key));

@@ -30,6 +30,7 @@ fn server(
         (true, false) => ("dns-unready", Meaning::Warning),
         (true, true) => ("dns-ready", Meaning::Good),
     };
+
     let done = &state.effort;
     let wait = state.wait.as_millis();
     let share = |part: u64| part * 100 / done.questions.max(1);
@@ -49,6 +50,7 @@ fn server(
     } else {
         String::new()
     };
+
     let style = context.style(if is_selected { Meaning::Selected } else { Meaning::Text });
     let symbol = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
     let stands = text::spans(vec![
@@ -98,6 +100,7 @@ fn lines(
         );
     }
     lines.push(Line::default());
+
     if let Some(selected) = servers.get(cursor).filter(|one| !one.effort.recent.is_empty()) {
         lines.push(caption("dns-last"));
         for asked in selected.effort.recent.iter().rev().take(8) {
@@ -110,6 +113,7 @@ fn lines(
         }
         lines.push(Line::default());
     }
+
     lines.push(caption("dns-names"));
     for (name, outcome) in cluster.service_names() {
         let text = meant(&outcome);

@@ -40,6 +40,7 @@ impl Editor {
         } else {
             with_short_remarks(text)
         };
+
         let mut area = TextArea::new(before.clone());
         area.set_tab_length(LEVEL as u8);
         // Objects have an annotation with their last manifest, one very long line. It is cut, not
@@ -60,6 +61,7 @@ impl Editor {
         if behind.starts_with(' ') {
             return String::new();
         }
+
         let text = before.trim_start_matches(' ');
         let is_element = text.starts_with("- ") && text.contains(':');
         let field = before.len() - text.len() + if is_element { LEVEL } else { 0 };
@@ -109,6 +111,7 @@ impl Editor {
                     && column > 0
                     && column.is_multiple_of(LEVEL)
                     && !self.area.is_selecting()
+                // This deletes one space, and the key itself the other.
                 {
                     self.area.delete_char();
                 }
@@ -140,6 +143,7 @@ impl Editor {
     }
 
     fn text(&self) -> String {
+        // An unchanged text goes back as it came, without the wrapping of its comments.
         if self.is_changed() { self.area.lines().join("\n") + "\n" } else { self.opened.clone() }
     }
 
@@ -217,12 +221,14 @@ fn with_short_remarks(object: &str) -> Vec<String> {
 /// Indents pasted lines to the column of the first one, because columns matter in YAML. Lines that
 /// already have that indentation stay as they are.
 fn indented(pasted: &str, column: usize) -> String {
+    // Terminals send the line breaks of a paste as carriage returns.
     let text = pasted.replace("\r\n", "\n").replace('\r', "\n");
     let blanks = |line: &str| line.len() - line.trim_start_matches(' ').len();
     let rest = text.lines().skip(1).filter(|line| !line.trim().is_empty());
     if rest.map(blanks).min().is_none_or(|least| least >= column) {
         return text;
     }
+
     let indentation = " ".repeat(column);
     let last = text.matches('\n').count();
     // An empty last line is indented too, because the cursor is there.
@@ -262,9 +268,12 @@ impl Screen for Editor {
         if self.is_leaving {
             return self.leave(action);
         }
+
+        // Any key brings the editor back, and does nothing else.
         if std::mem::take(&mut self.is_aside) {
             return vec![UiCommand::Handled];
         }
+
         match action {
             Action::NextPane => self.is_aside = true,
             Action::Save => return self.save(),
@@ -292,6 +301,7 @@ impl Screen for Editor {
             );
             return;
         }
+
         (&self.area).render(inside, buffer);
         if self.is_leaving {
             let line = Rect { y: inside.bottom().saturating_sub(1), height: 1, ..inside };

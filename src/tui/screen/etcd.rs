@@ -45,10 +45,12 @@ fn members(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
             ("quorum", quorum.into()),
         ],
     );
+
     let mut lines = vec![text::line(
         format!("{} {text}", context.theme.symbol(meaning)),
         context.style(meaning),
     )];
+
     let captions = [
         "etcd-member",
         "etcd-role",
@@ -68,6 +70,7 @@ fn members(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
         ));
     }
     lines.push(head);
+
     lines.extend(
         control_planes.iter().map(|control_plane| member(context, cluster, control_plane, &widths)),
     );
@@ -108,11 +111,13 @@ fn member(
     } else {
         (context.theme.symbol(Meaning::Good), Meaning::Text, format!("{:?}", raft.role))
     };
+
     let cut = if cluster.is_partitioned(&control_plane.name) {
         context.theme.pick(" ≠", " /")
     } else {
         ""
     };
+
     let cells = [
         format!("{symbol} {}{cut}", control_plane.name),
         role,
@@ -143,6 +148,7 @@ fn servers(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
         } else {
             (context.theme.symbol(Meaning::Gone), "etcd-not-balanced", Meaning::Warning)
         };
+
         let version = cluster
             .spec()
             .version
@@ -174,6 +180,7 @@ fn leases(context: &ScreenContext<'_>) -> Vec<Line<'static>> {
         let meaning = if age > most { Meaning::Bad } else { Meaning::Good };
         let holder = spec.holder_identity.as_deref().unwrap_or("-");
         let ellipsis = context.theme.pick("…", "~");
+
         lines.push(text::spans(vec![
             (
                 format!(
@@ -213,9 +220,11 @@ impl EtcdScreen {
         else {
             return Vec::new();
         };
+
         let raft = control_plane.etcd.raft();
         let mut lines = Vec::new();
         for entry in raft.tail(TAIL).iter().rev() {
+            // An entry is committed once a majority of the members has stored it.
             let is_committed = entry.index <= raft.commit();
             let (symbol, meaning) = if is_committed {
                 (context.theme.symbol(Meaning::Good), Meaning::Text)
@@ -253,6 +262,7 @@ impl Screen for EtcdScreen {
             self.member += 1;
             return vec![UiCommand::Handled];
         }
+
         let Some(cluster) = context.cluster() else { return Vec::new() };
         let lines = leases(context).len() + self.log(context, cluster).len();
         match scroll::scrolled(self.top, action, lines, usize::from(context.body.height) / 3) {
@@ -272,12 +282,14 @@ impl Screen for EtcdScreen {
         let inside =
             pane::frame(buffer, top, context.theme, &context.text("view-etcd"), pane::Focus::Here);
         text::put_lines(buffer, inside, &members);
+
         let rest = Rect { y: top.bottom(), height: area.height - top.height, ..area };
         let servers = servers(context, cluster);
         let mut left = servers;
         left.push(Line::default());
         left.extend(leases(context));
         let log = self.log(context, cluster);
+
         if area.width >= 110 {
             let half = Rect { width: rest.width / 2 + 2, ..rest };
             let inside = pane::frame(
@@ -307,6 +319,7 @@ impl Screen for EtcdScreen {
             );
             return;
         }
+
         left.push(Line::default());
         left.push(text::line(self.log_caption(context, cluster), context.style(Meaning::Accent)));
         left.extend(log);

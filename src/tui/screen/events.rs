@@ -41,6 +41,7 @@ impl Events {
                 || holds(event.involved_object.name.as_deref())
                 || holds(event.type_.as_deref())
         };
+
         let mut events: Vec<&Event> = context
             .objects(Kind::Event)
             .iter()
@@ -67,6 +68,7 @@ impl Events {
             .and_then(|source| source.component.clone())
             .filter(|source| !source.is_empty());
         let source = source.or_else(|| event.reporting_component.clone()).unwrap_or_default();
+
         vec![
             (context.clock(seen_at(context, event)), context.style(Meaning::Muted)),
             (
@@ -97,6 +99,7 @@ pub fn seen_at(context: &ScreenContext<'_>, event: &Event) -> SimTime {
 }
 
 fn last_seen(event: &Event) -> SimTime {
+    // A series is the most recent; of the other two, an Event has one, by the API that wrote it.
     let series =
         event.series.as_ref().and_then(|series| series.last_observed_time.as_ref()).map(|at| at.0);
     let at = series
@@ -132,9 +135,11 @@ impl Screen for Events {
         if let Some(cursor) =
             scroll::moved(here, action, events.len(), usize::from(context.body.height) / 2)
         {
+            // On the last row the cursor follows new events again.
             self.cursor = (cursor < last).then_some(cursor);
             return vec![UiCommand::Handled];
         }
+
         match action {
             Action::Filter => vec![UiCommand::Open(Box::new(Filter::new(&self.filter)))],
             // The first `r` views the instant of the event, the second rewinds to it.
@@ -165,12 +170,14 @@ impl Screen for Events {
             if self.filter.is_empty() { String::new() } else { format!("  /{}", self.filter) };
         let caption = format!("{}[{}]{caption}", context.text("view-events"), events.len());
         let inside = pane::frame(buffer, list, context.theme, &caption, pane::Focus::Here);
+
         let height = usize::from(inside.height).saturating_sub(1);
         let last = events.len().saturating_sub(1);
         let cursor = self.cursor.unwrap_or(last).min(last);
         let first = scroll::first(cursor, events.len(), height);
         let mut rows: Vec<Vec<Cell>> =
             events.iter().skip(first).take(height).map(|event| Self::row(context, event)).collect();
+
         let captions = [
             "events-time",
             "events-reason",
@@ -184,6 +191,7 @@ impl Screen for Events {
             captions.remove(SOURCE);
             rows.iter_mut().for_each(|row| drop(row.remove(SOURCE)));
         }
+
         let selected = (!events.is_empty()).then_some(cursor - first);
         Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 1 }.draw(
             context.theme,
@@ -191,6 +199,7 @@ impl Screen for Events {
             buffer,
         );
         scroll::bar(buffer, inside, context.theme, first, events.len());
+
         let below = Rect { y: list.bottom(), height: message_rows, ..area };
         if let Some(event) = events.get(cursor) {
             let object = about(event).map(|key| format!("{key}: ")).unwrap_or_default();

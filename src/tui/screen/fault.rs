@@ -81,6 +81,7 @@ impl FaultPalette {
             named.contains(&name)
                 || cluster.hall().is_none_or(|hall| hall.find_server(name).is_none())
         };
+
         machines(context, cluster, is_listed, &mut options);
         components(cluster, is_listed, &mut options);
         if let Some(hall) = cluster.hall() {
@@ -93,11 +94,13 @@ impl FaultPalette {
         }
         registries(&mut options);
         control_plane(cluster, &mut options);
+
         options.retain(|option| {
             let shown = format!("{} {}", context.text(caption(&option.fault)), option.target)
                 .to_lowercase();
             wanted.split_whitespace().all(|word| shown.contains(word))
         });
+
         let is_about = |option: &FaultOption| {
             self.target.as_ref().is_some_and(|target| option.target.contains(target.as_str()))
         };
@@ -108,9 +111,11 @@ impl FaultPalette {
                     .iter()
                     .any(|node| option.target.contains(&*node.name))
         };
+        // Repairs first, then the faults of the selected item, then by rank.
         options.sort_by_cached_key(|option| {
             (rank(option) > 0, !is_about(option), rank(option), hits_control_plane(option))
         });
+
         // `x` and enter, pressed out of curiosity, must not take kubectl away.
         if wanted.is_empty()
             && let Some(first) = options.iter().position(|option| !hits_control_plane(option))
@@ -238,6 +243,7 @@ fn machines(
     names.extend(nodes.filter(|name| {
         !cluster.control_plane_nodes().iter().any(|control_plane| control_plane.name == *name)
     }));
+
     let cut_off: Vec<String> = names
         .iter()
         .filter(|name| cluster.is_named_in_partition(name))
@@ -248,6 +254,7 @@ fn machines(
         let target = cut_off.iter().cloned().chain(disturbed).collect::<Vec<_>>().join(", ");
         options.push(FaultOption { fault: Fault::Heal, target, mends: true });
     }
+
     for name in names.iter().filter(|name| is_listed(name)) {
         let node = name.to_string();
         let mut push =
@@ -258,10 +265,13 @@ fn machines(
         } else {
             push(Fault::NodeUp { node: node.clone() }, true);
         }
+
         if !cluster.is_partitioned(name) {
+            // A new partition replaces the old one, so it names the nodes that are cut off already.
             let nodes = cut_off.iter().cloned().chain([node.clone()]).collect();
             push(Fault::Partition { nodes }, false);
         }
+
         if cluster.node(name).is_some() {
             let known = context.objects(Kind::Node).iter().filter_map(Object::get::<Node>);
             let is_cordoned = known
@@ -280,6 +290,7 @@ fn machines(
             }
             push(Fault::MendNetworkPlugin { node: node.clone() }, true);
         }
+
         if cluster.control_plane_nodes().iter().any(|control_plane| control_plane.name == *name) {
             push(Fault::SlowDisk { node: node.clone(), millis: SLOW_DISK_MILLIS }, false);
             push(Fault::SlowDisk { node, millis: DISK_MILLIS }, true);
@@ -321,6 +332,7 @@ fn pods<'p>(pods: impl Iterator<Item = &'p Arc<Pod>>, options: &mut Vec<FaultOpt
                 options.push(FaultOption { fault, target, mends: false });
             }
         }
+
         let target = format!("{namespace}/{name}");
         options.push(FaultOption {
             fault: Fault::DeletePod { namespace, pod: name },
@@ -351,6 +363,7 @@ impl Screen for FaultPalette {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
+
         match action {
             Action::Enter => match options.into_iter().nth(self.cursor) {
                 Some(option) => vec![UiCommand::Close, UiCommand::InjectFault(option.fault)],
@@ -382,6 +395,7 @@ impl Screen for FaultPalette {
             context.theme,
             &format!("{}: {filter_text}", self.title(context)),
         );
+
         let options = self.options(context);
         let cursor = self.cursor.min(options.len().saturating_sub(1));
         let list = Rect { height: inside.height.saturating_sub(PREVIEW_ROWS), ..inside };
@@ -410,10 +424,12 @@ impl Screen for FaultPalette {
             ]);
             text::put(buffer, list, row, &line);
         }
+
         scroll::bar(buffer, list, context.theme, first, options.len());
         let (Some(option), Some(cluster)) = (options.get(cursor), context.cluster()) else {
             return;
         };
+
         let below = Rect { y: list.bottom(), height: inside.height - list.height, ..inside };
         let rule = context.theme.pick("─", "-").repeat(usize::from(below.width));
         text::put_at(buffer, below, (0, 0), &rule, context.style(Meaning::Frame));
@@ -429,6 +445,7 @@ impl Screen for FaultPalette {
             }
             Err(error) => (error.to_string(), Meaning::Bad),
         };
+
         let effect = text::wrap(&text, usize::from(below.width).saturating_sub(2))
             .into_iter()
             .map(|row| (row, meaning));

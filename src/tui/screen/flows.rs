@@ -38,6 +38,7 @@ fn levels(context: &ScreenContext<'_>, flow_control: &FlowControl) -> Vec<Line<'
         ["flows-level", "flows-seats", "flows-waiting"].map(|id| context.text(id));
     let mut lines =
         vec![row(context, [level, String::new(), seats, waiting, "429".into()], Meaning::Muted)];
+
     for (name, level) in flow_control.levels() {
         let used = level.seats_in_use();
         let seats = level.seats();
@@ -64,6 +65,7 @@ fn users(context: &ScreenContext<'_>, flow_control: &FlowControl) -> Vec<Line<'s
         ["flows-user", "flows-seat-time", "flows-last-list"].map(|id| context.text(id));
     let mut lines =
         vec![row(context, [user, "FLOWSCHEMA".into(), time, list, "429".into()], Meaning::Muted)];
+
     let mut users: Vec<_> = flow_control.usage().iter().collect();
     users.sort_by_key(|(_, usage)| Reverse((usage.rejected > 0, usage.seat_time)));
     for (name, usage) in users {

@@ -43,6 +43,7 @@ impl Help {
             lines.push(text::line(context.text(topic.caption()), context.style(Meaning::Accent)));
             lines.extend(columns_of(context, &keys, columns));
         }
+
         lines.push(Line::default());
         lines.push(text::line(context.text("help-signs"), context.style(Meaning::Accent)));
         let symbols = [
@@ -60,6 +61,7 @@ impl Help {
             ));
         }
         lines.push(line);
+
         lines.push(Line::default());
         lines.extend(markdown::lines(&context.text("help-concepts"), columns, context.theme));
         lines

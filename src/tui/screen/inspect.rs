@@ -47,6 +47,7 @@ impl InspectScreen {
                 context.style(Meaning::Muted),
             )]];
         };
+
         let is_wide = area.width >= TWO_COLUMNS;
         let width = usize::from(if is_wide { area.width / 2 - 1 } else { area.width });
         let mut left = state(context, container, width);
@@ -55,6 +56,7 @@ impl InspectScreen {
         left.extend(signals(context, container, width));
         let mut right = ports_and_files(context, container, width);
         right.extend(log(context, container, width));
+
         if is_wide {
             vec![left, right]
         } else {
@@ -105,6 +107,7 @@ fn state(
         }
         (None, _) => (Meaning::Busy, context.text("inside-made")),
     };
+
     let restarts = context.locale.with("inside-restarts", &[("count", container.attempt.into())]);
     let symbol = context.theme.symbol(meaning);
     let image =
@@ -141,6 +144,7 @@ fn gauge_line(
     let line =
         sparkline::bars(context.theme, &values[values.len().saturating_sub(available)..], most)
             .concat();
+
     text::spans(vec![
         (format!("  {}", text::fit(&context.text(id), LABEL, "")), context.style(Meaning::Muted)),
         (bar, context.style(meaning)),
@@ -160,12 +164,14 @@ fn resource_usage(
     });
     let cpu: Vec<u64> = samples.iter().map(|sample| sample.cpu).collect();
     let memory: Vec<u64> = samples.iter().map(|sample| sample.memory).collect();
+
     let of = |used: String, limit: Option<String>| {
         limit.map_or(used.clone(), |limit| format!("{used} / {limit}"))
     };
     let cpu_said =
         of(format!("{}m", container.cpu.0), container.cpu.1.map(|limit| format!("{limit}m")));
     let memory_said = of(mebibytes(container.memory.0), container.memory.1.map(mebibytes));
+
     let lines = vec![
         gauge_line(context, "inside-cpu", container.cpu, &cpu_said, &cpu, width),
         gauge_line(context, "inside-memory", container.memory, &memory_said, &memory, width),
@@ -202,6 +208,7 @@ fn processes(
         } else {
             format!("  {} {}", context.text("inside-traps"), handles.join(" "))
         };
+
         let command = if process.is_zombie {
             format!("[{}] <defunct>", process.command)
         } else {
@@ -209,6 +216,7 @@ fn processes(
         };
         let meaning = if process.is_zombie { Meaning::Gone } else { Meaning::Text };
         let available = width.saturating_sub(8 + text::width(&branch) + text::width(&traps));
+
         text::spans(vec![
             (format!("  {:>4} ", process.pid), context.style(Meaning::Key)),
             (branch, context.style(Meaning::Muted)),
@@ -264,6 +272,7 @@ fn ports_and_files(
         text::line(format!("  {text}"), context.style(Meaning::Text))
     });
     let mut lines = section(context, "inside-ports", ports.collect());
+
     let available = width.saturating_sub(14);
     let ellipsis = context.theme.pick("…", "~");
     let mut ports_and_files: Vec<Line<'static>> = Vec::new();
@@ -278,6 +287,7 @@ fn ports_and_files(
             (format!(" {}", context.text("inside-mount")), context.style(Meaning::Muted)),
         ]));
     }
+
     for (path, size) in &container.files {
         let text = format!(
             "  {} {size:>9}",
@@ -330,6 +340,7 @@ impl Screen for InspectScreen {
             self.top = top;
             return vec![UiCommand::Handled];
         }
+
         match action {
             Action::Cycle => {
                 let containers = inside.map_or(0, |inside| inside.containers.len());
@@ -354,6 +365,7 @@ impl Screen for InspectScreen {
             pane::placeholder(buffer, frame, context.theme, &context.text("inside-none"));
             return;
         };
+
         let mut column = 1;
         for (number, container) in known.containers.iter().enumerate() {
             let is_selected = number == self.container % known.containers.len();
@@ -362,6 +374,7 @@ impl Screen for InspectScreen {
             text::put_at(buffer, frame, (column, 0), &name, context.style(meaning));
             column += text::width(&name) as u16 + 1;
         }
+
         let available = Self::available(area);
         let columns = self.columns(context, &known, available);
         let count = columns.iter().map(Vec::len).max().unwrap_or(0);

@@ -24,6 +24,7 @@ pub fn text(
     has_more: bool,
 ) -> String {
     let has_question = lesson.shown_question().is_some();
+    // The first case that applies wins: which key reaches the story comes before what to do there.
     context.text(match context.front {
         ScreenName::Editor => "lesson-do-save",
         _ if !context.is_front && has_question => "lesson-do-esc-answer",
@@ -49,11 +50,13 @@ fn wait(context: &ScreenContext<'_>, lesson: &Lesson) -> Option<String> {
     if let Some((_, seconds)) = waits::lease(context, &context.cluster()?.components()) {
         return Some(context.locale.with("lesson-do-lease", &[("seconds", seconds.into())]));
     }
+
     let GoalState::Holding { since } = lesson.steps().get(lesson.current())?.goal else {
         return None;
     };
     let seconds = context.now().since(since).as_secs();
     let hold = lesson.step()?.goal.as_ref()?.hold?.0.as_secs();
+
     let is_slow = context.session().is_some_and(|session| session.pace().speed() <= 1_000);
     let is_long = is_slow && context.is_front && hold.saturating_sub(seconds) > LONG_WAIT_SECONDS;
     let id = if is_long { "lesson-do-hold-long" } else { "lesson-do-hold" };

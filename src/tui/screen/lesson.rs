@@ -103,6 +103,7 @@ impl Screen for LessonScreen {
             }
             _ => {}
         }
+
         match (self.half, story, cluster) {
             (Half::Story, Some(area), cluster) => {
                 // Keys for objects apply to the selection in the topology, even if the story has
@@ -143,6 +144,7 @@ impl Screen for LessonScreen {
                 }
             }
         }
+
         if let Some(area) = cluster {
             match context.hall() {
                 Some(_) => self.hall.draw_in(context, area, focus(Half::Cluster), buffer),

@@ -39,6 +39,7 @@ fn counts(context: &ScreenContext<'_>, caption: &str, stats: LoadStats) -> Line<
             context.style(meaning),
         ));
     }
+
     if stats.lost() == 0 {
         line.push_span(Span::styled(
             format!("{} 0", context.text("load-lost")),
@@ -59,6 +60,7 @@ fn draw_client(
     let caption =
         format!("{}  http://{}:{}{}  {}/s", spec.name, spec.host, spec.port, spec.path, spec.rate);
     let inside = pane::frame(buffer, area, context.theme, &caption, focus);
+
     let available = inside.height.saturating_sub(WORDS).max(1);
     draw_chart(
         context,
@@ -67,6 +69,7 @@ fn draw_client(
         buffer,
     );
     text::put(buffer, inside, available + 1, &legend(context));
+
     let arrived = context.session().map(podlab_session::Session::arrived_at).unwrap_or_default();
     let top = available + 2;
     let rows = Rect {
@@ -77,6 +80,7 @@ fn draw_client(
     };
     text::put(buffer, rows, 0, &counts(context, &context.text("load-since"), load.since(arrived)));
     text::put(buffer, rows, 1, &counts(context, &context.text("load-total"), load.total()));
+
     let millis = |percent| {
         let millis = load.percentile(percent).map(|span| span.as_micros().div_ceil(1_000));
         millis.map_or_else(|| "-".to_owned(), |millis| format!("<{millis}ms"))
@@ -93,6 +97,7 @@ fn draw_client(
             line.push_str(&format!("  {} {count}", context.text(key)));
         }
     }
+
     if let Some((at, outcome)) = load.last_failure() {
         line.push_str(&format!(
             "  {} {} {}",
@@ -130,6 +135,7 @@ fn legend(context: &ScreenContext<'_>) -> Line<'static> {
 fn draw_chart(context: &ScreenContext<'_>, load: &Load, area: Rect, buffer: &mut Buffer) {
     let bars = Rect { x: area.x + SCALE, width: area.width.saturating_sub(SCALE), ..area };
     let now = context.now().as_secs();
+    // The present second is incomplete, and would look like a drop.
     let past = load.seconds().rev().skip_while(|(second, _)| *second >= now);
     let seconds: Vec<(u16, u64, u64)> = past
         .map_while(|(second, stats)| {
@@ -140,9 +146,11 @@ fn draw_chart(context: &ScreenContext<'_>, load: &Load, area: Rect, buffer: &mut
         .iter()
         .map(|(_, good, lost)| good + lost)
         .fold(u64::from(load.spec.rate.max(1)), u64::max);
+
     // Rounded up, so that a single lost request shows.
     let rows = |count: u64| (count * u64::from(area.height)).div_ceil(most) as u16;
     let [answered, failed, _] = signs(context);
+
     // Requests that were lost while the scenario started up are not the learner's concern.
     let arrival = context
         .session()
@@ -161,6 +169,7 @@ fn draw_chart(context: &ScreenContext<'_>, load: &Load, area: Rect, buffer: &mut
             );
         }
     }
+
     let scale = Rect { height: area.height + 1, ..area };
     for row in [area.height / 2, 0, area.height] {
         let count = most * u64::from(area.height - row) / u64::from(area.height);
@@ -172,6 +181,7 @@ fn draw_chart(context: &ScreenContext<'_>, load: &Load, area: Rect, buffer: &mut
             context.style(Meaning::Muted),
         );
     }
+
     draw_time_axis(context, Rect { y: bars.bottom(), height: 1, ..bars }, buffer);
 }
 
@@ -185,6 +195,7 @@ fn draw_time_axis(context: &ScreenContext<'_>, axis: Rect, buffer: &mut Buffer) 
         text::put_at(buffer, axis, (column, 0), words, context.style(meaning))
     };
     put(0, &context.theme.pick("─", "-").repeat(axis.width.into()), Meaning::Frame);
+
     let now = context.now().as_secs();
     let actions = context.session().into_iter().flat_map(podlab_session::Session::learner_actions);
     let marks: Vec<u16> =
@@ -192,10 +203,12 @@ fn draw_time_axis(context: &ScreenContext<'_>, axis: Rect, buffer: &mut Buffer) 
     for ago in (LABEL_SECONDS..=axis.width).step_by(LABEL_SECONDS.into()) {
         let column = axis.width - ago;
         let label = format!("{} -{ago}s ", context.theme.pick("┴", "+"));
+        // A label gives way to the mark of an action.
         if !marks.iter().any(|mark| (column..column + text::width(&label) as u16).contains(mark)) {
             put(column, &label, Meaning::Muted);
         }
     }
+
     let [.., (sign, meaning)] = signs(context);
     marks.into_iter().for_each(|column| put(column, sign, meaning));
 }
@@ -234,6 +247,7 @@ impl Screen for LoadScreen {
             pane::placeholder(buffer, inside, context.theme, &context.text("load-none"));
             return;
         }
+
         let shown = usize::from((area.height / ROWS).max(1)).min(loads.len());
         let rows = (area.height / shown as u16).max(ROWS);
         let first = scroll::first(self.cursor, loads.len(), shown);

@@ -55,6 +55,7 @@ impl Screen for Menu {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
+
         match action {
             Action::Enter if !self.items.is_empty() => {
                 vec![UiCommand::Close, self.items.remove(self.cursor).1]
@@ -71,6 +72,7 @@ impl Screen for Menu {
             text::line(format!(" {pointer} {label} "), context.style(meaning))
         };
         let mut lines: Vec<_> = self.items.iter().enumerate().map(item).collect();
+
         if !self.note.is_empty() {
             let note = [String::new()]
                 .into_iter()
@@ -79,6 +81,7 @@ impl Screen for Menu {
                 note.map(|line| text::line(format!(" {line}"), context.style(Meaning::Muted))),
             );
         }
+
         let area = Rect { height: usize::from(area.height).min(lines.len() + 2) as u16, ..area };
         let inside = pane::popup(buffer, area, context.theme, &self.title);
         let first = scroll::first(self.cursor, lines.len(), inside.height.into());

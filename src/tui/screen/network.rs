@@ -33,6 +33,7 @@ fn wire(
     if cluster.is_partitioned(name) {
         return (context.text("topology-cut-off"), Meaning::Bad);
     }
+
     let mut flaws = Vec::new();
     if network.delay.as_millis() > 0 {
         flaws.push(format!("+{} ms", network.delay.as_millis()));
@@ -57,6 +58,7 @@ fn wire(
     if network.plugin.is_none() {
         flaws.push(context.text("network-no-plugin"));
     }
+
     if flaws.is_empty() {
         (context.text("network-well"), Meaning::Good)
     } else {
@@ -113,6 +115,7 @@ fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
             Meaning::Warning,
         ),
     };
+
     let services = context.objects(Kind::Service).iter().filter_map(Service::of);
     let is_open = |service: &&std::sync::Arc<Service>| {
         let kind = service.spec.as_ref().and_then(|spec| spec.type_.as_deref());
@@ -126,12 +129,14 @@ fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
         (_, 0) => open.join(", "),
         (_, count) => format!("{} + {count} Ingress", open.join(", ")),
     };
+
     let line = |id: &str, text: String, meaning: Meaning| {
         text::spans(vec![
             (text::fit(&context.text(id), 12, ""), context.style(Meaning::Muted)),
             (text, context.style(meaning)),
         ])
     };
+
     let servers = cluster.name_servers();
     let ready = servers.iter().filter(|one| one.is_ready).count();
     let (names, names_meaning) = match (servers.len(), ready) {
@@ -148,6 +153,7 @@ fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
             if ready == all { Meaning::Good } else { Meaning::Warning },
         ),
     };
+
     vec![
         line("network-names", names, names_meaning),
         line("network-proxy", proxy_cost(context, cluster), Meaning::Text),
@@ -176,6 +182,7 @@ impl Screen for NetworkScreen {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
+
         let selected =
             nodes.get(self.cursor).map(|node| ObjectKey::new(Kind::Node, "", node.name()));
         selected.map_or_else(Vec::new, |key| object_actions::commands(action, &key, context))
@@ -190,9 +197,11 @@ impl Screen for NetworkScreen {
             pane::Focus::Here,
         );
         let Some(cluster) = context.cluster() else { return };
+
         let text = summary(context, cluster);
         let top = Rect { x: inside.x + 2, width: inside.width.saturating_sub(3), ..inside };
         text::put_lines(buffer, top, &text);
+
         let skip = text.len() as u16 + 1;
         let list =
             Rect { y: inside.y + skip, height: inside.height.saturating_sub(skip), ..inside };
@@ -200,12 +209,14 @@ impl Screen for NetworkScreen {
         let available = usize::from(list.height).saturating_sub(1);
         let cursor = self.cursor.min(nodes.len().saturating_sub(1));
         let first = scroll::first(cursor, nodes.len(), available);
+
         let rows: Vec<Vec<Cell>> = nodes
             .iter()
             .skip(first)
             .take(available)
             .map(|node| row(context, cluster, node))
             .collect();
+
         let captions = ["NODE", "ADDRESS", "PODS", "PLUGIN", "MTU", "WIRE"].map(str::to_owned);
         let selected = Some(cursor - first);
         Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 0 }.draw(

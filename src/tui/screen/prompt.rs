@@ -81,6 +81,7 @@ impl Prompt {
         if self.history_index == 0 {
             self.draft = self.input.text();
         }
+
         self.history_index = history_index.min(history.len());
         let line = if self.history_index == 0 {
             self.draft.as_str()
@@ -97,6 +98,7 @@ impl Prompt {
             self.draft = self.input.text();
             story_index += story_commands::next(context, "").unwrap_or(0);
         }
+
         self.story_index = story_index.min(commands.len());
         let line =
             if self.story_index == 0 { &self.draft } else { &commands[self.story_index - 1] };
@@ -109,10 +111,12 @@ impl Prompt {
         let common = completion::common_prefix(&completions);
         if !completions.is_empty() {
             self.input.insert(&common[typed.len()..]);
+            // After `pod/` or `--flag=` the word goes on.
             if completions.len() == 1 && !common.ends_with(['/', '=']) {
                 self.input.insert(" ");
             }
         }
+
         self.completions = if completions.len() > 1 { completions } else { Vec::new() };
     }
 
@@ -131,14 +135,18 @@ impl Prompt {
     }
 
     fn run(&mut self, context: &ScreenContext<'_>) -> Vec<UiCommand> {
+        // A paste may hold several commands. The first runs, and the others wait for it.
         let mut lines = commands(&self.input.text()).into_iter().map(|line| line.trim().to_owned());
         let line = lines.next().unwrap_or_default();
+
         (self.input, self.history_index, self.top) = (Input::default(), 0, None);
         self.story_index = 0;
         self.completions.clear();
+
         let Some(session) = context.session() else { return vec![UiCommand::Close] };
         let mut words = line.split_whitespace();
         match (words.next(), words.next()) {
+            // Enter in an empty line leads back to a story that waits for a key.
             (None, _) if instruction::awaits_key(session.lesson()) => vec![UiCommand::Close],
             (None, _) => vec![UiCommand::Handled],
             (Some("clear"), None) => vec![UiCommand::ClearConsole],
@@ -207,6 +215,7 @@ impl Screen for Prompt {
         let typed_in =
             context.active.and_then(|active| active.console.shown().last()).map(|entry| entry.step);
         let has_gone_on = typed_in.is_some_and(|typed_in| Some(typed_in) != step);
+
         let least = (body * 2 / 5).max(8);
         let most = if has_gone_on { body / 2 } else { body * 3 / 4 };
         let columns = usize::from(context.body.width).saturating_sub(3);
@@ -222,15 +231,19 @@ impl Screen for Prompt {
         if !matches!(action, Action::Complete) {
             self.completions.clear();
         }
+
+        // A program that has the terminal gets the keys, and edits the line itself.
         if let Some(number) = active.console.at_terminal(&active.session)
             && let Some(bytes) = terminal_io::bytes(action)
         {
             self.top = None;
             return vec![UiCommand::TypeAtTerminal(number, bytes)];
         }
+
         match action {
             Action::Enter => return self.run(context),
             Action::Back => return vec![UiCommand::Close],
+            // With no command to interrupt, ctrl-c clears the line, and then closes the prompt.
             Action::Interrupt if active.console.running(&active.session).is_none() => {
                 if self.input.text().is_empty() {
                     return vec![UiCommand::Close];
@@ -287,6 +300,7 @@ impl Screen for Prompt {
         let namespace = context.cluster().map_or("", |cluster| cluster.namespace());
         let caption = format!("kubectl  ({namespace})");
         let inside = pane::popup(buffer, area, context.theme, &caption);
+
         // A shell in a container has its own prompt, so the input line is hidden.
         let is_at_terminal = context
             .active
@@ -295,12 +309,14 @@ impl Screen for Prompt {
             Rect { height: inside.height.saturating_sub(u16::from(!is_at_terminal)), ..inside };
         let columns = usize::from(available.width).saturating_sub(1);
         let height = usize::from(available.height);
+
         let transcript = Transcript::new(context, columns);
         if transcript.lines.len() - transcript.last > height {
             let more = format!(" {} ", context.text("prompt-more"));
             let column = area.width.saturating_sub(text::width(&more) as u16 + 2);
             text::put_at(buffer, area, (column, 0), &more, context.style(Meaning::Key));
         }
+
         let top = self.top.unwrap_or(transcript.top(height));
         let mut lines = transcript.lines;
         if lines.is_empty() {
@@ -312,18 +328,22 @@ impl Screen for Prompt {
                 hint.into_iter().map(|line| text::line(line, context.style(Meaning::Muted))),
             );
         }
+
         lines.extend(
             self.completion_rows(columns)
                 .into_iter()
                 .map(|row| text::line(row, context.style(Meaning::Key))),
         );
+
         let last = lines.len().saturating_sub(height);
+        // Completions stand below the output, so the view jumps to the end.
         let top = if self.completions.is_empty() { top.min(last) } else { last };
         text::put_lines(buffer, available, &lines[top..]);
         scroll::bar(buffer, available, context.theme, top, lines.len());
         if is_at_terminal {
             return;
         }
+
         let row = Rect { y: inside.bottom().saturating_sub(1), height: 1, ..inside };
         let columns = usize::from(row.width);
         let head = self.head(context, columns);
@@ -343,6 +363,7 @@ impl Screen for Prompt {
             line.push_span(Span::styled(suggested_rest, context.style(Meaning::Gone)));
             line.push_span(Span::styled(takes_it, context.style(Meaning::Key)));
         }
+
         text::put(buffer, row, 0, &line);
     }
 
@@ -364,6 +385,7 @@ impl Screen for Prompt {
                 inside.y + row,
             ));
         }
+
         let head = self.head(context, usize::from(inside.width));
         let (_, column) = self.input.window(input_width(usize::from(inside.width), head));
         let column = 2 + text::width(head) + column;

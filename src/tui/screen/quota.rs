@@ -40,6 +40,7 @@ fn lines(
     let symbol = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
     let style = context.style(if is_selected { Meaning::Selected } else { Meaning::Accent });
     let mut lines = vec![text::line(format!("{symbol} {name}"), style)];
+
     let hard = quota.spec.as_ref().and_then(|spec| spec.hard.as_ref());
     let used = quota.status.as_ref().and_then(|status| status.used.as_ref());
     for (resource, limit) in hard.into_iter().flatten() {
@@ -58,6 +59,7 @@ fn lines(
             (format!(" / {:<AMOUNT$}", limit.0), context.style(Meaning::Muted)),
         ]));
     }
+
     for (workload, refused) in refused(context, quota) {
         let text = text::wrap(&format!("{workload}: {refused}"), columns.saturating_sub(6));
         for (row, part) in text.into_iter().enumerate() {
@@ -65,6 +67,7 @@ fn lines(
             lines.push(text::line(format!("  {symbol} {part}"), context.style(Meaning::Bad)));
         }
     }
+
     lines.push(Line::default());
     lines
 }
@@ -116,6 +119,7 @@ impl Screen for QuotaScreen {
             &context.text("view-quota"),
             pane::Focus::Here,
         );
+
         let mut all = Vec::new();
         let mut start = 0;
         for (index, quota) in quotas.iter().filter_map(ResourceQuota::of).enumerate() {
@@ -127,6 +131,7 @@ impl Screen for QuotaScreen {
         if all.is_empty() {
             pane::placeholder(buffer, inside, context.theme, &context.text("quota-none"));
         }
+
         let top = start.min(all.len().saturating_sub(usize::from(inside.height)));
         text::put_lines(buffer, inside, &all[top..]);
         scroll::bar(buffer, inside, context.theme, top, all.len());

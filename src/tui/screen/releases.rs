@@ -44,6 +44,7 @@ fn lines(
 ) -> Vec<Line<'static>> {
     let mut lines = counted_by(context, release, columns);
     lines.push(Line::default());
+
     let count = release.versions.len();
     let most =
         release.versions.iter().map(|version| version.pods.len()).sum::<usize>().max(1) as u64;
@@ -68,6 +69,7 @@ fn lines(
         let drawn = sparkline::bar_rows(context.theme, &ready.unwrap_or_default(), most, rows);
         lines.extend(drawn.into_iter().map(|row| text::line(row, context.style(meaning))));
     }
+
     lines.push(Line::default());
     let mut add = |sentence: &str, meaning: Meaning| {
         lines.extend(
@@ -76,6 +78,7 @@ fn lines(
                 .map(|line| text::line(line, context.style(meaning))),
         );
     };
+
     for key in &release.workloads {
         let rollout = context.cluster().and_then(|cluster| cluster.rollout_status(key));
         for sentence in rollout.iter().filter(|one| **one != RolloutStatus::Complete) {
@@ -84,6 +87,7 @@ fn lines(
                 .for_each(|sentence| add(sentence, Meaning::Warning));
         }
     }
+
     if let Some((lost, total)) = requests(context, release) {
         let text =
             context.locale.with("releases-lost", &[("lost", lost.into()), ("total", total.into())]);
@@ -104,6 +108,7 @@ fn counted_by(
     });
     let named =
         text::cut(&named.collect::<Vec<_>>().join(" "), columns, context.theme.pick("…", "~"));
+
     let counts =
         |kind: Kind| matches!(kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet);
     let is_counted =
@@ -130,10 +135,12 @@ fn pods(context: &ScreenContext<'_>, version: &Version, columns: usize) -> Line<
 fn requests(context: &ScreenContext<'_>, release: &Release) -> Option<(u64, u64)> {
     let arrived = context.session()?.arrived_at();
     let is_meant = |host: &str, namespace: &str| {
+        // `web`, `web.shop` and `web.shop.svc.cluster.local` name the same Service.
         let mut parts = host.split('.');
         parts.next() == Some(&*release.service.name)
             && *parts.next().unwrap_or(namespace) == *release.service.namespace
     };
+
     let loads = context.cluster()?.loads().iter();
     let own: Vec<_> =
         loads.filter(|load| is_meant(&load.spec.host, &load.spec.namespace)).collect();
@@ -162,6 +169,7 @@ impl Screen for ReleasesScreen {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
+
         let selected = releases.get(self.cursor).and_then(|release| release.workloads.first());
         selected.map_or_else(Vec::new, |key| object_actions::commands(action, key, context))
     }
@@ -174,6 +182,7 @@ impl Screen for ReleasesScreen {
             pane::placeholder(buffer, inside, context.theme, &context.text("releases-none"));
             return;
         }
+
         let shown = usize::from((area.width / WIDTH_MIN).max(1)).min(releases.len()).min(3);
         let first = scroll::first(self.cursor, releases.len(), shown);
         let width = area.width / shown as u16;
@@ -186,6 +195,7 @@ impl Screen for ReleasesScreen {
             let focus =
                 if index == self.cursor { pane::Focus::Here } else { pane::Focus::Elsewhere };
             let caption = format!("service/{}", release.service.name);
+
             let inside = pane::frame(buffer, pane, context.theme, &caption, focus);
             let available =
                 Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };

@@ -49,6 +49,7 @@ impl SchedulerScreen {
             }
             None => decided(pod),
         };
+
         let mut pods: Vec<&Pod> = pods.filter(wanted).collect();
         pods.sort_by_key(|pod| {
             (!pod.node_name().is_empty(), std::cmp::Reverse(pod.metadata.created_at()))
@@ -67,6 +68,7 @@ impl SchedulerScreen {
         else {
             return Vec::new();
         };
+
         let mut lines = outcome(context, attempt, columns);
         if let AttemptOutcome::Preempting { room: info, .. } = &attempt.outcome {
             let name = format!("{}/{}", pod.metadata.namespace(), pod.metadata.name());
@@ -74,8 +76,10 @@ impl SchedulerScreen {
             let wrapped = description.iter().flat_map(|sentence| text::wrap(sentence, columns));
             lines.extend(wrapped.map(|line| text::line(line, context.style(Meaning::Busy))));
         }
+
         lines.push(Line::default());
         lines.extend(matrix(context, attempt, columns));
+
         if let Some(scores) = &attempt.scores {
             lines.push(Line::default());
             lines
@@ -101,6 +105,7 @@ impl SchedulerScreen {
                 lines.push(text::spans(cells));
             }
         }
+
         let counterfactuals =
             if pod.node_name().is_empty() { cluster.counterfactuals(pod) } else { Vec::new() };
         if !counterfactuals.is_empty() {
@@ -117,6 +122,7 @@ impl SchedulerScreen {
                 }));
             }
         }
+
         lines
     }
 }
@@ -130,6 +136,7 @@ fn outcome(context: &ScreenContext<'_>, attempt: &Attempt, columns: usize) -> Ve
         AttemptOutcome::Preempting { message, .. } => (Meaning::Busy, message.to_string()),
         AttemptOutcome::Failed { message } => (Meaning::Bad, message.to_string()),
     };
+
     let counts = context.locale.with(
         "scheduler-counts",
         &[
@@ -142,6 +149,7 @@ fn outcome(context: &ScreenContext<'_>, attempt: &Attempt, columns: usize) -> Ve
     let counts = text::wrap(&format!("{}  {counts}", context.clock(attempt.at)), columns);
     let mut lines: Vec<_> =
         counts.into_iter().map(|line| text::line(line, context.style(Meaning::Muted))).collect();
+
     let text = format!("{} {text}", context.theme.symbol(meaning));
     lines.extend(
         text::wrap(&text, columns).into_iter().map(|line| text::line(line, context.style(meaning))),
@@ -209,6 +217,7 @@ fn shown(attempt: &Attempt, nodes: usize, available: usize) -> Vec<&'static str>
     let speaks: Vec<bool> = attempt.plugins.iter().map(|plugin| turned_down(plugin)).collect();
     let mut spare =
         available.max(1).saturating_sub(speaks.iter().filter(|speaks| **speaks).count());
+
     let mut shown = Vec::new();
     for (plugin, speaks) in attempt.plugins.iter().zip(speaks) {
         if speaks || spare > 0 {
@@ -237,6 +246,7 @@ fn matrix(context: &ScreenContext<'_>, attempt: &Attempt, columns: usize) -> Vec
         }));
         return lines;
     }
+
     let name_width = name_width(columns);
     let plugins = shown(attempt, nodes.len(), columns.saturating_sub(name_width) / 9);
     lines.push(head(context, name_width, plugins.iter().map(|plugin| short(plugin))));
@@ -255,6 +265,7 @@ fn matrix(context: &ScreenContext<'_>, attempt: &Attempt, columns: usize) -> Vec
             cells.push((format!("{:>8} ", symbol), context.style(meaning)));
         }
         lines.push(text::spans(cells));
+
         if let Some(answer) = rejection {
             let text = format!("{}: {}", answer.plugin.unwrap_or("framework"), reasons(answer));
             let wrapped = text::wrap(&text, columns.saturating_sub(4));
@@ -309,6 +320,7 @@ impl Screen for SchedulerScreen {
             &context.text("scheduler-pods"),
             pane::Focus::Here,
         );
+
         let first = scroll::first(cursor, pods.len(), usize::from(inside.height));
         for (row, (index, pod)) in (0..inside.height).zip(pods.iter().enumerate().skip(first)) {
             let (_, meaning) = status::pod_status(pod);
@@ -330,6 +342,7 @@ impl Screen for SchedulerScreen {
                 style,
             );
         }
+
         let right = Rect { x: list.right(), width: area.width - list.width, ..area };
         let caption = pods
             .get(cursor)
@@ -339,6 +352,7 @@ impl Screen for SchedulerScreen {
             pane::placeholder(buffer, inside, context.theme, &context.text("scheduler-none"));
             return;
         };
+
         let lines = self.lines(context, pod, usize::from(inside.width).saturating_sub(1));
         let top = self.top.min(lines.len().saturating_sub(usize::from(inside.height)));
         text::put_lines(buffer, inside, &lines[top..]);

@@ -59,6 +59,7 @@ fn row(context: &ScreenContext<'_>, service: &Service) -> Vec<Cell> {
         (false, true) => Meaning::Good,
         (false, false) => Meaning::Bad,
     };
+
     let ready = backends.pods.iter().filter(|one| one.is_healthy()).count();
     let pods = if backends.selector.is_empty() {
         "-".to_owned()
@@ -72,6 +73,7 @@ fn row(context: &ScreenContext<'_>, service: &Service) -> Vec<Cell> {
         service.metadata.name()
     );
     let address = spec.cluster_ip.or(spec.external_name).unwrap_or_default();
+
     vec![
         (name, context.style(if meaning == Meaning::Bad { meaning } else { Meaning::Text })),
         (spec.type_.unwrap_or_default(), context.style(Meaning::Muted)),
@@ -109,6 +111,7 @@ fn pod_lines(context: &ScreenContext<'_>, one: &Backend) -> Vec<Line<'static>> {
             }
         });
     }
+
     let ellipsis = context.theme.pick("…", "~");
     let words = words.join(" · ");
     let style = context.style(if meaning == Meaning::Good { Meaning::Muted } else { Meaning::Bad });
@@ -120,12 +123,14 @@ fn pod_lines(context: &ScreenContext<'_>, one: &Backend) -> Vec<Line<'static>> {
         ),
         (text::fit(&one.ip, 14, ""), context.style(Meaning::Muted)),
     ];
+
     // Minus four columns for frame and margins.
     let columns = usize::from(context.body.width).saturating_sub(4);
     if 44 + text::width(&words) <= columns {
         first.push((words, style));
         return vec![text::spans(first)];
     }
+
     let below = text::wrap(&words, columns.saturating_sub(5));
     let below = below.into_iter().map(|row| text::line(format!("     {row}"), style));
     std::iter::once(text::spans(first)).chain(below).collect()
@@ -138,6 +143,7 @@ fn details(context: &ScreenContext<'_>, service: &Service) -> Vec<Line<'static>>
         backends.selector.iter().map(|(key, value)| format!("{key}={value}")).collect();
     let selector =
         if selector.is_empty() { context.text("services-no-selector") } else { selector.join(",") };
+
     let mut lines = vec![
         text::spans(vec![
             caption("services-selector"),
@@ -149,6 +155,7 @@ fn details(context: &ScreenContext<'_>, service: &Service) -> Vec<Line<'static>>
         ]),
         Line::default(),
     ];
+
     lines.extend(backends.pods.iter().flat_map(|one| pod_lines(context, one)));
     if backends.pods.is_empty() && !backends.selector.is_empty() {
         let text = context.locale.with("services-nobody", &[("selector", selector.into())]);
@@ -157,6 +164,7 @@ fn details(context: &ScreenContext<'_>, service: &Service) -> Vec<Line<'static>>
             context.style(Meaning::Bad),
         ));
     }
+
     if let Some((pod, label)) = &backends.nearest {
         let text = context.locale.with(
             "services-nearest",
@@ -186,6 +194,7 @@ impl Screen for ServicesScreen {
             self.selected = keys.get(cursor).cloned();
             return vec![UiCommand::Handled];
         }
+
         let selected = keys.get(cursor);
         match (action, selected) {
             (Action::Cycle, _) => vec![UiCommand::View(View::Dns)],
@@ -209,6 +218,7 @@ impl Screen for ServicesScreen {
             &context.text("view-services"),
             pane::Focus::Here,
         );
+
         let available = usize::from(inside.height).saturating_sub(1);
         let first = scroll::first(cursor, services.len(), available);
         let rows: Vec<Vec<Cell>> = services
@@ -225,6 +235,7 @@ impl Screen for ServicesScreen {
             buffer,
         );
         scroll::bar(buffer, inside, context.theme, first, services.len());
+
         let Some(service) = services.get(cursor) else { return };
         let below = Rect { y: area.y + height, height: area.height - height, ..area };
         let caption = format!("{}/{}", service.metadata.namespace(), service.metadata.name());

@@ -106,6 +106,7 @@ fn row(
     let theme = context.theme;
     let problem = chain.problem();
     let overall = problem.as_ref().map_or(Meaning::Good, meaning);
+
     let mut pieces = vec![(
         if is_selected { theme.symbol(Meaning::Selected) } else { " " }.to_owned(),
         Style::new(),
@@ -122,6 +123,7 @@ fn row(
             context.style(if is_broken { overall } else { Meaning::Text }),
         ));
     }
+
     if is_selected {
         pieces.iter_mut().for_each(|(_, style)| *style = theme.on_selected(*style));
     }
@@ -150,6 +152,7 @@ fn link_line(
     let (name, facts) = link
         .map_or_else(|| ("-".to_owned(), String::new()), |link| (link.name, link.facts.join("  ")));
     let room = columns.saturating_sub(CAPTION + 5 + text::width(&facts)).max(GAUGE);
+
     text::spans(vec![
         (
             format!("{} ", broken.map_or(" ", |meaning| context.theme.symbol(meaning))),
@@ -196,6 +199,7 @@ impl StorageScreen {
                     .map(|usage| usage_line(context, usage)),
             );
         }
+
         let Some(problem) = chain.problem() else { return lines };
         let event = chain
             .last_event(context.objects(Kind::Event))
@@ -232,10 +236,12 @@ impl Screen for StorageScreen {
             *self = Self { cursor, turns: 0 };
             return vec![UiCommand::Handled];
         }
+
         if *action == Action::Cycle {
             self.turns += 1;
             return vec![UiCommand::Handled];
         }
+
         let selected =
             starts.get(self.cursor).and_then(|start| self.selected_object(&chain(context, start)?));
         selected.map_or_else(Vec::new, |key| object_actions::commands(action, &key, context))
@@ -255,6 +261,7 @@ impl Screen for StorageScreen {
                 context.style(Meaning::Muted),
             );
         };
+
         let wanted = u16::try_from(starts.len() + 3).unwrap_or(u16::MAX);
         let height = wanted.min(area.height.saturating_sub(DETAILS_MIN).max(5)).min(area.height);
         let list =
@@ -263,6 +270,7 @@ impl Screen for StorageScreen {
         let captions =
             Stage::ALL.map(|stage| text::fit(&caption(context, stage), cell, "")).join("   ");
         text::put_at(buffer, list, (4, 0), &captions, context.style(Meaning::Muted));
+
         let rows = Rect { y: list.y + 1, height: list.height.saturating_sub(1), ..list };
         let first = scroll::first(cursor, starts.len(), rows.height.into());
         let visible = starts.iter().enumerate().skip(first).take(rows.height.into());
@@ -271,6 +279,7 @@ impl Screen for StorageScreen {
         });
         text::put_lines(buffer, rows, &lines.collect::<Vec<_>>());
         scroll::bar(buffer, rows, context.theme, first, starts.len());
+
         let below = Rect { y: area.y + height, height: area.height - height, ..area };
         let name =
             self.selected_object(&selected).map(|key| key.namespaced_name()).unwrap_or_default();

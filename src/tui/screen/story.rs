@@ -65,6 +65,7 @@ impl Story<'_> {
         let lesson = self.lesson;
         let mut story = RenderedStory { lines: self.goals(), ..RenderedStory::default() };
         let steps = lesson.scenario().spec().steps.iter().zip(lesson.steps());
+
         for (index, (step, state)) in steps.enumerate().take(lesson.shown() + 1) {
             story.begin_step(self.task(index, step, state));
             if let Some(predict) = &step.predict {
@@ -77,6 +78,7 @@ impl Story<'_> {
             }
             self.add_missed_goal(state, &mut story);
         }
+
         if lesson.is_finished() {
             story.begin_step(self.debrief());
         } else if !lesson.is_solved() {
@@ -105,6 +107,7 @@ impl Story<'_> {
         let mut lines =
             Vec::from_iter((!lesson.is_sandbox()).then(|| self.rule(index, lesson.steps().len())));
         lines.extend(self.markdown(step.say.get(context.language())));
+
         if let Some(goal) = &step.goal {
             let (symbol, meaning) = symbol(context, &state.goal);
             let title = context
@@ -158,9 +161,11 @@ impl Story<'_> {
             Meaning::Key,
             predict.ask.get(language),
         ));
+
         for (number, option) in predict.options.iter().enumerate() {
             let marked = |meaning| (context.theme.symbol(meaning), meaning);
             let (symbol, meaning) = match answer {
+                // In a class the right answer comes from the server, and is not known yet.
                 Some(given) if given.option == number && is_withheld(&predict.because) => {
                     marked(Meaning::Busy)
                 }
@@ -173,6 +178,7 @@ impl Story<'_> {
             let rows = story.add(self.item(&format!(" {symbol} "), option.get(language), meaning));
             story.options.push(rows);
         }
+
         let because = predict.because.get(language);
         let explanation = match answer {
             Some(_) if is_withheld(&predict.because) => self.markdown(because),

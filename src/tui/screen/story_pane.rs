@@ -74,6 +74,7 @@ impl Page {
         lesson: &Lesson,
     ) -> Option<Range<usize>> {
         context.active?.console.shown().last().filter(|entry| entry.step == lesson.shown())?;
+
         let task = &self.story.task;
         let command = story_commands::next(context, "")
             .map(|next| story_commands::all(context).swap_remove(next));
@@ -86,6 +87,7 @@ impl Page {
                 .zip(command.as_ref())
                 .is_some_and(|(code, command)| command.starts_with(code))
         };
+
         let row = task.clone().find(begins_command).unwrap_or(task.end);
         Some(row..task.end.min(row + self.height / 2))
     }
@@ -116,8 +118,10 @@ impl StoryPane {
         let story =
             Story { context, lesson, option: self.option, columns: area.width.into() }.render();
         let mut page = Page { top: story.task.start, story, height: area.height.into() };
+
         let RenderedStory { remark, explanation, question, .. } = &page.story;
         let part = match self.position {
+            // The keys go to the prompt, so the story has to scroll by itself.
             _ if context.front == ScreenName::Prompt => {
                 remark.clone().or_else(|| page.part_for_prompt(context, lesson))
             }
@@ -130,6 +134,7 @@ impl StoryPane {
             }
             Position::Newest => remark.clone(),
         };
+
         page.top = part
             .map_or(page.top, |part| page.top_for(&part))
             .min(page.count().saturating_sub(page.height));
@@ -146,7 +151,9 @@ impl StoryPane {
         let lesson = context.session()?.lesson();
         *self = self.refreshed(lesson, area);
         let page = self.page(context, lesson, area);
+
         let top = match action {
+            // Enter does the first of these that is possible: answer, read on, leave the step.
             Action::Enter if let Some(option) = self.option.take() => {
                 self.position = Position::Explanation;
                 return Some(UiCommand::Lesson(lesson.answer_action(option)));
@@ -172,6 +179,7 @@ impl StoryPane {
                 top
             }
         };
+
         self.position = Position::Line(top);
         Some(UiCommand::Handled)
     }
@@ -191,6 +199,7 @@ impl StoryPane {
             }
             _ => return None,
         };
+
         let top = page.top_for(options.get(option)?);
         self.option = Some(option);
         Some(top)
@@ -206,6 +215,7 @@ impl StoryPane {
         let Some(lesson) = context.session().map(podlab_session::Session::lesson) else { return };
         let page = self.refreshed(lesson, area).page(context, lesson, area);
         let rows = text_area(area);
+
         let inside = pane::frame(
             buffer,
             area,
@@ -215,6 +225,7 @@ impl StoryPane {
         );
         text::put_lines(buffer, rows, &page.story.lines[page.top..]);
         scroll::bar(buffer, inside, context.theme, page.top, page.count());
+
         let has_more = if context.is_front {
             page.next_top().is_some()
         } else {

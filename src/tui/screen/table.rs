@@ -81,6 +81,7 @@ impl Table {
             };
             is_near && (wanted.is_empty() || is_found())
         };
+
         let mut objects: Vec<&Object> = context.objects(self.kind).iter().filter(passes).collect();
         if let Some(column) = self.sort {
             objects.sort_by_cached_key(|object| sort_key(object, column, context));
@@ -99,6 +100,7 @@ impl Table {
         if self.shows_namespace(context) {
             row.push((object.namespace().to_owned(), context.style(Meaning::Muted)));
         }
+
         let object_meaning = object_meaning(object);
         for (column, cell) in shown {
             let meaning = match column.name {
@@ -136,6 +138,7 @@ impl Table {
                 name.to_uppercase()
             }
         };
+
         let named = columns(self.kind)
             .iter()
             .enumerate()
@@ -151,6 +154,7 @@ fn sort_key(object: &Object, column: usize, context: &ScreenContext<'_>) -> (u64
     let is_age = columns(object.kind()).get(column).is_some_and(|column| column.name == "Age");
     if is_age {
         use podlab_model::Meta;
+        // The youngest first, as the numbers in the column suggest.
         return (u64::MAX - object.created_at().as_micros(), String::new());
     }
     let cell = cells(object, context.now()).get(column).cloned().unwrap_or_default();
@@ -187,6 +191,7 @@ impl Screen for Table {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
+
         match action {
             Action::Left => self.shift = self.shift.saturating_sub(1),
             Action::Right => {
@@ -217,6 +222,7 @@ impl Screen for Table {
                     objects.len(),
                     usize::from(inside.height).saturating_sub(1),
                 );
+                // The first row holds the captions.
                 if *row > inside.y && *row < inside.bottom() {
                     self.cursor = (first + usize::from(*row - inside.y - 1))
                         .min(objects.len().saturating_sub(1));
@@ -256,6 +262,7 @@ impl Screen for Table {
         if !self.filter.is_empty() {
             caption.push(Span::styled(format!("  /{}", self.filter), context.style(Meaning::Key)));
         }
+
         let inside = pane::framed(
             buffer,
             area,
@@ -263,6 +270,7 @@ impl Screen for Table {
             &Line::from(caption),
             context.style(Meaning::FocusFrame),
         );
+
         let height = usize::from(inside.height).saturating_sub(1);
         let cursor = self.cursor.min(objects.len().saturating_sub(1));
         let first = scroll::first(cursor, objects.len(), height);
@@ -280,7 +288,9 @@ impl Screen for Table {
             inside,
             buffer,
         );
+
         if objects.is_empty() {
+            // A list that the user may not read is empty too, and has to say so.
             let error = context
                 .cluster()
                 .and_then(|it| super::users::list_error(it, self.kind, self.namespace(context)));
@@ -294,6 +304,7 @@ impl Screen for Table {
                 }),
             );
         }
+
         scroll::bar(buffer, inside, context.theme, first, objects.len());
     }
 }

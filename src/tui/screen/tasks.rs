@@ -57,6 +57,7 @@ fn exam_lines(
     let say = spec.steps.get(active.task).map_or("", |step| step.say.get(language));
     let mut lines = markdown::lines(say, columns, context.theme);
     lines.resize(TASK_ROWS.max(lines.len() + 1), Line::default());
+
     for (index, goal, _) in active.session.lesson().goals() {
         let meaning = if index == active.task { Meaning::Selected } else { Meaning::Text };
         let pointer = if index == active.task { context.theme.symbol(meaning) } else { " " };
@@ -68,6 +69,7 @@ fn exam_lines(
             context.style(meaning),
         ));
     }
+
     lines.push(Line::default());
     let rules = text::wrap(spec.summary.get(language), columns);
     lines.extend(rules.into_iter().map(|line| text::line(line, context.style(Meaning::Muted))));
@@ -85,7 +87,9 @@ fn pager_lines(
     let render = |text: &str| markdown::lines(text, columns, context.theme);
     let mut pages: Vec<_> =
         session.lesson().goals().filter(|(_, _, state)| **state != GoalState::Ahead).collect();
+    // Pages that still fire come first.
     pages.sort_by_key(|(_, _, state)| **state != GoalState::Open);
+
     let mut lines = Vec::new();
     for (index, goal, state) in &pages {
         let meaning = match state {
@@ -106,6 +110,7 @@ fn pager_lines(
         }
         lines.push(Line::default());
     }
+
     match pages.first() {
         Some((_, _, GoalState::Open)) => lines.extend(render(&context.text("night-tools"))),
         Some(_) => lines.extend(render(&context.text("night-quiet"))),
@@ -145,6 +150,7 @@ impl Screen for TasksScreen {
                 Confirm::new(context.text("exam-hand-in"), UiCommand::Lesson(LessonAction::HandIn));
             return vec![UiCommand::Open(Box::new(confirm))];
         }
+
         if kind == Some(AssessmentKind::Exam)
             && !matches!(action, Action::PageUp | Action::PageDown)
         {
@@ -157,6 +163,7 @@ impl Screen for TasksScreen {
                 .into_iter()
                 .collect();
         }
+
         let count = lines(context, active, context.body).len();
         let height = text_area(context.body).height.into();
         let Some(top) = scroll::scrolled(self.top, action, count, height) else {

@@ -57,6 +57,7 @@ impl TerminationScreen {
         let terminations = pod_terminations(active.session.cluster());
         let index = self.index(&terminations)?;
         let selected = terminations.get(index)?;
+
         let (mine, theirs) = if active.is_fork { ("B", "A") } else { ("A", "B") };
         let now = context.now();
         let mut shown = Vec::new();
@@ -68,6 +69,7 @@ impl TerminationScreen {
                     counterpart(&there, &selected.pod)
                         .map(|termination| (theirs.to_owned(), termination.clone(), other.now())),
                 );
+                // A stands on the left, whichever branch is in front.
                 shown.sort_by(|one, two| one.0.cmp(&two.0));
             }
             (_, Some(beside)) => {
@@ -77,6 +79,7 @@ impl TerminationScreen {
             }
             (None, None) => shown.push((String::new(), selected.clone(), now)),
         }
+
         Some(Shown { terminations: shown, index, count: terminations.len() })
     }
 
@@ -144,6 +147,7 @@ fn sentence(context: &ScreenContext<'_>, what: &TerminationEvent) -> (String, Me
         TerminationEvent::Exited { container, code, reason } => {
             let meaning = match code {
                 0 => Meaning::Good,
+                // 128 + SIGKILL.
                 137 => Meaning::Bad,
                 _ => Meaning::Warning,
             };
@@ -186,12 +190,14 @@ fn lines(
             );
             continue;
         };
+
         lines.extend(event_lines(context, termination, event, width));
         let values =
             [("count", (alike.len() - 1).into()), ("at", offset(termination, last.at).into())];
         let again = format!("{:>11}{}", "", context.locale.with("ending-again", &values));
         lines.push(text::line(again, context.style(Meaning::Muted)));
     }
+
     if termination.ended_at.is_none() {
         lines.push(text::line(context.text("ending-goes-on"), context.style(Meaning::Busy)));
     }
@@ -218,6 +224,8 @@ fn event_lines(
 
 /// The length of the time axis for a termination.
 fn span(termination: &PodTermination, now: SimTime) -> SimDuration {
+    // The axis covers the grace period only while that runs, or if it ran out. Otherwise a quick
+    // exit would be too narrow to see.
     let killed = termination.killed_at().is_some();
     let deadline = termination
         .deadline()
@@ -244,6 +252,7 @@ fn draw_termination(
     );
     let caption = format!("{run}{name}  {}  {lost}", context.clock(termination.started_at));
     let inside = pane::frame(buffer, area, context.theme, &caption, focus);
+
     let drawn = termination_lanes::draw(context, termination, *now, axis, inside, buffer);
     let list = Rect { y: inside.y + drawn, height: inside.height.saturating_sub(drawn), ..inside };
     let all = lines(context, termination, usize::from(list.width));
@@ -277,16 +286,19 @@ impl Screen for TerminationScreen {
         let count = shown.as_ref().and_then(of).unwrap_or(0);
         let height = usize::from(context.body.height)
             .saturating_sub(usize::from(termination_lanes::ROWS) + 2);
+
         if let Some(top) = scroll::scrolled(self.top, action, count, height) {
             self.top = top;
             return vec![UiCommand::Handled];
         }
+
         match action {
             Action::Left => self.select(context, -1),
             Action::Right => self.select(context, 1),
             Action::Cycle => {
                 let count = shown.map_or(0, |shown| shown.count);
                 let next = self.beside.map_or(0, |beside| beside + 1);
+                // After the last of the other terminations, the comparison closes.
                 self.beside = (next + 1 < count).then_some(next);
             }
             Action::Enter | Action::Why => {
@@ -324,12 +336,15 @@ impl Screen for TerminationScreen {
             }
             return;
         };
+
+        // Both sides share one time axis, so that they can be compared.
         let axis = shown
             .terminations
             .iter()
             .map(|(_, termination, now)| span(termination, *now))
             .max()
             .unwrap_or(SimDuration::from_secs(1));
+
         let width = area.width / shown.terminations.len() as u16;
         for (number, termination) in (0..).zip(&shown.terminations) {
             let x = area.x + number * width;
@@ -338,6 +353,7 @@ impl Screen for TerminationScreen {
             let focus = if number == 0 { pane::Focus::Here } else { pane::Focus::Elsewhere };
             draw_termination(context, termination, (axis, self.top, focus), part, buffer);
         }
+
         let index = format!(" {}/{} ", shown.count - shown.index, shown.count);
         let column = area.width.saturating_sub(text::width(&index) as u16 + 2);
         text::put_at(

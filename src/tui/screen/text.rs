@@ -100,6 +100,7 @@ impl TextScreen {
                 .to_lowercase()
                 .contains(&wanted)
         };
+        // The search wraps around to the beginning.
         let after = (from..rows.len()).find(|index| holds(&rows[*index]));
         if let Some(index) = after.or_else(|| rows.iter().position(holds)) {
             self.top = index;
@@ -121,10 +122,12 @@ pub fn described(context: &ScreenContext<'_>, object: &Object) -> String {
 /// Highlights field names, and status words in their colours.
 fn paint_describe(text: &str, context: &ScreenContext<'_>) -> Vec<Vec<Piece>> {
     let paint = |line: &str| {
+        // A colon within a value, as in an image or a URL, is not followed by a space.
         let (name, rest) = match line.split_once(':') {
             Some((name, rest)) if rest.is_empty() || rest.starts_with(' ') => (name, Some(rest)),
             _ => ("", None),
         };
+
         let mut pieces = Vec::new();
         if rest.is_some() {
             pieces.push((
@@ -132,6 +135,7 @@ fn paint_describe(text: &str, context: &ScreenContext<'_>) -> Vec<Vec<Piece>> {
                 context.style(Meaning::Accent).remove_modifier(Modifier::BOLD),
             ));
         }
+
         let value = rest.unwrap_or(line);
         let first = value.split_whitespace().next().unwrap_or_default();
         let meaning = match status::word_meaning(first) {
@@ -170,6 +174,7 @@ impl Screen for TextScreen {
             self.follows = *action == Action::Bottom;
             return vec![UiCommand::Handled];
         }
+
         match action {
             Action::Left => self.shift = self.shift.saturating_sub(8),
             Action::Right => self.shift += 8,
@@ -193,6 +198,7 @@ impl Screen for TextScreen {
         let rows = self.rows(context, usize::from(inside.width).saturating_sub(1));
         let height = usize::from(inside.height);
         let last = rows.len().saturating_sub(height);
+
         let found = self.found.to_lowercase();
         let is_found = |row: &[Piece]| {
             !found.is_empty()
@@ -203,8 +209,9 @@ impl Screen for TextScreen {
                     .to_lowercase()
                     .contains(&found)
         };
-        // Matching lines are highlighted.
+
         let top = if self.follows { last } else { self.top.min(last) };
+
         for (number, row) in (0..inside.height).zip(rows.iter().skip(top)) {
             let mut skip = if self.wraps { 0 } else { self.shift };
             let mut line = Line::default();

@@ -59,6 +59,7 @@ impl TraceScreen {
                     .iter()
                     .any(|part| part.to_lowercase().contains(&wanted))
         };
+
         let newest =
             cluster.trace().iter().rev().filter(|(_, cause)| passes(cause)).take(FOUND_MAX);
         let mut lines: Vec<_> = newest.collect();
@@ -113,9 +114,11 @@ impl Screen for TraceScreen {
             scroll::moved(cursor, action, lines.len(), usize::from(context.body.height) / 2)
         {
             self.selected =
+                // On the last line the cursor follows the trace again.
                 (moved + 1 < lines.len()).then(|| lines.get(moved).map(|(id, _)| *id)).flatten();
             return vec![UiCommand::Handled];
         }
+
         let Some((_, cause)) = lines.get(cursor) else { return Vec::new() };
         match action {
             Action::Enter => {
@@ -149,11 +152,13 @@ impl Screen for TraceScreen {
         let cursor = self.cursor(&lines);
         let below_height = CHAIN_ROWS.min(area.height / 3);
         let list = Rect { height: area.height - below_height, ..area };
+
         let caption =
             if self.filter.is_empty() { String::new() } else { format!("  /{}", self.filter) };
         let total = context.cluster().map_or(0, |cluster| cluster.trace().len());
         let caption = format!("{}[{total}]{caption}", context.text("view-trace"));
         let inside = pane::frame(buffer, list, context.theme, &caption, pane::Focus::Here);
+
         let height = usize::from(inside.height).saturating_sub(1);
         let first = scroll::first(cursor, lines.len(), height);
         let rows: Vec<Vec<Cell>> = lines
@@ -172,6 +177,7 @@ impl Screen for TraceScreen {
             buffer,
         );
         scroll::bar(buffer, inside, context.theme, first, lines.len());
+
         let below = Rect { y: list.bottom(), height: below_height, ..area };
         if let (Some((id, _)), Some(cluster)) = (lines.get(cursor), context.cluster()) {
             draw_chain(context, cluster.trace().chain(*id), below, buffer);
@@ -210,6 +216,7 @@ fn draw_chain<'c>(
         text::put(buffer, area, row, &line);
         rows = row + 1;
     }
+
     if rows == 1 {
         text::put_at(
             buffer,

@@ -41,6 +41,7 @@ impl Transcript {
                 break;
             }
         }
+
         let last = count - entries.first().map_or(0, Vec::len);
         let lines = entries
             .into_iter()
@@ -48,11 +49,13 @@ impl Transcript {
             .flatten()
             .chain(queued_lines(context, active, columns))
             .collect();
+
         let mut words = active
             .console
             .last_run()
             .unwrap_or_default()
             .split(' ')
+            // What follows `--` belongs to the command in the container.
             .take_while(|word| *word != "--");
         let is_help = words.any(|word| matches!(word, "--help" | "-h" | "help" | "explain"));
         let is_table = active.console.shown().last().is_some_and(|entry| match entry.output {
@@ -63,6 +66,7 @@ impl Transcript {
                 .is_some_and(|(code, output)| code == 0 && output.starts_with("NAME")),
             _ => false,
         });
+
         Self { lines, last, is_read_from_top: is_help || is_table }
     }
 
@@ -120,6 +124,7 @@ fn entry_lines(
     let head = if matches!(entry.output, ConsoleOutput::Text(_)) { "" } else { program(&line) };
     let mut lines =
         styled(context, text::hanging(&format!("$ {head}"), &line, columns), Meaning::Accent);
+
     let (printed, code) = match &entry.output {
         ConsoleOutput::Text(text) | ConsoleOutput::Undone(text) => (text.as_str(), Some(0)),
         ConsoleOutput::Invocation(number) => active
@@ -128,6 +133,7 @@ fn entry_lines(
             .invocation(*number)
             .map_or(("", None), |it| (it.output(), it.exit_code())),
     };
+
     let has_terminal = code.is_none() && active.console.at_terminal(&active.session).is_some();
     let rows = if has_terminal || terminal_io::uses_terminal_codes(printed) {
         terminal_io::lines(
@@ -142,6 +148,7 @@ fn entry_lines(
         rows,
         if code.is_some_and(|code| code != 0) { Meaning::Warning } else { Meaning::Text },
     ));
+
     if code.is_none() && !has_terminal {
         let status = match waits::grace_period(context, printed) {
             Some(seconds) => context.locale.with("prompt-grace", &[("seconds", seconds.into())]),

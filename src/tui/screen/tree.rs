@@ -47,11 +47,14 @@ impl Tree {
         else {
             return Vec::new();
         };
+
+        // Owner references are written by users too, and may form a cycle.
         for _ in 0..DEPTH_MAX {
             let Some(owner) = root.owners().first() else { break };
             let Some(above) = all.iter().find(|object| object.uid() == owner.uid) else { break };
             root = above;
         }
+
         let mut items = Vec::new();
         grow(root, 0, &all, &mut items);
         items
@@ -125,6 +128,7 @@ impl Screen for Tree {
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let inside =
             pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+
         let items = self.items(context);
         let cursor = self.cursor(&items);
         let first = scroll::first(cursor, items.len(), usize::from(inside.height));
@@ -148,6 +152,7 @@ impl Screen for Tree {
             ]);
             text::put(buffer, inside, row, &line);
         }
+
         if items.is_empty() {
             let gone = context.locale.with("text-gone", &[("object", self.key.to_string().into())]);
             text::put_at(buffer, inside, (1, 0), &gone, context.style(Meaning::Warning));

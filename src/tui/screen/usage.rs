@@ -56,6 +56,7 @@ fn pods(context: &ScreenContext<'_>, session: &Session) -> Vec<Row> {
         let namespace = pod.metadata.namespace();
         let name = pod.metadata.name();
         let mut samples: Vec<Sample> = Vec::new();
+        // The usage of a Pod is the sum of its containers at each instant.
         for container in pod.container_statuses() {
             for sample in
                 session.usage().of_container(namespace, name, &container.name, session.now())
@@ -76,6 +77,7 @@ fn pods(context: &ScreenContext<'_>, session: &Session) -> Vec<Row> {
             });
         }
     }
+
     rows.sort_by_key(|row| {
         std::cmp::Reverse(row.samples.last().map(|last| (last.memory, last.cpu)))
     });
@@ -96,6 +98,7 @@ fn line(context: &ScreenContext<'_>, row: &Row, is_selected: bool, width: usize)
     } else {
         row.key.name.to_string()
     };
+
     let available = (width.saturating_sub(3 + NAME + 2 * (NUMBER + 2)) / 2).max(4);
     let drawn = |value: fn(&Sample) -> u64, most: u64| {
         let values: Vec<u64> = row.samples.iter().map(value).collect();
@@ -104,6 +107,7 @@ fn line(context: &ScreenContext<'_>, row: &Row, is_selected: bool, width: usize)
             sparkline::bars(context.theme, &values[values.len().saturating_sub(available)..], most);
         text::fit(&symbols.concat(), available, "")
     };
+
     let last = row.samples.last().copied().unwrap_or_default();
     let style = context.style(if is_selected { Meaning::Selected } else { Meaning::Text });
     let symbol = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
@@ -136,6 +140,7 @@ fn plots(context: &ScreenContext<'_>, row: &Row, area: Rect, buffer: &mut Buffer
         meaning: Meaning::Accent,
     };
     plot.draw(context, Rect { width: half.width.saturating_sub(1), ..half }, buffer);
+
     let plot = Plot {
         caption: of("inside-memory"),
         values: &memory,
@@ -163,6 +168,7 @@ impl Screen for UsageScreen {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
+
         let Some(row) = rows.get(self.cursor) else { return Vec::new() };
         match action {
             Action::Enter if row.key.kind == Kind::Pod => {
@@ -183,6 +189,7 @@ impl Screen for UsageScreen {
         let rows = rows(context);
         let text = context.text("usage-caption");
         text::put_at(buffer, inside, (2, 0), &text, context.style(Meaning::Muted));
+
         let plot = if inside.height >= PLOT_FROM { inside.height / 3 } else { 0 };
         let list =
             Rect { y: inside.y + 1, height: inside.height.saturating_sub(1 + plot), ..inside };
@@ -190,6 +197,7 @@ impl Screen for UsageScreen {
         if let Some(row) = rows.get(self.cursor).filter(|_| plot > 0) {
             plots(context, row, Rect { y: list.bottom(), height: plot, ..inside }, buffer);
         }
+
         let first = scroll::first(self.cursor, rows.len(), height);
         for (number, (index, row)) in (0..).zip(rows.iter().enumerate().skip(first).take(height)) {
             text::put(

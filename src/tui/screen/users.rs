@@ -56,6 +56,7 @@ fn identities(cluster: &Cluster) -> Vec<Identity> {
             login: Some(AuthInfo { act_as, ..login }),
         }
     });
+
     let others =
         subjects(cluster).into_iter().filter(|(name, _)| !config.contexts().contains_key(name));
     let mut all: Vec<_> = contexts
@@ -73,6 +74,7 @@ fn subjects(cluster: &Cluster) -> BTreeMap<String, String> {
         .iter()
         .map(|it| (&it.subjects, "default"))
         .chain(local.iter().map(|it| (&it.subjects, it.metadata.namespace())));
+
     let mut found = BTreeMap::new();
     for (subjects, namespace) in bindings {
         let users = subjects
@@ -81,6 +83,7 @@ fn subjects(cluster: &Cluster) -> BTreeMap<String, String> {
             .filter(|it| it.kind == "User" && !it.name.starts_with("system:"));
         found.extend(users.map(|user| (user.name.clone(), namespace.to_owned())));
     }
+
     for account in cluster
         .all::<ServiceAccount>()
         .iter()
@@ -114,6 +117,7 @@ impl Identity {
     /// The kubectl lines that switch to it.
     fn commands(&self, cluster: &Cluster) -> Vec<String> {
         let config = cluster.kubeconfig();
+        // The line is split into words as by a shell, so other names need quotes.
         let is_plain =
             self.name.chars().all(|letter| letter.is_alphanumeric() || ":-.@_".contains(letter));
         let name = if is_plain {
@@ -121,6 +125,7 @@ impl Identity {
         } else {
             format!("'{}'", self.name.replace('\'', r"'\''"))
         };
+
         let lines = match self.login {
             Some(_) => [
                 config.user(ADMIN).act_as.map(|_| format!("unset users.{ADMIN}.act-as")),
@@ -173,6 +178,7 @@ impl Identity {
                 context.style(meaning),
             )
         };
+
         let credentials = self
             .login
             .as_ref()
@@ -186,6 +192,7 @@ impl Identity {
                 )];
             }
         };
+
         let modes: Vec<_> = cluster
             .deciding_server()
             .server
@@ -202,6 +209,7 @@ impl Identity {
             line(format!("{} [{}]", user.name, user.groups.join(" ")), Meaning::Accent),
             line(context.locale.with("users-chain", &chain), Meaning::Muted),
         ];
+
         for (verb, kind) in QUESTIONS {
             let (meaning, why) = verdict(
                 context,
@@ -232,7 +240,9 @@ fn verdict(context: &ScreenContext<'_>, user: &User, opinions: &[Opinion]) -> (M
             )
         }
     };
+
     match opinions.last() {
+        // The group `system:masters` is allowed before any authorizer is asked.
         _ if user.is_in(User::MASTERS) => (Meaning::Good, context.text("users-superuser")),
         Some(last) if last.decision.is_none() => {
             (Meaning::Bad, context.text("users-up-to-webhook"))
@@ -263,6 +273,7 @@ impl Screen for UsersScreen {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
+
         match action {
             Action::Enter => identities[self.cursor]
                 .commands(cluster)
@@ -280,6 +291,7 @@ impl Screen for UsersScreen {
         let identities = identities(cluster);
         let current =
             acting_as(cluster).unwrap_or_else(|| cluster.kubeconfig().current_name().to_owned());
+
         let cursor = self.cursor.min(identities.len() - 1);
         let height = usize::from(inside.height).saturating_sub(DETAIL_ROWS).max(1);
         let shown = identities
@@ -289,6 +301,7 @@ impl Screen for UsersScreen {
             .take(height);
         let mut lines: Vec<_> =
             shown.map(|(index, it)| it.row(context, index == cursor, it.name == current)).collect();
+
         lines.push(Line::default());
         lines.extend(identities[cursor].details(context, cluster, usize::from(inside.width)));
         text::put_lines(buffer, inside, &lines);

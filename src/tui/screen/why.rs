@@ -37,6 +37,7 @@ impl WhyScreen {
         let why = why(cluster, &self.key);
         let locale = context.locale;
         let mut page = Page { context, columns, lines: self.head(&why, context, columns) };
+
         let problems =
             crate::control_plane_problem::sentences(locale, &cluster.control_plane_problems());
         page.section("why-control-plane", Meaning::Bad, problems);
@@ -53,6 +54,7 @@ impl WhyScreen {
         page.section("why-room", Meaning::Warning, preemption.collect());
         page.section("why-refused", Meaning::Warning, sentences(&why.refusals, Refusal::sentence));
         page.section("why-order", Meaning::Text, self.order(&why, context));
+
         if !why.signals.is_empty() {
             page.head("why-signals");
             for signal in &why.signals {
@@ -66,6 +68,7 @@ impl WhyScreen {
                 ));
             }
         }
+
         page.chain(&why.chain, &self.key);
         page.lines
     }
@@ -76,6 +79,7 @@ impl WhyScreen {
         let default_meaning = if why.state.is_empty() { Meaning::Text } else { Meaning::Warning };
         let meaning = pod.map_or(default_meaning, |pod| status::pod_status(pod).1);
         let status = pod.map(|pod| status::pod_status(pod).0).unwrap_or_default();
+
         let mut lines = vec![Line::from(vec![
             Span::styled(
                 format!("{} {}", context.theme.symbol(meaning), self.key),
@@ -83,6 +87,8 @@ impl WhyScreen {
             ),
             Span::styled(format!("  {status}"), context.style(meaning)),
         ])];
+
+        // A summary that only repeats the status in the first line is left out.
         let says_nothing = why.state == status || pod.is_some_and(|pod| why.state == pod.phase());
         let state = if says_nothing { Vec::new() } else { text::wrap(&why.state, columns) };
         lines.extend(state.into_iter().map(|line| text::line(line, context.style(meaning))));
@@ -94,6 +100,7 @@ impl WhyScreen {
         if why.order.len() < 2 {
             return Vec::new();
         }
+
         let own = why
             .order
             .iter()
@@ -168,12 +175,14 @@ impl Page<'_> {
             self.lines
                 .push(text::line(context.text("why-no-chain"), context.style(Meaning::Muted)));
         }
+
         let mut entries: Vec<_> = chain
             .iter()
             .map(|link| (link.at, cause_sentence::sentence(context.locale, link, about)))
             .collect();
         // A request and its execution may have the same sentence; it is shown once.
         entries.dedup_by_key(|(at, sentence)| (context.clock(*at), sentence.clone()));
+
         for (number, entries) in cause_sentence::collapse_repeats(entries).into_iter().enumerate() {
             let joint = if number == 0 {
                 context.theme.pick("●", "o")
@@ -190,6 +199,7 @@ impl Page<'_> {
                 }
             });
         }
+
         if let Some(root) = chain.last() {
             self.lines.push(text::line(
                 context.text(origin(context, root)),
@@ -252,6 +262,7 @@ impl Screen for WhyScreen {
             self.top = top;
             return vec![UiCommand::Handled];
         }
+
         match action {
             // `r` views the instant of the first cause.
             Action::Rewind

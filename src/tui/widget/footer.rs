@@ -23,6 +23,7 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
     let mut line = Line::default();
     let mut available = usize::from(area.width).saturating_sub(1);
     let help = entries.iter().find(|entry| entry.hint == "key-help");
+
     // While the past is viewed, the keys for time come first.
     let is_past = context.session().is_some_and(Session::is_in_the_past);
     // While time is paused, the key to resume comes first.
@@ -34,6 +35,7 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
     // A shell in a container has its own history and commands.
     let is_in_shell = screen == ScreenName::Prompt
         && context.active.is_some_and(|it| it.console.is_in_shell(&it.session));
+
     let is_idle = |entry: &&Entry| {
         has_goal && entry.action == Action::Enter
             || screen == ScreenName::Lesson && entry.action == Action::Back
@@ -46,6 +48,7 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
             || has_no_hint && entry.action == Action::Hint
             || is_in_shell && matches!(entry.hint, "key-from-story" | "key-clear")
     };
+
     let is_needed = |entry: &&Entry| {
         is_past && keymap::is_of_the_past(entry) || is_paused && entry.action == Action::TogglePause
     };
@@ -53,6 +56,7 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
         .iter()
         .filter(|entry| entry.hint != "key-help" && !is_needed(entry) && !is_idle(entry));
     let rest = rest.filter(|entry| entry.rank < RANK_HELP_ONLY);
+
     let mut put = |key: &str, hint: &str, meaning: Meaning| {
         let size = text::width(key) + text::width(hint) + 3;
         if size <= available {
@@ -61,6 +65,7 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
             line.push_span(Span::styled(format!(" {hint} "), context.style(meaning)));
         }
     };
+
     if is_in_shell {
         put("exit", &context.text("key-exit"), Meaning::Muted);
     }
@@ -75,5 +80,6 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
             if entry.danger == Danger::Changes { Meaning::Warning } else { Meaning::Muted };
         put(&entry.chord.caption(), &context.text(hint), danger);
     }
+
     text::put(buffer, area, 0, &line);
 }

@@ -13,6 +13,7 @@ pub fn bar(theme: Theme, used: u64, hard: u64, columns: usize) -> String {
     let eighths = eighths.min(columns * 8);
     let full = eighths / 8;
     let rest = eighths % 8;
+
     let mut out = theme.pick("█", "#").repeat(full);
     if full < columns && rest > 0 {
         out.push_str(theme.pick(

@@ -37,6 +37,7 @@ impl Grid<'_> {
                 theme.style(Meaning::Muted).add_modifier(Modifier::BOLD),
             )
         });
+
         for (number, row) in (1..area.height).zip(self.rows) {
             let is_selected = self.selected == Some(usize::from(number) - 1);
             let selected = theme.style(Meaning::Selected);
@@ -87,6 +88,7 @@ impl Grid<'_> {
                 .map(|(content, _)| text::width(content));
             cells.max().unwrap_or(0).max(text::width(&self.captions[column]))
         };
+
         let shown = (0..self.captions.len())
             .filter(|column| *column <= self.keep || *column > self.keep + self.shift);
         let mut columns: Vec<(usize, usize)> =
@@ -94,6 +96,7 @@ impl Grid<'_> {
         let total = |columns: &[(usize, usize)]| {
             columns.iter().map(|(_, width)| width + GAP).sum::<usize>().saturating_sub(GAP)
         };
+
         // Shortens long columns first, then the main column, and then drops whole columns.
         let over = total(&columns).saturating_sub(available);
         shrink(&mut columns, over, WIDTH_MIN, |column| column != self.keep);

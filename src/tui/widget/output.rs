@@ -54,6 +54,7 @@ impl<'t> Table<'t> {
         if !header.is_ascii() || !(is_capitals || second.trim_start().starts_with("----")) {
             return None;
         }
+
         let begins_cell = |at: &usize| {
             !header[*at..].starts_with(' ') && (*at == 0 || header[..*at].ends_with(GAP))
         };
@@ -61,6 +62,7 @@ impl<'t> Table<'t> {
         if starts.len() < 2 {
             return None;
         }
+
         let rows: Vec<Vec<&str>> = lines.iter().map_while(|line| cells(line, &starts)).collect();
         (rows.len() > 1).then_some(Self { rows })
     }
@@ -78,6 +80,7 @@ impl<'t> Table<'t> {
         let header = &self.rows[0];
         let mut shown = Vec::from_iter(0..header.len());
         let mut hidden = Vec::new();
+
         let is_empty = |column: &usize| {
             *column > 0 && self.rows[1..].iter().all(|row| row[*column] == "<none>")
         };
@@ -86,6 +89,8 @@ impl<'t> Table<'t> {
         {
             hidden.insert(0, header[shown.remove(place)]);
         }
+
+        // Each further table repeats the column that tells the rows apart.
         let name = header
             .iter()
             .position(|caption| matches!(*caption, "NAME" | "OBJECT" | "Reason"))
@@ -105,6 +110,7 @@ impl<'t> Table<'t> {
             part.push(column);
         }
         lines.extend(self.part_lines(&part, columns));
+
         if !hidden.is_empty() {
             lines.extend(wrapped(
                 &locale.with("prompt-hidden", &[("columns", hidden.join(", ").into())]),
@@ -119,6 +125,7 @@ impl<'t> Table<'t> {
         let (last, others) = part.split_last().expect("the first column is never hidden");
         let widths: Vec<usize> =
             others.iter().map(|column| self.width(*column) + GAP.len()).collect();
+
         let lines = |row: &Vec<&str>| {
             let head: String = others
                 .iter()
@@ -147,6 +154,7 @@ fn cells<'t>(line: &'t str, starts: &[usize]) -> Option<Vec<&'t str>> {
     if spaced.len() == starts.len() {
         return Some(spaced);
     }
+
     let ends = starts[1..].iter().copied().chain([line.len()]);
     let cell =
         |(start, end): (&usize, usize)| line[line.len().min(*start)..line.len().min(end)].trim();

@@ -28,22 +28,26 @@ impl Plot<'_> {
         if area.height < 3 || area.width <= SIDE + 4 {
             return;
         }
+
         text::put_at(buffer, area, (0, 0), &self.caption, context.style(Meaning::Muted));
         let rows = area.height - 1;
         let available = usize::from(area.width - SIDE);
         let values = &self.values[self.values.len().saturating_sub(available)..];
         let most = self.most.max(values.iter().copied().max().unwrap_or(0)).max(1);
         let height = u64::from(rows) * STEPS;
+
         for row in 0..rows {
             // The part of each value that lies in this row.
             let below = u64::from(rows - 1 - row) * STEPS;
             let parts: Vec<u64> = values
                 .iter()
+                // Rounded up, so that a small value is not taken for none.
                 .map(|value| (value * height).div_ceil(most).saturating_sub(below).min(STEPS))
                 .collect();
             let line = sparkline::bars(context.theme, &parts, STEPS).concat();
             text::put_at(buffer, area, (SIDE, row + 1), &line, context.style(self.meaning));
         }
+
         let side =
             |value: u64| format!("{:>width$} ", (self.shown)(value), width = usize::from(SIDE) - 1);
         text::put_at(buffer, area, (0, 1), &side(most), context.style(Meaning::Muted));

@@ -43,6 +43,7 @@ pub fn bar(buffer: &mut Buffer, area: Rect, theme: Theme, top: usize, count: usi
     if height == 0 || count <= height || x >= buffer.area.right() {
         return;
     }
+
     let size = (height * height / count).max(1);
     let start = top * (height - size) / (count - height).max(1);
     let rows = area.height.min(buffer.area.bottom().saturating_sub(area.y));

@@ -61,6 +61,7 @@ pub fn draw(
         started_at: termination.started_at,
         axis,
     };
+
     let labels = [
         "ending-lane-chosen",
         "ending-lane-hook",
@@ -77,6 +78,7 @@ pub fn draw(
             context.style(Meaning::Muted),
         );
     }
+
     draw_axis(context, &lane(0), buffer);
     let until = termination.ended_at.unwrap_or(now).max(termination.last_event_at());
     draw_endpoints(context, termination, until, &lane(1), buffer);
@@ -126,6 +128,7 @@ fn draw_endpoints(
         .moments
         .iter()
         .any(|event| matches!(event.what, TerminationEvent::EndpointRemoved { .. }));
+
     match (learnt.first(), learnt.last()) {
         (Some(first), Some(last)) => {
             lane.bar(
@@ -195,6 +198,7 @@ fn draw_grace(
         context.theme.pick("░", "."),
         context.style(Meaning::Muted),
     );
+    // A deadline beyond the axis gets no mark: it would stand at the wrong time.
     if deadline <= lane.started_at + lane.axis {
         lane.mark(buffer, deadline, context.theme.pick("┃", "|"), context.style(Meaning::Bad));
     }
@@ -220,6 +224,7 @@ fn draw_life(
         context.theme.pick("━", "="),
         context.style(Meaning::Good),
     );
+
     for event in termination
         .moments
         .iter()
@@ -227,6 +232,8 @@ fn draw_life(
     {
         lane.mark(buffer, event.at, context.theme.pick("•", "."), context.style(Meaning::Text));
     }
+
+    // Later marks cover earlier ones in the same column, so the signals come last.
     for at in exits {
         lane.mark(buffer, at, context.theme.pick("×", "x"), context.style(Meaning::Gone));
     }
@@ -252,6 +259,7 @@ fn draw_lost(
             *column += count;
         }
     }
+
     let most = lost.iter().copied().max().unwrap_or(0);
     let symbols = if most == 0 {
         "-".to_owned()

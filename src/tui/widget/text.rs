@@ -19,6 +19,7 @@ pub fn cut(text: &str, columns: usize, ellipsis: &str) -> String {
     if text.width() <= columns {
         return text.to_owned();
     }
+
     let available = columns.saturating_sub(ellipsis.width());
     let mut out = String::new();
     let mut used = 0;
@@ -52,6 +53,7 @@ pub fn untabbed(line: &str) -> std::borrow::Cow<'_, str> {
     if !line.contains('\t') {
         return line.into();
     }
+
     let mut out = String::new();
     for (index, part) in line.split('\t').enumerate() {
         if index > 0 {
@@ -77,6 +79,7 @@ pub fn squeeze(text: &str, columns: usize, ellipsis: &str) -> String {
     if text.width() <= columns || columns < 6 {
         return cut(text, columns, ellipsis);
     }
+
     let available = columns - ellipsis.width();
     let head = available - available / 2;
     let tail = available / 2;
@@ -90,6 +93,7 @@ pub fn squeeze(text: &str, columns: usize, ellipsis: &str) -> String {
         end.push(grapheme);
     }
     end.reverse();
+
     format!("{}{ellipsis}{}", cut(text, head, ""), end.concat())
 }
 

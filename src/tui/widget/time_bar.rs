@@ -17,6 +17,7 @@ const TRACK_MIN: u16 = 12;
 pub fn draw(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
     let (Some(active), Some(session)) = (context.active, context.session()) else { return };
     buffer.set_style(area, context.style(Meaning::Bar));
+
     let is_live =
         !session.is_in_the_past() && context.class.is_some_and(|link| link.follows(session));
     let (symbol, word, meaning) = if is_live {
@@ -24,6 +25,7 @@ pub fn draw(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
     } else {
         state(context, session)
     };
+
     let mut line = Line::from(vec![
         Span::styled(format!(" {symbol} "), context.style(meaning)),
         Span::styled(context.text(word), context.style(meaning)),
@@ -47,6 +49,7 @@ pub fn draw(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         ));
     }
     text::put(buffer, area, 0, &line);
+
     let used = line.width() as u16;
     let tail = format!(" {} ", context.clock(session.present()));
     let tail_width = text::width(&tail) as u16;
@@ -76,6 +79,7 @@ fn draw_track(context: &ScreenContext<'_>, session: &Session, track: Rect, buffe
         let part = at.since(from).as_micros().min(whole);
         (u128::from(part) * u128::from(track.width - 1) / u128::from(whole)) as u16
     };
+
     let here = column(session.now());
     for x in 0..track.width {
         let (symbol, meaning) = if x <= here {
@@ -85,6 +89,7 @@ fn draw_track(context: &ScreenContext<'_>, session: &Session, track: Rect, buffe
         };
         text::put_at(buffer, track, (x, 0), symbol, context.style(meaning));
     }
+
     for at in session.learner_actions().filter(|at| *at >= from) {
         text::put_at(
             buffer,
@@ -103,6 +108,7 @@ fn draw_track(context: &ScreenContext<'_>, session: &Session, track: Rect, buffe
             context.style(Meaning::Key),
         );
     }
+
     text::put_at(
         buffer,
         track,

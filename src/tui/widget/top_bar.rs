@@ -24,6 +24,7 @@ pub fn draw(
         " podlab ",
         context.style(Meaning::Accent).add_modifier(Modifier::REVERSED),
     ));
+
     if let Some(user) = context.cluster().and_then(crate::screen::users::acting_as) {
         let user = text::cut(user.trim_start_matches("system:serviceaccount:"), 24, "~");
         let badge = context.locale.with("users-badge", &[("user", user.into())]);
@@ -32,6 +33,7 @@ pub fn draw(
             context.style(Meaning::Warning).add_modifier(Modifier::REVERSED),
         ));
     }
+
     let health = health(context);
     let taken = line.width() + health.as_ref().map_or(0, |(text, _)| text::width(text));
     let path = shortened(
@@ -51,10 +53,12 @@ pub fn draw(
         ));
     }
     text::put(buffer, area, 0, &line);
+
     if let Some((text, meaning)) = health {
         let column = area.width.saturating_sub(text::width(&text) as u16);
         text::put_at(buffer, area, (column, 0), &text, context.style(meaning));
     }
+
     if area.height > 1 {
         views(context, view, Rect { y: area.y + 1, height: 1, ..area }, buffer);
     }
@@ -70,6 +74,7 @@ fn shortened(path: &[String], columns: usize, ellipsis: &str) -> Vec<String> {
         }
     }
     path.dedup_by(|later, earlier| later == ellipsis && earlier == ellipsis);
+
     let before = width(&path[..path.len().saturating_sub(1)]);
     if let Some(last) = path.last_mut() {
         *last = text::cut(last, columns.saturating_sub(before + 3), ellipsis);
@@ -90,6 +95,7 @@ fn health(context: &ScreenContext<'_>) -> Option<(String, Meaning)> {
         .control_plane_nodes()
         .iter()
         .any(|control_plane| control_plane.is_etcd_running() && control_plane.etcd.is_leader());
+
     let (id, meaning) = match (has_leader, down) {
         (false, _) => ("health-no-quorum", Meaning::Bad),
         (true, _) if let Some((component, seconds)) = waits::lease(context, &states) => {
@@ -141,10 +147,13 @@ fn captions(context: &ScreenContext<'_>, view: Option<View>, width: u16) -> Vec<
         (View::Topology, _) if context.hall().is_some() => context.text("view-hall"),
         _ => context.text(tab.caption()),
     };
+
     let is_shown = |(number, tab): &(usize, View)| {
+        // The open view always has its tab, even if the lesson does not offer it.
         tab_of(view) == Some(*tab) || tabs::is_offered(context, *tab, *number)
     };
     let shown: Vec<(usize, View)> = (1..).zip(View::TABS).filter(is_shown).collect();
+
     let cut = |(most, tail): (usize, &str)| {
         let tabs = shown.iter().copied();
         let caption =
@@ -154,6 +163,7 @@ fn captions(context: &ScreenContext<'_>, view: Option<View>, width: u16) -> Vec<
     let fits = |tabs: &Vec<(View, String)>| {
         tabs.iter().map(|(_, caption)| text::width(caption)).sum::<usize>() <= usize::from(width)
     };
+
     // Drops the spaces first, then shortens the longest names.
     let tries = [(24, " ")].into_iter().chain((1..=24).rev().map(|most| (most, "")));
     tries.map(cut).find(fits).unwrap_or_else(|| cut((0, "")))

@@ -24,6 +24,7 @@ pub(crate) fn add(hall: &Hall, named: &[&str], options: &mut Vec<FaultOption>) {
             push(Fault::LossySwitch { rack, percent: LOSS_PERCENT }, false);
         }
     }
+
     let servers =
         named.iter().filter_map(|name| hall.find_server(name)).map(|index| &hall.servers[index]);
     for server in servers.filter(|server| server.state != ServerState::Broken) {

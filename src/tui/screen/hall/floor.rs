@@ -44,6 +44,7 @@ impl<'h> Floor<'h> {
         let available = area.width.saturating_sub(MARGIN);
         let width = (available / columns).clamp(SYMBOL_WIDTH, WIDTH_MAX);
         let height = (area.height / rows).clamp(1, HEIGHT_MAX);
+
         let rows = visible(cursor / usize::from(columns), rows, area.height / height);
         let columns = visible(cursor % usize::from(columns), columns, available / width);
         Self { hall, cursor, area, width, height, rows, columns }
@@ -83,6 +84,7 @@ impl<'h> Floor<'h> {
                     muted,
                 );
             }
+
             let is_selected = position == self.cursor;
             let pointer = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
             let pieces = [(pointer.to_owned(), Meaning::Accent)].into_iter();
@@ -108,6 +110,7 @@ impl<'h> Floor<'h> {
             let symbols = rack.servers.clone().map(|server| symbol(readings.health(server)));
             return symbols.map(|(symbol, meaning)| (symbol + " ", meaning)).collect();
         }
+
         vec![match readings.of_rack(layer, rack) {
             (Some(figure), meaning) if figure.len() < usize::from(self.width) => (figure, meaning),
             (_, meaning) => symbol(meaning),

@@ -74,6 +74,7 @@ impl<'a> Readings<'a> {
                 nodes[server] = Some(&**node);
             }
         }
+
         let mut kernels = BTreeMap::new();
         for server in &hall.servers {
             *kernels.entry(&*server.kernel).or_default() += 1;
@@ -86,6 +87,7 @@ impl<'a> Readings<'a> {
             state_meaning(self.hall.servers[server].state),
             self.nodes[server].filter(|node| is_ready(node)),
         ) {
+            // The hardware runs, but Kubernetes has no ready Node for it.
             (Meaning::Good, None) => Meaning::Warning,
             (Meaning::Good, Some(node)) if node.is_unschedulable() => Meaning::Busy,
             (meaning, _) => meaning,
@@ -130,7 +132,9 @@ impl<'a> Readings<'a> {
             .into_iter()
             .find(|it| healths.contains(it));
         let worst = worst.unwrap_or(Meaning::Good);
+
         let count = healths.iter().filter(|health| **health == worst).count();
+        // A rack whose servers are all alike shows a symbol instead of their number.
         ((count < healths.len()).then(|| count.to_string()), worst)
     }
 

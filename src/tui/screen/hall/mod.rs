@@ -55,17 +55,20 @@ impl HallScreen {
     ) {
         let Some(hall) = context.hall() else { return };
         let inside = pane::frame(buffer, area, context.theme, &context.text("view-hall"), focus);
+
         let readings = Readings::new(context, hall);
         let middle = floor_area(inside);
         Floor::new(hall, self.cursor, middle).draw(context, &readings, self.layer, buffer);
         if middle == inside {
             return;
         }
+
         let mut header = vec![summary::servers(context, hall), summary::nodes(context, &readings)];
         if area.width == context.body.width && context.front != ScreenName::Lesson {
             header.insert(0, self.layer.tabs(context));
         }
         text::put_lines(buffer, inside, &header);
+
         let footer = [
             text::line(
                 format!(" {}", readings.legend(context, self.layer)),
@@ -90,6 +93,7 @@ impl HallScreen {
         area: Rect,
     ) -> Vec<UiCommand> {
         let Some(hall) = context.hall() else { return Vec::new() };
+
         match action {
             Action::Enter => return vec![UiCommand::Open(Box::new(RackScreen::new(self.cursor)))],
             Action::Fault => {

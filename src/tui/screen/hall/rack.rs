@@ -65,6 +65,7 @@ pub(super) fn draw_list(
         height: inside.height.saturating_sub(HEADER_ROWS),
         ..inside
     };
+
     let count = lines.len();
     let first = scroll::first(cursor, count, list.height.into());
     for (row, (index, mut line)) in (0..list.height).zip(lines.into_iter().enumerate().skip(first))
@@ -104,6 +105,7 @@ impl Screen for RackScreen {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
+
         let index = servers.start + self.cursor;
         let server = &hall.servers[index];
         match action {
@@ -120,6 +122,7 @@ impl Screen for RackScreen {
         let Some(hall) = context.hall() else { return };
         let inside =
             pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+
         let rack = &hall.racks[self.rack];
         text::put(buffer, inside, 0, &summary::rack(context, hall, rack));
         let lines =

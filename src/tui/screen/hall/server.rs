@@ -67,6 +67,7 @@ impl Screen for ServerScreen {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
+
         let pod = pods
             .get(cursor)
             .map(|pod| ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name()));
@@ -87,6 +88,7 @@ impl Screen for ServerScreen {
         let Some(hall) = context.hall() else { return };
         let inside =
             pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
+
         let (pods, cursor) = self.pods(context);
         if pods.is_empty() {
             pane::placeholder(buffer, inside, context.theme, &context.text("hall-no-pods"));

@@ -61,12 +61,14 @@ pub(super) fn rack(context: &ScreenContext<'_>, hall: &Hall, rack: &Rack) -> Lin
         (unit.to_string(), if hall.works(unit) { Meaning::Accent } else { Meaning::Bad })
     });
     let mut pieces = Vec::from(units);
+
     let degree = context.theme.pick("°", "");
     let load = context.text("hall-load");
     pieces.push((format!("{}{degree}C  {load} {}%", rack.celsius(), rack.load), Meaning::Text));
     if rack.loss > 0 {
         pieces.push((format!("{} {}%", context.text("hall-loss"), rack.loss), Meaning::Warning));
     }
+
     let masters =
         (1..).zip(&hall.spec.control_plane_racks).filter(|(_, number)| **number == rack.number);
     pieces.extend(masters.map(|(number, _)| (format!("master-{number}"), Meaning::Key)));

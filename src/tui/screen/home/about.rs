@@ -32,6 +32,7 @@ pub(super) fn draw(context: &ScreenContext<'_>, row: &Row<'_>, area: Rect, buffe
     paragraphs.extend(
         context.lesson_list.get(&name).into_iter().flat_map(|lesson| about_lesson(context, lesson)),
     );
+
     let inside = pane::frame(
         buffer,
         area,
@@ -65,6 +66,7 @@ fn about_lesson(context: &ScreenContext<'_>, scenario: &Scenario) -> Vec<Paragra
             Meaning::Good,
         ));
     }
+
     let nodes = spec.cluster.worker_count();
     let facts = [
         String::new(),

@@ -43,6 +43,7 @@ impl Home {
             .filter(|row| row.is_selectable())
             .map(|row| scenario_name(list, row))
             .collect();
+
         let last = list.last_unfinished().or(list.progress.last.as_deref());
         let last = names.iter().position(|name| Some(name.as_str()) == last).unwrap_or(0);
         let is_open = |place: &usize| {
@@ -68,6 +69,7 @@ impl Home {
             text::put(buffer, area, 0, &line);
             return 1;
         }
+
         for (row, line) in (1..).zip(BANNER) {
             text::put_at(buffer, area, (2, row), line, context.style(Meaning::Accent));
         }
@@ -97,6 +99,7 @@ impl Home {
             &path_tabs(context),
             context.style(Meaning::Accent),
         );
+
         let selected = self.selected(rows);
         let first = scroll::first(selected, rows.len(), usize::from(inside.height));
         for (row, (index, entry)) in (0..inside.height).zip(rows.iter().enumerate().skip(first)) {
@@ -212,9 +215,11 @@ fn draw_entry(
         }
         _ => Default::default(),
     };
+
     let available =
         usize::from(area.width).saturating_sub(text::width(&stars) + text::width(&minutes) + 9);
     let title = text::fit(&row_title(context, entry), available, context.theme.pick("…", "~"));
+
     let is_solved = list.is_solved(&name) && !matches!(entry, Row::Continue(_));
     let is_begun = list.unfinished(&name).is_some()
         || list.progress.scenarios.get(&name).is_some_and(|record| record.steps_done > 0);
@@ -223,12 +228,14 @@ fn draw_entry(
         (false, true) => (context.theme.symbol(Meaning::Busy), Meaning::Busy),
         (false, false) => (context.theme.pick("○", "-"), Meaning::Muted),
     };
+
     let base =
         if is_selected { context.style(Meaning::Selected) } else { context.style(Meaning::Text) };
     if is_selected {
         let line = Rect { y: area.y + row, height: 1, ..area };
         buffer.set_style(line, context.style(Meaning::Selected));
     }
+
     let pointer = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
     let line = Line::from(vec![
         Span::styled(format!(" {pointer} "), base),
@@ -265,6 +272,7 @@ impl Screen for Home {
             self.cursor = cursor;
             return vec![UiCommand::Handled];
         }
+
         let row = &rows[self.selected(&rows)];
         let name = scenario_name(list, row);
         let command = match action {
@@ -291,6 +299,7 @@ impl Screen for Home {
         let rest = Rect { y: area.y + used, height: area.height.saturating_sub(used), ..area };
         let welcome = Rect { y: rest.bottom().saturating_sub(1), height: 1, ..rest };
         let rest = Rect { height: rest.height.saturating_sub(1), ..rest };
+
         let rows = rows(context.lesson_list, context.lesson_list.path);
         if area.width >= 100 {
             let list = Rect { width: area.width * 3 / 5, ..rest };
@@ -312,6 +321,7 @@ impl Screen for Home {
                 buffer,
             );
         }
+
         let is_new = context.lesson_list.progress.scenarios.is_empty();
         let text = context.text(if is_new { "home-first" } else { "home-welcome" });
         text::put_at(buffer, welcome, (1, 0), &text, context.style(Meaning::Key));

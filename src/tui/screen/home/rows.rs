@@ -37,6 +37,7 @@ pub(super) fn rows<'l>(list: &'l LessonList, path: Option<&'static LearningPath>
             .into_iter()
             .chain(lessons.into_iter().map(move |lesson| Row::Lesson(lesson, section)))
     };
+
     let Some(path) = path else {
         let mut rows: Vec<Row<'l>> =
             list.last_unfinished().map(Row::Continue).into_iter().collect();
@@ -47,12 +48,15 @@ pub(super) fn rows<'l>(list: &'l LessonList, path: Option<&'static LearningPath>
                 None,
             ));
         }
+
         rows.push(Row::Heading(Heading::Track("practice"), 0, 0));
         let certificates =
             podlab_scenario::learning_path::all().iter().filter(|path| path.pass_mark.is_some());
         rows.extend(certificates.map(Row::Exam).chain([Row::Night]));
         return rows;
     };
+
+    // Only a path to a certificate has an exam.
     let mut rows: Vec<Row<'l>> = path.pass_mark.map(|_| Row::Exam(path)).into_iter().collect();
     for section in &path.sections {
         let lessons = list.scenarios.iter().filter(|lesson| section.contains(lesson)).collect();

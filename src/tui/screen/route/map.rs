@@ -35,6 +35,7 @@ pub(super) fn draw(
     if machines.is_empty() || height + 6 > area.height {
         return 0;
     }
+
     let count = machines.len() as u16;
     let width = (area.width / count).min(BOX_MAX);
     let left = |index: usize| area.x + index as u16 * (area.width / count);
@@ -57,6 +58,7 @@ pub(super) fn draw(
             );
         }
     }
+
     let bottom = area.y + tallest + 2;
     for (row, wire) in (0..).zip(&wires) {
         // Each connection has its own column, so that they do not overlap.
@@ -69,6 +71,7 @@ pub(super) fn draw(
             buffer,
         );
     }
+
     height
 }
 
@@ -99,6 +102,7 @@ fn draw_landmark(
         _ if is_last && trace.arrives => (context.theme.symbol(Meaning::Good), Meaning::Good),
         _ => (context.theme.symbol(Meaning::Bad), Meaning::Bad),
     };
+
     text::put_at(buffer, row, (0, 0), symbol, context.style(meaning));
     let available = usize::from(row.width).saturating_sub(2);
     let name = text::pod_name(
@@ -125,6 +129,7 @@ fn wires(trace: &RequestTrace, machines: &[Machine<'_>]) -> Vec<Wire> {
     let last = trace.waypoints.iter().rfind(|landmark| !landmark.is_name_server);
     let server = trace.waypoints.iter().find(|landmark| landmark.is_name_server);
     let wire = |to: Option<usize>, is_question: bool| {
+        // Traffic within one machine gets no line.
         let to = to.filter(|to| *to != from)?;
         Some(Wire { from, to, is_question, arrives: is_question || trace.arrives })
     };
@@ -149,15 +154,18 @@ fn draw_wire(
     };
     let style = context.style(meaning);
     let pick = |unicode: &'static str, ascii: &'static str| context.theme.pick(unicode, ascii);
+
     let mut put = |x: u16, y: u16, symbol: &str, style: Style| {
         if buffer.area.contains((x, y).into()) {
             buffer.set_string(x, y, symbol, style);
         }
     };
+
     for y in top..row {
         put(from, y, pick("│", "|"), style);
         put(to, y, pick("│", "|"), style);
     }
+
     let left = from.min(to);
     let right = from.max(to);
     for x in left..=right {
@@ -165,9 +173,11 @@ fn draw_wire(
     }
     put(left, row, pick("╰", "+"), style);
     put(right, row, pick("╯", "+"), style);
+
     // The ends are drawn on the frames of the boxes.
     put(to, top.saturating_sub(1), pick("▲", "^"), style);
     put(from, top.saturating_sub(1), pick("┬", "+"), style);
+
     let text = context.text(if wire.is_question { "route-question" } else { "route-request" });
     let available = usize::from(right - left).saturating_sub(4);
     if text::width(&text) <= available {

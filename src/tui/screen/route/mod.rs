@@ -113,6 +113,7 @@ fn hops(context: &ScreenContext<'_>, trace: &RequestTrace, columns: usize) -> Ve
     const HOP: usize = 9;
     const PLACE: usize = 20;
     let ellipsis = context.theme.pick("…", "~");
+
     let mut lines = Vec::new();
     for (index, hop) in trace.hops.iter().enumerate() {
         let is_end = index + 1 == trace.hops.len() && !trace.arrives;
@@ -131,6 +132,7 @@ fn hops(context: &ScreenContext<'_>, trace: &RequestTrace, columns: usize) -> Ve
             ]));
         }
     }
+
     let (symbol, meaning) =
         if trace.arrives { (Meaning::Good, Meaning::Good) } else { (Meaning::Bad, Meaning::Bad) };
     lines.push(Line::default());
@@ -166,6 +168,7 @@ impl Screen for RouteScreen {
             Action::Route => return vec![UiCommand::View(View::Services)],
             _ => {}
         }
+
         let count = self
             .trace(context)
             .map_or(1, |trace| hops(context, &trace, usize::from(context.body.width)).len());
@@ -190,12 +193,14 @@ impl Screen for RouteScreen {
         let caption = format!("{from} {} {}", context.theme.pick("→", "->"), self.target(context));
         let inside = pane::frame(buffer, area, context.theme, &caption, pane::Focus::Here);
         let inside = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
+
         let trace = match self.trace(context) {
             Ok(trace) => trace,
             Err(why) => {
                 return text::put_at(buffer, inside, (0, 1), &why, context.style(Meaning::Bad));
             }
         };
+
         let height = map::draw(context, &trace, inside, buffer);
         let below =
             Rect { y: inside.y + height, height: inside.height.saturating_sub(height), ..inside };

@@ -35,6 +35,7 @@ pub fn draw(
             draw_control_plane_node(context, cluster, &states, name, selected, row, buffer);
         }
     }
+
     for node_box in &layout.boxes {
         let is_seen = node_box.area.bottom() > top && node_box.area.y < top + area.height;
         if is_seen {
@@ -67,6 +68,7 @@ fn draw_control_plane_node(
         (true, false) => (context.theme.pick("◆", "*"), Meaning::Accent),
     };
     text::put_at(buffer, row, (0, 0), &format!("{symbol} {name}"), context.style(meaning));
+
     for (index, component) in COMPONENTS.into_iter().enumerate() {
         let cell = component_cell(row, index);
         let Some(state) =
@@ -122,6 +124,7 @@ fn draw_box(
             if frame.height < node_box.area.height { pane::open_below } else { pane::framed };
         framed(buffer, frame, context.theme, &caption, border);
     }
+
     if !node_box.name.is_empty() {
         let line = Rect {
             x: node_box.area.x + 1,
@@ -133,6 +136,7 @@ fn draw_box(
             resources(context, node_box, line, buffer);
         }
     }
+
     for (index, pod) in node_box.pods.iter().enumerate() {
         let Some(cell) = node_box.cell(index).and_then(|cell| shift(cell, top, area)) else {
             continue;
@@ -161,12 +165,14 @@ fn caption<'l>(
         let (state, meaning) = node_state(context, cluster, &node_box.name);
         (node_box.name.to_string(), state, meaning)
     };
+
     let name_style =
         if is_selected { context.style(Meaning::Selected) } else { context.style(Meaning::Text) };
     let line = Line::from(vec![
         Span::styled(name, name_style),
         Span::styled(format!(" {} {state}", context.theme.symbol(meaning)), context.style(meaning)),
     ]);
+
     let border = match meaning {
         Meaning::Good if is_selected => context.style(Meaning::FocusFrame),
         Meaning::Good => context.style(Meaning::Frame),
@@ -204,16 +210,19 @@ fn resources(context: &ScreenContext<'_>, node_box: &NodeBox<'_>, line: Rect, bu
     let node = find_node(context, &node_box.name);
     let Some(status) = node.and_then(|node| node.status.as_ref()) else { return };
     let has = Resources::of(status.allocatable.as_ref());
+    // Pods that have ended no longer hold their requests.
     let live = node_box.pods.iter().filter(|pod| !pod.is_terminal());
     let mut requested = Resources::default();
     for pod in live {
         requested.add(&pod_requests(&pod.spec));
     }
     let Resources { milli_cpu: cpu, memory, .. } = requested;
+
     let amount = |value: i64| u64::try_from(value).unwrap_or(0);
     let short = format!("{}/{}", cores(cpu), cores(has.milli_cpu));
     let bar = usize::from(line.width).saturating_sub(2 * 4 + text::width(&short) + 3) / 2;
     let bar = bar.clamp(2, 10);
+
     let mut pieces = vec![
         Span::styled("cpu ", context.style(Meaning::Muted)),
         Span::styled(
@@ -264,6 +273,7 @@ fn draw_pod(
     if pod_display == PodDisplay::Symbols {
         return;
     }
+
     let available = usize::from(cell.width).saturating_sub(2);
     let ellipsis = context.theme.pick("…", "~");
     // Healthy Pods are shown without their status, so that there is more space for the name.
@@ -277,10 +287,12 @@ fn draw_pod(
     } else {
         available.saturating_sub(text::width(&word) + 1).max(least)
     };
+
     let name = text::pod_name(pod.metadata.name(), name_room, ellipsis);
     let name_style =
         if is_selected { context.style(Meaning::Selected) } else { context.style(Meaning::Text) };
     text::put_at(buffer, cell, (2, 0), &name, name_style);
+
     let column = 3 + text::width(&name);
     let word = text::cut(&word, usize::from(cell.width).saturating_sub(column), ellipsis);
     text::put_at(buffer, cell, (column as u16, 0), &word, style);

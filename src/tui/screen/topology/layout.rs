@@ -94,9 +94,11 @@ impl<'a> Layout<'a> {
             first: None,
             height: 0,
         };
+
         let Some(active) = context.active else { return layout };
         let cluster = active.session.cluster();
         layout.add_control_plane(cluster, width);
+
         let pending = active.object_cache.pods_on("", cluster);
         let pending = if pending.iter().any(|pod| !pod.is_terminal()) { pending } else { &[] };
         if !pending.is_empty() {
@@ -107,6 +109,7 @@ impl<'a> Layout<'a> {
             layout.boxes.push(NodeBox { name: "".into(), pods: pending, area, pod_display });
             layout.height += lines + 2;
         }
+
         layout.add_nodes(context, cluster, area);
         layout.add_pods(context);
         layout
@@ -137,17 +140,21 @@ impl<'a> Layout<'a> {
             .nodes()
             .iter()
             .map(|node| (&node.name, active.object_cache.pods_on(&node.name, cluster)))
+            // A control-plane node with nothing but static Pods needs no box: it has a row above.
             .filter(|(name, pods)| {
                 !is_control_plane(name) || pods.iter().any(|pod| !status::is_static_pod(pod))
             })
             .unzip();
+
         let columns = column_count(&pods_by_node, width, area.height.saturating_sub(self.height));
         let edge = |column: u16| (u32::from(column) * u32::from(width) / u32::from(columns)) as u16;
         let box_width = width / columns;
         let all_lines = shown.len() <= NODES_WITH_LINES_MAX;
         let rows = shown.len().div_ceil(usize::from(columns)).max(1);
         let available = usize::from(area.height.saturating_sub(self.height)) / rows;
+        // The frame and the line of resources take three rows.
         let lines_max = available.saturating_sub(3).max(LINES_MAX);
+
         for (names, row) in
             shown.chunks(usize::from(columns)).zip(pods_by_node.chunks(usize::from(columns)))
         {
@@ -159,6 +166,7 @@ impl<'a> Layout<'a> {
                     (pods.len() as u16 * 2).div_ceil(box_width.saturating_sub(2).max(2))
                 }
             };
+
             let inner = 1 + row.iter().map(size).max().unwrap_or(0).max(1);
             for (column, (name, pods)) in (0..).zip(names.iter().zip(row)) {
                 let area = Rect::new(
@@ -183,6 +191,7 @@ impl<'a> Layout<'a> {
                     Rect { height: 1, ..node_box.area },
                 ));
             }
+
             let pods = node_box.pods.iter().enumerate().filter(|_| with_pods);
             for (index, pod) in pods {
                 if let Some(cell) = node_box.cell(index) {
@@ -290,6 +299,7 @@ impl<'a> Layout<'a> {
                 _ => None,
             }
         };
+
         let costs =
             self.items.iter().filter_map(|(item, area)| cost(area).map(|cost| (cost, item)));
         costs.min_by_key(|(cost, _)| *cost).map(|(_, item)| item.clone())
@@ -300,9 +310,11 @@ impl<'a> Layout<'a> {
 /// all nodes at once.
 fn column_count(nodes: &[&[Arc<Pod>]], width: u16, height: u16) -> u16 {
     let most = usize::from(width / BOX_WIDTH_MIN).clamp(1, nodes.len().clamp(1, 6));
+    // So many nodes never fit, and there is no need to read the names of their Pods.
     if nodes.len() > most * usize::from(height) {
         return most as u16;
     }
+
     let longest =
         nodes.iter().copied().flatten().map(|pod| pod.metadata.name().len()).max().unwrap_or(0);
     let wanted = (usize::from(width) / (longest + BESIDE_NAME)).max(1);

@@ -55,6 +55,7 @@ impl Topology {
     ) -> Vec<UiCommand> {
         let inside = pane::inside(area);
         let layout = Layout::new(context, inside);
+
         if let Action::Click { column, row } = action {
             let top = layout.top(self.selected.as_ref(), inside.height);
             let is_inside = inside.contains((*column, *row).into());
@@ -66,10 +67,13 @@ impl Topology {
             }
             return Vec::new();
         }
+
+        // Keys that move the selection come first; the others apply to what is selected.
         if let Some(next) = layout.moved(self.selected.as_ref(), action) {
             self.selected = Some(next);
             return vec![UiCommand::Handled];
         }
+
         if *action == Action::Why
             && self.selected.is_none()
             && !layout.has_unhealthy_pod()
@@ -77,6 +81,7 @@ impl Topology {
         {
             return object_actions::commands(action, &key, context);
         }
+
         let Some(selected) = layout.selected(self.selected.as_ref()) else { return Vec::new() };
         if *action == Action::Fault {
             return vec![UiCommand::Open(Box::new(FaultPalette::new(Some(selected.target()))))];

@@ -44,6 +44,7 @@ pub fn draw(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         pods.sort_by_cached_key(|pod| rank(pod, status::pod_status(pod).1));
         pods
     });
+
     let available = usize::from(area.width).saturating_sub(4 + REST);
     let mut pieces = Vec::new();
     let mut used = 0;
@@ -57,10 +58,12 @@ pub fn draw(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         used += width;
         pieces.push((format!(" {label} "), context.style(meaning)));
     }
+
     let rest = count - pieces.len();
     if rest > 0 {
         pieces.push((format!(" +{rest} "), context.style(Meaning::Muted)));
     }
+
     let line: Line<'static> = text::spans(pieces);
     let edge = Rect {
         x: area.x + 2,

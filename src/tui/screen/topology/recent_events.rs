@@ -26,11 +26,13 @@ pub fn draw(context: &ScreenContext<'_>, taken: u16, area: Rect, buffer: &mut Bu
     if rows < ROWS_MIN {
         return;
     }
+
     let caption = Rect { y: area.bottom() - rows - 1, height: 1, ..area };
     let rule = context.theme.pick("─", "-");
     let title = format!("{rule}{rule} {} ", context.text("topology-latest"));
     let rest = rule.repeat(usize::from(area.width).saturating_sub(text::width(&title)));
     text::put_at(buffer, caption, (0, 0), &format!("{title}{rest}"), context.style(Meaning::Muted));
+
     let events = recent_events(context, usize::from(rows));
     if events.is_empty() {
         text::put_at(
@@ -73,6 +75,7 @@ fn draw_event(context: &ScreenContext<'_>, event: &Event, row: Rect, buffer: &mu
             Meaning::Muted,
         ),
     ];
+
     let ellipsis = context.theme.pick("…", "~");
     let mut column = 0;
     for (words, meaning) in pieces {

@@ -64,6 +64,7 @@ pub fn draw(
         Some(TopologyItem::Component { .. }) | None => None,
     };
     let Some((label, meaning)) = label else { return };
+
     let edge = Rect {
         x: area.x + 2,
         y: area.bottom().saturating_sub(1),
