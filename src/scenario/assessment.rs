@@ -100,9 +100,15 @@ impl Lesson {
     }
 
     pub(super) fn begin_tasks(&mut self, assessment: Assessment) {
+        // The steps of a night begin one by one, with their pages.
+        if assessment.kind != AssessmentKind::Exam {
+            return;
+        }
+
         let now = self.arrived_at();
-        for state in self.steps.iter_mut().filter(|_| assessment.kind == AssessmentKind::Exam) {
-            (state.began_at, state.goal) = (Some(now), GoalState::Open);
+        for state in &mut self.steps {
+            state.began_at = Some(now);
+            state.goal = GoalState::Open;
         }
     }
 
@@ -134,7 +140,8 @@ impl Lesson {
         }
 
         if self.goals().all(|(_, _, state)| matches!(state, GoalState::Reached { .. })) {
-            (self.current, self.shown) = (self.steps.len(), self.steps.len());
+            self.current = self.steps.len();
+            self.shown = self.steps.len();
         } else if now.since(arrived_at) >= assessment.time_limit.0 {
             self.hand_in(now);
         }

@@ -196,7 +196,7 @@ fn duration(text: &str) -> Result<SimDuration, String> {
 /// Replaces each `$(pod REFERENCE)` of a kubectl line with the name that `find` gives.
 ///
 /// # Errors
-/// That of `find`, or a `$(pod` that is not closed.
+/// When `find` fails, or a `$(pod` is not closed.
 pub fn expand_pods(
     line: &str,
     find: impl Fn(&str) -> Result<String, String>,

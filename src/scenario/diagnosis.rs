@@ -10,8 +10,12 @@ pub(super) const COLON_HINT: &str =
 const COMMA_HINT: &str = "between { } a comma ends the text; put the whole text in quotes";
 const BEGINNING_HINT: &str = "a scenario begins with apiVersion: podlab.dev/v1 and kind: Scenario; `podlab new NAME` writes one";
 
-/// A message, and what to do.
-pub(super) type Diagnosis = (String, Option<String>);
+pub(super) struct Diagnosis {
+    /// What is wrong.
+    pub(super) message: String,
+    /// What to do about it.
+    pub(super) hint: Option<String>,
+}
 
 pub(super) fn of_syntax(error: &ReadError, text: &str) -> Diagnosis {
     // kubectl's own line number is left out: it is often one too small.
@@ -48,10 +52,10 @@ pub(super) fn of_syntax(error: &ReadError, text: &str) -> Diagnosis {
         "check the indentation of this line, and the quotes and brackets before it".to_owned()
     };
 
-    (format!("invalid YAML: {message}"), Some(hint))
+    Diagnosis { message: format!("invalid YAML: {message}"), hint: Some(hint) }
 }
 
-/// Text from web pages, word processors and input methods has spaces that are none to YAML.
+/// Text from web pages, word processors and input methods has spaces that YAML takes for letters.
 pub(super) fn odd_space_hint(text: &str, number: usize) -> Option<String> {
     let line = text.lines().nth(number.checked_sub(1)?)?;
     let after_key = line.split_once(':').map_or("", |(_, rest)| rest);
@@ -96,7 +100,8 @@ impl BadValue<'_> {
         let subject = self.subject();
 
         if let Some(field) = quoted(message, "unknown field `") {
-            return (format!("unknown field `{field}`"), alternatives(field, message));
+            let hint = alternatives(field, message);
+            return Diagnosis { message: format!("unknown field `{field}`"), hint };
         }
         if let Some(word) = quoted(message, "unknown variant `") {
             let is_header = matches!(self.pointer, "/apiVersion" | "/kind");
@@ -105,11 +110,11 @@ impl BadValue<'_> {
             } else {
                 alternatives(word, message)
             };
-            return (format!("{subject} cannot be `{word}`"), hint);
+            return Diagnosis { message: format!("{subject} cannot be `{word}`"), hint };
         }
         if let Some(field) = quoted(message, "missing field `") {
             let hint = self.example().map_or_else(|| format!("add `{field}:`"), str::to_owned);
-            return (format!("{subject} lacks `{field}`"), Some(hint));
+            return Diagnosis { message: format!("{subject} lacks `{field}`"), hint: Some(hint) };
         }
         // For an untagged enum serde says only that no variant matches; the last word is its name.
         if message.contains("untagged enum") {
@@ -118,13 +123,14 @@ impl BadValue<'_> {
                 Some("Text") => "a text, or one text per language: {en: …, zh-Hant: …}",
                 _ => "written differently; `podlab schema` shows how",
             };
-            return (format!("{subject} must be {expected}"), self.cause_in_text());
+            let hint = self.cause_in_text();
+            return Diagnosis { message: format!("{subject} must be {expected}"), hint };
         }
 
         let Some((found, expected)) =
             message.strip_prefix("invalid ").and_then(|rest| rest.rsplit_once(", expected "))
         else {
-            return (message.to_owned(), None);
+            return Diagnosis { message: message.to_owned(), hint: None };
         };
 
         let hint = match self.value {
@@ -141,14 +147,9 @@ impl BadValue<'_> {
             _ => None,
         };
 
-        (
-            format!(
-                "{subject} must be {}, not {}",
-                expected_in_words(expected),
-                self.found_in_words(found)
-            ),
-            hint,
-        )
+        let expected = expected_in_words(expected);
+        let found = self.found_in_words(found);
+        Diagnosis { message: format!("{subject} must be {expected}, not {found}"), hint }
     }
 
     fn subject(&self) -> String {

@@ -109,7 +109,9 @@ fn exam(path: &LearningPath, seed: u64) -> Arc<Scenario> {
 #[must_use]
 pub fn all_exam_tasks() -> Arc<Scenario> {
     let Pool { base: mut spec, tasks } = decode_asset(EXAM);
-    tasks.iter().for_each(|task| add_task(&mut spec, task, 1, SimDuration::ZERO));
+    for task in &tasks {
+        add_task(&mut spec, task, 1, SimDuration::ZERO);
+    }
     finish("all-tasks", &spec)
 }
 
@@ -191,7 +193,9 @@ fn apportion(weights: &[u32]) -> Vec<u32> {
         .sort_by_key(|index| (Reverse(weights[*index] * EXAM_TASKS % 100), weights[*index]));
 
     let left = EXAM_TASKS - counts.iter().sum::<u32>();
-    by_remainder.into_iter().take(left as usize).for_each(|index| counts[index] += 1);
+    for index in by_remainder.into_iter().take(left as usize) {
+        counts[index] += 1;
+    }
     counts
 }
 

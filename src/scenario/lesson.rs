@@ -26,8 +26,17 @@ pub struct Lesson {
     /// reading the explanation.
     has_just_answered: bool,
     pub(super) steps: Vec<StepProgress>,
-    wrong: Vec<(Option<CachedExpression>, Option<Mistake>)>,
+    wrong: Vec<WrongAnswerState>,
     timeline: Timeline,
+}
+
+/// The watch for one wrong answer of the scenario.
+#[derive(Clone)]
+struct WrongAnswerState {
+    /// `None` if the expression does not compile.
+    detect: Option<CachedExpression>,
+    /// Set from when it is first recognised.
+    mistake: Option<Mistake>,
 }
 
 impl Lesson {
@@ -38,7 +47,10 @@ impl Lesson {
         let wrong = goals
             .wrong
             .iter()
-            .map(|detect| (detect.clone().map(CachedExpression::new), None))
+            .map(|detect| WrongAnswerState {
+                detect: detect.clone().map(CachedExpression::new),
+                mistake: None,
+            })
             .collect();
 
         let mut lesson = Self {
@@ -210,7 +222,7 @@ impl Lesson {
     /// The wrong answers that were recognised.
     pub fn mistakes(&self) -> impl Iterator<Item = (&WrongAnswer, Mistake)> {
         let wrong = self.scenario.spec().wrong.iter().zip(&self.wrong);
-        wrong.filter_map(|(answer, (_, mistake))| mistake.map(|mistake| (answer, mistake)))
+        wrong.filter_map(|(answer, state)| Some((answer, state.mistake?)))
     }
 
     /// The objects and container exits that goals read.
@@ -219,8 +231,8 @@ impl Lesson {
         &self.observed
     }
 
-    /// Goes on in a scenario that differs only in texts and in the answers to its questions. In a
-    /// class these come when they are due.
+    /// Switches to a scenario that differs only in texts and in the answers to its questions. The
+    /// server of a class hands these out only when they are due.
     pub fn set_texts(&mut self, scenario: &Arc<Scenario>) {
         for (step, state) in scenario.spec().steps.iter().zip(&mut self.steps) {
             let taken = step.hints.iter().zip(&state.hint_conditions_held);
@@ -423,7 +435,7 @@ impl Lesson {
         if self.is_solved() {
             return;
         }
-        for (detect, mistake) in &mut self.wrong {
+        for WrongAnswerState { detect, mistake } in &mut self.wrong {
             let Some(detect) = detect else { continue };
             let is_present =
                 *detect.evaluate(cluster, &self.observed, self.arrived_at) == Verdict::Holds;

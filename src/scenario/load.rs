@@ -6,7 +6,7 @@ use serde_json::Value;
 use podlab_model::from_value;
 use podlab_model::yaml::{self, Place};
 
-use super::diagnosis::{self, BadValue};
+use super::diagnosis::{self, BadValue, Diagnosis};
 use super::exported_manifest;
 use super::goals::GoalError;
 use super::scenario::Scenario;
@@ -28,8 +28,7 @@ pub struct LoadError {
 
 impl LoadError {
     fn at(file: &str, place: Place, path: &str, message: String, hint: Option<String>) -> Self {
-        let line = place.line;
-        let column = place.column;
+        let Place { line, column, .. } = place;
         Self { file: file.to_owned(), line, column, path: path.to_owned(), message, hint }
     }
 }
@@ -90,7 +89,7 @@ fn syntax_error(error: &yaml::ReadError, text: &str) -> LoadError {
         return LoadError::at(&error.file, error.place, "", error.message.clone(), None);
     }
 
-    let (message, hint) = diagnosis::of_syntax(error, text);
+    let Diagnosis { message, hint } = diagnosis::of_syntax(error, text);
     // The parser notices a key without a proper space only in the next line.
     let odd_space = (0..2)
         .find_map(|back| diagnosis::odd_space_hint(text, error.place.line.saturating_sub(back)));
@@ -130,7 +129,10 @@ fn read_with(
         .map_err(|error| explain(file, text, document, &error.path, &error.message))?;
 
     let applied = decoded.spec.timeline.iter_mut().flat_map(|entry| &mut entry.apply);
-    decoded.spec.manifests.iter_mut().chain(applied).for_each(exported_manifest::clean);
+    for object in decoded.spec.manifests.iter_mut().chain(applied) {
+        exported_manifest::clean(object);
+    }
+
     Ok(Scenario::new(file, text, decoded, document.spans.clone()))
 }
 
@@ -199,7 +201,7 @@ fn explain(
     };
 
     let value = document.value.pointer(&pointer).unwrap_or(&Value::Null);
-    let (message, hint) =
+    let Diagnosis { message, hint } =
         BadValue { text, spans: &document.spans, pointer: &pointer, value }.diagnose(message);
     LoadError::at(file, place, path, message, diagnosis::odd_space_hint(text, place.line).or(hint))
 }

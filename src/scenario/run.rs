@@ -252,9 +252,9 @@ impl Run {
         self.held_at_start.extend(begun.map(|step| holds(&step.goal)));
     }
 
-    fn run_while(&mut self, time_limit: SimDuration, goes_on: impl Fn(&Self) -> bool) {
+    fn run_while(&mut self, time_limit: SimDuration, condition: impl Fn(&Self) -> bool) {
         let end = self.cluster.now() + time_limit;
-        while self.cluster.now() < end && goes_on(self) {
+        while self.cluster.now() < end && condition(self) {
             let next = (self.cluster.now() + OBSERVE_INTERVAL).min(end);
             self.cluster.run_until(next);
             self.observe();

@@ -166,8 +166,6 @@ fn load_spec(load: &Load, cluster: &Cluster) -> Result<LoadSpec, SpecError> {
         None => (authority, if secure.is_some() { 443 } else { 80 }),
     };
 
-    let first_worker = || cluster.spec().worker_names().next().unwrap_or_default();
-    let otherwise = LoadSpec::default();
     Ok(LoadSpec {
         name: load.name.as_str().into(),
         host: host.into(),
@@ -175,23 +173,26 @@ fn load_spec(load: &Load, cluster: &Cluster) -> Result<LoadSpec, SpecError> {
         path: format!("/{path}").into(),
         is_secure: secure.is_some(),
         rate: load.rate,
-        one_by_one: load.one_by_one.unwrap_or(otherwise.one_by_one),
+        one_by_one: load.one_by_one.unwrap_or(LoadSpec::default().one_by_one),
         timeout: load.timeout.0,
         concurrency: load.concurrency,
         retries: load.retries,
         connections: load.connections,
         dns_cache: load.dns_cache.map(|span| span.0).unwrap_or_default(),
         namespace: load.namespace.as_str().into(),
-        stand: match load.from.as_deref().map(|from| (from, from.strip_prefix("pod/"))) {
-            None => LoadSource::Node(load.node.clone().unwrap_or_else(first_worker).into()),
-            Some((_, Some(pod))) => LoadSource::Pod(load.namespace.as_str().into(), pod.into()),
-            Some(("outside", _)) => LoadSource::Outside,
-            Some((other, _)) => {
-                return Err(SpecError::LoadFrom {
-                    name: load.name.clone(),
-                    from: other.to_owned(),
-                });
-            }
-        },
+        stand: load_source(load, cluster)?,
     })
+}
+
+fn load_source(load: &Load, cluster: &Cluster) -> Result<LoadSource, SpecError> {
+    let first_worker = || cluster.spec().worker_names().next().unwrap_or_default();
+
+    match load.from.as_deref() {
+        None => Ok(LoadSource::Node(load.node.clone().unwrap_or_else(first_worker).into())),
+        Some("outside") => Ok(LoadSource::Outside),
+        Some(from) => match from.strip_prefix("pod/") {
+            Some(pod) => Ok(LoadSource::Pod(load.namespace.as_str().into(), pod.into())),
+            None => Err(SpecError::LoadFrom { name: load.name.clone(), from: from.to_owned() }),
+        },
+    }
 }

@@ -47,25 +47,30 @@ impl Solution {
 /// The end of the list that begins at the index `first`, below a key with this indentation; and the
 /// list's own indentation.
 fn block_below(lines: &[String], first: usize, key_indent: usize) -> (usize, usize) {
-    let entries = lines
-        .iter()
-        .enumerate()
-        .skip(first)
-        .map(|(index, line)| (index, line.len() - line.trim_start().len(), line.trim()));
-    let inside: Vec<_> = entries
-        .filter(|(_, indent, content)| {
-            !(content.is_empty() || content.starts_with('#') && *indent <= key_indent)
-        })
-        .take_while(|(_, indent, content)| {
-            *indent > key_indent || *indent == key_indent && content.starts_with('-')
-        })
-        .collect();
+    let mut end = first;
+    let mut list_indent = None;
 
-    let indent = inside
-        .iter()
-        .find(|(.., content)| content.starts_with('-'))
-        .map_or(key_indent, |(_, indent, _)| *indent);
-    (inside.last().map_or(first, |(index, ..)| index + 1).min(lines.len()), indent)
+    for (index, line) in lines.iter().enumerate().skip(first) {
+        let indent = line.len() - line.trim_start().len();
+        let content = line.trim();
+        if content.is_empty() || content.starts_with('#') && indent <= key_indent {
+            continue;
+        }
+
+        // YAML lets the dashes of a list stand in the column of its key.
+        let is_entry = content.starts_with('-');
+        let is_inside = indent > key_indent || indent == key_indent && is_entry;
+        if !is_inside {
+            break;
+        }
+
+        end = index + 1;
+        if is_entry {
+            list_indent.get_or_insert(indent);
+        }
+    }
+
+    (end.min(lines.len()), list_indent.unwrap_or(key_indent))
 }
 
 /// The plainest spelling that is read back as `text`.

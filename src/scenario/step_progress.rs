@@ -15,7 +15,7 @@ pub struct StepProgress {
     pub answer: Option<Answer>,
     /// The hints that were taken.
     pub hints: Vec<Text>,
-    /// For each of them, whether its condition held.
+    /// For each hint that was taken, whether its condition held then.
     pub(super) hint_conditions_held: Vec<bool>,
     pub(super) expr: Option<CachedExpression>,
     pub(super) always: Option<CachedExpression>,

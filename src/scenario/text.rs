@@ -116,7 +116,7 @@ impl Text {
         matches!(self, Self::Empty)
     }
 
-    /// The texts by language tag.
+    /// The tags of the languages in which it is written.
     #[must_use]
     pub fn tags(&self) -> Vec<&str> {
         match self {

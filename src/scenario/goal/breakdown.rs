@@ -70,7 +70,9 @@ impl Breakdown {
             // Comments go first: once the lines are joined, one would swallow the rest.
             let source =
                 source.lines().map(|line| split(line, &["//"])[0]).collect::<Vec<_>>().join(" ");
-            conjuncts(&source).into_iter().for_each(|part| breakdown.add(part, 0));
+            for part in conjuncts(&source) {
+                breakdown.add(part, 0);
+            }
         }
         breakdown
     }
@@ -78,20 +80,9 @@ impl Breakdown {
     /// `lesson` has to be of the goal's scenario.
     #[must_use]
     pub fn evaluate(&self, cluster: &Cluster, lesson: &Lesson) -> Vec<Part<'_>> {
-        let world =
+        let resolver =
             Resolver { cluster, observed: lesson.observed(), arrived_at: lesson.arrived_at() };
-        let parts = self.probes.iter().map(|probe| {
-            let value = match (
-                probe.value.value(&world),
-                probe.total.as_ref().map(|total| total.value(&world)),
-            ) {
-                (PartValue::Number(matching), Some(PartValue::Number(total))) => {
-                    PartValue::Share { matching, total }
-                }
-                (value, _) => value,
-            };
-            Part { depth: probe.depth, source: &probe.source, value }
-        });
+        let parts = self.probes.iter().map(|probe| probe.evaluate(&resolver));
 
         // Below the top level, a list or an object has no value that is worth a line.
         parts.filter(|part| part.depth == 0 || part.value != PartValue::Other).collect()
@@ -113,7 +104,10 @@ impl Breakdown {
         if let Some(operands) =
             OPERATORS.iter().map(|level| split(source, level)).find(|operands| operands.len() > 1)
         {
-            return operands.into_iter().for_each(|operand| self.add(operand, depth));
+            for operand in operands {
+                self.add(operand, depth);
+            }
+            return;
         }
         if let Some(negated) = source.strip_prefix('!') {
             return self.add_operands(without_parentheses(negated), depth);
@@ -144,6 +138,21 @@ impl Breakdown {
             }
             _ => {}
         }
+    }
+}
+
+impl Probe {
+    fn evaluate(&self, resolver: &Resolver<'_>) -> Part<'_> {
+        let value = self.value.value(resolver);
+        let total = self.total.as_ref().map(|total| total.value(resolver));
+
+        let value = match (value, total) {
+            (PartValue::Number(matching), Some(PartValue::Number(total))) => {
+                PartValue::Share { matching, total }
+            }
+            (value, _) => value,
+        };
+        Part { depth: self.depth, source: &self.source, value }
     }
 }
 

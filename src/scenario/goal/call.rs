@@ -419,14 +419,17 @@ impl ArgumentReader<'_> {
     }
 
     fn list(&self, kind: Kind, first: usize) -> Result<Call, String> {
-        let (namespace, selector) = if kind.is_namespaced() {
-            (self.text(first).unwrap_or_default(), self.text(first + 1).unwrap_or_default())
-        } else {
-            // A cluster-scoped kind takes its selector first, or after an empty namespace.
-            let words =
-                (self.text(first).unwrap_or_default(), self.text(first + 1).unwrap_or_default());
-            (String::new(), if words.1.is_empty() { words.0 } else { words.1 })
-        };
+        let mut namespace = self.text(first).unwrap_or_default();
+        let mut selector = self.text(first + 1).unwrap_or_default();
+
+        // A cluster-scoped kind takes its selector first, or after an empty namespace.
+        if !kind.is_namespaced() {
+            if selector.is_empty() {
+                selector.clone_from(&namespace);
+            }
+            namespace.clear();
+        }
+
         Ok(Call::List { kind, namespace, selector: self.selector(&selector)? })
     }
 
@@ -444,10 +447,10 @@ impl ArgumentReader<'_> {
         })
     }
 
-    fn component(&self, index: usize, may_lack: bool) -> Result<Option<String>, String> {
+    fn component(&self, index: usize, is_optional: bool) -> Result<Option<String>, String> {
         let word = match self.text(index) {
             Ok(word) => word,
-            Err(_) if may_lack => return Ok(None),
+            Err(_) if is_optional => return Ok(None),
             Err(error) => return Err(error),
         };
 

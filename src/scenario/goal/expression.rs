@@ -104,8 +104,8 @@ impl Expression {
         })
     }
 
-    pub(super) fn evaluate(&self, world: &Resolver<'_>) -> Verdict {
-        match self.value(world) {
+    pub(super) fn evaluate(&self, resolver: &Resolver<'_>) -> Verdict {
+        match self.value(resolver) {
             PartValue::Flag(true) => Verdict::Holds,
             // A missing object is no error: the goal is not reached yet.
             PartValue::Flag(false) | PartValue::Missing => Verdict::Fails,
@@ -114,12 +114,12 @@ impl Expression {
         }
     }
 
-    pub(super) fn value(&self, world: &Resolver<'_>) -> PartValue {
+    pub(super) fn value(&self, resolver: &Resolver<'_>) -> PartValue {
         let mut context = Context::with_env(Arc::clone(&ENVIRONMENT));
         if let Err(error) = register_functions(&mut context, &self.dependencies.functions) {
             return PartValue::Broken(error);
         }
-        context.set_variable_resolver(world);
+        context.set_variable_resolver(resolver);
 
         match Value::resolve_val(self.program.expression(), &context) {
             Ok(value) => match (value.downcast_ref::<CelBool>(), argument(&*value)) {
@@ -160,14 +160,12 @@ fn syntax_error(source: &str, line: usize, column: usize) -> (String, Option<&'s
         _ => None,
     };
 
-    (
-        if token.is_empty() {
-            "the expression is incomplete".to_owned()
-        } else {
-            format!("unexpected `{token}`")
-        },
-        hint,
-    )
+    let message = if token.is_empty() {
+        "the expression is incomplete".to_owned()
+    } else {
+        format!("unexpected `{token}`")
+    };
+    (message, hint)
 }
 
 type Answer = Box<
@@ -193,10 +191,10 @@ fn register_functions(
 
 fn answer_call<'c, 'v>(
     name: &str,
-    asked: &mut FunctionContext<'c, 'v>,
+    invocation: &mut FunctionContext<'c, 'v>,
 ) -> Result<CowVal<'c, 'v>, ExecutionError> {
-    let mut arguments = Vec::with_capacity(asked.args.len() + 1);
-    if let Some(this) = &asked.this {
+    let mut arguments = Vec::with_capacity(invocation.args.len() + 1);
+    if let Some(this) = &invocation.this {
         // The only methods are those of `load('name')`.
         let name = this
             .as_indexer()
@@ -205,14 +203,14 @@ fn answer_call<'c, 'v>(
         arguments.extend(argument(&*own));
     }
 
-    for value in &asked.args {
+    for value in &invocation.args {
         let refused = || ExecutionError::function_error(name, "it takes texts and whole numbers");
         arguments.push(argument(&**value).ok_or_else(refused)?);
     }
 
     // The resolver can only say "no such variable", so wrong arguments are reported here.
     Call::new(name, &arguments).map_err(|error| ExecutionError::function_error(name, error))?;
-    let answer = asked.ptx.get_variable(call::encode(name, &arguments));
+    let answer = invocation.ptx.get_variable(call::encode(name, &arguments));
     answer.ok_or_else(|| ExecutionError::no_such_key(name))
 }
 

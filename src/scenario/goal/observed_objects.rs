@@ -63,7 +63,11 @@ impl ObservedObjects {
         let starts_anew =
             self.last_revision == Revision::NONE || store.revision() < self.last_revision;
         match store.events(&everything, self.last_revision.next()) {
-            Ok(events) if !starts_anew => events.for_each(|event| self.apply_event(event)),
+            Ok(events) if !starts_anew => {
+                for event in events {
+                    self.apply_event(event);
+                }
+            }
             _ => self.reload(store),
         }
         self.last_revision = store.revision();
@@ -147,9 +151,9 @@ impl ObservedObjects {
     }
 
     /// The last revision that changed these kinds or, if asked, the container exits.
-    pub(super) fn changed(&self, kinds: &BTreeSet<Kind>, with_endings: bool) -> Revision {
+    pub(super) fn changed(&self, kinds: &BTreeSet<Kind>, with_exits: bool) -> Revision {
         let objects = kinds.iter().filter_map(|kind| self.changed.get(kind)).max();
-        let exits = if with_endings { self.exits_changed } else { Revision::NONE };
+        let exits = if with_exits { self.exits_changed } else { Revision::NONE };
         objects.copied().unwrap_or(Revision::NONE).max(exits)
     }
 }

@@ -46,11 +46,11 @@ impl Resolver<'_> {
                 flag(self.observed.get(*kind, namespace, name).is_some())
             }
             Call::Events { namespace, reason } => {
-                let is_meant = |observed: &&ObservedObject| match &observed.object {
+                let is_wanted = |observed: &&ObservedObject| match &observed.object {
                     Object::Event(event) => reason.is_none() || event.reason == *reason,
                     _ => false,
                 };
-                list(self.observed.list(podlab_model::Kind::Event, namespace).filter(is_meant))
+                list(self.observed.list(podlab_model::Kind::Event, namespace).filter(is_wanted))
             }
             Call::Load(name) => load_value(self.load(name)?),
             Call::LoadSince { load, seconds, lost_only } => {
@@ -214,9 +214,9 @@ impl Resolver<'_> {
     fn logs(&self, namespace: &str, pod: &str, container: Option<&str>) -> Option<String> {
         let node = self.node_of(namespace, pod)?;
         let sandbox = sandbox_of(&node.machine, namespace, pod)?;
-        let is_meant = |name: &str| container.is_none_or(|container| container == name);
+        let is_wanted = |name: &str| container.is_none_or(|container| container == name);
         let containers =
-            node.machine.containers().filter(|c| c.sandbox == sandbox && is_meant(&c.config.name));
+            node.machine.containers().filter(|c| c.sandbox == sandbox && is_wanted(&c.config.name));
 
         let mut written = String::new();
         for line in containers.flat_map(|container| container.log.lines()) {
@@ -257,12 +257,12 @@ impl Resolver<'_> {
     ) -> Option<(&Machine, ContainerId)> {
         let node = self.node_of(namespace, pod)?;
         let sandbox = sandbox_of(&node.machine, namespace, pod)?;
-        let is_meant = |c: &&podlab_machine::kernel::Container| {
+        let is_wanted = |c: &&podlab_machine::kernel::Container| {
             c.sandbox == sandbox
                 && *c.config.name == *container
                 && c.state == ContainerState::Running
         };
-        Some((&node.machine, node.machine.containers().find(is_meant)?.id))
+        Some((&node.machine, node.machine.containers().find(is_wanted)?.id))
     }
 }
 
@@ -272,10 +272,10 @@ fn sandbox_of(
     namespace: &str,
     pod: &str,
 ) -> Option<podlab_machine::cri::SandboxId> {
-    let is_meant = |sandbox: &&podlab_machine::kernel::Sandbox| {
+    let is_wanted = |sandbox: &&podlab_machine::kernel::Sandbox| {
         *sandbox.config.namespace == *namespace && *sandbox.config.name == *pod
     };
-    machine.sandboxes().filter(is_meant).map(|sandbox| sandbox.id).last()
+    machine.sandboxes().filter(is_wanted).map(|sandbox| sandbox.id).last()
 }
 
 fn load_value(load: &Load) -> Any {

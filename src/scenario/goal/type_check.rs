@@ -253,13 +253,11 @@ impl<'p> TypeCheck<'p> {
 
         // `filter` keeps the type of its elements. It is the only macro with a conditional loop
         // step.
-        let keeps = matches!(&loops.loop_step.expr, Expr::Call(step) if step.func_name == "_?_:_" && is_list(&loops.accu_init.expr));
-        Ok(if keeps { range } else { Shape::Unknown })
+        let is_conditional =
+            matches!(&loops.loop_step.expr, Expr::Call(step) if step.func_name == "_?_:_");
+        let is_filter = is_conditional && matches!(loops.accu_init.expr, Expr::List(_));
+        Ok(if is_filter { range } else { Shape::Unknown })
     }
-}
-
-fn is_list(expression: &Expr) -> bool {
-    matches!(expression, Expr::List(_))
 }
 
 fn count_text(least: usize, most: usize) -> String {

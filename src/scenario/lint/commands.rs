@@ -98,12 +98,12 @@ impl Lint<'_> {
             return;
         }
 
-        let said = steps.iter().filter_map(|step| match step {
+        let printed = steps.iter().filter_map(|step| match step {
             Step::Output { text, .. } => text.lines().next(),
             _ => None,
         });
-        let said = said.collect::<Vec<_>>().join(" ");
-        self.error(at, format!("kubectl {line}: {said}"), None);
+        let printed = printed.collect::<Vec<_>>().join(" ");
+        self.error(at, format!("kubectl {line}: {printed}"), None);
     }
 
     fn fault(&mut self, at: &str, fault: &Fault) {

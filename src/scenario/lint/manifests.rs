@@ -3,7 +3,7 @@
 
 use serde_json::Value;
 
-use crate::diagnosis::{BadValue, pointer_in};
+use crate::diagnosis::{BadValue, Diagnosis, pointer_in};
 use crate::field_suggestion;
 use crate::spec::ScenarioSpec;
 use podlab_machine::Catalogue;
@@ -52,14 +52,14 @@ impl Lint<'_> {
     fn manifest(&mut self, at: &str, value: &Value, known: &Known<'_>) {
         if !value.is_object() || value["kind"] == "List" {
             let hint = "give each object an entry of its own: `- apiVersion: …`".to_owned();
-            return self.error(at, "this is not one Kubernetes object", hint);
+            return self.error(at, "this is not object Kubernetes object", hint);
         }
 
         let mut unknown = Vec::new();
-        let is_it = |kind: &&Kind| {
+        let is_its_kind = |kind: &&Kind| {
             value["kind"] == kind.info().name && value["apiVersion"] == *kind.api_version()
         };
-        let read = match known.defined.iter().find(is_it) {
+        let read = match known.defined.iter().find(is_its_kind) {
             Some(kind) => Object::from_value(*kind, value.clone(), &mut unknown),
             None => decode(value.clone(), &mut unknown),
         };
@@ -75,7 +75,7 @@ impl Lint<'_> {
                     pointer: &pointer,
                     value,
                 };
-                let (message, hint) = bad.diagnose(&error.message);
+                let Diagnosis { message, hint } = bad.diagnose(&error.message);
                 return self.error(&pointer, message, hint);
             }
         };
@@ -127,7 +127,7 @@ fn image_hint(image: &str, catalogue: &Catalogue) -> String {
     match suggest::closest(name, catalogue.iter().map(|image| image.spec.name.as_str())) {
         Some(close) if close != name => format!("did you mean {close}?"),
         Some(_) => format!("`podlab images {name}` lists its tags"),
-        None => "describe it under `images:`, or take one that `podlab images` lists".to_owned(),
+        None => "describe it under `images:`, or take object that `podlab images` lists".to_owned(),
     }
 }
 
@@ -138,8 +138,8 @@ fn defined_kinds(spec: &ScenarioSpec) -> Vec<Kind> {
         spec.manifests.iter().filter_map(|object| decode(object.clone(), &mut Vec::new()).ok());
     let definitions = installed.chain(own);
     definitions
-        .flat_map(|one| {
-            CustomResourceDefinition::of(&one).map(|one| kinds_of(one)).unwrap_or_default()
+        .flat_map(|object| {
+            CustomResourceDefinition::of(&object).map(|object| kinds_of(object)).unwrap_or_default()
         })
         .collect()
 }

@@ -115,7 +115,9 @@ impl Lint<'_> {
         }
 
         self.check_cut_off(at);
-        text.tags().iter().for_each(|tag| self.check_cut_off(&format!("{at}/{tag}")));
+        for tag in text.tags() {
+            self.check_cut_off(&format!("{at}/{tag}"));
+        }
 
         self.text_count += 1;
         for language in Language::ALL {
@@ -156,24 +158,28 @@ impl Lint<'_> {
             return;
         };
 
-        let describe = |(language, pointers): (&Language, &Vec<String>)| {
-            if pointers.len() == self.text_count {
-                return format!("{language} (all texts)");
-            }
-            let lines: BTreeSet<usize> = pointers.iter().map(|at| self.place(at).line).collect();
-            let shown: Vec<String> = lines.iter().take(LINES_SHOWN).map(usize::to_string).collect();
-            match lines.len() {
-                1 => format!("{language} (line {})", shown[0]),
-                ..=LINES_SHOWN => format!("{language} (lines {})", shown.join(", ")),
-                count => format!(
-                    "{language} (lines {} and {} more)",
-                    shown.join(", "),
-                    count - LINES_SHOWN
-                ),
-            }
-        };
-
-        let missing: Vec<String> = self.untranslated.iter().map(describe).collect();
+        let missing: Vec<String> = self
+            .untranslated
+            .iter()
+            .map(|(language, pointers)| self.describe_missing(*language, pointers))
+            .collect();
         self.warning(&first, format!("{MISSING_TRANSLATIONS}: {}", missing.join(", ")), None);
+    }
+
+    /// A language with the lines of the texts that lack it.
+    fn describe_missing(&self, language: Language, pointers: &[String]) -> String {
+        if pointers.len() == self.text_count {
+            return format!("{language} (all texts)");
+        }
+
+        let lines: BTreeSet<usize> = pointers.iter().map(|at| self.place(at).line).collect();
+        let shown: Vec<String> = lines.iter().take(LINES_SHOWN).map(usize::to_string).collect();
+        match lines.len() {
+            1 => format!("{language} (line {})", shown[0]),
+            ..=LINES_SHOWN => format!("{language} (lines {})", shown.join(", ")),
+            count => {
+                format!("{language} (lines {} and {} more)", shown.join(", "), count - LINES_SHOWN)
+            }
+        }
     }
 }
