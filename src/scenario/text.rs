@@ -46,7 +46,10 @@ impl Language {
         if !tag.starts_with("zh") {
             return Self::English;
         }
-        let traditional = ["hant", "tw", "hk", "mo"].iter().any(|part| tag.contains(part));
+
+        // The region tells the script only where the tag does not name one, as `zh-Hans-HK` does.
+        let traditional = !tag.contains("hans")
+            && ["hant", "tw", "hk", "mo"].iter().any(|part| tag.contains(part));
         if traditional { Self::TraditionalChinese } else { Self::SimplifiedChinese }
     }
 }
@@ -146,5 +149,11 @@ mod tests {
         assert_eq!(language("zh_TW.UTF-8"), Language::TraditionalChinese);
         assert_eq!(language("zh-CN"), Language::SimplifiedChinese);
         assert_eq!(language("C.UTF-8"), Language::English);
+    }
+
+    #[test]
+    fn the_script_of_a_tag_wins_over_its_region() {
+        assert_eq!(Language::from_tag("zh-Hans-HK"), Language::SimplifiedChinese);
+        assert_eq!(Language::from_tag("zh-Hant-CN"), Language::TraditionalChinese);
     }
 }
