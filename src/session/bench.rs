@@ -12,7 +12,7 @@ use podlab_model::apps::ReplicaSet;
 use podlab_scenario::Scenario;
 use podlab_scenario::load::{LoadError, load};
 
-/// 4 CPU, and 100m for each.
+/// A node has 4 CPUs, and each Pod requests 100m.
 pub const PODS_PER_NODE: u32 = 40;
 
 const REPLICAS_MAX: u32 = 1_000;

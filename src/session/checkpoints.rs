@@ -19,7 +19,7 @@ const OBJECTS_MAX: usize = 20_000;
 /// that etcd had then.
 const NODE_WEIGHT: usize = 5;
 const BYTES_PER_OBJECT: u64 = 10 << 10;
-/// The arrival and a recent one.
+/// The checkpoint of the arrival, and a recent one.
 const COUNT_MIN: usize = 2;
 
 #[derive(Clone)]

@@ -39,7 +39,9 @@ impl Session {
             };
         }
 
-        open.into_iter().for_each(|call| self.cancel_request(call));
+        for call in open {
+            self.cancel_request(call);
+        }
         // Nobody is left to take the answers.
         self.cluster.take_external_messages();
     }

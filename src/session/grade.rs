@@ -152,10 +152,9 @@ fn goal_grades(
     {
         let Some(goal) = goal_of_step(&mut goals, index) else { break };
         // A rewind removes hints and answers from the inputs; the class's server remembers them.
-        goal.hints += progress
-            .hints
-            .len()
-            .max(class.hints.get(&index).copied().unwrap_or(0).min(step.hints.len()));
+        let handed_out = class.hints.get(&index).copied().unwrap_or(0).min(step.hints.len());
+        goal.hints += progress.hints.len().max(handed_out);
+
         if let Some(question) = &step.predict {
             let chosen =
                 class.answers.get(&index).copied().or(progress.answer.map(|answer| answer.option));

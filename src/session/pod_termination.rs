@@ -89,6 +89,11 @@ impl TerminationEvent {
         ended(self).is_some_and(|this| ended(other) == Some(this))
     }
 
+    /// Whether this is an exit whose container is not filled in yet.
+    fn is_unattributed_exit(&self) -> bool {
+        matches!(self, Self::Exited { container, .. } if container.is_empty())
+    }
+
     /// The order of events at the same instant, causes first: a signal, the end of a child that the
     /// shell waited for, the output of the shell, its exit.
     fn rank(&self) -> u8 {
@@ -139,13 +144,19 @@ impl TimedEvent<TerminationEvent> {
     /// Whether this is the `SIGKILL` of the kubelet.
     #[must_use]
     pub fn is_kill(&self) -> bool {
-        matches!(&self.what, TerminationEvent::Signalled(_, record) if record.signal == Signal::Kill && record.sender == SignalSender::Runtime)
+        self.runtime_signal() == Some(Signal::Kill)
     }
 
     /// Whether this is the stop signal of the kubelet.
     #[must_use]
     pub fn is_stop(&self) -> bool {
-        matches!(&self.what, TerminationEvent::Signalled(_, record) if record.signal != Signal::Kill && record.sender == SignalSender::Runtime)
+        self.runtime_signal().is_some_and(|signal| signal != Signal::Kill)
+    }
+
+    /// The signal, if this is one that the container runtime has sent.
+    fn runtime_signal(&self) -> Option<Signal> {
+        let TerminationEvent::Signalled(_, record) = &self.what else { return None };
+        (record.sender == SignalSender::Runtime).then_some(record.signal)
     }
 
     /// Whether a signal was ignored, or waits for a command of the shell to end.
@@ -247,8 +258,7 @@ fn termination_event(cause: &Cause, container: &str) -> Option<TerminationEvent>
         "delete" if !cause.actor.starts_with("kubelet") => {
             TerminationEvent::Deleted { by: Arc::clone(&cause.actor) }
         }
-        "end pod" => TerminationEvent::EndedByKubelet(Arc::clone(&cause.text)),
-        "object gone" => TerminationEvent::EndedByKubelet(Arc::clone(&cause.text)),
+        "end pod" | "object gone" => TerminationEvent::EndedByKubelet(Arc::clone(&cause.text)),
         "stop container" => {
             let grace = cause
                 .text
@@ -317,10 +327,8 @@ fn add_container_events(cluster: &Cluster, termination: &mut PodTermination) {
         // The kubelet reports an exit later than it happens, and the trace does not name the
         // container.
         if let Some(exit) = exit {
-            let exited = |event: &&mut TimedEvent<TerminationEvent>| matches!(&event.what, TerminationEvent::Exited { container, .. } if container.is_empty());
-            if let Some(event) =
-                termination.moments.iter_mut().filter(|event| event.at >= exit.at).find(exited)
-            {
+            let mut later = termination.moments.iter_mut().filter(|event| event.at >= exit.at);
+            if let Some(event) = later.find(|event| event.what.is_unattributed_exit()) {
                 let reason = exit.reason.as_str();
                 *event = TimedEvent {
                     at: exit.at,
@@ -361,14 +369,14 @@ fn add_network_events(cluster: &Cluster, termination: &mut PodTermination) {
         termination.moments.push(endpoint_removed(removed.at, Arc::default()));
 
         let nodes = cluster.nodes().iter().filter(|node| node.is_on);
-        let mut learnt: Vec<_> = nodes
+        let mut programmed: Vec<_> = nodes
             .filter_map(|node| {
                 Some((network.removal_programmed_at(&node.name, removed)?, &node.name))
             })
             .collect();
-        learnt.sort();
-        let count = learnt.len();
-        let shown = learnt.into_iter().enumerate().filter(|(index, (_, name))| {
+        programmed.sort();
+        let count = programmed.len();
+        let shown = programmed.into_iter().enumerate().filter(|(index, (_, name))| {
             count <= NODES_SHOWN_MAX || *index == 0 || index + 1 == count || clients.contains(*name)
         });
         termination

@@ -17,7 +17,7 @@ pub struct Progress {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct Record {
-    /// Of the best attempt.
+    /// The most steps that any attempt has completed.
     pub steps_done: usize,
     pub is_solved: bool,
     /// Hints taken in the attempt that solved it with the fewest.

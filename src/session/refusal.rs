@@ -121,10 +121,9 @@ fn pod_security(cluster: &Cluster, namespace: &str, message: &str) -> Option<Ref
     let found = cluster.object(&object)?;
     let labels = Namespace::of(&found)?.metadata.label_map().clone();
 
-    let mut labels =
+    let labels =
         labels.into_iter().filter(|(key, _)| key.starts_with("pod-security.kubernetes.io/enforce"));
-    let rule =
-        labels.by_ref().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(" ");
+    let rule = labels.map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(" ");
     let rule = if rule.is_empty() { format!("PodSecurity {level}") } else { rule };
     Some(Refusal { object, rule })
 }

@@ -70,14 +70,15 @@ fn release(cluster: &Cluster, service: &Service, pods: &[Arc<Pod>]) -> Option<Re
     // A Service without a selector chooses no Pods.
     let selector =
         service.spec.as_ref()?.selector.as_ref().filter(|selector| !selector.is_empty())?;
-    let is_meant = |pod: &&Arc<Pod>| {
+    let is_selected = |pod: &&Arc<Pod>| {
         pod.metadata.namespace() == service.metadata.namespace()
             && !pod.is_terminal()
             && selector.iter().all(|(key, value)| pod.metadata.label(key) == Some(value))
     };
 
-    let (mut versions, mut workloads): (Vec<Version>, Vec<ObjectKey>) = (Vec::new(), Vec::new());
-    for pod in pods.iter().filter(is_meant) {
+    let mut versions: Vec<Version> = Vec::new();
+    let mut workloads = Vec::new();
+    for pod in pods.iter().filter(is_selected) {
         let id = fingerprint(&pod.spec.containers);
         match versions.iter_mut().find(|version| *version.id == *id) {
             Some(version) => version.pods.push(Arc::clone(pod)),
@@ -123,9 +124,23 @@ fn workload(cluster: &Cluster, pod: &Pod) -> Option<ObjectKey> {
     Some(above.unwrap_or(key))
 }
 
+/// A Service, and the id of one of its versions.
+type VersionKey = (ObjectKey, Arc<str>);
+
+fn ready_counts(cluster: &Cluster) -> Vec<(VersionKey, usize)> {
+    let mut counts = Vec::new();
+    for release in releases(cluster) {
+        for version in &release.versions {
+            let key = (release.service.clone(), Arc::clone(&version.id));
+            counts.push((key, version.ready()));
+        }
+    }
+    counts
+}
+
 /// The number of ready Pods of each version of each Service over time.
 #[derive(Clone, Debug)]
-pub struct ReleaseHistory(TimeSeries<(ObjectKey, Arc<str>), usize>);
+pub struct ReleaseHistory(TimeSeries<VersionKey, usize>);
 
 impl Default for ReleaseHistory {
     fn default() -> Self {
@@ -140,15 +155,7 @@ impl ReleaseHistory {
             return;
         }
 
-        self.0.sample(cluster.now(), || {
-            let of = |release: Release| {
-                let of = move |version: &Version| {
-                    ((release.service.clone(), Arc::clone(&version.id)), version.ready())
-                };
-                release.versions.iter().map(of).collect::<Vec<_>>()
-            };
-            releases(cluster).into_iter().flat_map(of).collect()
-        });
+        self.0.sample(cluster.now(), || ready_counts(cluster));
         self.0.skip(cluster.count_of(Kind::Pod) / PODS_PER_SKIPPED_SAMPLE);
     }
 

@@ -19,7 +19,8 @@ impl Session {
                 serde_json::from_str(line).expect("an attempt consists of JSON lines");
             if index == 0 {
                 // The header gets the new text, and loses the hash of the old one.
-                (line["scenario"], line["sha256"]) = (json!(edited.text), Value::Null);
+                line["scenario"] = json!(edited.text);
+                line["sha256"] = Value::Null;
             } else if let Some(Value::Object(files)) = line.get_mut("files") {
                 // Files that the learner has not touched follow the scenario.
                 files.retain(|name, text| {

@@ -136,14 +136,10 @@ fn port_state(pod: &Pod, port: &ServicePort, sandbox: Option<&Sandbox>) -> PortS
     // A named target port is looked up in each Pod; without one, it is the port itself.
     let number = match &port.target_port {
         Some(IntOrString::String(name)) => {
-            let named =
+            let mut declared =
                 pod.spec.containers.iter().flat_map(|container| container.ports.iter().flatten());
-            match named
-                .filter(|one| one.name.as_ref() == Some(name))
-                .map(|one| one.container_port)
-                .next()
-            {
-                Some(number) => number,
+            match declared.find(|port| port.name.as_ref() == Some(name)) {
+                Some(port) => port.container_port,
                 None => return PortState::UnknownPortName(name.clone()),
             }
         }

@@ -90,8 +90,7 @@ impl Session {
     /// When the cluster cannot be built or refuses an object.
     pub fn open(scenario: Arc<Scenario>, seed: u64) -> Result<Self, SessionError> {
         let mut cluster = scenario.boot(seed)?;
-        let refused = scenario.settle(&mut cluster);
-        if let Some(refusal) = refused {
+        if let Some(refusal) = scenario.settle(&mut cluster) {
             return Err(SessionError::Manifest(refusal));
         }
 
@@ -157,7 +156,7 @@ impl Session {
         &self.lesson
     }
 
-    /// Goes on in a scenario that differs only in texts and in the answers to its questions.
+    /// Switches to a scenario that differs only in texts and in the answers to its questions.
     pub fn set_texts(&mut self, scenario: Arc<Scenario>) {
         self.lesson.set_texts(&scenario);
         self.scenario = scenario;
@@ -291,6 +290,7 @@ impl Session {
         }
     }
 
+    /// Runs to the next instant at which anything is due.
     pub fn step(&mut self) {
         self.past = None;
         if let Some(at) = self.cluster.next_at() {

@@ -45,8 +45,8 @@ impl<Key: Ord + Clone, Value: Clone> TimeSeries<Key, Value> {
 
         self.next_at = now + self.interval;
         let series = Arc::make_mut(&mut self.series);
-        for (key, seen) in all() {
-            series.entry(key).or_default().push_back((now, seen));
+        for (key, value) in all() {
+            series.entry(key).or_default().push_back((now, value));
         }
 
         let oldest = now.saturating_sub(self.retention);
@@ -60,7 +60,7 @@ impl<Key: Ord + Clone, Value: Clone> TimeSeries<Key, Value> {
 
     pub fn truncate_after(&mut self, at: SimTime) {
         for values in Arc::make_mut(&mut self.series).values_mut() {
-            values.retain(|(seen, _)| *seen <= at);
+            values.retain(|(sampled_at, _)| *sampled_at <= at);
         }
         self.next_at = self.next_at.min(at);
     }
@@ -68,7 +68,7 @@ impl<Key: Ord + Clone, Value: Clone> TimeSeries<Key, Value> {
     /// The samples of a key up to `now`, oldest first.
     pub fn values(&self, key: &Key, now: SimTime) -> impl Iterator<Item = (SimTime, &Value)> {
         let values = self.series.get(key).into_iter().flatten();
-        values.filter(move |(at, _)| *at <= now).map(|(at, seen)| (*at, seen))
+        values.filter(move |(at, _)| *at <= now).map(|(at, value)| (*at, value))
     }
 }
 

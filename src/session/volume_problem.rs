@@ -192,17 +192,9 @@ impl VolumeChain<'_> {
     }
 
     fn pinned(&self) -> Option<VolumeProblem> {
-        let terms = NodeTerms::new(
-            &self
-                .spec
-                .as_ref()?
-                .spec
-                .node_affinity
-                .as_ref()?
-                .required
-                .as_ref()?
-                .node_selector_terms,
-        );
+        let affinity = self.spec.as_ref()?.spec.node_affinity.as_ref()?;
+        let terms = NodeTerms::new(&affinity.required.as_ref()?.node_selector_terms);
+
         let nodes =
             self.nodes.iter().filter(|node| terms.matches(node.name(), node.meta().label_map()));
         Some(VolumeProblem::Pinned(nodes.map(|node| node.name().to_owned()).collect()))

@@ -84,17 +84,17 @@ pub fn why(cluster: &Cluster, key: &ObjectKey) -> Why {
         if pod.node_name().is_empty() {
             why.counterfactuals = cluster.counterfactuals(pod);
         }
-        let is_about_room =
+        let is_about_preemption =
             pod.condition("DisruptionTarget").is_some() || pod.status.nominated_node_name.is_some();
-        why.room = if is_about_room { cluster.recent_preemption(key) } else { None };
+        why.room = if is_about_preemption { cluster.recent_preemption(key) } else { None };
         why.signals = signals(cluster, key);
     }
 
-    let said = match &why.standing {
+    let message = match &why.standing {
         Some(RolloutStatus::CreateFailed(text)) => text,
         _ => &why.state,
     };
-    why.refusals = refusals(cluster, &key.namespace, said);
+    why.refusals = refusals(cluster, &key.namespace, message);
     why
 }
 

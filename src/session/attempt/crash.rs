@@ -25,7 +25,8 @@ pub struct Position {
     pub inputs: usize,
 }
 
-/// Is told what a session is about to do. After a crash the session itself cannot be asked.
+/// A listener that is told what a session is about to do.
+/// After a crash the session itself cannot be asked.
 pub trait Witness: Send + Sync {
     fn heads_for(&self, position: Position);
 

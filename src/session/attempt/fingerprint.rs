@@ -1,20 +1,17 @@
 //! A checksum of a history, by which a replay notices that it has left the recorded one.
 
 use podlab_cluster::Cluster;
-use podlab_engine::SimTime;
-
-/// FNV-1a, 32 bits.
-const OFFSET_BASIS: u32 = 0x811c_9dc5;
-const PRIME: u32 = 0x0100_0193;
+use podlab_engine::{SimTime, fnv};
 
 pub(super) struct Fingerprint {
+    /// How many causes the hash covers.
     causes: usize,
     hash: u32,
 }
 
 impl Default for Fingerprint {
     fn default() -> Self {
-        Self { causes: 0, hash: OFFSET_BASIS }
+        Self { causes: 0, hash: fnv::BASIS_32 }
     }
 }
 
@@ -30,9 +27,7 @@ impl Fingerprint {
             for field in
                 [&instant, cause.actor.as_bytes(), cause.verb.as_bytes(), cause.object.as_bytes()]
             {
-                self.hash = field
-                    .iter()
-                    .fold(self.hash, |hash, byte| (hash ^ u32::from(*byte)).wrapping_mul(PRIME));
+                self.hash = fnv::extend_32a(self.hash, field);
             }
             self.causes += 1;
         }

@@ -22,10 +22,10 @@ pub use recorder::{Change, Recorder};
 pub use replay::Replay;
 pub use store::{AttemptStore, Ending};
 
-/// What gives a session again: its scenario, its seed and the learner's inputs.
+/// All that is needed to replay a session: its scenario, its seed and the learner's inputs.
 pub struct Attempt {
     pub header: Header,
-    /// That of the header, unless the inputs are to be played in another one.
+    /// The scenario in the header, unless the inputs are to be played in another one.
     pub scenario: Arc<Scenario>,
     entries: VecDeque<Entry>,
 }
@@ -77,7 +77,7 @@ impl Attempt {
         self.entries.iter().zip(1..).filter(matters).map(|(entry, _)| entry.line()).collect()
     }
 
-    /// The text for strangers: without the learner's name, the name of the scenario's file, and
+    /// The text to share: without the learner's name, the name of the scenario's file, and
     /// what clients tell of themselves.
     #[must_use]
     pub fn into_anonymous_text(mut self) -> String {

@@ -38,7 +38,8 @@ impl Recorder {
         self.branch != session.branch
             || self.journal_len != session.journal.len()
             || !Arc::ptr_eq(&self.files, &session.files)
-            || (self.is_paused, self.step) != (session.pace.is_paused(), session.lesson.shown())
+            || self.is_paused != session.pace.is_paused()
+            || self.step != session.lesson.shown()
     }
 
     pub fn record(&mut self, session: &Session) -> Change {
@@ -63,7 +64,8 @@ impl Recorder {
         }
 
         self.journal_len = session.journal.len();
-        (self.is_paused, self.step) = (session.pace.is_paused(), session.lesson.shown());
+        self.is_paused = session.pace.is_paused();
+        self.step = session.lesson.shown();
 
         let clock = Entry {
             paused: self.is_paused,

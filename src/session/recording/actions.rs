@@ -1,7 +1,8 @@
 //! The inputs of a session as commands that work with any seed, and without an editor or a
 //! terminal.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use serde_json::{Value, json};
 
@@ -62,8 +63,14 @@ pub(super) fn of(session: &Session) -> (Vec<Action>, Vec<String>) {
                 // Pod names are random, so they are looked up as they were at that instant.
                 past.look_at(at);
                 match kubectl(session, past.cluster(), *invocation, line) {
-                    Some(commands) => commands.into_iter().for_each(add),
-                    None => drop(omitted.insert(format!("what was typed into `{line}`"))),
+                    Some(commands) => {
+                        for command in commands {
+                            add(command);
+                        }
+                    }
+                    None => {
+                        omitted.insert(format!("what was typed into `{line}`"));
+                    }
                 }
             }
             Input::Fault(fault) => {
@@ -122,7 +129,7 @@ fn kubectl(session: &Session, cluster: &Cluster, number: u64, line: &str) -> Opt
 
     let lines = if !edits.is_empty() {
         // An editor opens again after an error, so the last text of each object counts.
-        let patches: std::collections::BTreeMap<_, _> =
+        let patches: BTreeMap<_, _> =
             edits.into_iter().flatten().filter_map(|text| as_patch(cluster, text)).collect();
         patches.into_values().collect()
     } else if !typed.is_empty() {
@@ -132,26 +139,25 @@ fn kubectl(session: &Session, cluster: &Cluster, number: u64, line: &str) -> Opt
     };
 
     let pods = cluster.all::<Pod>();
-    let word = |word: &String| {
-        let pod =
-            pods.iter().find(|pod| word.split(['/', ':']).any(|part| part == pod.metadata.name()));
-        let Some((pod, selector)) = pod.and_then(|pod| Some((pod, selector_of(pod)?))) else {
-            return quoted(word);
-        };
-        let reference = format!("{}/{selector}", pod.metadata.namespace());
-        quoted(word).replace(
-            pod.metadata.name(),
-            &format!("$(pod {})", reference.trim_start_matches("default/")),
-        )
+    let mut commands = Vec::new();
+    for words in &lines {
+        let words: Vec<String> = words.iter().map(|word| portable_word(word, &pods)).collect();
+        commands.push(Command::Kubectl(words.join(" ")).to_string());
+    }
+    Some(commands)
+}
+
+/// A quoted word, with `$(pod SELECTOR)` in place of a Pod's name that depends on the seed.
+fn portable_word(word: &str, pods: &[Arc<Pod>]) -> String {
+    let pod =
+        pods.iter().find(|pod| word.split(['/', ':']).any(|part| part == pod.metadata.name()));
+    let Some((pod, selector)) = pod.and_then(|pod| Some((pod, selector_of(pod)?))) else {
+        return quoted(word);
     };
-    Some(
-        lines
-            .iter()
-            .map(|words| {
-                Command::Kubectl(words.iter().map(word).collect::<Vec<_>>().join(" ")).to_string()
-            })
-            .collect(),
-    )
+
+    let reference = format!("{}/{selector}", pod.metadata.namespace());
+    let placeholder = format!("$(pod {})", reference.trim_start_matches("default/"));
+    quoted(word).replace(pod.metadata.name(), &placeholder)
 }
 
 /// `kubectl patch` for the text that `kubectl edit` saved; `None` if it is invalid or changes
