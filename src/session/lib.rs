@@ -19,6 +19,7 @@ mod external_requests;
 pub mod grade;
 pub mod history;
 pub mod inspect;
+mod note;
 pub mod pace;
 pub mod pod_termination;
 pub mod progress;

@@ -10,6 +10,7 @@ use podlab_scenario::{Lesson, LessonAction, Scenario};
 
 use super::attempt::Witness;
 use super::checkpoints::{Checkpoint, Checkpoints};
+use super::note::Note;
 use super::pace::Pace;
 use super::releases::ReleaseHistory;
 use super::usage::UsageHistory;
@@ -20,8 +21,6 @@ const PAUSED_COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(2);
 /// time.
 const PAUSED_KEY_TIME: SimDuration = SimDuration::from_millis(50);
 const OBSERVE_INTERVAL: SimDuration = SimDuration::from_millis(100);
-/// The note in the journal for an evaluation of the lesson outside of [`observation_instants`].
-const OBSERVE_NOTE: &str = "lesson: evaluate";
 
 /// The instants after `now`, up to `until`, at which the lesson is evaluated. They do not depend on
 /// the length of frames, so that a replay reaches every goal at the same instant.
@@ -32,10 +31,6 @@ pub(super) fn observation_instants(
 ) -> impl Iterator<Item = SimTime> {
     let count = |at: SimTime| at.since(arrived_at).as_micros() / OBSERVE_INTERVAL.as_micros();
     (count(now) + 1..=count(until)).map(move |number| arrived_at + OBSERVE_INTERVAL * number)
-}
-
-pub(super) fn is_observe_note(input: &Input) -> bool {
-    matches!(input, Input::Note(note) if note == OBSERVE_NOTE)
 }
 
 /// Tells apart the lines of history that rewinds and forks begin. On one branch the journal only
@@ -164,7 +159,7 @@ impl Session {
 
     /// Applies an action of the learner to the lesson.
     pub fn perform(&mut self, action: LessonAction) {
-        self.submit(action.to_input());
+        self.submit(Note::Action(action).to_input());
     }
 
     /// The viewed instant: the present, or an instant of the past.
@@ -341,7 +336,7 @@ impl Session {
         }
         self.tell_input(&input);
 
-        if is_observe_note(&input) {
+        if Note::of(&input) == Some(Note::Evaluate) {
             return self.observe();
         }
 
@@ -375,7 +370,7 @@ impl Session {
     /// While time stands still no regular evaluation comes, but a goal that is reached has to show.
     fn observe_if_paused(&mut self) {
         if self.pace.is_paused() {
-            self.submit(Input::Note(OBSERVE_NOTE.to_owned()));
+            self.submit(Note::Evaluate.to_input());
         }
     }
 

@@ -7,7 +7,8 @@ use podlab_engine::SimTime;
 use podlab_scenario::Lesson;
 
 use super::checkpoints::Checkpoint;
-use super::session::{Branch, Session, is_observe_note, observation_instants};
+use super::note::Note;
+use super::session::{Branch, Session, observation_instants};
 
 impl Session {
     /// Whether the past is viewed.
@@ -111,7 +112,7 @@ impl Session {
                 break;
             }
             replay_until(&mut cluster, &mut lesson, entry.at);
-            if is_observe_note(&entry.input) {
+            if Note::of(&entry.input) == Some(Note::Evaluate) {
                 lesson.observe(&cluster);
             } else {
                 lesson.apply_input(&entry.input, entry.at);

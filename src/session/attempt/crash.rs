@@ -11,7 +11,8 @@ use podlab_engine::{SimDuration, SimTime};
 use super::format::{Entry, Summary, complete_lines};
 use super::recorder::take_files_and_cookies;
 use super::{Attempt, Replay};
-use crate::session::{Session, is_observe_note};
+use crate::note::Note;
+use crate::session::Session;
 
 /// How far an attempt goes back from a crash that no input came before.
 const STEP_BACK: SimDuration = SimDuration::from_secs(10);
@@ -68,7 +69,7 @@ impl Attempt {
         let suspects: Vec<usize> = inputs
             .iter()
             .take(crash.position.inputs)
-            .filter(|(_, input)| !is_observe_note(input))
+            .filter(|(_, input)| Note::of(input) != Some(Note::Evaluate))
             .map(|(index, _)| *index)
             // The last input has crashed before it was saved: its place is at the end.
             .chain((crash.position.inputs > inputs.len()).then_some(self.entries.len()))

@@ -1,0 +1,50 @@
+//! What the journal holds for the lesson instead of the cluster. A stored attempt has each of these
+//! as the text of an [`Input::Note`], so the texts must never change.
+
+use podlab_cluster::Input;
+use podlab_scenario::LessonAction;
+
+const EVALUATE: &str = "lesson: evaluate";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Note {
+    /// Evaluates the goals between two regular evaluations, as is needed while time is paused. The
+    /// cluster never sees it.
+    Evaluate,
+    /// What the learner did in the lesson. The cluster records it in its trace.
+    Action(LessonAction),
+}
+
+impl Note {
+    pub(crate) fn of(input: &Input) -> Option<Self> {
+        match input {
+            Input::Note(text) if text == EVALUATE => Some(Self::Evaluate),
+            _ => LessonAction::of_input(input).map(Self::Action),
+        }
+    }
+
+    pub(crate) fn to_input(self) -> Input {
+        match self {
+            Self::Evaluate => Input::Note(EVALUATE.to_owned()),
+            Self::Action(action) => action.to_input(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn notes_keep_the_texts_of_stored_attempts() {
+        for (text, note) in [
+            ("lesson: evaluate", Note::Evaluate),
+            ("lesson: answer 2", Note::Action(LessonAction::Answer(2))),
+        ] {
+            let input = Input::Note(text.to_owned());
+            assert_eq!(Note::of(&input), Some(note));
+            assert_eq!(note.to_input(), input);
+        }
+        assert_eq!(Note::of(&Input::Note("evaluate".to_owned())), None);
+    }
+}
