@@ -2,54 +2,39 @@
 //! the command line use.
 //!
 //! In go inputs (kubectl lines, faults, edits) and the passing of wall time. Out come the
-//! [`Cluster`], the state of the [`Lesson`], and explanations of why an object is as it is.
+//! [`Cluster`] and the state of the [`Lesson`], at the present or at any instant of the past.
 //!
 //! **Invariants.** A session is `(scenario, seed, journal)`: opening the same three again gives the
 //! same history. Viewing the past changes nothing; rewinding truncates the journal.
 //!
-//! Reading order: [`session`], `time_travel`, [`checkpoints`], [`pace`], [`attempt`], [`grade`];
-//! explanations of the cluster: [`why`], `status_summary`, [`refusal`], [`pod_termination`],
-//! [`inspect`], [`service_backends`](mod@service_backends); measurements: [`time_series`],
-//! [`usage`], [`releases`]; then [`progress`].
+//! Reading order: [`session`], `note`, `time_travel`, [`checkpoints`], [`pace`], [`attempt`],
+//! [`grade`]; measurements: [`time_series`], [`usage`], [`releases`]; then [`progress`].
 
 pub mod attempt;
 pub mod bench;
 pub mod checkpoints;
+mod compat;
 mod external_requests;
 pub mod grade;
 pub mod history;
-pub mod inspect;
 mod note;
 pub mod pace;
-pub mod pod_termination;
 pub mod progress;
 pub mod recording;
-pub mod refusal;
 pub mod releases;
 mod reload;
 pub mod script;
-pub mod service_backends;
 pub mod session;
-mod status_summary;
 pub mod time_series;
 mod time_travel;
-pub mod timed_event;
 pub mod usage;
-pub mod volume_chain;
-pub mod volume_problem;
-pub mod why;
 
-pub use inspect::{ContainerInspection, PodInspection};
+pub use compat::*;
 pub use pace::Pace;
-pub use pod_termination::{PodTermination, TerminationEvent};
 pub use progress::{Progress, ProgressStore};
 pub use releases::{Release, ReleaseHistory, Version};
-pub use service_backends::{Backend, PortState, ServiceBackends, service_backends};
 pub use session::{Session, SessionError};
-pub use status_summary::AbsentComponent;
-pub use timed_event::TimedEvent;
 pub use usage::{Sample, UsageHistory};
-pub use why::{Why, WhyLink};
 
 pub use podlab_cluster::ControlPlaneProblem;
 pub use podlab_cluster::access;
@@ -83,22 +68,3 @@ pub use podlab_scheduler::{
     AlternativeNode, Attempt, AttemptOutcome, Counterfactual, FilterRejection, PreemptionCriterion,
     PreemptionInfo, Verdict,
 };
-
-#[deprecated(note = "renamed to `RolloutStatus`")]
-pub type Standing = RolloutStatus;
-#[deprecated(note = "renamed to `DeletionCriterion`")]
-pub type Ground = DeletionCriterion;
-#[deprecated(note = "renamed to `PreemptionCriterion`")]
-pub type Measure = PreemptionCriterion;
-
-#[deprecated(note = "renamed to `AbsentComponent`")]
-pub type Absent = AbsentComponent;
-#[deprecated(note = "renamed to `TimedEvent<TerminationEvent>`")]
-pub type Moment = TimedEvent<TerminationEvent>;
-#[deprecated(note = "renamed to `TerminationEvent`")]
-pub type What = TerminationEvent;
-
-#[deprecated(note = "renamed to `pod_termination`")]
-pub mod ending {
-    pub use super::pod_termination::pod_terminations as endings;
-}

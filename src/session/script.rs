@@ -6,8 +6,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::timed_event::TimedEvent;
 use podlab_engine::{CauseId, SimDuration, SimTime};
+use podlab_explain::TimedEvent;
 pub use podlab_machine::Signal;
 use podlab_machine::fs::Directory;
 pub use podlab_machine::image::Dialect;

@@ -70,11 +70,6 @@ impl Session {
         self.keeps_journal = false;
     }
 
-    #[deprecated(note = "renamed to `disable_checkpoints`")]
-    pub fn keep_no_checkpoints(&mut self) {
-        self.disable_checkpoints();
-    }
-
     /// A copy of the session that goes on by itself from the viewed instant.
     #[must_use]
     pub fn fork(&self) -> Self {

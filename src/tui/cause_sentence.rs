@@ -1,8 +1,8 @@
 //! Describes causes of the trace in the user's language, for the screen `why`.
 
 use podlab_engine::SimTime;
+use podlab_explain::WhyLink;
 use podlab_model::ObjectKey;
-use podlab_session::WhyLink;
 
 use super::locale::Locale;
 

@@ -1,10 +1,11 @@
-//! Describes the data of an explanation (`session::why`) in the user's language.
+//! Describes the data of an explanation (`podlab_explain::why`) in the user's language.
 
 use fluent_bundle::FluentValue;
 
+use podlab_explain::AbsentComponent;
 use podlab_session::{
-    AbsentComponent, Counterfactual, DeletionCriterion, PreemptionCriterion, PreemptionInfo,
-    RollingUpdateStatus, RolloutStatus,
+    Counterfactual, DeletionCriterion, PreemptionCriterion, PreemptionInfo, RollingUpdateStatus,
+    RolloutStatus,
 };
 
 use super::locale::Locale;

@@ -10,9 +10,10 @@ use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::ui_command::UiCommand;
 use crate::widget::{gauge, pane, scroll, sparkline, text};
+use podlab_explain::inspect::inspect_pod;
+use podlab_explain::{ContainerInspection, PodInspection};
 use podlab_model::ObjectKey;
-use podlab_session::inspect::inspect_pod;
-use podlab_session::{ContainerInspection, ContainerState, PodInspection, Sample, SignalOutcome};
+use podlab_session::{ContainerState, Sample, SignalOutcome};
 
 /// The smallest width for two columns.
 const TWO_COLUMNS: u16 = 104;

@@ -12,9 +12,9 @@ use crate::theme::Meaning;
 use crate::ui_command::UiCommand;
 use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll, text};
+use podlab_explain::{Backend, PortState, ServiceBackends, service_backends};
 use podlab_model::core::Service;
 use podlab_model::{Kind, Meta, ObjectKey, Resource};
-use podlab_session::{Backend, PortState, ServiceBackends, service_backends};
 
 #[derive(Default)]
 pub struct ServicesScreen {

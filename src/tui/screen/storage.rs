@@ -12,9 +12,9 @@ use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::ui_command::UiCommand;
 use crate::widget::{gauge, pane, scroll, text};
+use podlab_explain::volume_chain::{ChainStart, Stage, VolumeChain, chain_starts};
+use podlab_explain::volume_problem::{Successor, VolumeProblem};
 use podlab_model::{Kind, ObjectKey};
-use podlab_session::volume_chain::{ChainStart, Stage, VolumeChain, chain_starts};
-use podlab_session::volume_problem::{Successor, VolumeProblem};
 
 /// The rows that the details keep: their frame, five links, the gauge, and five rows of
 /// explanation.

@@ -13,9 +13,9 @@ use crate::theme::Meaning;
 use crate::ui_command::UiCommand;
 use crate::widget::{pane, scroll, termination_lanes, text};
 use podlab_engine::{SimDuration, SimTime};
+use podlab_explain::pod_termination::{counterpart, pod_terminations};
+use podlab_explain::{PodTermination, TerminationEvent, TimedEvent};
 use podlab_model::ObjectKey;
-use podlab_session::pod_termination::{counterpart, pod_terminations};
-use podlab_session::{PodTermination, TerminationEvent, TimedEvent};
 
 /// The termination of a Pod; without one, the newest termination.
 #[derive(Default)]

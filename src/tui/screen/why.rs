@@ -16,10 +16,10 @@ use crate::theme::Meaning;
 use crate::ui_command::{TimeCommand, UiCommand};
 use crate::widget::{pane, scroll, text};
 use podlab_engine::SimTime;
+use podlab_explain::refusal::Refusal;
+use podlab_explain::why::why;
+use podlab_explain::{Why, WhyLink};
 use podlab_model::{Kind, Object, ObjectKey, Pod};
-use podlab_session::refusal::Refusal;
-use podlab_session::why::why;
-use podlab_session::{Why, WhyLink};
 
 pub struct WhyScreen {
     key: ObjectKey,

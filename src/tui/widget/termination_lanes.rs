@@ -8,7 +8,7 @@ use super::{sparkline, text};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use podlab_engine::{SimDuration, SimTime};
-use podlab_session::{PodTermination, TerminationEvent};
+use podlab_explain::{PodTermination, TerminationEvent};
 
 /// The height of all lanes.
 pub const ROWS: u16 = 7;
