@@ -10,8 +10,12 @@ pub(super) const COLON_HINT: &str =
 const COMMA_HINT: &str = "between { } a comma ends the text; put the whole text in quotes";
 const BEGINNING_HINT: &str = "a scenario begins with apiVersion: podlab.dev/v1 and kind: Scenario; `podlab new NAME` writes one";
 
-/// A message, and what to do.
-pub(super) type Diagnosis = (String, Option<String>);
+pub(super) struct Diagnosis {
+    /// What is wrong.
+    pub(super) message: String,
+    /// What to do about it.
+    pub(super) hint: Option<String>,
+}
 
 pub(super) fn of_syntax(error: &ReadError, text: &str) -> Diagnosis {
     // kubectl's own line number is left out: it is often one too small.
@@ -23,6 +27,8 @@ pub(super) fn of_syntax(error: &ReadError, text: &str) -> Diagnosis {
         .strip_prefix("line ")
         .and_then(|rest| rest.split_once(": "))
         .map_or(message, |(_, rest)| rest);
+
+    // The parser's message seldom names the mistake, so the hint comes from the line itself.
     let line = text.lines().nth(error.place.line.saturating_sub(1)).unwrap_or_default();
     let entry = line.trim_start_matches([' ', '-']);
     let value = entry
@@ -45,10 +51,11 @@ pub(super) fn of_syntax(error: &ReadError, text: &str) -> Diagnosis {
     } else {
         "check the indentation of this line, and the quotes and brackets before it".to_owned()
     };
-    (format!("invalid YAML: {message}"), Some(hint))
+
+    Diagnosis { message: format!("invalid YAML: {message}"), hint: Some(hint) }
 }
 
-/// Text from web pages, word processors and input methods has spaces that are none to YAML.
+/// Text from web pages, word processors and input methods has spaces that YAML takes for letters.
 pub(super) fn odd_space_hint(text: &str, number: usize) -> Option<String> {
     let line = text.lines().nth(number.checked_sub(1)?)?;
     let after_key = line.split_once(':').map_or("", |(_, rest)| rest);
@@ -75,6 +82,7 @@ pub(super) fn pointer_in(root: &Value, path: &str) -> String {
             };
         format!("{pointer}{separator}{step}")
     });
+    // The guess counts only if it leads to a value.
     if root.pointer(&joined).is_some() { joined } else { plain }
 }
 
@@ -90,8 +98,10 @@ impl BadValue<'_> {
     /// `message` is serde's.
     pub(super) fn diagnose(&self, message: &str) -> Diagnosis {
         let subject = self.subject();
+
         if let Some(field) = quoted(message, "unknown field `") {
-            return (format!("unknown field `{field}`"), alternatives(field, message));
+            let hint = alternatives(field, message);
+            return Diagnosis { message: format!("unknown field `{field}`"), hint };
         }
         if let Some(word) = quoted(message, "unknown variant `") {
             let is_header = matches!(self.pointer, "/apiVersion" | "/kind");
@@ -100,25 +110,29 @@ impl BadValue<'_> {
             } else {
                 alternatives(word, message)
             };
-            return (format!("{subject} cannot be `{word}`"), hint);
+            return Diagnosis { message: format!("{subject} cannot be `{word}`"), hint };
         }
         if let Some(field) = quoted(message, "missing field `") {
             let hint = self.example().map_or_else(|| format!("add `{field}:`"), str::to_owned);
-            return (format!("{subject} lacks `{field}`"), Some(hint));
+            return Diagnosis { message: format!("{subject} lacks `{field}`"), hint: Some(hint) };
         }
+        // For an untagged enum serde says only that no variant matches; the last word is its name.
         if message.contains("untagged enum") {
             let expected = match message.rsplit(' ').next() {
                 Some("Hint") => "a text, or have `when`, `say` and `otherwise`",
                 Some("Text") => "a text, or one text per language: {en: …, zh-Hant: …}",
                 _ => "written differently; `podlab schema` shows how",
             };
-            return (format!("{subject} must be {expected}"), self.cause_in_text());
+            let hint = self.cause_in_text();
+            return Diagnosis { message: format!("{subject} must be {expected}"), hint };
         }
+
         let Some((found, expected)) =
             message.strip_prefix("invalid ").and_then(|rest| rest.rsplit_once(", expected "))
         else {
-            return (message.to_owned(), None);
+            return Diagnosis { message: message.to_owned(), hint: None };
         };
+
         let hint = match self.value {
             _ if self.example().is_some() => self.example().map(str::to_owned),
             Value::Null => Some("give it a value, or remove the line".to_owned()),
@@ -132,14 +146,10 @@ impl BadValue<'_> {
             }
             _ => None,
         };
-        (
-            format!(
-                "{subject} must be {}, not {}",
-                expected_in_words(expected),
-                self.found_in_words(found)
-            ),
-            hint,
-        )
+
+        let expected = expected_in_words(expected);
+        let found = self.found_in_words(found);
+        Diagnosis { message: format!("{subject} must be {expected}, not {found}"), hint }
     }
 
     fn subject(&self) -> String {
@@ -238,6 +248,7 @@ pub(super) fn quoted<'m>(message: &'m str, before: &str) -> Option<&'m str> {
 fn alternatives(word: &str, message: &str) -> Option<String> {
     let (_, expected) = message.split_once("expected ")?;
     let known: Vec<&str> = expected.split('`').skip(1).step_by(2).collect();
+
     Some(match suggest::closest(word, known.iter().copied()) {
         Some(close) => format!("did you mean `{close}`?"),
         None if word.contains(' ') => COMMA_HINT.to_owned(),

@@ -6,7 +6,7 @@ use serde_json::Value;
 use podlab_model::from_value;
 use podlab_model::yaml::{self, Place};
 
-use super::diagnosis::{self, BadValue};
+use super::diagnosis::{self, BadValue, Diagnosis};
 use super::exported_manifest;
 use super::goals::GoalError;
 use super::scenario::Scenario;
@@ -28,8 +28,7 @@ pub struct LoadError {
 
 impl LoadError {
     fn at(file: &str, place: Place, path: &str, message: String, hint: Option<String>) -> Self {
-        let line = place.line;
-        let column = place.column;
+        let Place { line, column, .. } = place;
         Self { file: file.to_owned(), line, column, path: path.to_owned(), message, hint }
     }
 }
@@ -90,7 +89,7 @@ fn syntax_error(error: &yaml::ReadError, text: &str) -> LoadError {
         return LoadError::at(&error.file, error.place, "", error.message.clone(), None);
     }
 
-    let (message, hint) = diagnosis::of_syntax(error, text);
+    let Diagnosis { message, hint } = diagnosis::of_syntax(error, text);
     // The parser notices a key without a proper space only in the next line.
     let odd_space = (0..2)
         .find_map(|back| diagnosis::odd_space_hint(text, error.place.line.saturating_sub(back)));
@@ -105,6 +104,7 @@ fn read_with(
     // Spans count from behind the byte order mark.
     let text = text.trim_start_matches('\u{feff}');
     let documents = parse(text)?;
+
     let [document] = documents.as_slice() else {
         let message = format!("a scenario is one document, here are {}", documents.len());
         let (place, hint) = match documents.get(1) {
@@ -116,6 +116,7 @@ fn read_with(
         };
         return Err(LoadError::at(file, place, "", message, Some(hint.to_owned())));
     };
+
     if let Some(duplicate) = document.duplicates.first() {
         let message = format!(
             "{} is given twice; the first one would be lost",
@@ -123,10 +124,15 @@ fn read_with(
         );
         return Err(LoadError::at(file, duplicate.again.start, "", message, None));
     }
+
     let mut decoded: ScenarioFile = from_value(document.value.clone())
         .map_err(|error| explain(file, text, document, &error.path, &error.message))?;
+
     let applied = decoded.spec.timeline.iter_mut().flat_map(|entry| &mut entry.apply);
-    decoded.spec.manifests.iter_mut().chain(applied).for_each(exported_manifest::clean);
+    for object in decoded.spec.manifests.iter_mut().chain(applied) {
+        exported_manifest::clean(object);
+    }
+
     Ok(Scenario::new(file, text, decoded, document.spans.clone()))
 }
 
@@ -150,6 +156,7 @@ pub(super) fn goal_error(scenario: &Scenario, wrong: &GoalError) -> LoadError {
     let span = scenario.spans.nearest(&wrong.pointer).value;
     let written = scenario.text.get(span.bytes()).unwrap_or_default();
     let error = &wrong.error;
+
     // The exact character is known only if the expression stands in one line, unfolded.
     let place = match written.find(&wrong.source) {
         Some(before) if error.line == 1 => {
@@ -158,11 +165,13 @@ pub(super) fn goal_error(scenario: &Scenario, wrong: &GoalError) -> LoadError {
         }
         _ => span.start,
     };
+
     let within = if error.line == 1 {
         format!("character {}", error.column)
     } else {
         format!("line {}, character {}", error.line, error.column)
     };
+
     let path = crate::lint::finding::path_of(&wrong.pointer);
     let message = format!("{} ({within} of the expression)", error.message);
     LoadError::at(&scenario.source, place, &path, message, error.hint.clone())
@@ -190,8 +199,9 @@ fn explain(
         }
         None => document.spans.nearest(&pointer).value.start,
     };
+
     let value = document.value.pointer(&pointer).unwrap_or(&Value::Null);
-    let (message, hint) =
+    let Diagnosis { message, hint } =
         BadValue { text, spans: &document.spans, pointer: &pointer, value }.diagnose(message);
     LoadError::at(file, place, path, message, diagnosis::odd_space_hint(text, place.line).or(hint))
 }

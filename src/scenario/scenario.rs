@@ -118,6 +118,8 @@ impl Scenario {
 
     fn set_up(&self, cluster: &mut Cluster) -> Option<String> {
         cluster.run_until(cluster.now() + BOOT_TIME);
+
+        // One by one: a later object may need the namespace or the kind that an earlier one adds.
         for (index, object) in self.spec().manifests.iter().enumerate() {
             if let Some(refusal) = apply(cluster, OWN_INVOCATIONS + index as u64, object) {
                 let place = self.place(&format!("/spec/manifests/{index}"));
@@ -127,6 +129,7 @@ impl Scenario {
                 ));
             }
         }
+
         for load in 0..self.spec().load.len() {
             cluster.submit(Input::StartLoad { load });
         }
@@ -147,6 +150,7 @@ fn apply(cluster: &mut Cluster, invocation: u64, object: &Value) -> Option<Strin
         }
         cluster.step();
     }
+
     cluster.run_until(cluster.now());
     let (code, output) = cluster.outcome_of(invocation)?;
     (code != 0).then(|| output.trim().to_owned())
@@ -161,8 +165,7 @@ fn load_spec(load: &Load, cluster: &Cluster) -> Result<LoadSpec, SpecError> {
         Some((host, port)) => (host, port.parse().map_err(|_| refused())?),
         None => (authority, if secure.is_some() { 443 } else { 80 }),
     };
-    let first_worker = || cluster.spec().worker_names().next().unwrap_or_default();
-    let otherwise = LoadSpec::default();
+
     Ok(LoadSpec {
         name: load.name.as_str().into(),
         host: host.into(),
@@ -170,23 +173,26 @@ fn load_spec(load: &Load, cluster: &Cluster) -> Result<LoadSpec, SpecError> {
         path: format!("/{path}").into(),
         is_secure: secure.is_some(),
         rate: load.rate,
-        one_by_one: load.one_by_one.unwrap_or(otherwise.one_by_one),
+        one_by_one: load.one_by_one.unwrap_or(LoadSpec::default().one_by_one),
         timeout: load.timeout.0,
         concurrency: load.concurrency,
         retries: load.retries,
         connections: load.connections,
         dns_cache: load.dns_cache.map(|span| span.0).unwrap_or_default(),
         namespace: load.namespace.as_str().into(),
-        stand: match load.from.as_deref().map(|from| (from, from.strip_prefix("pod/"))) {
-            None => LoadSource::Node(load.node.clone().unwrap_or_else(first_worker).into()),
-            Some((_, Some(pod))) => LoadSource::Pod(load.namespace.as_str().into(), pod.into()),
-            Some(("outside", _)) => LoadSource::Outside,
-            Some((other, _)) => {
-                return Err(SpecError::LoadFrom {
-                    name: load.name.clone(),
-                    from: other.to_owned(),
-                });
-            }
-        },
+        stand: load_source(load, cluster)?,
     })
+}
+
+fn load_source(load: &Load, cluster: &Cluster) -> Result<LoadSource, SpecError> {
+    let first_worker = || cluster.spec().worker_names().next().unwrap_or_default();
+
+    match load.from.as_deref() {
+        None => Ok(LoadSource::Node(load.node.clone().unwrap_or_else(first_worker).into())),
+        Some("outside") => Ok(LoadSource::Outside),
+        Some(from) => match from.strip_prefix("pod/") {
+            Some(pod) => Ok(LoadSource::Pod(load.namespace.as_str().into(), pod.into())),
+            None => Err(SpecError::LoadFrom { name: load.name.clone(), from: from.to_owned() }),
+        },
+    }
 }

@@ -51,6 +51,7 @@ pub fn releases(cluster: &Cluster) -> Vec<Release> {
     if cluster.count_of(Kind::Pod) > PODS_MAX {
         return Vec::new();
     }
+
     let mut pods = cluster.all::<Pod>();
     pods.sort_by_key(|pod| (pod.metadata.created_at(), pod.metadata.shared_name()));
     let mut services = cluster.all::<Service>();
@@ -60,20 +61,24 @@ pub fn releases(cluster: &Cluster) -> Vec<Release> {
             service.metadata.resource_version.as_deref().and_then(|text| text.parse::<u64>().ok());
         (service.metadata.created_at(), revision)
     });
+
     let own = services.iter().filter(|service| service.metadata.namespace() != "kube-system");
     own.filter_map(|service| release(cluster, service, &pods)).collect()
 }
 
 fn release(cluster: &Cluster, service: &Service, pods: &[Arc<Pod>]) -> Option<Release> {
+    // A Service without a selector chooses no Pods.
     let selector =
         service.spec.as_ref()?.selector.as_ref().filter(|selector| !selector.is_empty())?;
-    let is_meant = |pod: &&Arc<Pod>| {
+    let is_selected = |pod: &&Arc<Pod>| {
         pod.metadata.namespace() == service.metadata.namespace()
             && !pod.is_terminal()
             && selector.iter().all(|(key, value)| pod.metadata.label(key) == Some(value))
     };
-    let (mut versions, mut workloads): (Vec<Version>, Vec<ObjectKey>) = (Vec::new(), Vec::new());
-    for pod in pods.iter().filter(is_meant) {
+
+    let mut versions: Vec<Version> = Vec::new();
+    let mut workloads = Vec::new();
+    for pod in pods.iter().filter(is_selected) {
         let id = fingerprint(&pod.spec.containers);
         match versions.iter_mut().find(|version| *version.id == *id) {
             Some(version) => version.pods.push(Arc::clone(pod)),
@@ -83,11 +88,13 @@ fn release(cluster: &Cluster, service: &Service, pods: &[Arc<Pod>]) -> Option<Re
                 versions.push(Version { images, id: id.into(), pods: vec![Arc::clone(pod)] });
             }
         }
+
         let workload = workload(cluster, pod);
         if let Some(workload) = workload.filter(|workload| !workloads.contains(workload)) {
             workloads.push(workload);
         }
     }
+
     let service =
         ObjectKey::new(Kind::Service, service.metadata.namespace(), service.metadata.name());
     (!versions.is_empty()).then_some(Release { service, versions, workloads })
@@ -105,6 +112,7 @@ fn workload(cluster: &Cluster, pod: &Pod) -> Option<ObjectKey> {
     let owner = pod.metadata.controller()?;
     let kind = Kind::from_gvk(&owner.api_version, &owner.kind)?;
     let key = ObjectKey::new(kind, pod.metadata.namespace(), owner.name.as_str());
+    // One level more leads from a ReplicaSet to its Deployment.
     let above = cluster.object(&key).and_then(|object| {
         let owner = object.controller()?.clone();
         Some(ObjectKey::new(
@@ -116,9 +124,23 @@ fn workload(cluster: &Cluster, pod: &Pod) -> Option<ObjectKey> {
     Some(above.unwrap_or(key))
 }
 
+/// A Service, and the id of one of its versions.
+type VersionKey = (ObjectKey, Arc<str>);
+
+fn ready_counts(cluster: &Cluster) -> Vec<(VersionKey, usize)> {
+    let mut counts = Vec::new();
+    for release in releases(cluster) {
+        for version in &release.versions {
+            let key = (release.service.clone(), Arc::clone(&version.id));
+            counts.push((key, version.ready()));
+        }
+    }
+    counts
+}
+
 /// The number of ready Pods of each version of each Service over time.
 #[derive(Clone, Debug)]
-pub struct ReleaseHistory(TimeSeries<(ObjectKey, Arc<str>), usize>);
+pub struct ReleaseHistory(TimeSeries<VersionKey, usize>);
 
 impl Default for ReleaseHistory {
     fn default() -> Self {
@@ -132,15 +154,8 @@ impl ReleaseHistory {
         if !self.0.is_due(cluster.now()) {
             return;
         }
-        self.0.sample(cluster.now(), || {
-            let of = |release: Release| {
-                let of = move |version: &Version| {
-                    ((release.service.clone(), Arc::clone(&version.id)), version.ready())
-                };
-                release.versions.iter().map(of).collect::<Vec<_>>()
-            };
-            releases(cluster).into_iter().flat_map(of).collect()
-        });
+
+        self.0.sample(cluster.now(), || ready_counts(cluster));
         self.0.skip(cluster.count_of(Kind::Pod) / PODS_PER_SKIPPED_SAMPLE);
     }
 
@@ -168,6 +183,7 @@ impl ReleaseHistory {
                 }
             }
         }
+
         ready
     }
 }

@@ -18,7 +18,9 @@ impl Session {
             let mut line: Value =
                 serde_json::from_str(line).expect("an attempt consists of JSON lines");
             if index == 0 {
-                (line["scenario"], line["sha256"]) = (json!(edited.text), Value::Null);
+                // The header gets the new text, and loses the hash of the old one.
+                line["scenario"] = json!(edited.text);
+                line["sha256"] = Value::Null;
             } else if let Some(Value::Object(files)) = line.get_mut("files") {
                 // Files that the learner has not touched follow the scenario.
                 files.retain(|name, text| {
@@ -30,10 +32,12 @@ impl Session {
             }
             text += &format!("{line}\n");
         }
+
         let mut session = Attempt::parse(&edited.source, &text)?
             .replay()
             .map_err(|error| error.to_string())?
             .finish();
+
         session.pace = self.pace;
         session.look_at(session.arrived_at() + self.now().since(self.arrived_at()));
         Ok(session)

@@ -10,6 +10,7 @@ use podlab_scenario::{Lesson, LessonAction, Scenario};
 
 use super::attempt::Witness;
 use super::checkpoints::{Checkpoint, Checkpoints};
+use super::note::Note;
 use super::pace::Pace;
 use super::releases::ReleaseHistory;
 use super::usage::UsageHistory;
@@ -20,8 +21,6 @@ const PAUSED_COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(2);
 /// time.
 const PAUSED_KEY_TIME: SimDuration = SimDuration::from_millis(50);
 const OBSERVE_INTERVAL: SimDuration = SimDuration::from_millis(100);
-/// The note in the journal for an evaluation of the lesson outside of [`observation_instants`].
-const OBSERVE_NOTE: &str = "lesson: evaluate";
 
 /// The instants after `now`, up to `until`, at which the lesson is evaluated. They do not depend on
 /// the length of frames, so that a replay reaches every goal at the same instant.
@@ -32,10 +31,6 @@ pub(super) fn observation_instants(
 ) -> impl Iterator<Item = SimTime> {
     let count = |at: SimTime| at.since(arrived_at).as_micros() / OBSERVE_INTERVAL.as_micros();
     (count(now) + 1..=count(until)).map(move |number| arrived_at + OBSERVE_INTERVAL * number)
-}
-
-pub(super) fn is_observe_note(input: &Input) -> bool {
-    matches!(input, Input::Note(note) if note == OBSERVE_NOTE)
 }
 
 /// Tells apart the lines of history that rewinds and forks begin. On one branch the journal only
@@ -90,10 +85,10 @@ impl Session {
     /// When the cluster cannot be built or refuses an object.
     pub fn open(scenario: Arc<Scenario>, seed: u64) -> Result<Self, SessionError> {
         let mut cluster = scenario.boot(seed)?;
-        let refused = scenario.settle(&mut cluster);
-        if let Some(refusal) = refused {
+        if let Some(refusal) = scenario.settle(&mut cluster) {
             return Err(SessionError::Manifest(refusal));
         }
+
         let lesson = Lesson::begin(Arc::clone(&scenario), &cluster);
         let files = Arc::new(scenario.files().clone());
         let mut session = Self {
@@ -116,6 +111,7 @@ impl Session {
             releases: ReleaseHistory::default(),
             witness: None,
         };
+
         session.checkpoint();
         Ok(session)
     }
@@ -155,7 +151,7 @@ impl Session {
         &self.lesson
     }
 
-    /// Goes on in a scenario that differs only in texts and in the answers to its questions.
+    /// Switches to a scenario that differs only in texts and in the answers to its questions.
     pub fn set_texts(&mut self, scenario: Arc<Scenario>) {
         self.lesson.set_texts(&scenario);
         self.scenario = scenario;
@@ -163,7 +159,7 @@ impl Session {
 
     /// Applies an action of the learner to the lesson.
     pub fn perform(&mut self, action: LessonAction) {
-        self.submit(action.to_input());
+        self.submit(Note::Action(action).to_input());
     }
 
     /// The viewed instant: the present, or an instant of the past.
@@ -262,6 +258,7 @@ impl Session {
             line: line.to_owned(),
             files,
         });
+
         let has_terminal =
             self.cluster.invocation(number).is_some_and(|running| running.has_terminal());
         if has_terminal && self.pace.is_paused() {
@@ -288,6 +285,7 @@ impl Session {
         }
     }
 
+    /// Runs to the next instant at which anything is due.
     pub fn step(&mut self) {
         self.past = None;
         if let Some(at) = self.cluster.next_at() {
@@ -332,13 +330,16 @@ impl Session {
         let now = self.cluster.now();
         // An input comes after everything else that is due at its instant, in a replay too.
         self.cluster.run_until(now);
+
         if self.keeps_journal {
             self.journal.push(now, input.clone());
         }
         self.tell_input(&input);
-        if is_observe_note(&input) {
+
+        if Note::of(&input) == Some(Note::Evaluate) {
             return self.observe();
         }
+
         self.lesson.apply_input(&input, now);
         self.cluster.submit(input);
     }
@@ -348,6 +349,7 @@ impl Session {
         // Handles the input first, so that kubectl no longer waits for an editor that was just
         // closed.
         self.advance(self.cluster.now());
+
         let end = self.cluster.now() + time_limit;
         while !self
             .cluster
@@ -360,6 +362,7 @@ impl Session {
             };
             self.advance(at);
         }
+
         self.observe_if_paused();
         true
     }
@@ -367,7 +370,7 @@ impl Session {
     /// While time stands still no regular evaluation comes, but a goal that is reached has to show.
     fn observe_if_paused(&mut self) {
         if self.pace.is_paused() {
-            self.submit(Input::Note(OBSERVE_NOTE.to_owned()));
+            self.submit(Note::Evaluate.to_input());
         }
     }
 
@@ -375,6 +378,7 @@ impl Session {
     /// happened.
     pub fn tick(&mut self, wall_micros: u64) -> bool {
         let span = self.pace.advance(wall_micros);
+
         let before = self.cluster.steps();
         if span > SimDuration::ZERO && self.past.is_none() {
             self.run_until(self.cluster.now() + span);
@@ -400,6 +404,7 @@ impl Session {
         self.past = None;
         let before = self.cluster.revision();
         let end = self.cluster.now() + SimDuration::from_secs(600);
+
         while self.cluster.revision() == before
             && let Some(at) = self.cluster.next_at().filter(|at| *at <= end)
         {
@@ -414,6 +419,7 @@ impl Session {
             self.cluster.run_until(at);
             self.observe();
         }
+
         self.tell_position(until);
         self.cluster.run_until(until);
         for (name, text) in self.cluster.take_written() {
@@ -422,10 +428,12 @@ impl Session {
     }
 
     fn observe(&mut self) {
+        // Inputs of the timeline are journalled too, so that a rewind repeats them.
         for input in self.lesson.observe(&self.cluster) {
             self.timeline_entries.insert(self.journal.len());
             self.submit(input);
         }
+
         self.usage.sample(&self.cluster);
         self.releases.sample(&self.cluster);
         if self.checkpoints.is_due(self.cluster.now()) {

@@ -7,7 +7,8 @@ use podlab_engine::SimTime;
 use podlab_scenario::Lesson;
 
 use super::checkpoints::Checkpoint;
-use super::session::{Branch, Session, is_observe_note, observation_instants};
+use super::note::Note;
+use super::session::{Branch, Session, observation_instants};
 
 impl Session {
     /// Whether the past is viewed.
@@ -37,14 +38,17 @@ impl Session {
         if at >= self.cluster.now() {
             return;
         }
+
         let past = self.replay_to(at);
         self.past = None;
+        // A new branch tells recorders that the journal was cut.
         self.branch = Branch::default();
         self.cluster = past.cluster;
         // The replay repeats answers and files that were already delivered.
         self.cluster.take_external_messages();
         self.cluster.take_written();
         self.lesson = past.lesson;
+
         self.journal.truncate(past.journal_len);
         self.timeline_entries.retain(|index| *index < past.journal_len);
         self.checkpoints.truncate_after(at);
@@ -64,11 +68,6 @@ impl Session {
     pub fn disable_history(&mut self) {
         self.disable_checkpoints();
         self.keeps_journal = false;
-    }
-
-    #[deprecated(note = "renamed to `disable_checkpoints`")]
-    pub fn keep_no_checkpoints(&mut self) {
-        self.disable_checkpoints();
     }
 
     /// A copy of the session that goes on by itself from the viewed instant.
@@ -99,14 +98,16 @@ impl Session {
         let from = self.checkpoints.latest_until(at);
         let mut cluster = from.cluster.clone();
         let mut lesson = from.lesson.clone();
+        // In a class, texts may have arrived since the checkpoint was made.
         lesson.set_texts(&self.scenario);
+
         let mut journal_len = from.journal_len;
         for entry in &self.journal.entries()[from.journal_len..] {
             if entry.at > at {
                 break;
             }
             replay_until(&mut cluster, &mut lesson, entry.at);
-            if is_observe_note(&entry.input) {
+            if Note::of(&entry.input) == Some(Note::Evaluate) {
                 lesson.observe(&cluster);
             } else {
                 lesson.apply_input(&entry.input, entry.at);
@@ -114,6 +115,7 @@ impl Session {
             }
             journal_len += 1;
         }
+
         replay_until(&mut cluster, &mut lesson, at);
         Checkpoint { at, cluster, lesson, journal_len }
     }

@@ -67,9 +67,12 @@ impl Breakdown {
     pub(crate) fn of_expressions<'s>(sources: impl IntoIterator<Item = &'s String>) -> Self {
         let mut breakdown = Self::default();
         for source in sources {
+            // Comments go first: once the lines are joined, one would swallow the rest.
             let source =
                 source.lines().map(|line| split(line, &["//"])[0]).collect::<Vec<_>>().join(" ");
-            conjuncts(&source).into_iter().for_each(|part| breakdown.add(part, 0));
+            for part in conjuncts(&source) {
+                breakdown.add(part, 0);
+            }
         }
         breakdown
     }
@@ -77,20 +80,11 @@ impl Breakdown {
     /// `lesson` has to be of the goal's scenario.
     #[must_use]
     pub fn evaluate(&self, cluster: &Cluster, lesson: &Lesson) -> Vec<Part<'_>> {
-        let world =
+        let resolver =
             Resolver { cluster, observed: lesson.observed(), arrived_at: lesson.arrived_at() };
-        let parts = self.probes.iter().map(|probe| {
-            let value = match (
-                probe.value.value(&world),
-                probe.total.as_ref().map(|total| total.value(&world)),
-            ) {
-                (PartValue::Number(matching), Some(PartValue::Number(total))) => {
-                    PartValue::Share { matching, total }
-                }
-                (value, _) => value,
-            };
-            Part { depth: probe.depth, source: &probe.source, value }
-        });
+        let parts = self.probes.iter().map(|probe| probe.evaluate(&resolver));
+
+        // Below the top level, a list or an object has no value that is worth a line.
         parts.filter(|part| part.depth == 0 || part.value != PartValue::Other).collect()
     }
 
@@ -106,14 +100,19 @@ impl Breakdown {
     }
 
     fn add_operands(&mut self, source: &str, depth: usize) {
+        // The weakest operator splits first, as in the syntax tree.
         if let Some(operands) =
             OPERATORS.iter().map(|level| split(source, level)).find(|operands| operands.len() > 1)
         {
-            return operands.into_iter().for_each(|operand| self.add(operand, depth));
+            for operand in operands {
+                self.add(operand, depth);
+            }
+            return;
         }
         if let Some(negated) = source.strip_prefix('!') {
             return self.add_operands(without_parentheses(negated), depth);
         }
+
         let Some((receiver, method, arguments)) = last_call(source) else { return };
         match (method, arguments.split_once(',')) {
             ("size", _) => {
@@ -121,6 +120,7 @@ impl Breakdown {
             }
             ("contains" | "startsWith" | "endsWith", _) => self.add(receiver, depth),
             ("all" | "exists" | "exists_one" | "filter", Some((variable, condition))) => {
+                // Each condition on the elements is shown as "so many of all".
                 let Ok(total) = Expression::compile(&format!("{receiver}.size()")) else { return };
                 self.add_operands(receiver, depth);
                 for part in conjuncts(condition) {
@@ -138,6 +138,21 @@ impl Breakdown {
             }
             _ => {}
         }
+    }
+}
+
+impl Probe {
+    fn evaluate(&self, resolver: &Resolver<'_>) -> Part<'_> {
+        let value = self.value.value(resolver);
+        let total = self.total.as_ref().map(|total| total.value(resolver));
+
+        let value = match (value, total) {
+            (PartValue::Number(matching), Some(PartValue::Number(total))) => {
+                PartValue::Share { matching, total }
+            }
+            (value, _) => value,
+        };
+        Part { depth: self.depth, source: &self.source, value }
     }
 }
 
@@ -196,6 +211,7 @@ fn split<'s>(source: &'s str, operators: &[&str]) -> Vec<&'s str> {
 }
 
 fn conjuncts(source: &str) -> Vec<&str> {
+    // `&&` binds more tightly than `?` and `||`, so beside these it joins no conjuncts.
     if split(source, &["?", "||"]).len() > 1 { vec![source.trim()] } else { split(source, &["&&"]) }
 }
 

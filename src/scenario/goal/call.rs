@@ -286,6 +286,7 @@ pub(super) fn encode(name: &str, arguments: &[Argument]) -> String {
 pub(super) fn decode(key: &str) -> Option<Call> {
     let mut parts = key.strip_suffix(SEPARATOR)?.split(SEPARATOR);
     let name = parts.next()?;
+
     let argument = |part: &str| match part.split_at_checked(1)? {
         ("t", text) => Some(Argument::Text(text.to_owned())),
         ("n", number) => number.parse().ok().map(Argument::Number),
@@ -298,9 +299,11 @@ pub(super) fn decode(key: &str) -> Option<Call> {
 impl Call {
     pub(super) fn new(name: &str, arguments: &[Argument]) -> Result<Self, String> {
         let reader = ArgumentReader { name, arguments };
+        // `events` takes a reason where the other plurals take a selector.
         if let Some(kind) = Kind::all().find(|kind| kind.plural() == name && *kind != Kind::Event) {
             return reader.list(kind, 0);
         }
+
         Ok(match name {
             "list" => return reader.list(reader.kind(0)?, 1),
             "get" => {
@@ -416,13 +419,17 @@ impl ArgumentReader<'_> {
     }
 
     fn list(&self, kind: Kind, first: usize) -> Result<Call, String> {
-        let (namespace, selector) = if kind.is_namespaced() {
-            (self.text(first).unwrap_or_default(), self.text(first + 1).unwrap_or_default())
-        } else {
-            let words =
-                (self.text(first).unwrap_or_default(), self.text(first + 1).unwrap_or_default());
-            (String::new(), if words.1.is_empty() { words.0 } else { words.1 })
-        };
+        let mut namespace = self.text(first).unwrap_or_default();
+        let mut selector = self.text(first + 1).unwrap_or_default();
+
+        // A cluster-scoped kind takes its selector first, or after an empty namespace.
+        if !kind.is_namespaced() {
+            if selector.is_empty() {
+                selector.clone_from(&namespace);
+            }
+            namespace.clear();
+        }
+
         Ok(Call::List { kind, namespace, selector: self.selector(&selector)? })
     }
 
@@ -440,16 +447,18 @@ impl ArgumentReader<'_> {
         })
     }
 
-    fn component(&self, index: usize, may_lack: bool) -> Result<Option<String>, String> {
+    fn component(&self, index: usize, is_optional: bool) -> Result<Option<String>, String> {
         let word = match self.text(index) {
             Ok(word) => word,
-            Err(_) if may_lack => return Ok(None),
+            Err(_) if is_optional => return Ok(None),
             Err(error) => return Err(error),
         };
+
         let known = podlab_cluster::ComponentName::ALL.map(podlab_cluster::ComponentName::as_str);
         if known.contains(&word.as_str()) {
             return Ok(Some(word));
         }
+
         let close = suggest::closest(&word, known).map_or_else(|| known.join(", "), str::to_owned);
         Err(format!("{}(): there is no component '{word}'; did you mean {close}?", self.name))
     }

@@ -57,12 +57,17 @@ impl ObservedObjects {
         if store.revision() == self.last_revision {
             return;
         }
+
         let everything = KeyRange::prefix("/registry/");
         // After a restore or a compaction the events are incomplete, so everything is read again.
         let starts_anew =
             self.last_revision == Revision::NONE || store.revision() < self.last_revision;
         match store.events(&everything, self.last_revision.next()) {
-            Ok(events) if !starts_anew => events.for_each(|event| self.apply_event(event)),
+            Ok(events) if !starts_anew => {
+                for event in events {
+                    self.apply_event(event);
+                }
+            }
             _ => self.reload(store),
         }
         self.last_revision = store.revision();
@@ -78,6 +83,8 @@ impl ObservedObjects {
                 self.insert_object(&object);
             }
         }
+
+        // Exits are recorded even if no goal lists Pods.
         let pods = storage_key::range(Kind::Pod, "");
         for object in store.iter(&pods).filter_map(|entry| Stored::read(entry)) {
             self.record_exits(&object, revision);
@@ -89,6 +96,7 @@ impl ObservedObjects {
         let Some(kind) = kind.filter(|kind| *kind == Kind::Pod || self.kinds.contains(kind)) else {
             return;
         };
+
         let current = event.current.as_deref().and_then(Stored::read);
         if let Some(object) = &current {
             self.record_exits(object, event.revision);
@@ -96,6 +104,7 @@ impl ObservedObjects {
         if !self.kinds.contains(&kind) {
             return;
         }
+
         self.changed.insert(kind, event.revision);
         if let Some(object) = current {
             self.insert_object(&object);
@@ -125,6 +134,7 @@ impl ObservedObjects {
         kind: Kind,
         namespace: &str,
     ) -> impl Iterator<Item = &ObservedObject> {
+        // The keys sort by namespace, so its objects are one range.
         let first = (Arc::from(namespace), Arc::default());
         let all =
             self.objects.get(&kind).map(|objects| objects.range(first..)).into_iter().flatten();
@@ -141,9 +151,9 @@ impl ObservedObjects {
     }
 
     /// The last revision that changed these kinds or, if asked, the container exits.
-    pub(super) fn changed(&self, kinds: &BTreeSet<Kind>, with_endings: bool) -> Revision {
+    pub(super) fn changed(&self, kinds: &BTreeSet<Kind>, with_exits: bool) -> Revision {
         let objects = kinds.iter().filter_map(|kind| self.changed.get(kind)).max();
-        let exits = if with_endings { self.exits_changed } else { Revision::NONE };
+        let exits = if with_exits { self.exits_changed } else { Revision::NONE };
         objects.copied().unwrap_or(Revision::NONE).max(exits)
     }
 }

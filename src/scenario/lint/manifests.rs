@@ -3,7 +3,7 @@
 
 use serde_json::Value;
 
-use crate::diagnosis::{BadValue, pointer_in};
+use crate::diagnosis::{BadValue, Diagnosis, pointer_in};
 use crate::field_suggestion;
 use crate::spec::ScenarioSpec;
 use podlab_machine::Catalogue;
@@ -38,6 +38,7 @@ impl Lint<'_> {
         });
         let defined = defined_kinds(spec);
         let known = Known { catalogue: catalogue.as_deref(), defined: &defined };
+
         for (index, object) in spec.manifests.iter().enumerate() {
             self.manifest(&format!("/spec/manifests/{index}"), object, &known);
         }
@@ -51,13 +52,14 @@ impl Lint<'_> {
     fn manifest(&mut self, at: &str, value: &Value, known: &Known<'_>) {
         if !value.is_object() || value["kind"] == "List" {
             let hint = "give each object an entry of its own: `- apiVersion: …`".to_owned();
-            return self.error(at, "this is not one Kubernetes object", hint);
+            return self.error(at, "this is not object Kubernetes object", hint);
         }
+
         let mut unknown = Vec::new();
-        let is_it = |kind: &&Kind| {
+        let is_its_kind = |kind: &&Kind| {
             value["kind"] == kind.info().name && value["apiVersion"] == *kind.api_version()
         };
-        let read = match known.defined.iter().find(is_it) {
+        let read = match known.defined.iter().find(is_its_kind) {
             Some(kind) => Object::from_value(*kind, value.clone(), &mut unknown),
             None => decode(value.clone(), &mut unknown),
         };
@@ -73,13 +75,15 @@ impl Lint<'_> {
                     pointer: &pointer,
                     value,
                 };
-                let (message, hint) = bad.diagnose(&error.message);
+                let Diagnosis { message, hint } = bad.diagnose(&error.message);
                 return self.error(&pointer, message, hint);
             }
         };
+
         for path in unknown {
             let (parent, _) = path.rsplit_once('.').unwrap_or(("", &path));
             let place = self.scenario.spans.find(&format!("{at}{}", pointer_of_field(&path)));
+            // If the field has no place of its own in the text, its parent stands in.
             let pointer = if place.is_some() {
                 format!("{at}{}", pointer_of_field(&path))
             } else {
@@ -87,6 +91,7 @@ impl Lint<'_> {
             };
             self.error(&pointer, format!("unknown field \"{path}\""), field_hint(&object, &path));
         }
+
         if let Some(catalogue) = known.catalogue {
             self.images(at, value, catalogue);
         }
@@ -122,7 +127,7 @@ fn image_hint(image: &str, catalogue: &Catalogue) -> String {
     match suggest::closest(name, catalogue.iter().map(|image| image.spec.name.as_str())) {
         Some(close) if close != name => format!("did you mean {close}?"),
         Some(_) => format!("`podlab images {name}` lists its tags"),
-        None => "describe it under `images:`, or take one that `podlab images` lists".to_owned(),
+        None => "describe it under `images:`, or take object that `podlab images` lists".to_owned(),
     }
 }
 
@@ -133,8 +138,8 @@ fn defined_kinds(spec: &ScenarioSpec) -> Vec<Kind> {
         spec.manifests.iter().filter_map(|object| decode(object.clone(), &mut Vec::new()).ok());
     let definitions = installed.chain(own);
     definitions
-        .flat_map(|one| {
-            CustomResourceDefinition::of(&one).map(|one| kinds_of(one)).unwrap_or_default()
+        .flat_map(|object| {
+            CustomResourceDefinition::of(&object).map(|object| kinds_of(object)).unwrap_or_default()
         })
         .collect()
 }
@@ -145,6 +150,7 @@ fn field_hint(object: &Object, path: &str) -> Option<String> {
     {
         return Some(format!("did you mean `{close}`?"));
     }
+
     let singular = object.kind().info().singular;
     let parent = path.rsplit_once('.').map_or("", |(parent, _)| parent);
     let explained =

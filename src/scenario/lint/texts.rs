@@ -29,6 +29,7 @@ impl Lint<'_> {
             let hint = "say what to take home and where to look at it once more".to_owned();
             self.warning("/spec", "there is no debrief", hint);
         }
+
         for (index, step) in spec.steps.iter().enumerate() {
             let at = format!("/spec/steps/{index}");
             self.text(&format!("{at}/say"), &step.say, true);
@@ -46,6 +47,7 @@ impl Lint<'_> {
                 self.hint(&format!("{at}/hints/{number}"), number, hint);
             }
         }
+
         for (index, wrong) in spec.wrong.iter().enumerate() {
             self.text(&format!("/spec/wrong/{index}/because"), &wrong.because, true);
         }
@@ -96,11 +98,14 @@ impl Lint<'_> {
             }
             return;
         }
+
+        // A hint that lacks a field of its `when` form is decoded as a text by language.
         if text.tags().contains(&"when") {
             return self.error(at, "a hint with `when` also needs `say` and `otherwise`", None);
         }
         for tag in text.tags() {
             if !Language::ALL.iter().any(|language| language.tag() == tag) {
+                // An unquoted `: ` turns the start of a sentence into a key.
                 let is_sentence = tag.contains(' ') || tag.starts_with(char::is_uppercase);
                 let hint =
                     if is_sentence { COLON_HINT } else { "languages are en, zh-Hant and zh-Hans" }
@@ -108,8 +113,12 @@ impl Lint<'_> {
                 return self.error(at, format!("\"{tag}\" is no language of podlab"), hint);
             }
         }
+
         self.check_cut_off(at);
-        text.tags().iter().for_each(|tag| self.check_cut_off(&format!("{at}/{tag}")));
+        for tag in text.tags() {
+            self.check_cut_off(&format!("{at}/{tag}"));
+        }
+
         self.text_count += 1;
         for language in Language::ALL {
             if !text.has(language) {
@@ -148,23 +157,29 @@ impl Lint<'_> {
         else {
             return;
         };
-        let describe = |(language, pointers): (&Language, &Vec<String>)| {
-            if pointers.len() == self.text_count {
-                return format!("{language} (all texts)");
-            }
-            let lines: BTreeSet<usize> = pointers.iter().map(|at| self.place(at).line).collect();
-            let shown: Vec<String> = lines.iter().take(LINES_SHOWN).map(usize::to_string).collect();
-            match lines.len() {
-                1 => format!("{language} (line {})", shown[0]),
-                ..=LINES_SHOWN => format!("{language} (lines {})", shown.join(", ")),
-                count => format!(
-                    "{language} (lines {} and {} more)",
-                    shown.join(", "),
-                    count - LINES_SHOWN
-                ),
-            }
-        };
-        let missing: Vec<String> = self.untranslated.iter().map(describe).collect();
+
+        let missing: Vec<String> = self
+            .untranslated
+            .iter()
+            .map(|(language, pointers)| self.describe_missing(*language, pointers))
+            .collect();
         self.warning(&first, format!("{MISSING_TRANSLATIONS}: {}", missing.join(", ")), None);
+    }
+
+    /// A language with the lines of the texts that lack it.
+    fn describe_missing(&self, language: Language, pointers: &[String]) -> String {
+        if pointers.len() == self.text_count {
+            return format!("{language} (all texts)");
+        }
+
+        let lines: BTreeSet<usize> = pointers.iter().map(|at| self.place(at).line).collect();
+        let shown: Vec<String> = lines.iter().take(LINES_SHOWN).map(usize::to_string).collect();
+        match lines.len() {
+            1 => format!("{language} (line {})", shown[0]),
+            ..=LINES_SHOWN => format!("{language} (lines {})", shown.join(", ")),
+            count => {
+                format!("{language} (lines {} and {} more)", shown.join(", "), count - LINES_SHOWN)
+            }
+        }
     }
 }

@@ -22,10 +22,10 @@ pub use recorder::{Change, Recorder};
 pub use replay::Replay;
 pub use store::{AttemptStore, Ending};
 
-/// What gives a session again: its scenario, its seed and the learner's inputs.
+/// All that is needed to replay a session: its scenario, its seed and the learner's inputs.
 pub struct Attempt {
     pub header: Header,
-    /// That of the header, unless the inputs are to be played in another one.
+    /// The scenario in the header, unless the inputs are to be played in another one.
     pub scenario: Arc<Scenario>,
     entries: VecDeque<Entry>,
 }
@@ -41,14 +41,17 @@ impl Attempt {
     /// A message that begins with `file` and the line.
     pub fn parse(file: &str, text: &str) -> Result<Self, String> {
         let text = text.trim_start_matches('\u{feff}');
+        // Blank lines may come first, and errors have to count them.
         let start = text.len() - text.trim_start().len();
         let (first, rest) = text[start..].split_once('\n').unwrap_or((text, ""));
         let number = 1 + text[..start].matches('\n').count();
+
         let header = Header::parse(first).map_err(|error| format!("{file}:{number}: {error}"))?;
         let scenario = load_stored(&header.source, &header.scenario)
             .map_err(|error| format!("{file}:{number}: {error}"))?;
         let entries =
             Entry::parse_all(rest, number + 1).map_err(|error| format!("{file}:{error}"))?;
+
         Ok(Self { header, scenario: Arc::new(scenario), entries })
     }
 
@@ -74,7 +77,7 @@ impl Attempt {
         self.entries.iter().zip(1..).filter(matters).map(|(entry, _)| entry.line()).collect()
     }
 
-    /// The text for strangers: without the learner's name, the name of the scenario's file, and
+    /// The text to share: without the learner's name, the name of the scenario's file, and
     /// what clients tell of themselves.
     #[must_use]
     pub fn into_anonymous_text(mut self) -> String {
@@ -91,6 +94,7 @@ impl Attempt {
                 _ => {}
             }
         }
+
         let source = format!("{}.yaml", self.scenario.name()).into();
         Header { source, class: None, ..self.header.clone() }.line() + &self.lines()
     }

@@ -1,7 +1,8 @@
 //! The inputs of a session as commands that work with any seed, and without an editor or a
 //! terminal.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use serde_json::{Value, json};
 
@@ -35,6 +36,7 @@ pub(super) fn of(session: &Session) -> (Vec<Action>, Vec<String>) {
         .iter()
         .enumerate()
         .filter_map(|(step, progress)| Some((step, progress.answer?.option)));
+
     for entry in session
         .learner_inputs()
         .take_while(|entry| session.lesson.solved_at().is_none_or(|end| entry.at <= end))
@@ -45,21 +47,30 @@ pub(super) fn of(session: &Session) -> (Vec<Action>, Vec<String>) {
             .rposition(|step| step.began_at.is_some_and(|began| began <= at))
             .unwrap_or(0);
         let mut add = |command| actions.push(Action { at, step, command, is_answer: false });
+
         match &entry.input {
             Input::Kubectl { invocation, line, files, .. }
             | Input::AtTerminal { invocation, line, files }
                 if !is_read_only(line) && !was_refused(session, *invocation) =>
             {
+                // A file is written just before the first command that could read it.
                 for (name, text) in
                     files.iter().filter(|(name, text)| known_files.get(*name) != Some(text))
                 {
                     add(format!("write {name}\n{text}"));
                 }
                 known_files.clone_from(files);
+                // Pod names are random, so they are looked up as they were at that instant.
                 past.look_at(at);
                 match kubectl(session, past.cluster(), *invocation, line) {
-                    Some(commands) => commands.into_iter().for_each(add),
-                    None => drop(omitted.insert(format!("what was typed into `{line}`"))),
+                    Some(commands) => {
+                        for command in commands {
+                            add(command);
+                        }
+                    }
+                    None => {
+                        omitted.insert(format!("what was typed into `{line}`"));
+                    }
                 }
             }
             Input::Fault(fault) => {
@@ -115,9 +126,10 @@ fn kubectl(session: &Session, cluster: &Cluster, number: u64, line: &str) -> Opt
             _ => {}
         }
     }
+
     let lines = if !edits.is_empty() {
         // An editor opens again after an error, so the last text of each object counts.
-        let patches: std::collections::BTreeMap<_, _> =
+        let patches: BTreeMap<_, _> =
             edits.into_iter().flatten().filter_map(|text| as_patch(cluster, text)).collect();
         patches.into_values().collect()
     } else if !typed.is_empty() {
@@ -125,27 +137,27 @@ fn kubectl(session: &Session, cluster: &Cluster, number: u64, line: &str) -> Opt
     } else {
         vec![words::split(line).ok()?]
     };
+
     let pods = cluster.all::<Pod>();
-    let word = |word: &String| {
-        let pod =
-            pods.iter().find(|pod| word.split(['/', ':']).any(|part| part == pod.metadata.name()));
-        let Some((pod, selector)) = pod.and_then(|pod| Some((pod, selector_of(pod)?))) else {
-            return quoted(word);
-        };
-        let reference = format!("{}/{selector}", pod.metadata.namespace());
-        quoted(word).replace(
-            pod.metadata.name(),
-            &format!("$(pod {})", reference.trim_start_matches("default/")),
-        )
+    let mut commands = Vec::new();
+    for words in &lines {
+        let words: Vec<String> = words.iter().map(|word| portable_word(word, &pods)).collect();
+        commands.push(Command::Kubectl(words.join(" ")).to_string());
+    }
+    Some(commands)
+}
+
+/// A quoted word, with `$(pod SELECTOR)` in place of a Pod's name that depends on the seed.
+fn portable_word(word: &str, pods: &[Arc<Pod>]) -> String {
+    let pod =
+        pods.iter().find(|pod| word.split(['/', ':']).any(|part| part == pod.metadata.name()));
+    let Some((pod, selector)) = pod.and_then(|pod| Some((pod, selector_of(pod)?))) else {
+        return quoted(word);
     };
-    Some(
-        lines
-            .iter()
-            .map(|words| {
-                Command::Kubectl(words.iter().map(word).collect::<Vec<_>>().join(" ")).to_string()
-            })
-            .collect(),
-    )
+
+    let reference = format!("{}/{selector}", pod.metadata.namespace());
+    let placeholder = format!("$(pod {})", reference.trim_start_matches("default/"));
+    quoted(word).replace(pod.metadata.name(), &placeholder)
 }
 
 /// `kubectl patch` for the text that `kubectl edit` saved; `None` if it is invalid or changes
@@ -156,23 +168,29 @@ fn as_patch(cluster: &Cluster, text: &str) -> Option<(ObjectKey, Vec<String>)> {
     let name = edited["kind"].as_str()?;
     let custom = podlab_cluster::discovery::custom_kinds(cluster);
     let kind = Kind::all().chain(custom).find(|kind| kind.info().matches_gvk(version, name))?;
+
     let meta = &edited["metadata"];
     let key = ObjectKey::new(
         kind,
         meta["namespace"].as_str().unwrap_or_default(),
         meta["name"].as_str()?,
     );
+
     let [before, after] = [cluster.object(&key)?.to_value(), edited].map(|mut object| {
+        // These change by themselves, and must not end up in the patch.
         object["status"] = Value::Null;
         for field in ["resourceVersion", "managedFields"] {
             object["metadata"][field] = Value::Null;
         }
         object
     });
+
     let mut words = vec!["patch".to_owned(), kind.info().singular.to_owned(), key.name.to_string()];
     if kind.is_namespaced() && *key.namespace != *cluster.namespace() {
         words.extend(["-n".to_owned(), key.namespace.to_string()]);
     }
+
+    // Custom resources do not support strategic merge patches.
     let patch = if matches!(kind, Kind::Custom(_)) {
         words.push("--type=merge".to_owned());
         merge_two_way(&before, &after)
@@ -196,11 +214,13 @@ fn with_script(mut words: Vec<String>, keys: &[u8]) -> Option<Vec<String>> {
             _ => script.push(key),
         }
     }
+
     let script = script.trim().trim_end_matches("\nexit").to_owned();
     if words.len() == 2 && words[0] == "ssh" {
         words.push(script);
         return Some(words);
     }
+
     if !words.iter().any(|word| word == "exec") || !words.last()?.ends_with("sh") {
         return None;
     }
@@ -226,6 +246,7 @@ fn by_label(cluster: &Cluster, mut fault: Fault) -> Fault {
 /// The labels of a Pod whose name is random, without the generated ones.
 fn selector_of(pod: &Pod) -> Option<String> {
     let labels = pod.metadata.label_map();
+    // A StatefulSet's Pods have a `generateName` too, but their names are stable.
     let is_random = pod.metadata.common().generate_name.is_some()
         && !labels.contains_key("statefulset.kubernetes.io/pod-name");
     let stable = labels

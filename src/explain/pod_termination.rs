@@ -89,6 +89,11 @@ impl TerminationEvent {
         ended(self).is_some_and(|this| ended(other) == Some(this))
     }
 
+    /// Whether this is an exit whose container is not filled in yet.
+    fn is_unattributed_exit(&self) -> bool {
+        matches!(self, Self::Exited { container, .. } if container.is_empty())
+    }
+
     /// The order of events at the same instant, causes first: a signal, the end of a child that the
     /// shell waited for, the output of the shell, its exit.
     fn rank(&self) -> u8 {
@@ -139,13 +144,19 @@ impl TimedEvent<TerminationEvent> {
     /// Whether this is the `SIGKILL` of the kubelet.
     #[must_use]
     pub fn is_kill(&self) -> bool {
-        matches!(&self.what, TerminationEvent::Signalled(_, record) if record.signal == Signal::Kill && record.sender == SignalSender::Runtime)
+        self.runtime_signal() == Some(Signal::Kill)
     }
 
     /// Whether this is the stop signal of the kubelet.
     #[must_use]
     pub fn is_stop(&self) -> bool {
-        matches!(&self.what, TerminationEvent::Signalled(_, record) if record.signal != Signal::Kill && record.sender == SignalSender::Runtime)
+        self.runtime_signal().is_some_and(|signal| signal != Signal::Kill)
+    }
+
+    /// The signal, if this is one that the container runtime has sent.
+    fn runtime_signal(&self) -> Option<Signal> {
+        let TerminationEvent::Signalled(_, record) = &self.what else { return None };
+        (record.sender == SignalSender::Runtime).then_some(record.signal)
     }
 
     /// Whether a signal was ignored, or waits for a command of the shell to end.
@@ -170,6 +181,7 @@ pub fn pod_terminations(cluster: &Cluster) -> Vec<PodTermination> {
         add_network_events(cluster, termination);
         termination.moments.sort_by_key(|event| (event.at, event.what.rank()));
     }
+
     terminations.sort_by_key(|termination| termination.started_at);
     terminations.reverse();
     terminations
@@ -179,11 +191,13 @@ pub fn pod_terminations(cluster: &Cluster) -> Vec<PodTermination> {
 fn terminations_in_trace(cluster: &Cluster) -> Vec<PodTermination> {
     let causes: Vec<&Cause> =
         cluster.trace().iter().rev().take(CAUSES_MAX).map(|(_, cause)| cause).collect();
+
     let mut done = Vec::new();
     let mut open: BTreeMap<String, PodTermination> = BTreeMap::new();
     for cause in causes.into_iter().rev() {
         let Some((path, container)) = split_pod_path(&cause.object) else { continue };
         let Some(what) = termination_event(cause, container) else { continue };
+
         let begins = matches!(
             what,
             TerminationEvent::Deleted { .. }
@@ -204,10 +218,13 @@ fn terminations_in_trace(cluster: &Cluster) -> Vec<PodTermination> {
                 }
             }
         };
+
         if let Some(node) = cause.actor.strip_prefix("kubelet ") {
             termination.node = node.into();
         }
         termination.moments.push(TimedEvent { at: cause.at, what });
+
+        // The restart of a container ends with its exit; the Pod stays in the API.
         let is_restart = !termination.moments.iter().any(|event| {
             matches!(
                 event.what,
@@ -222,6 +239,7 @@ fn terminations_in_trace(cluster: &Cluster) -> Vec<PodTermination> {
             open.insert(path.to_owned(), termination);
         }
     }
+
     done.extend(open.into_values());
     done
 }
@@ -240,8 +258,7 @@ fn termination_event(cause: &Cause, container: &str) -> Option<TerminationEvent>
         "delete" if !cause.actor.starts_with("kubelet") => {
             TerminationEvent::Deleted { by: Arc::clone(&cause.actor) }
         }
-        "end pod" => TerminationEvent::EndedByKubelet(Arc::clone(&cause.text)),
-        "object gone" => TerminationEvent::EndedByKubelet(Arc::clone(&cause.text)),
+        "end pod" | "object gone" => TerminationEvent::EndedByKubelet(Arc::clone(&cause.text)),
         "stop container" => {
             let grace = cause
                 .text
@@ -273,6 +290,7 @@ fn add_container_events(cluster: &Cluster, termination: &mut PodTermination) {
     let until = termination.ended_at.unwrap_or(SimTime::MAX);
     let within = |at: SimTime| at >= termination.started_at && at <= until;
     let Some(node) = cluster.node(&termination.node) else { return };
+
     let mut moments = Vec::new();
     for known in node.machine.termination_records(&termination.pod.namespace, &termination.pod.name)
     {
@@ -282,6 +300,7 @@ fn add_container_events(cluster: &Cluster, termination: &mut PodTermination) {
         if !touched {
             continue;
         }
+
         for record in known.signal_records.iter().filter(|record| within(record.at)) {
             moments.push(TimedEvent {
                 at: record.at,
@@ -291,6 +310,7 @@ fn add_container_events(cluster: &Cluster, termination: &mut PodTermination) {
         for line in known.lines.iter().filter(|line| within(line.at)) {
             moments.push(TimedEvent { at: line.at, what: log_line(name, line) });
         }
+        // Processes that end with their container are not listed one by one.
         for removed in known
             .process_exits
             .iter()
@@ -303,11 +323,12 @@ fn add_container_events(cluster: &Cluster, termination: &mut PodTermination) {
             };
             moments.push(TimedEvent { at: removed.at, what });
         }
+
+        // The kubelet reports an exit later than it happens, and the trace does not name the
+        // container.
         if let Some(exit) = exit {
-            let exited = |event: &&mut TimedEvent<TerminationEvent>| matches!(&event.what, TerminationEvent::Exited { container, .. } if container.is_empty());
-            if let Some(event) =
-                termination.moments.iter_mut().filter(|event| event.at >= exit.at).find(exited)
-            {
+            let mut later = termination.moments.iter_mut().filter(|event| event.at >= exit.at);
+            if let Some(event) = later.find(|event| event.what.is_unattributed_exit()) {
                 let reason = exit.reason.as_str();
                 *event = TimedEvent {
                     at: exit.at,
@@ -339,27 +360,30 @@ fn add_network_events(cluster: &Cluster, termination: &mut PodTermination) {
         if removed.at < termination.started_at || removed.at > until {
             continue;
         }
+
         let service = &removed.service.1;
         let endpoint_removed = |at, by| TimedEvent {
             at,
             what: TerminationEvent::EndpointRemoved { service: Arc::clone(service), by },
         };
         termination.moments.push(endpoint_removed(removed.at, Arc::default()));
+
         let nodes = cluster.nodes().iter().filter(|node| node.is_on);
-        let mut learnt: Vec<_> = nodes
+        let mut programmed: Vec<_> = nodes
             .filter_map(|node| {
                 Some((network.removal_programmed_at(&node.name, removed)?, &node.name))
             })
             .collect();
-        learnt.sort();
-        let count = learnt.len();
-        let shown = learnt.into_iter().enumerate().filter(|(index, (_, name))| {
+        programmed.sort();
+        let count = programmed.len();
+        let shown = programmed.into_iter().enumerate().filter(|(index, (_, name))| {
             count <= NODES_SHOWN_MAX || *index == 0 || index + 1 == count || clients.contains(*name)
         });
         termination
             .moments
             .extend(shown.map(|(_, (at, name))| endpoint_removed(at, Arc::clone(name))));
     }
+
     let from = termination.started_at.as_secs();
     let to = termination
         .ended_at
@@ -391,6 +415,7 @@ pub fn counterpart<'a>(
     let family = |key: &ObjectKey| {
         key.name.rsplit_once('-').map_or(key.name.to_string(), |(family, _)| family.to_owned())
     };
+
     let same = terminations.iter().find(|termination| termination.pod == *pod);
     let related = || {
         terminations.iter().find(|termination| {
