@@ -20,12 +20,15 @@
 //! [`program`], [`data`], [`shell`], [`command`], [`runtime`].
 
 pub mod command;
+mod compat;
 pub mod cri;
 pub mod csi;
 pub mod data;
 pub mod fs;
 #[cfg(fuzzing)]
 pub mod fuzzing;
+pub mod guest;
+mod guests;
 mod http;
 pub mod image;
 pub mod kernel;
@@ -46,5 +49,5 @@ pub use runtime::ledger::Ledger;
 pub use runtime::terminated::TerminationRecord;
 pub use signal::Signal;
 
-#[deprecated(note = "renamed to `MachineEventKind`")]
-pub type Happening = MachineEventKind;
+#[expect(deprecated, reason = "an old name")]
+pub use compat::Happening;

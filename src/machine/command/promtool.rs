@@ -3,7 +3,7 @@
 //! Models `cmd/promtool`. **Not modelled.** Servers in other Pods, range queries, rule tests.
 
 use super::Context;
-use crate::kernel::Body;
+use crate::program::Program;
 use crate::program::prometheus::configuration::{Configuration, parse_rules};
 
 const USAGE: &str = "usage: promtool query instant <server> <expr> | promtool check rules <file>... | promtool check config <file>";
@@ -31,11 +31,13 @@ pub fn promtool(context: &mut Context<'_, '_>) -> i32 {
 
 fn query_instant(context: &mut Context<'_, '_>, query: &str) -> i32 {
     let now = context.kernel.now;
-    let monitors =
-        context.kernel.sandbox.processes.values().filter_map(|process| match &process.body {
-            Body::Program(program) if process.is_alive() => program.monitor(),
-            _ => None,
-        });
+    let monitors = context
+        .kernel
+        .sandbox
+        .processes
+        .values()
+        .filter(|process| process.is_alive())
+        .filter_map(|process| process.body.get::<Program>()?.monitor());
     let response = monitors.into_iter().next().map(|monitor| monitor.promtool_query(query, now));
     match response {
         Some(Ok(text)) => {

@@ -2,14 +2,15 @@
 
 use super::Context;
 use super::connection::{Connection, Received};
-use super::job::Progress;
 use super::stdio::{LineReader, prompt};
 use crate::data::redis::split::split_args;
 use crate::data::to_json;
 use crate::data::zookeeper::{CONNECT, PROTOCOL, Response};
+use crate::guest::{Guest, GuestContext};
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 use crate::kernel::run::Step;
+use crate::ready;
 
 /// The usual `clientPort`.
 const PORT: u16 = 2181;
@@ -52,50 +53,6 @@ impl ZkCli {
         }
     }
 
-    pub(super) fn step(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Progress {
-        let server = format!("{}:{}", self.connection.name, self.connection.port);
-        self.stage = match self.stage {
-            Stage::New => {
-                out[0].extend(format!("Connecting to {server}\n").bytes());
-                self.connection.send(to_json(&[CONNECT]), host, kernel);
-                Stage::Waiting
-            }
-            Stage::Waiting => {
-                let received = self.connection.receive(host, kernel)?;
-                if let Some(code) = self.print(received, out) {
-                    return Ok(code);
-                }
-                Stage::Prompting
-            }
-            Stage::Prompting if !self.command.is_empty() => {
-                self.send(&self.command.clone(), host, kernel)
-            }
-            Stage::Prompting => {
-                prompt(&format!("[zk: {server}(CONNECTED) {}] ", self.commands_sent), host, kernel);
-                Stage::Reading
-            }
-            Stage::Reading => {
-                let Some(line) =
-                    self.input.next_line(host, kernel)?.filter(|line| line.trim() != "quit")
-                else {
-                    return Ok(0);
-                };
-                let words: Vec<String> = split_args(&line)
-                    .iter()
-                    .flatten()
-                    .map(|word| String::from_utf8_lossy(word).into_owned())
-                    .collect();
-                if words.is_empty() { Stage::Prompting } else { self.send(&words, host, kernel) }
-            }
-        };
-        Err(Step::Exec)
-    }
-
     fn send(&mut self, words: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Stage {
         self.commands_sent += 1;
         self.connection.send(to_json(&words), host, kernel);
@@ -126,5 +83,48 @@ impl ZkCli {
             Err(text) => out[1].extend(format!("{text}\n").bytes()),
         }
         (self.commands_sent > 0 && !self.command.is_empty()).then_some(i32::from(response.is_err()))
+    }
+}
+
+impl Guest for ZkCli {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        let server = format!("{}:{}", self.connection.name, self.connection.port);
+        self.stage = match self.stage {
+            Stage::New => {
+                out[0].extend(format!("Connecting to {server}\n").bytes());
+                self.connection.send(to_json(&[CONNECT]), host, kernel);
+                Stage::Waiting
+            }
+            Stage::Waiting => {
+                let received = ready!(self.connection.receive(host, kernel));
+                if let Some(code) = self.print(received, out) {
+                    return Step::exit(code);
+                }
+                Stage::Prompting
+            }
+            Stage::Prompting if !self.command.is_empty() => {
+                self.send(&self.command.clone(), host, kernel)
+            }
+            Stage::Prompting => {
+                prompt(&format!("[zk: {server}(CONNECTED) {}] ", self.commands_sent), host, kernel);
+                Stage::Reading
+            }
+            Stage::Reading => {
+                let Some(line) =
+                    ready!(self.input.next_line(host, kernel)).filter(|line| line.trim() != "quit")
+                else {
+                    return Step::exit(0);
+                };
+                let words: Vec<String> = split_args(&line)
+                    .iter()
+                    .flatten()
+                    .map(|word| String::from_utf8_lossy(word).into_owned())
+                    .collect();
+                if words.is_empty() { Stage::Prompting } else { self.send(&words, host, kernel) }
+            }
+        };
+        Step::Again
     }
 }

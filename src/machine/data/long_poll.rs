@@ -2,9 +2,9 @@
 //! back and answers with an empty body, which means "ask again", once it has some or after
 //! [`HEARTBEAT`].
 
-use super::context::ServerContext;
 use crate::command::connection::{Connection, Received};
 use crate::cri::{HttpRequest, HttpResponse, SocketId};
+use crate::guest::GuestContext;
 use crate::kernel::run::Step;
 use podlab_engine::{SimDuration, SimTime};
 
@@ -38,7 +38,7 @@ impl LongPoll {
     pub(crate) fn next(
         &mut self,
         question: impl FnOnce() -> Vec<u8>,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Option<Received> {
         if !self.is_waiting {
             if self.wake_at > ctx.now() {
@@ -82,7 +82,7 @@ impl LongPoll {
 }
 
 /// The requests that this server holds back.
-pub(crate) fn waiting(ctx: &ServerContext<'_, '_>) -> Vec<SocketId> {
+pub(crate) fn waiting(ctx: &GuestContext<'_, '_>) -> Vec<SocketId> {
     let own = ctx
         .kernel
         .sandbox
@@ -94,7 +94,7 @@ pub(crate) fn waiting(ctx: &ServerContext<'_, '_>) -> Vec<SocketId> {
         .collect()
 }
 
-pub(crate) fn announce_news(ctx: &mut ServerContext<'_, '_>) {
+pub(crate) fn announce_news(ctx: &mut GuestContext<'_, '_>) {
     for socket in waiting(ctx) {
         ctx.kernel.respond(socket, HttpResponse::text(200, ""), SimDuration::ZERO);
     }

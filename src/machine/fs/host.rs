@@ -8,35 +8,8 @@ use std::sync::{Arc, OnceLock};
 
 use super::path;
 use super::tree::{Content, Directory, File, Meta, Node};
+use crate::guest::Registry;
 use crate::image::executable::{Dialect, Executable, Flavour, Tool};
-
-/// Installed in addition to the GNU tools.
-const EXTRA_TOOLS: [&str; 24] = [
-    "conntrack",
-    "crictl",
-    "curl",
-    "dig",
-    "dmesg",
-    "etcdctl",
-    "etcdutl",
-    "free",
-    "host",
-    "ifconfig",
-    "ip",
-    "nc",
-    "netstat",
-    "nslookup",
-    "openssl",
-    "pgrep",
-    "pidof",
-    "ping",
-    "pkill",
-    "ps",
-    "ss",
-    "sysctl",
-    "top",
-    "wget",
-];
 
 const SCRIPTS: [(&str, &str); 3] = [
     // Every session is root's already.
@@ -76,7 +49,7 @@ const DIRECTORIES: [&str; 18] = [
 /// What `/etc/os-release` says; the version is the one that the node reports.
 const OS_RELEASE: &str = "PRETTY_NAME=\"Ubuntu 24.04.1 LTS\"\nNAME=\"Ubuntu\"\nVERSION_ID=\"24.04\"\nID=ubuntu\nID_LIKE=debian\n";
 
-/// The files of a machine that has just been set up.
+/// The files of a machine that has just been set up, before its programs are installed.
 #[must_use]
 pub fn root_filesystem(name: &str) -> Directory {
     static COMMON: OnceLock<Directory> = OnceLock::new();
@@ -96,10 +69,8 @@ fn common_files() -> Directory {
     let folders = DIRECTORIES.iter().map(|folder| (*folder, Node::Directory(Directory::default())));
     let links = [("/bin", "usr/bin"), ("/sbin", "usr/bin"), ("/lib", "usr/lib")];
     let links = links.map(|(place, target)| (place, Node::Link(target.into())));
-    let programs = [
-        ("/usr/bin", Node::Directory(programs())),
-        ("/usr/lib", Node::Directory(Directory::default())),
-    ];
+    let programs =
+        ["/usr/bin", "/usr/lib"].map(|place| (place, Node::Directory(Directory::default())));
     let file = |text: &str| Node::File(File::new(text, 0o644));
     let texts = [
         ("/etc/os-release", OS_RELEASE),
@@ -116,20 +87,14 @@ fn common_files() -> Directory {
 }
 
 /// The contents of `/usr/bin`.
-fn programs() -> Directory {
+pub(crate) fn programs(guests: &Registry) -> Directory {
     let tool = |name: &'static str| {
         (name, Executable::Tool(Tool { name: name.into(), flavour: Flavour::Gnu }))
     };
     let shells = [("sh", Dialect::Dash), ("dash", Dialect::Dash), ("bash", Dialect::Bash)];
     let mut folder = Directory::default();
     let shells = shells.map(|(name, dialect)| (name, Executable::Shell(dialect)));
-    for (name, program) in Flavour::Gnu
-        .tools()
-        .chain(EXTRA_TOOLS)
-        .chain(crate::data::host::TOOLS)
-        .map(tool)
-        .chain(shells)
-    {
+    for (name, program) in guests.tools_of_nodes().map(tool).chain(shells) {
         let file =
             File { content: Content::Executable(Arc::new(program)), meta: Meta::root(0o755) };
         folder.put(&[name], Node::File(file)).map(drop).unwrap_or_default();

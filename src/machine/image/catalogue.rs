@@ -12,7 +12,8 @@ use super::spec::ImageSpec;
 use super::stand_in;
 use super::tags::with_tag;
 use crate::cri::ImageInfo;
-use crate::fs::Directory;
+use crate::fs::{Directory, host};
+use crate::guest::Registry;
 use crate::lazy::Lazy;
 use crate::signal::Signal;
 use podlab_model::from_value;
@@ -45,12 +46,15 @@ pub struct Image {
     pub user: u32,
 }
 
-/// All images of all registries.
+/// All images of all registries, with the guests that run in them. A clone is cheap.
 #[derive(Clone, Debug, Default)]
 pub struct Catalogue {
-    repositories: BTreeMap<String, Repository>,
+    repositories: Arc<BTreeMap<String, Repository>>,
     /// What unknown images are made from; they are missing without it.
     stand_in: Option<Arc<Source>>,
+    guests: Arc<Registry>,
+    /// `/usr/bin` of a node, which all machines share.
+    node_programs: Directory,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -69,15 +73,19 @@ struct Source {
 }
 
 impl Source {
-    fn new(spec: ImageSpec) -> Self {
+    fn new(spec: ImageSpec, guests: &Arc<Registry>) -> Self {
         let spec = Arc::new(spec);
-        let for_root = Arc::clone(&spec);
-        let for_alpine = Arc::clone(&spec);
-        Self {
-            spec,
-            root: Lazy::new(move || build_root(&for_root)),
-            alpine: Lazy::new(move || for_alpine.on_alpine().map(Self::new)),
-        }
+        let root = Lazy::new({
+            let spec = Arc::clone(&spec);
+            let guests = Arc::clone(guests);
+            move || build_root(&spec, &guests)
+        });
+        let alpine = Lazy::new({
+            let spec = Arc::clone(&spec);
+            let guests = Arc::clone(guests);
+            move || spec.on_alpine().map(|spec| Self::new(spec, &guests))
+        });
+        Self { spec, root, alpine }
     }
 
     fn check_files(&self) -> Result<(), String> {
@@ -126,18 +134,33 @@ impl Catalogue {
     /// Names the invalid file. A test parses them all.
     pub fn built_in() -> Result<Self, String> {
         static READ: OnceLock<Result<Catalogue, String>> = OnceLock::new();
-        READ.get_or_init(Self::read_built_in).clone()
+        READ.get_or_init(|| Self::with_guests(crate::guests::registry())).clone()
     }
 
-    fn read_built_in() -> Result<Self, String> {
-        let mut catalogue = Self::default();
+    /// Reads the images that come with podlab, and installs the tools of `guests` in them.
+    ///
+    /// # Errors
+    /// Names the invalid file. A test parses them all.
+    pub fn with_guests(guests: Registry) -> Result<Self, String> {
+        let node_programs = host::programs(&guests);
+        let mut catalogue = Self { guests: Arc::new(guests), node_programs, ..Self::default() };
+
         for (name, text) in BUILT_IN {
             let specs = Self::read(text).map_err(|error| format!("{name}: {error}"))?;
             for spec in specs {
-                catalogue.insert(Source::new(spec)).map_err(|error| format!("{name}: {error}"))?;
+                let source = Source::new(spec, &catalogue.guests);
+                catalogue.insert(source).map_err(|error| format!("{name}: {error}"))?;
             }
         }
         Ok(catalogue)
+    }
+
+    pub(crate) fn guests(&self) -> &Arc<Registry> {
+        &self.guests
+    }
+
+    pub(crate) fn node_programs(&self) -> &Directory {
+        &self.node_programs
     }
 
     /// The JSON Schema of a catalogue file.
@@ -160,7 +183,7 @@ impl Catalogue {
     /// An image name or file is invalid.
     pub fn overlay(&mut self, specs: Vec<ImageSpec>) -> Result<(), String> {
         for spec in specs {
-            let source = Source::new(spec);
+            let source = Source::new(spec, &self.guests);
             source.check_files()?;
             self.insert(source)?;
         }
@@ -173,7 +196,7 @@ impl Catalogue {
         for name in [&spec.name].into_iter().chain(&spec.aliases) {
             let name =
                 Reference::parse(name).map_err(|error| format!("image `{name}`: {error}"))?;
-            let repository = self.repositories.entry(name.name()).or_default();
+            let repository = Arc::make_mut(&mut self.repositories).entry(name.name()).or_default();
             let tags =
                 if spec.tags.is_empty() { vec!["latest".to_owned()] } else { spec.tags.clone() };
             repository.sources.push(Arc::clone(&source));
@@ -206,7 +229,7 @@ impl Catalogue {
     /// This catalogue with a stand-in for every unknown image of a plausible name.
     #[must_use]
     pub fn with_stand_ins(&self) -> Self {
-        let source = Source::new(stand_in::image());
+        let source = Source::new(stand_in::image(), &self.guests);
         Self { stand_in: Some(Arc::new(source)), ..self.clone() }
     }
 
@@ -280,7 +303,7 @@ mod tests {
         for source in catalogue.repositories.values().flat_map(|repository| &repository.sources) {
             assert_eq!(source.check_files(), Ok(()), "{}", source.spec.name);
         }
-        assert_eq!(Source::new(stand_in::image()).check_files(), Ok(()));
+        assert_eq!(Source::new(stand_in::image(), &catalogue.guests).check_files(), Ok(()));
         for image in catalogue.iter() {
             let spec = &image.spec;
             assert!(!spec.entrypoint.is_empty() || !spec.cmd.is_empty(), "{}", image.reference);

@@ -12,6 +12,7 @@ pub mod document;
 pub mod executable;
 pub mod reference;
 mod root;
+mod server;
 pub mod spec;
 pub(crate) mod stand_in;
 pub mod store;

@@ -5,9 +5,10 @@ use std::sync::Arc;
 use super::executable::{Dialect, Executable, Flavour, Tool};
 use super::spec::{FileSpec, ImageSpec};
 use crate::fs::{Content, Directory, File, Meta, Node, device, path};
+use crate::guest::Registry;
 
 /// The file tree of an image: the usual folders, its shell and tools, its programs, its own files.
-pub(super) fn build_root(spec: &ImageSpec) -> Result<Directory, String> {
+pub(super) fn build_root(spec: &ImageSpec, guests: &Registry) -> Result<Directory, String> {
     let mut root = Directory::default();
     add(&mut root, "/dev", Node::Directory(device::directory()))?;
     let has_system = spec.shell.is_some() || spec.tools.is_some();
@@ -24,7 +25,7 @@ pub(super) fn build_root(spec: &ImageSpec) -> Result<Directory, String> {
         Some(name) if is_merged => add(root, &format!("/usr/bin/{name}"), node),
         _ => add(root, path, node),
     };
-    for (name, tool) in image_tools(spec) {
+    for (name, tool) in image_tools(spec, guests) {
         let tool_path =
             if name.starts_with('/') { name.to_owned() } else { format!("/bin/{name}") };
         add(&mut root, &tool_path, executable(Executable::Tool(tool)))?;
@@ -97,9 +98,11 @@ fn build_file(spec: &FileSpec) -> Result<File, String> {
     }
 }
 
-fn image_tools(spec: &ImageSpec) -> Vec<(&str, Tool)> {
-    let usual =
-        spec.tools.into_iter().flat_map(|flavour| flavour.tools().map(move |name| (name, flavour)));
+fn image_tools<'a>(spec: &'a ImageSpec, guests: &Registry) -> Vec<(&'a str, Tool)> {
+    let usual = spec
+        .tools
+        .into_iter()
+        .flat_map(|flavour| guests.tools_of(flavour).map(move |name| (name, flavour)));
     let extra = spec.extra_tools.iter().map(|name| (name.as_str(), Flavour::Gnu));
     usual
         .chain(extra)

@@ -12,9 +12,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::executable::{Dialect, Flavour};
+pub use super::server::{BuiltinKind, DataServerKind};
 pub use super::units::{Bytes, Span, Template, parse_bytes, parse_cpu, parse_duration};
-use crate::data::Kept;
-use crate::program::builtin::BuiltinKind;
 use crate::signal::Signal;
 
 /// One image with its tags.
@@ -164,7 +163,7 @@ pub struct ProgramSpec {
     /// and handles signals as Redis does. Of the other fields only the initial memory and the CPU
     /// usage apply.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub keeps: Option<Kept>,
+    pub keeps: Option<DataServerKind>,
     /// Code of podlab that reads the program's options and answers its requests. The other fields
     /// apply too, except routes.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -1,12 +1,12 @@
 //! podlab's own limits as a process meets them, and what processes hold of the host's memory.
 
-use podlab_model::limits::{FILE_BYTES, Limit, POD_PROCESSES, VARIABLE_BYTES};
-
 use super::Kernel;
 use super::descriptor::OpenKind;
 use super::process::{Body, HostPid, Process};
 use super::sandbox::Sandbox;
 use crate::cri::{ContainerId, LogStream};
+use crate::guest::Guest;
+use podlab_model::limits::{FILE_BYTES, Limit, POD_PROCESSES, VARIABLE_BYTES};
 
 /// A process without its data.
 const PROCESS_BYTES: u64 = 2 << 10;
@@ -22,18 +22,14 @@ pub(crate) struct Restrictions {
 }
 
 impl Process {
-    pub(crate) fn is_shell_or_tool(&self) -> bool {
-        matches!(self.body, Body::Shell(_) | Body::Tool(_))
-    }
-
     fn held_bytes(&self) -> u64 {
-        let arguments: usize = self.argv.iter().map(String::len).sum();
-        match &self.body {
-            Body::Shell(shell) => PROCESS_BYTES + (arguments + shell.held_bytes()) as u64,
-            Body::Tool(tool) => PROCESS_BYTES + (arguments + tool.held_bytes()) as u64,
-            Body::Program(program) => program.data_bytes(),
-            Body::Idle | Body::Running => 0,
+        let data = self.body.guest().map_or(0, Guest::held_bytes);
+        if !self.body.is_command() {
+            return data;
         }
+
+        let arguments: usize = self.argv.iter().map(String::len).sum();
+        PROCESS_BYTES + arguments as u64 + data
     }
 }
 

@@ -5,13 +5,11 @@ use std::sync::Arc;
 use super::container::Environment;
 use super::cpu::CpuAccount;
 use super::descriptor::{OpenId, PipeId};
-use crate::command::ToolProcess;
-use crate::cri::{ContainerId, ExecId, OutgoingId, SignalOutcome, SignalSender};
-use crate::program::Program;
-use crate::program::template::Scope;
-use crate::shell::Shell;
+use crate::cri::{ContainerId, ExecId, OutgoingId, SignalSender};
 use crate::signal::Signal;
 use podlab_engine::{CauseId, SimTime, VecMap};
+
+pub use super::body::Body;
 
 /// A process number in the machine's own namespace; unique on the machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -88,53 +86,6 @@ pub enum WaitReason {
     Response(OutgoingId),
 }
 
-/// The code that a process executes.
-#[derive(Clone, Debug)]
-pub enum Body {
-    /// A program of the catalogue.
-    Program(Box<Program>),
-    /// A shell.
-    Shell(Box<Shell>),
-    /// A Unix tool.
-    Tool(Box<ToolProcess>),
-    /// Does nothing until a signal ends it: a worker whose parent does the work.
-    Idle,
-    /// Placeholder while the body is moved out to be stepped.
-    Running,
-}
-
-impl Body {
-    /// The outcome of the handler for `signal`; `None` if there is no handler.
-    #[must_use]
-    pub fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
-        match self {
-            Self::Program(program) => program.handles(signal).then_some(SignalOutcome::Handled),
-            Self::Shell(shell) => shell.handles(signal),
-            Self::Tool(run) => run.handles_signal(signal).then_some(SignalOutcome::Handled),
-            Self::Idle | Self::Running => None,
-        }
-    }
-
-    /// Queues a signal for its handler.
-    pub fn queue_signal(&mut self, signal: Signal) {
-        match self {
-            Self::Program(program) => program.queue_signal(signal),
-            Self::Shell(shell) => shell.queue_signal(signal),
-            Self::Tool(run) => run.on_signal(signal),
-            Self::Idle | Self::Running => {}
-        }
-    }
-
-    /// Whether exited children are reaped without an explicit `wait`.
-    #[must_use]
-    pub fn auto_reaps(&self) -> bool {
-        match self {
-            Self::Program(program) => program.reaps(),
-            Self::Shell(_) | Self::Tool(_) | Self::Idle | Self::Running => false,
-        }
-    }
-}
-
 #[derive(Clone, Debug)]
 pub struct Process {
     /// PID in the host's namespace.
@@ -193,26 +144,18 @@ impl Process {
     /// CPU time demanded since it started, in microseconds.
     #[must_use]
     pub fn cpu_spent(&self, now: SimTime, hostname: &Arc<str>) -> u64 {
-        let own = self.cpu.spent(now);
-        match &self.body {
-            Body::Program(program) => {
-                own + program
-                    .cpu_spent(now, &Scope::from_environment(&self.argv, &self.env, hostname))
-            }
-            Body::Shell(_) | Body::Tool(_) | Body::Idle | Body::Running => own,
-        }
+        let described = self.body.service().map_or(0, |it| it.cpu_spent(now, self, hostname));
+        self.cpu.spent(now) + described
     }
 
     /// Current CPU usage in millicores.
     #[must_use]
     pub fn cpu_milli(&self, hostname: &Arc<str>) -> u64 {
-        match &self.body {
-            Body::Program(program) => {
-                program.cpu_milli(&Scope::from_environment(&self.argv, &self.env, hostname))
-            }
+        match self.body.service() {
+            Some(service) => service.cpu_milli(self, hostname),
             // A busy loop uses a whole core; a blocked process next to nothing.
-            Body::Shell(_) | Body::Tool(_) if self.cpu.is_busy() => 1_000,
-            Body::Shell(_) | Body::Tool(_) | Body::Idle | Body::Running => 0,
+            None if self.body.is_command() && self.cpu.is_busy() => 1_000,
+            None => 0,
         }
     }
 

@@ -6,6 +6,7 @@ use super::Kernel;
 use super::cpu::EXEC_COST;
 use super::process::{Body, ExitStatus, HostPid, ProcessState, WaitReason};
 use super::shared::Timer;
+use crate::guest::GuestContext;
 use podlab_engine::SimTime;
 
 /// The result of stepping a process.
@@ -13,9 +14,30 @@ use podlab_engine::SimTime;
 pub enum Step {
     /// Blocked, with an optional deadline.
     Wait(WaitReason, Option<SimTime>),
-    Exit(ExitStatus),
-    /// It replaced its program and must be stepped again.
+    /// It can go on as soon as its output has been written.
+    Again,
+    /// It has replaced its program, which is stepped next.
     Exec,
+    Exit(ExitStatus),
+}
+
+impl Step {
+    /// Waits for a request or a signal, at most until `deadline`.
+    #[must_use]
+    pub fn until(deadline: Option<SimTime>) -> Self {
+        Self::Wait(WaitReason::Time, deadline)
+    }
+
+    #[must_use]
+    pub fn exit(code: i32) -> Self {
+        Self::Exit(ExitStatus::Code(code))
+    }
+}
+
+impl From<ExitStatus> for Step {
+    fn from(status: ExitStatus) -> Self {
+        Self::Exit(status)
+    }
 }
 
 impl Kernel<'_> {
@@ -50,10 +72,8 @@ impl Kernel<'_> {
             let mut body = std::mem::replace(&mut process.body, Body::Running);
             self.root = Arc::clone(&process.root);
             let step = match &mut body {
-                Body::Program(program) => program.step(host, self),
-                Body::Shell(shell) => shell.step(host, self),
-                Body::Tool(run) => run.step(host, self),
-                Body::Idle => Step::Wait(WaitReason::Time, None),
+                Body::Guest(guest) => guest.step(&mut GuestContext::new(host, self)),
+                Body::Idle => Step::until(None),
                 Body::Running => return,
             };
             let Some(process) = self.sandbox.processes.get_mut(&host) else { return };
@@ -66,6 +86,7 @@ impl Kernel<'_> {
                 return;
             }
             match step {
+                Step::Again => {}
                 Step::Exec => {
                     if let Some(until) = self.charge_cpu(host, EXEC_COST) {
                         return self.block(host, WaitReason::Time, Some(until));

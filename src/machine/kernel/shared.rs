@@ -8,8 +8,9 @@ use super::limits::Restrictions;
 use super::process::HostPid;
 use super::sandbox::Sandbox;
 use crate::cri::{ExecId, MachineConfig, MachineEvent, PullId, SandboxId, SocketId};
-use crate::fs::{Directory, Disk, Volumes, host};
-use crate::image::Image;
+use crate::fs::{Directory, Disk, Node, Volumes, host};
+use crate::guest::Registry;
+use crate::image::{Catalogue, Image};
 use crate::signal::Signal;
 use podlab_engine::{Agenda, CauseId, SimTime};
 
@@ -47,6 +48,8 @@ pub struct Shared {
     pub memory_used: u64,
     pub pod_mtu: u32,
     pub system: HostSystem,
+    /// The code behind executable files.
+    pub guests: Arc<Registry>,
     /// The shared CPU pool; empty means all CPUs.
     pub shared_cpus: Vec<u32>,
     /// Filled only while a `hostPID` Pod runs.
@@ -83,6 +86,7 @@ impl Shared {
             memory_used: 0,
             pod_mtu: POD_MTU,
             system: HostSystem::default(),
+            guests: Arc::default(),
             shared_cpus: Vec::new(),
             other_sandboxes: Vec::new(),
             images: Vec::new(),
@@ -93,6 +97,13 @@ impl Shared {
             last_id: first_id,
             last_pid: SYSTEM_PIDS,
         }
+    }
+
+    /// Installs the guests of a catalogue.
+    pub(crate) fn install(&mut self, catalogue: &Catalogue) {
+        self.guests = Arc::clone(catalogue.guests());
+        let programs = Node::Directory(catalogue.node_programs().clone());
+        self.host.put(&["usr", "bin"], programs).expect("/usr is a directory");
     }
 
     /// A number never given out before on this machine.

@@ -11,6 +11,7 @@ use crate::cri::{
     SocketId, SocketOutcome, UDP,
 };
 use crate::fs::Errno;
+use crate::guest::GuestContext;
 use podlab_engine::{CauseId, SimDuration, SimTime};
 
 /// An inbound connection that awaits its response.
@@ -128,28 +129,15 @@ impl Kernel<'_> {
         }
         let mut body = std::mem::replace(&mut process.body, Body::Running);
         self.shared.activity += request.body.len() as u64;
-        let mut is_understood = true;
-        let reply = match &mut body {
-            Body::Program(program) if !program.speaks_protocol_of(&request) => {
-                is_understood = false;
-                None
-            }
-            Body::Program(program) => program.serve(server, socket, &request, self),
-            Body::Tool(tool) => {
-                tool.accept(socket, &request);
-                self.sandbox.make_ready(server);
-                None
-            }
-            Body::Shell(_) | Body::Idle | Body::Running => None,
-        };
+        let reply = body
+            .guest_mut()
+            .and_then(|guest| guest.serve(socket, &request, &mut GuestContext::new(server, self)));
         if let Some(process) = self.sandbox.processes.get_mut(&server)
             && matches!(process.body, Body::Running)
         {
             process.body = body;
         }
-        if !is_understood {
-            return self.finish_socket(socket, SocketOutcome::Reset, None);
-        }
+
         if let Some((response, after)) = reply {
             self.respond(socket, response, after);
         }
@@ -194,19 +182,21 @@ impl Kernel<'_> {
         let Some(open) = self.sandbox.connections.get(&socket) else { return };
         let (server, Some(response)) = (open.server, open.response.clone()) else { return };
         self.finish_socket(socket, SocketOutcome::Answered(response), None);
-        let Some(process) = self.sandbox.processes.get_mut(&server) else { return };
-        let Body::Program(program) = &mut process.body else { return };
-        program.finish_request();
-        self.sandbox.make_ready(server);
+        self.finish_request(server);
     }
 
     /// Drops a connection that the client has closed.
     pub fn abort_connection(&mut self, socket: SocketId) {
         let Some(open) = self.sandbox.connections.remove(&socket) else { return };
-        let Some(process) = self.sandbox.processes.get_mut(&open.server) else { return };
-        if let Body::Program(program) = &mut process.body {
-            program.finish_request();
-            self.sandbox.make_ready(open.server);
+        self.finish_request(open.server);
+    }
+
+    /// Wakes a server that may have been waiting for its last request, in order to exit.
+    fn finish_request(&mut self, server: HostPid) {
+        let process = self.sandbox.processes.get_mut(&server);
+        if let Some(service) = process.and_then(|process| process.body.service_mut()) {
+            service.finish_request();
+            self.sandbox.make_ready(server);
         }
     }
 

@@ -9,16 +9,14 @@ use super::descriptor::OpenId;
 use super::process::{
     Body, ExitStatus, HostPid, PidNamespace, Process, ProcessState, SignalSet, WaitReason,
 };
-use crate::command::ToolProcess;
 use crate::cri::{ContainerId, ExecId};
 use crate::fs::view::{NodeRef, SETUID};
 use crate::fs::{Content, Errno, File, View, path};
+use crate::guest::Launch;
 use crate::image::Executable;
 use crate::image::catalogue::DEFAULT_PATH;
 use crate::image::executable::{Flavour, Tool};
-use crate::program::Program;
 use crate::security::Syscall;
-use crate::shell::Shell;
 use podlab_engine::{CauseId, VecMap};
 
 /// How deep `#!` lines may point at scripts; Linux allows 4.
@@ -224,21 +222,12 @@ impl Kernel<'_> {
         self.find_executable(container, user, &cwd, search_path, name).ok().map(|(file, _)| file)
     }
 
+    /// Asks the registry for the code of a command.
     #[must_use]
     pub fn new_body(&self, command: &ResolvedCommand, env: &Environment, pid: u32) -> Body {
-        match &*command.executable {
-            Executable::Program(spec) => {
-                let subcommand =
-                    command.argv.iter().skip(1).find_map(|arg| spec.subcommands.get(arg));
-                let spec = subcommand
-                    .map_or_else(|| Arc::clone(spec), |subcommand| Arc::new(subcommand.clone()));
-                Body::Program(Box::new(Program::new(spec, self.now)))
-            }
-            Executable::Shell(dialect) => {
-                Body::Shell(Box::new(Shell::new(*dialect, &command.argv, env, pid, self.now)))
-            }
-            Executable::Tool(tool) => Body::Tool(Box::new(ToolProcess::new(tool.clone()))),
-        }
+        let ResolvedCommand { executable, argv, .. } = command;
+        let launch = Launch { executable, argv, env, pid, now: self.now };
+        Body::Guest(self.shared.guests.load(&launch))
     }
 
     /// `fork`: a child with the same descriptors, folder and ignored signals.

@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use super::Program;
-use super::lifecycle::write_line;
 use super::template::Scope;
 use crate::cri::SignalSender;
+use crate::guest::write_line;
 use crate::kernel::Kernel;
-use crate::kernel::process::{Body, ExitStatus, HostPid, Process};
+use crate::kernel::process::{ExitStatus, HostPid, Process};
 
 impl Program {
     /// Sends the signal that an argument stands for.
@@ -23,7 +23,7 @@ impl Program {
             other.host != host
                 && other.is_alive()
                 && other.namespace == caller.namespace
-                && matches!(other.body, Body::Program(_))
+                && other.body.get::<Self>().is_some()
                 && other.name() == caller.name()
         };
         let signal = caller.argv.iter().rev().find_map(|arg| control.signals.get(arg)).copied();

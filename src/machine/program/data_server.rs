@@ -1,9 +1,9 @@
 //! Programs backed by a [data server](crate::data), which controls their lifecycle.
 
 use super::Program;
-use crate::cri::{HttpRequest, HttpResponse, RAW_TCP};
-use crate::data::Kept;
-use crate::data::context::ServerContext;
+use crate::cri::{HttpRequest, HttpResponse, RAW_TCP, SocketId};
+use crate::guest::GuestContext;
+use crate::image::spec::DataServerKind;
 use crate::kernel::Kernel;
 use crate::kernel::process::{ExitStatus, HostPid, WaitReason};
 use crate::kernel::run::Step;
@@ -18,25 +18,25 @@ impl Program {
     pub fn speaks_protocol_of(&self, request: &HttpRequest) -> bool {
         self.spec.keeps.is_none_or(|kind| {
             *request.method == *kind.protocol()
-                || *request.method == *RAW_TCP && (kind == Kept::Redis || !request.path.is_empty())
+                || *request.method == *RAW_TCP
+                    && (kind == DataServerKind::Redis || !request.path.is_empty())
         })
-    }
-
-    /// The bytes in the server's data.
-    pub(crate) fn data_bytes(&self) -> u64 {
-        if self.data.is_some() { self.held_bytes } else { 0 }
     }
 
     /// Steps the server and accounts for the memory of its data.
     pub(super) fn step_data_server(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
         let signals = std::mem::take(&mut self.signals);
         let Some(data) = &mut self.data else { return Step::Exit(ExitStatus::Code(1)) };
-        let next = match data.step(&signals, &mut ServerContext::new(host, kernel)) {
-            Ok(next) => next,
-            Err(status) => return Step::Exit(status),
+        for signal in signals {
+            data.on_signal(signal);
+        }
+        let next = match data.step(&mut GuestContext::new(host, kernel)) {
+            Step::Wait(_, next) => next,
+            step => return step,
         };
-        kernel.shared.activity += data.memory_bytes().saturating_sub(self.held_bytes);
-        self.held_bytes = data.memory_bytes();
+
+        kernel.shared.activity += data.held_bytes().saturating_sub(self.held_bytes);
+        self.held_bytes = data.held_bytes();
         match self.update_memory(host, kernel) {
             Ok(next_growth) => {
                 Step::Wait(WaitReason::Time, next.into_iter().chain(next_growth).min())
@@ -49,6 +49,7 @@ impl Program {
     pub(super) fn forward_to_data_server(
         &mut self,
         host: HostPid,
+        socket: SocketId,
         request: &HttpRequest,
         kernel: &mut Kernel<'_>,
     ) -> Option<(HttpResponse, SimDuration)> {
@@ -56,9 +57,9 @@ impl Program {
         self.in_flight += 1;
         self.cpu_spent += self.spec.cpu.per_request.0;
         let response =
-            self.data.as_mut()?.handle_request(request, &mut ServerContext::new(host, kernel));
+            self.data.as_mut()?.serve(socket, request, &mut GuestContext::new(host, kernel));
         kernel.sandbox.make_ready(host);
-        let (bytes, latency) = response?;
-        Some((HttpResponse::plain(200, Vec::new(), bytes.into()), LATENCY + latency))
+        let (response, latency) = response?;
+        Some((response, LATENCY + latency))
     }
 }

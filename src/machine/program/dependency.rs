@@ -5,10 +5,10 @@ use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
 use super::Program;
-use super::lifecycle::write_line;
 use super::template::Scope;
 use crate::command::resolve::{Resolution, Resolver, resolve_locally};
 use crate::cri::{Outgoing, OutgoingId, OutgoingResult, resolved_address};
+use crate::guest::write_line;
 use crate::kernel::Kernel;
 use crate::kernel::process::{ExitStatus, HostPid, WaitReason};
 use crate::kernel::run::Step;

@@ -3,14 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::builtin::Builtin;
 use super::dependency::DependencyCheck;
 use super::prometheus::Monitor;
 use super::shutdown::Shutdown;
 use super::template::Scope;
-use crate::data::DataServer;
 use crate::fs::Errno;
-use crate::image::spec::{LogSpec, ProgramSpec, Template, parse_duration};
+use crate::guest::{Guest, write_line};
+use crate::image::spec::{DataServerKind, LogSpec, ProgramSpec, Template, parse_duration};
 use crate::kernel::Kernel;
 use crate::kernel::process::{ExitStatus, HostPid, WaitReason};
 use crate::kernel::run::Step;
@@ -44,9 +43,9 @@ pub struct Program {
     /// Set if the program is a Prometheus.
     pub(super) monitor: Option<Arc<Monitor>>,
     /// Set if the spec has `keeps`.
-    pub(super) data: Option<DataServer>,
+    pub(super) data: Option<Box<dyn Guest>>,
     /// Set once the code that the spec names in `builtin` has started.
-    pub(super) builtin: Option<Box<dyn Builtin>>,
+    pub(super) builtin: Option<Box<dyn Guest>>,
     /// Set while connecting to the server in the spec's `needs`.
     pub(super) dependency_check: Option<DependencyCheck>,
 }
@@ -58,10 +57,26 @@ pub(super) enum Stage {
 }
 
 impl Program {
+    /// The program that a command line selects: `spec`, or one of its subcommands.
+    #[must_use]
+    pub fn load(
+        spec: &Arc<ProgramSpec>,
+        argv: &[String],
+        now: SimTime,
+        data_server: fn(DataServerKind) -> Box<dyn Guest>,
+    ) -> Self {
+        let spec = match argv.iter().skip(1).find_map(|arg| spec.subcommands.get(arg)) {
+            Some(subcommand) => Arc::new(subcommand.clone()),
+            None => Arc::clone(spec),
+        };
+        Self { data: spec.keeps.map(data_server), ..Self::new(spec, now) }
+    }
+
+    /// A program without a data server.
     #[must_use]
     pub fn new(spec: Arc<ProgramSpec>, now: SimTime) -> Self {
         Self {
-            data: spec.keeps.map(DataServer::new),
+            data: None,
             spec,
             started_at: now,
             stage: Stage::New,
@@ -90,7 +105,7 @@ impl Program {
     #[must_use]
     pub fn handles(&self, signal: Signal) -> bool {
         self.spec.signals.contains_key(&signal)
-            || self.data.as_ref().is_some_and(|data| data.handles_signal(signal))
+            || self.data.as_ref().is_some_and(|data| data.handles(signal).is_some())
     }
 
     /// Whether it reaps orphaned processes.
@@ -148,8 +163,8 @@ impl Program {
             }
         }
         match self.step_builtin(host, kernel) {
-            Ok(at) => wake_at(at),
-            Err(code) => return Step::Exit(ExitStatus::Code(code)),
+            Step::Wait(_, at) => wake_at(at),
+            step => return step,
         }
         match self.update_memory(host, kernel) {
             Ok(at) => wake_at(at),
@@ -315,19 +330,5 @@ impl Program {
     ) -> Option<u16> {
         let filled = Scope::for_process(host, kernel).expand(&template.0);
         filled.rsplit(':').next()?.trim().parse().ok()
-    }
-}
-
-/// Writes a line to one of the process's descriptors.
-pub fn write_line(host: HostPid, descriptor: i32, line: &str, kernel: &mut Kernel<'_>) {
-    let open = kernel
-        .sandbox
-        .processes
-        .get(&host)
-        .and_then(|process| process.descriptors.get(&descriptor))
-        .copied();
-    if let Some(open) = open {
-        // A program that cannot write its log goes on without it.
-        let _unwritten = kernel.write(open, format!("{line}\n").as_bytes());
     }
 }

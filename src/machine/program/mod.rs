@@ -3,9 +3,11 @@
 
 mod admission;
 pub mod builtin;
+mod builtin_server;
 mod control_signal;
 mod data_server;
 mod dependency;
+mod guest;
 pub mod lifecycle;
 pub mod prometheus;
 pub mod serve;
@@ -13,4 +15,5 @@ mod shutdown;
 pub mod template;
 mod usage;
 
-pub use lifecycle::{Program, write_line};
+pub use crate::guest::write_line;
+pub use lifecycle::Program;

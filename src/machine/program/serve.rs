@@ -24,7 +24,7 @@ impl Program {
         kernel: &mut Kernel<'_>,
     ) -> Option<(HttpResponse, SimDuration)> {
         if self.data.is_some() {
-            return self.forward_to_data_server(host, request, kernel);
+            return self.forward_to_data_server(host, socket, request, kernel);
         }
         if self.builtin.is_some() {
             return self.forward_to_builtin(host, socket, request, kernel);

@@ -145,7 +145,7 @@ impl Machine {
                 footprint.memory_bytes += sandbox.held_bytes(container.id);
             }
             footprint.processes +=
-                sandbox.processes.values().filter(|it| it.is_shell_or_tool()).count() as u64;
+                sandbox.processes.values().filter(|it| it.body.is_command()).count() as u64;
         }
 
         Footprint {

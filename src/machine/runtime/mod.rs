@@ -71,7 +71,9 @@ impl Machine {
         // Ids of different machines must differ: the machine's name decides where its numbers
         // begin.
         let first = fnv1a(&config.name) << 24 >> 1;
-        let shared = Shared::new(&config, first);
+        let mut shared = Shared::new(&config, first);
+        shared.install(&catalogue);
+
         Self {
             config: Arc::new(config),
             catalogue,

@@ -6,40 +6,34 @@ use std::collections::BTreeMap;
 use super::Machine;
 use crate::cri::ContainerId;
 use crate::fs::view::NodeRef;
-use crate::kernel::Body;
+use crate::guest::Service;
 use crate::program::Program;
 use crate::program::prometheus::Monitor;
 use podlab_engine::SimTime;
 
 impl Machine {
-    /// The program that is the first process of a container.
-    fn program(&self, id: ContainerId) -> Option<&Program> {
-        let sandbox = self.sandboxes.get(self.containers.get(&id)?)?;
-        let first = sandbox.containers.get(&id)?.init?;
-        match &sandbox.processes.get(&first)?.body {
-            Body::Program(program) => Some(program),
-            _ => None,
-        }
+    fn service(&self, id: ContainerId) -> Option<&dyn Service> {
+        self.main_process(id)?.body.service()
     }
 
     /// Responses sent per HTTP status; `None` if there are none.
     #[must_use]
     pub fn response_counts(&self, id: ContainerId) -> Option<&BTreeMap<u16, u64>> {
-        self.program(id)
-            .map(Program::responses_by_status)
+        self.service(id)
+            .map(Service::responses_by_status)
             .filter(|response_counts| !response_counts.is_empty())
     }
 
     /// How often the main process was signalled to reload its configuration.
     #[must_use]
     pub fn sighup_count(&self, id: ContainerId) -> u32 {
-        self.program(id).map_or(0, Program::sighup_count)
+        self.service(id).map_or(0, Service::sighup_count)
     }
 
     /// The state of a Prometheus container.
     #[must_use]
     pub fn monitor(&self, id: ContainerId) -> Option<&Monitor> {
-        self.program(id).and_then(Program::monitor)
+        self.main_process(id)?.body.get::<Program>()?.monitor()
     }
 
     /// Mutable access to the state of a Prometheus container.
@@ -49,16 +43,10 @@ impl Machine {
         id: ContainerId,
         act: impl FnOnce(&mut Monitor) -> R,
     ) -> Option<R> {
-        let sandbox = self.containers.get(&id).copied()?;
-        let mut result = None;
-        self.with_kernel(now, sandbox, |kernel| {
-            let first = kernel.sandbox.containers.get(&id).and_then(|container| container.init);
-            let process = first.and_then(|first| kernel.sandbox.processes.get_mut(&first));
-            if let Some(Body::Program(program)) = process.map(|process| &mut process.body) {
-                result = Some(act(program.monitor_mut()));
-            }
-        });
-        result
+        self.with_main_process(now, id, |host, kernel| {
+            let program = kernel.sandbox.processes.get_mut(&host)?.body.get_mut::<Program>()?;
+            Some(act(program.monitor_mut()))
+        })?
     }
 
     /// The path and text of each file that matches `pattern`; only its last component may contain a

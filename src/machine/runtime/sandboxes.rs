@@ -9,12 +9,11 @@ use crate::cri::{
     Exit, ExitReason, MachineEvent, MachineEventKind, RuntimeError, SandboxConfig, SandboxId,
     SocketId, SocketOutcome,
 };
-use crate::image::ProgramSpec;
+use crate::image::{Executable, ProgramSpec};
 use crate::kernel::cpu::CpuAccount;
-use crate::kernel::process::{Body, ExitStatus, PidNamespace, SignalSet};
-use crate::kernel::spawn::SpawnConfig;
+use crate::kernel::process::{ExitStatus, PidNamespace, SignalSet};
+use crate::kernel::spawn::{ResolvedCommand, SpawnConfig};
 use crate::kernel::{Sandbox, UMASK};
-use crate::program::Program;
 use crate::signal::Signal;
 use podlab_engine::{CauseId, SimTime, VecMap};
 
@@ -39,13 +38,17 @@ impl Machine {
         self.sandboxes.insert(id, Arc::new(Sandbox::new(id, config, now)));
         if shares {
             self.with_kernel(now, id, |kernel| {
-                let pause = pause();
+                let pause = ResolvedCommand {
+                    executable: Arc::new(Executable::Program(Arc::new(pause()))),
+                    argv: Arc::new(["/pause".to_owned()]),
+                    set_user: None,
+                };
                 let spawn = SpawnConfig {
                     parent: None,
                     namespace: PidNamespace::Pod,
                     container: None,
                     exec: None,
-                    argv: Arc::new(["/pause".to_owned()]),
+                    argv: Arc::clone(&pause.argv),
                     env: Arc::default(),
                     cwd: "/".into(),
                     root: Arc::default(),
@@ -56,7 +59,7 @@ impl Machine {
                     cpu: CpuAccount::default(),
                     cause,
                 };
-                let body = Body::Program(Box::new(Program::new(Arc::new(pause), kernel.now)));
+                let body = kernel.new_body(&pause, &spawn.env, 1);
                 kernel.spawn(spawn, body);
             });
         }

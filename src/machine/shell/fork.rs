@@ -47,7 +47,7 @@ impl Shell {
             .state
             .traps
             .retain(|condition, action| *condition != TrapCondition::Exit && action.is_empty());
-        kernel.fork(host, Body::Shell(Box::new(child)))
+        kernel.fork(host, Body::new(child))
     }
 
     /// `( … )`
@@ -221,7 +221,7 @@ impl Shell {
 
     fn init_substitution_shell(&self, process: HostPid, kernel: &mut Kernel<'_>) {
         if let Some(process) = kernel.sandbox.processes.get_mut(&process)
-            && let Body::Shell(shell) = &mut process.body
+            && let Some(shell) = process.body.get_mut::<Self>()
         {
             shell.state.substitution_depth += 1;
             // bash and busybox clear `set -e` in command substitutions.

@@ -39,8 +39,11 @@ pub mod wait;
 pub use frame::Frame;
 pub use state::State;
 
+use crate::cri::SignalOutcome;
+use crate::guest::{Guest, GuestContext};
 use crate::image::Dialect;
 use crate::kernel::process::{ExitStatus, HostPid};
+use crate::kernel::run::Step;
 use crate::signal::Signal;
 
 /// A running shell.
@@ -65,6 +68,24 @@ pub struct Shell {
     pub reported_unknown: Vec<String>,
     /// Descriptors that `<(…)` has opened for the command under way.
     pub process_substitutions: Vec<i32>,
+}
+
+impl Guest for Shell {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        Shell::step(self, ctx.host, ctx.kernel)
+    }
+
+    fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
+        Shell::handles(self, signal)
+    }
+
+    fn on_signal(&mut self, signal: Signal) {
+        self.queue_signal(signal);
+    }
+
+    fn held_bytes(&self) -> u64 {
+        self.data_bytes() as u64
+    }
 }
 
 /// Whether `word` is a reserved word in this dialect.

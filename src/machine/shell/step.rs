@@ -92,7 +92,7 @@ impl Shell {
     }
 
     /// What it takes of the host's memory.
-    pub(crate) fn held_bytes(&self) -> usize {
+    pub(super) fn data_bytes(&self) -> usize {
         let words = |words: &[String]| words.iter().map(|word| word.len() + WORD_BYTES).sum();
         let frames = self.frames.iter().map(|frame| match frame {
             Frame::For { values: Some(values), .. } => words(values),

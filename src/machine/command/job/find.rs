@@ -6,14 +6,16 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use super::find_expression::{Comparison, Expression, Options, parse_options};
-use super::{Progress, print, print_error};
+use super::{print, print_error};
 use crate::command::{CommandError, Context};
 use crate::fs::view::NodeRef;
 use crate::fs::{Errno, Meta, View, path};
+use crate::guest::{Guest, GuestContext};
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
 use crate::kernel::process::{ExitStatus, HostPid, WaitReason};
 use crate::kernel::run::Step;
+use crate::ready;
 use crate::shell::pattern::matches;
 use podlab_engine::SimTime;
 
@@ -63,7 +65,7 @@ struct Evaluation<'l, 'm> {
 }
 
 impl Find {
-    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
+    pub(in crate::command) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
         let options =
             parse_options(&context.argv[1..], context.flavour).map_err(|text| (1, text))?;
         Ok(Self {
@@ -77,34 +79,6 @@ impl Find {
             status: 0,
             options: Arc::new(options),
         })
-    }
-
-    pub(super) fn step(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Progress {
-        loop {
-            for _ in 0..FILES_PER_SLICE {
-                if self.is_done {
-                    self.run_batches(host, kernel, out)?;
-                    return Ok(self.status);
-                }
-                let Some(entry) = self.pending.pop_front() else {
-                    self.start_next_root(host, kernel, out);
-                    continue;
-                };
-                if let Err(step) = self.visit(&entry, host, kernel, out) {
-                    self.pending.push_front(entry);
-                    return Err(step);
-                }
-            }
-            if let Some(until) = kernel.charge_cpu(host, FILES_PER_SLICE as u64 * FILE_COST_MICROS)
-            {
-                return Err(Step::Wait(WaitReason::Time, Some(until)));
-            }
-        }
     }
 
     fn start_next_root(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) {
@@ -229,7 +203,7 @@ impl Find {
         }
         if out.iter().any(|bytes| !bytes.is_empty()) {
             // Pending output must be written before the command's own.
-            return Err(Step::Exec);
+            return Err(Step::Again);
         }
         let Some(env) = kernel.sandbox.processes.get(&host).map(|process| Arc::clone(&process.env))
         else {
@@ -248,6 +222,33 @@ impl Find {
                 };
                 print_error(out, &format!("find: {name}: {error}\n"));
                 Ok(ExitStatus::Code(1))
+            }
+        }
+    }
+}
+
+impl Guest for Find {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        loop {
+            for _ in 0..FILES_PER_SLICE {
+                if self.is_done {
+                    ready!(self.run_batches(host, kernel, out));
+                    return Step::exit(self.status);
+                }
+                let Some(entry) = self.pending.pop_front() else {
+                    self.start_next_root(host, kernel, out);
+                    continue;
+                };
+                if let Err(step) = self.visit(&entry, host, kernel, out) {
+                    self.pending.push_front(entry);
+                    return step;
+                }
+            }
+            if let Some(until) = kernel.charge_cpu(host, FILES_PER_SLICE as u64 * FILE_COST_MICROS)
+            {
+                return Step::Wait(WaitReason::Time, Some(until));
             }
         }
     }

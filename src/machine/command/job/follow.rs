@@ -1,12 +1,11 @@
 //! `tail -f` and `tail -F` on files: prints their ends, then whatever is appended.
 
-use super::{Progress, print, print_error};
+use super::{print, print_error};
 use crate::command::filter::Filter;
-use crate::data::context::ServerContext;
 use crate::fs::Errno;
+use crate::guest::{Guest, GuestContext};
 use crate::image::executable::Flavour;
-use crate::kernel::Kernel;
-use crate::kernel::process::{HostPid, WaitReason};
+use crate::kernel::process::WaitReason;
 use crate::kernel::run::Step;
 use podlab_engine::SimDuration;
 
@@ -42,20 +41,19 @@ impl Follow {
             last_printed: None,
         }
     }
+}
 
-    pub(super) fn step(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Progress {
+impl Guest for Follow {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
         let filter = self.filter.take();
         let has_titles = self.files.len() > 1;
         for (index, (file, seen)) in self.files.iter_mut().enumerate() {
             if seen.is_none() && filter.is_none() && !self.retries {
                 continue;
             }
-            let bytes = match ServerContext::new(host, kernel).read(file) {
+            let bytes = match GuestContext::new(host, kernel).read(file) {
                 Ok(bytes) => bytes,
                 Err(error) => {
                     if filter.is_some() {
@@ -92,9 +90,9 @@ impl Follow {
                 out,
                 if self.is_gnu { "tail: no files remaining\n" } else { "tail: no files\n" },
             );
-            return Ok(1);
+            return Step::exit(1);
         }
-        Err(Step::Wait(WaitReason::Time, Some(kernel.now + PERIOD)))
+        Step::Wait(WaitReason::Time, Some(kernel.now + PERIOD))
     }
 }
 

@@ -1,11 +1,11 @@
 //! `getent`: queries the hosts, passwd and group databases.
 
-use super::{Progress, print};
+use super::print;
 use crate::command::resolve::{Resolution, Resolver, resolve_locally};
 use crate::command::{CommandError, Context};
 use crate::cri::resolved_address;
-use crate::kernel::Kernel;
-use crate::kernel::process::{HostPid, WaitReason};
+use crate::guest::{Guest, GuestContext};
+use crate::kernel::process::WaitReason;
 use crate::kernel::run::Step;
 
 /// Not found in the database. Source: glibc, `getent.c`.
@@ -20,7 +20,7 @@ pub(in crate::command) enum Getent {
 }
 
 impl Getent {
-    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
+    pub(in crate::command) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
         let (_, operands) = context.options();
         let Some((database, keys)) = operands.split_first() else {
             return Err((1, "wrong number of arguments".to_owned()));
@@ -46,25 +46,24 @@ impl Getent {
             )),
         }
     }
+}
 
-    pub(super) fn step(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Progress {
+impl Guest for Getent {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
         match self {
             Self::Done(text, code) => {
                 print(out, text);
-                Ok(*code)
+                Step::exit(*code)
             }
             Self::Resolving { name, is_ahosts, resolver } => match resolver.step(host, kernel) {
                 Resolution::Waiting(request, until) => {
-                    Err(Step::Wait(WaitReason::Response(request), Some(until)))
+                    Step::Wait(WaitReason::Response(request), Some(until))
                 }
                 Resolution::Records(full, records) => {
                     let Some(address) = resolved_address(&full, &records) else {
-                        return Ok(EXIT_NOT_FOUND);
+                        return Step::exit(EXIT_NOT_FOUND);
                     };
                     print(
                         out,
@@ -74,9 +73,9 @@ impl Getent {
                             *is_ahosts,
                         ),
                     );
-                    Ok(0)
+                    Step::exit(0)
                 }
-                _ => Ok(EXIT_NOT_FOUND),
+                _ => Step::exit(EXIT_NOT_FOUND),
             },
         }
     }

@@ -1,11 +1,11 @@
 //! The process of a tool that [administers the machine](crate::data::host).
 
-use super::{Progress, print, print_error};
+use super::{print, print_error};
 use crate::command::{CommandError, Context};
 use crate::cri::{Outgoing, OutgoingId, OutgoingResult};
 use crate::data::host::{HostCall, HostReply};
-use crate::kernel::Kernel;
-use crate::kernel::process::{HostPid, WaitReason};
+use crate::guest::{Guest, GuestContext};
+use crate::kernel::process::WaitReason;
 use crate::kernel::run::Step;
 use podlab_engine::SimDuration;
 
@@ -16,7 +16,7 @@ pub(in crate::command) struct HostTool {
 }
 
 impl HostTool {
-    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
+    pub(in crate::command) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
         if !context.kernel.sandbox.config.host_pid
             || !context.view().is_ok_and(|view| view.user == 0)
         {
@@ -33,19 +33,18 @@ impl HostTool {
             pending: None,
         })
     }
+}
 
-    pub(super) fn step(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Progress {
+impl Guest for HostTool {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
         self.call.elapsed = kernel.now.since(kernel.process_start_time(host));
         let request = *self
             .pending
             .get_or_insert_with(|| kernel.send_request(host, Outgoing::Host(self.call.clone())));
         let reply = match kernel.take_response(request) {
-            None => return Err(Step::Wait(WaitReason::Response(request), None)),
+            None => return Step::Wait(WaitReason::Response(request), None),
             Some(OutgoingResult::Http(response)) => serde_json::from_slice(&response.body).ok(),
             Some(_) => None,
         };
@@ -54,8 +53,8 @@ impl HostTool {
         });
         print(out, &reply.stdout);
         print_error(out, &reply.stderr);
-        let Some(stage) = reply.next_stage else { return Ok(reply.exit_code) };
+        let Some(stage) = reply.next_stage else { return Step::exit(reply.exit_code) };
         (self.call.stage, self.pending) = (stage, None);
-        Err(Step::Exec)
+        Step::Again
     }
 }

@@ -2,16 +2,18 @@
 
 use std::net::IpAddr;
 
-use super::{Progress, print, print_error};
+use super::{print, print_error};
 use crate::command::filter::arguments::Arguments;
 use crate::command::resolve::{Resolution, Resolver, resolve_locally};
 use crate::command::{CommandError, Context};
-use crate::cri::{Outgoing, OutgoingId, OutgoingResult, resolved_address};
+use crate::cri::{Outgoing, OutgoingId, OutgoingResult, SignalOutcome, resolved_address};
+use crate::guest::{Guest, GuestContext};
 use crate::image::executable::Flavour;
 use crate::image::spec::parse_duration;
 use crate::kernel::Kernel;
 use crate::kernel::process::{HostPid, WaitReason};
 use crate::kernel::run::Step;
+use crate::signal::Signal;
 use podlab_engine::{SimDuration, SimTime};
 
 /// The initial TTL; each router decrements it.
@@ -49,7 +51,7 @@ fn is_plain_busybox(context: &Context<'_, '_>) -> bool {
 }
 
 impl Ping {
-    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
+    pub(in crate::command) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
         let flavour = context.flavour;
         let arguments = Arguments::parse(&context.argv[1..], "cWwisItlp");
         let usage_code = if flavour == Flavour::Gnu { 2 } else { 1 };
@@ -95,73 +97,25 @@ impl Ping {
         })
     }
 
-    pub(super) fn interrupt(&mut self) {
-        self.is_interrupted = true;
-    }
-
-    pub(super) fn step(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Progress {
-        let Some(address) = self.address else { return self.resolve(host, kernel, out) };
-        loop {
-            if self.is_interrupted {
-                return Ok(self.finish(kernel.now, out));
-            }
-            let is_last = self.count.is_some_and(|count| self.sent >= count);
-            if let Some((request, sent_at)) = self.pending {
-                let until = if is_last { sent_at + self.reply_timeout } else { self.next_at };
-                match kernel.take_response(request) {
-                    Some(result) => self.on_reply(&result, sent_at, address, kernel, out),
-                    None if kernel.now < until => {
-                        return Err(Step::Wait(WaitReason::Response(request), Some(until)));
-                    }
-                    None => kernel.cancel_request(request),
-                }
-                self.pending = None;
-            }
-            if is_last {
-                return Ok(self.finish(kernel.now, out));
-            }
-            if kernel.now < self.next_at {
-                return Err(Step::Wait(WaitReason::Time, Some(self.next_at)));
-            }
-            if self.sent == 0 {
-                self.print_header(address, out);
-            }
-            self.sent += 1;
-            self.next_at = kernel.now + self.interval;
-            self.pending =
-                Some((kernel.send_request(host, Outgoing::Echo { to: address }), kernel.now));
-        }
-    }
-
-    fn resolve(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Progress {
-        let Some(resolver) = &mut self.resolver else { return Ok(1) };
+    fn resolve(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Step {
+        let Some(resolver) = &mut self.resolver else { return Step::exit(1) };
         match resolver.step(host, kernel) {
             Resolution::Waiting(request, until) => {
-                return Err(Step::Wait(WaitReason::Response(request), Some(until)));
+                return Step::Wait(WaitReason::Response(request), Some(until));
             }
             Resolution::Records(name, records) => self.address = resolved_address(&name, &records),
             _ => {}
         }
         if self.address.is_some() {
             (self.next_at, self.started_at) = (kernel.now, kernel.now);
-            return Err(Step::Exec);
+            return Step::Again;
         }
         let (text, code) = match self.flavour {
             Flavour::Gnu => (format!("ping: {}: Name or service not known\n", self.name), 2),
             Flavour::Busybox => (format!("ping: bad address '{}'\n", self.name), 1),
         };
         print_error(out, &text);
-        Ok(code)
+        Step::exit(code)
     }
 
     fn print_header(&self, address: IpAddr, out: &mut [Vec<u8>; 2]) {
@@ -268,6 +222,52 @@ impl Ping {
             },
         );
         0
+    }
+}
+
+impl Guest for Ping {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        let Some(address) = self.address else { return self.resolve(host, kernel, out) };
+        loop {
+            if self.is_interrupted {
+                return Step::exit(self.finish(kernel.now, out));
+            }
+            let is_last = self.count.is_some_and(|count| self.sent >= count);
+            if let Some((request, sent_at)) = self.pending {
+                let until = if is_last { sent_at + self.reply_timeout } else { self.next_at };
+                match kernel.take_response(request) {
+                    Some(result) => self.on_reply(&result, sent_at, address, kernel, out),
+                    None if kernel.now < until => {
+                        return Step::Wait(WaitReason::Response(request), Some(until));
+                    }
+                    None => kernel.cancel_request(request),
+                }
+                self.pending = None;
+            }
+            if is_last {
+                return Step::exit(self.finish(kernel.now, out));
+            }
+            if kernel.now < self.next_at {
+                return Step::Wait(WaitReason::Time, Some(self.next_at));
+            }
+            if self.sent == 0 {
+                self.print_header(address, out);
+            }
+            self.sent += 1;
+            self.next_at = kernel.now + self.interval;
+            self.pending =
+                Some((kernel.send_request(host, Outgoing::Echo { to: address }), kernel.now));
+        }
+    }
+
+    fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
+        (signal == Signal::Int).then_some(SignalOutcome::Handled)
+    }
+
+    fn on_signal(&mut self, _signal: Signal) {
+        self.is_interrupted = true;
     }
 }
 

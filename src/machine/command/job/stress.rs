@@ -3,9 +3,10 @@
 //!
 //! Messages are those of stress 1.0.4. **Not modelled.** `--io` and `--hdd` workers only wait.
 
-use super::{Job, Progress, print, print_error};
+use super::{print, print_error};
 use crate::command::{CommandError, Context, ToolProcess};
 use crate::cri::SignalSender;
+use crate::guest::{Guest, GuestContext};
 use crate::image::spec::{parse_bytes, parse_duration};
 use crate::kernel::Kernel;
 use crate::kernel::process::{Body, ExitStatus, HostPid, WaitReason};
@@ -40,7 +41,7 @@ pub(in crate::command) struct Stress {
 }
 
 impl Stress {
-    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
+    pub(in crate::command) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
         let mut counts = [0_usize; 4];
         let mut bytes = DEFAULT_VM_BYTES;
         let mut hang = None;
@@ -90,55 +91,10 @@ impl Stress {
         })
     }
 
-    pub(super) fn step(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Progress {
-        if let Some(work) = self.own_work {
-            return Err(worker_step(work, host, kernel));
-        }
-        let pid = kernel.sandbox.processes.get(&host).map_or(1, |process| process.pid);
-        let Some(started_at) = self.started_at else {
-            if self.hogs.is_empty() {
-                print(out, "`stress' imposes certain types of compute stress on your system\n");
-                return Ok(0);
-            }
-            let [cpu, io, vm, hdd] = self.counts;
-            print(
-                out,
-                &format!(
-                    "stress: info: [{pid}] dispatching hogs: {cpu} cpu, {io} io, {vm} vm, {hdd} hdd\n"
-                ),
-            );
-            self.started_at = Some(kernel.now);
-            self.spawn_workers(host, kernel);
-            return Err(Step::Exec);
-        };
-        let until = self.timeout.map(|timeout| started_at + timeout);
-        for worker in std::mem::take(&mut self.workers) {
-            let number = kernel.sandbox.processes.get(&worker).map_or(0, |process| process.pid);
-            match kernel.try_wait(worker) {
-                None => self.workers.push(worker),
-                Some(exit_status) => {
-                    return Ok(self.fail((number, exit_status), pid, host, kernel, out));
-                }
-            }
-        }
-        let passed = kernel.now.since(started_at).as_secs();
-        if until.is_some_and(|until| until <= kernel.now) {
-            self.kill_workers(host, kernel);
-            print(out, &format!("stress: info: [{pid}] successful run completed in {passed}s\n"));
-            return Ok(0);
-        }
-        Err(Step::Wait(WaitReason::Child, until))
-    }
-
     fn spawn_workers(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
         for work in std::mem::take(&mut self.hogs) {
             let worker = Self { own_work: Some(work), ..self.clone() };
-            let body = Body::Tool(Box::new(ToolProcess::from_job("stress", Job::Stress(worker))));
+            let body = Body::new(ToolProcess::forked("stress", worker));
             self.workers.extend(kernel.fork(host, body));
         }
     }
@@ -173,6 +129,50 @@ impl Stress {
         );
         self.kill_workers(host, kernel);
         1
+    }
+}
+
+impl Guest for Stress {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        if let Some(work) = self.own_work {
+            return worker_step(work, host, kernel);
+        }
+        let pid = kernel.sandbox.processes.get(&host).map_or(1, |process| process.pid);
+        let Some(started_at) = self.started_at else {
+            if self.hogs.is_empty() {
+                print(out, "`stress' imposes certain types of compute stress on your system\n");
+                return Step::exit(0);
+            }
+            let [cpu, io, vm, hdd] = self.counts;
+            print(
+                out,
+                &format!(
+                    "stress: info: [{pid}] dispatching hogs: {cpu} cpu, {io} io, {vm} vm, {hdd} hdd\n"
+                ),
+            );
+            self.started_at = Some(kernel.now);
+            self.spawn_workers(host, kernel);
+            return Step::Again;
+        };
+        let until = self.timeout.map(|timeout| started_at + timeout);
+        for worker in std::mem::take(&mut self.workers) {
+            let number = kernel.sandbox.processes.get(&worker).map_or(0, |process| process.pid);
+            match kernel.try_wait(worker) {
+                None => self.workers.push(worker),
+                Some(exit_status) => {
+                    return Step::exit(self.fail((number, exit_status), pid, host, kernel, out));
+                }
+            }
+        }
+        let passed = kernel.now.since(started_at).as_secs();
+        if until.is_some_and(|until| until <= kernel.now) {
+            self.kill_workers(host, kernel);
+            print(out, &format!("stress: info: [{pid}] successful run completed in {passed}s\n"));
+            return Step::exit(0);
+        }
+        Step::Wait(WaitReason::Child, until)
     }
 }
 

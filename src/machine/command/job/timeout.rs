@@ -5,10 +5,11 @@
 
 use std::sync::Arc;
 
-use super::{Job, Progress, print_error};
+use super::print_error;
 use crate::command::{CommandError, Context, ToolProcess};
-use crate::cri::SignalSender;
+use crate::cri::{SignalOutcome, SignalSender};
 use crate::fs::Errno;
+use crate::guest::{Guest, GuestContext};
 use crate::image::executable::Flavour;
 use crate::image::spec::parse_duration;
 use crate::kernel::Kernel;
@@ -42,7 +43,7 @@ pub(in crate::command) struct Timeout {
 
 /// The process that enforces the time limit for busybox.
 #[derive(Clone, Debug)]
-pub(in crate::command) struct Watchdog {
+struct Watchdog {
     target: HostPid,
     signal: Signal,
     deadline: SimTime,
@@ -50,12 +51,12 @@ pub(in crate::command) struct Watchdog {
 }
 
 /// The signals that GNU's `timeout` forwards to the command.
-pub(super) fn is_forwarded(signal: Signal) -> bool {
+fn is_forwarded(signal: Signal) -> bool {
     matches!(signal, Signal::Term | Signal::Int | Signal::Quit | Signal::Hup | Signal::Alrm)
 }
 
 impl Timeout {
-    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
+    pub(in crate::command) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
         let is_busybox = context.flavour == Flavour::Busybox;
         let options = parse_options(&context.argv[1..], is_busybox)?;
         Ok(Self {
@@ -68,16 +69,74 @@ impl Timeout {
         })
     }
 
-    pub(super) fn on_signal(&mut self, signal: Signal) {
-        self.pending_signals.push(signal);
-    }
-
-    pub(super) fn step(
+    fn spawn_command(
         &mut self,
         host: HostPid,
         kernel: &mut Kernel<'_>,
         out: &mut [Vec<u8>; 2],
-    ) -> Progress {
+    ) -> Step {
+        let Some(process) = kernel.sandbox.processes.get_mut(&host) else { return Step::exit(125) };
+        // A new process group, so that signals reach the command and its descendants.
+        process.group = host;
+        let env = Arc::clone(&process.env);
+        match kernel.start_child(host, &self.options.argv, env, &[]) {
+            Ok(child) => {
+                self.child = Some(child);
+                // A duration of 0 disables the limit.
+                self.deadline = Some(kernel.now + self.options.after)
+                    .filter(|_| self.options.after > SimDuration::ZERO);
+                Step::Wait(WaitReason::Child, self.deadline)
+            }
+            Err(error) => {
+                print_error(
+                    out,
+                    &format!(
+                        "timeout: failed to run command '{}': {error}\n",
+                        self.options.argv[0]
+                    ),
+                );
+                Step::exit(if error == Errno::NotFound { 127 } else { 126 })
+            }
+        }
+    }
+
+    fn exec_command(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Step {
+        let Options { signal, after, kill_after, argv, .. } = &self.options;
+        let watchdog = Watchdog {
+            target: host,
+            signal: *signal,
+            deadline: kernel.now + *after,
+            kill_after: *kill_after,
+        };
+        if let Some(child) = kernel.fork(host, Body::new(ToolProcess::forked("timeout", watchdog)))
+        {
+            let namespace = kernel.sandbox.processes.get(&child).map(|process| process.namespace);
+            let init = namespace
+                .and_then(|namespace| kernel.sandbox.find(namespace, 1))
+                .map(|init| init.host);
+            if let Some(process) = kernel.sandbox.processes.get_mut(&child) {
+                process.parent = init;
+            }
+        }
+        match kernel.execv(host, argv) {
+            Ok(()) => Step::Exec,
+            Err(error) => {
+                print_error(out, &format!("timeout: can't execute '{}': {error}\n", argv[0]));
+                Step::exit(if error == Errno::NotFound { 127 } else { 126 })
+            }
+        }
+    }
+}
+
+impl Guest for Timeout {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
         if self.is_busybox {
             return self.exec_command(host, kernel, out);
         }
@@ -86,7 +145,7 @@ impl Timeout {
             signal_group(host, signal, kernel);
         }
         if let Some(exit_status) = kernel.try_wait(child) {
-            return Ok(match (self.sent, exit_status) {
+            return Step::exit(match (self.sent, exit_status) {
                 (Some(Signal::Kill), _) => Signal::Kill.exit_code(),
                 (Some(_), _) if !self.options.preserves_status => 124,
                 (_, exit_status) => exit_status.code(),
@@ -98,88 +157,33 @@ impl Timeout {
             self.deadline = self.options.kill_after.take().map(|after| kernel.now + after);
             signal_group(host, signal, kernel);
         }
-        Err(Step::Wait(WaitReason::Child, self.deadline))
+        Step::Wait(WaitReason::Child, self.deadline)
     }
 
-    fn spawn_command(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Progress {
-        let Some(process) = kernel.sandbox.processes.get_mut(&host) else { return Ok(125) };
-        // A new process group, so that signals reach the command and its descendants.
-        process.group = host;
-        let env = Arc::clone(&process.env);
-        match kernel.start_child(host, &self.options.argv, env, &[]) {
-            Ok(child) => {
-                self.child = Some(child);
-                // A duration of 0 disables the limit.
-                self.deadline = Some(kernel.now + self.options.after)
-                    .filter(|_| self.options.after > SimDuration::ZERO);
-                Err(Step::Wait(WaitReason::Child, self.deadline))
-            }
-            Err(error) => {
-                print_error(
-                    out,
-                    &format!(
-                        "timeout: failed to run command '{}': {error}\n",
-                        self.options.argv[0]
-                    ),
-                );
-                Ok(if error == Errno::NotFound { 127 } else { 126 })
-            }
-        }
+    fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
+        is_forwarded(signal).then_some(SignalOutcome::Handled)
     }
 
-    fn exec_command(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Progress {
-        let Options { signal, after, kill_after, argv, .. } = &self.options;
-        let watchdog = Watchdog {
-            target: host,
-            signal: *signal,
-            deadline: kernel.now + *after,
-            kill_after: *kill_after,
-        };
-        if let Some(child) = kernel.fork(
-            host,
-            Body::Tool(Box::new(ToolProcess::from_job("timeout", Job::Watchdog(watchdog)))),
-        ) {
-            let namespace = kernel.sandbox.processes.get(&child).map(|process| process.namespace);
-            let init = namespace
-                .and_then(|namespace| kernel.sandbox.find(namespace, 1))
-                .map(|init| init.host);
-            if let Some(process) = kernel.sandbox.processes.get_mut(&child) {
-                process.parent = init;
-            }
-        }
-        match kernel.execv(host, argv) {
-            Ok(()) => Err(Step::Exec),
-            Err(error) => {
-                print_error(out, &format!("timeout: can't execute '{}': {error}\n", argv[0]));
-                Ok(if error == Errno::NotFound { 127 } else { 126 })
-            }
-        }
+    fn on_signal(&mut self, signal: Signal) {
+        self.pending_signals.push(signal);
     }
 }
 
-impl Watchdog {
-    pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Progress {
+impl Guest for Watchdog {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, _) = ctx.split();
+
         let is_alive =
             kernel.sandbox.processes.get(&self.target).is_some_and(|process| process.is_alive());
         if !is_alive {
-            return Ok(0);
+            return Step::exit(0);
         }
         if self.deadline <= kernel.now {
             send_signal(self.target, host, self.signal, kernel);
-            let Some(after) = self.kill_after.take() else { return Ok(0) };
+            let Some(after) = self.kill_after.take() else { return Step::exit(0) };
             (self.signal, self.deadline) = (Signal::Kill, kernel.now + after);
         }
-        Err(Step::Wait(WaitReason::Time, Some(self.deadline.min(kernel.now + POLL_INTERVAL))))
+        Step::Wait(WaitReason::Time, Some(self.deadline.min(kernel.now + POLL_INTERVAL)))
     }
 }
 

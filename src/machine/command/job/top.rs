@@ -5,15 +5,16 @@
 
 use std::fmt::Write as _;
 
-use super::{Progress, print};
+use super::print;
 use crate::command::basics::START_UNIX_SECONDS;
 use crate::command::filter::arguments::Arguments;
 use crate::command::ps::{ProcessRow, process_rows};
 use crate::command::{CommandError, Context};
+use crate::guest::{Guest, GuestContext};
 use crate::image::executable::Flavour;
 use crate::image::spec::parse_duration;
 use crate::kernel::Kernel;
-use crate::kernel::process::{HostPid, WaitReason};
+use crate::kernel::process::WaitReason;
 use crate::kernel::run::Step;
 use podlab_engine::SimDuration;
 
@@ -30,7 +31,7 @@ pub(in crate::command) struct Top {
 }
 
 impl Top {
-    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
+    pub(in crate::command) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
         let arguments = Arguments::parse(&context.argv[1..], "ndpuo");
         let process = context.kernel.sandbox.processes.get(&context.host);
         let output = process.and_then(|process| process.descriptors.get(&1)).copied();
@@ -49,34 +50,6 @@ impl Top {
                 .and_then(|text| parse_duration(&text))
                 .unwrap_or(default_delay),
         })
-    }
-
-    pub(super) fn step(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Progress {
-        if self.iterations_left == Some(0) {
-            return Ok(0);
-        }
-        let mut rows = process_rows(host, kernel);
-        rows.sort_by_key(|row| (std::cmp::Reverse(row.cpu_milli), row.pid));
-        if !self.is_batch {
-            print(out, "\x1b[H\x1b[J");
-        }
-        print(
-            out,
-            &match self.flavour {
-                Flavour::Gnu => self.render_procps(&rows, kernel),
-                Flavour::Busybox => render_busybox(&rows, kernel),
-            },
-        );
-        self.iterations_left = self.iterations_left.map(|iterations_left| iterations_left - 1);
-        if self.iterations_left == Some(0) {
-            return Ok(0);
-        }
-        Err(Step::Wait(WaitReason::Time, Some(kernel.now + self.delay)))
     }
 
     fn render_procps(&self, rows: &[ProcessRow], kernel: &Kernel<'_>) -> String {
@@ -147,6 +120,33 @@ impl Top {
             .unwrap_or_default();
         }
         text + if self.iterations_left == Some(1) || !self.is_batch { "" } else { "\n" }
+    }
+}
+
+impl Guest for Top {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        if self.iterations_left == Some(0) {
+            return Step::exit(0);
+        }
+        let mut rows = process_rows(host, kernel);
+        rows.sort_by_key(|row| (std::cmp::Reverse(row.cpu_milli), row.pid));
+        if !self.is_batch {
+            print(out, "\x1b[H\x1b[J");
+        }
+        print(
+            out,
+            &match self.flavour {
+                Flavour::Gnu => self.render_procps(&rows, kernel),
+                Flavour::Busybox => render_busybox(&rows, kernel),
+            },
+        );
+        self.iterations_left = self.iterations_left.map(|iterations_left| iterations_left - 1);
+        if self.iterations_left == Some(0) {
+            return Step::exit(0);
+        }
+        Step::Wait(WaitReason::Time, Some(kernel.now + self.delay))
     }
 }
 

@@ -3,15 +3,17 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use super::{Progress, print_error};
+use super::print_error;
 use crate::command::filter::arguments::Arguments;
 use crate::command::{CommandError, Context};
 use crate::fs::Errno;
+use crate::guest::{Guest, GuestContext};
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
 use crate::kernel::descriptor::{OpenKind, ReadOutcome};
 use crate::kernel::process::{ExitStatus, HostPid, WaitReason};
 use crate::kernel::run::Step;
+use crate::ready;
 
 /// Arguments per command without `-n`; the real limit is 128 KiB.
 const DEFAULT_MAX_ARGS: usize = 5_000;
@@ -53,7 +55,7 @@ pub(in crate::command) struct Xargs {
 }
 
 impl Xargs {
-    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
+    pub(in crate::command) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
         // Its own options end where the command begins.
         let with_value = "nILPds";
         let option_count = count_option_args(&context.argv[1..], with_value);
@@ -102,39 +104,6 @@ impl Xargs {
             status: 0,
             is_stopped: false,
         })
-    }
-
-    pub(super) fn step(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Progress {
-        loop {
-            self.reap_children(kernel, out);
-            if self.running.len() >= self.max_procs || (self.is_stopped && !self.running.is_empty())
-            {
-                return Err(Step::Wait(WaitReason::Child, None));
-            }
-            if self.is_stopped {
-                return Ok(self.status);
-            }
-            let is_full = self.items.len() >= self.max_args;
-            if !is_full && !self.is_eof {
-                self.read_input(host, kernel, out)?;
-                continue;
-            }
-            // Without any input it runs the command once, unless it is asked not to.
-            let runs_empty = !self.has_run && !self.no_run_if_empty && self.placeholder.is_none();
-            if self.items.is_empty() && !runs_empty {
-                return if self.running.is_empty() {
-                    Ok(self.status)
-                } else {
-                    Err(Step::Wait(WaitReason::Child, None))
-                };
-            }
-            self.spawn_command(host, kernel, out);
-        }
     }
 
     fn read_input(
@@ -250,6 +219,38 @@ impl Xargs {
                     (self.is_stopped, self.status) = (true, 125);
                 }
             }
+        }
+    }
+}
+
+impl Guest for Xargs {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        loop {
+            self.reap_children(kernel, out);
+            if self.running.len() >= self.max_procs || (self.is_stopped && !self.running.is_empty())
+            {
+                return Step::Wait(WaitReason::Child, None);
+            }
+            if self.is_stopped {
+                return Step::exit(self.status);
+            }
+            let is_full = self.items.len() >= self.max_args;
+            if !is_full && !self.is_eof {
+                ready!(self.read_input(host, kernel, out));
+                continue;
+            }
+            // Without any input it runs the command once, unless it is asked not to.
+            let runs_empty = !self.has_run && !self.no_run_if_empty && self.placeholder.is_none();
+            if self.items.is_empty() && !runs_empty {
+                return if self.running.is_empty() {
+                    Step::exit(self.status)
+                } else {
+                    Step::Wait(WaitReason::Child, None)
+                };
+            }
+            self.spawn_command(host, kernel, out);
         }
     }
 }

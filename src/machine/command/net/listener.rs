@@ -7,20 +7,20 @@
 use std::collections::VecDeque;
 
 use super::options::Options;
-use super::{CommandError, Progress, print_error};
+use super::{CommandError, print_error};
 use crate::command::Context;
 use crate::command::stdio::{LineReader, terminal};
 use crate::cri::{HttpRequest, HttpResponse, SocketId, SocketOutcome};
-use crate::data::context::ServerContext;
 use crate::fs::Errno;
-use crate::http;
+use crate::guest::{Guest, GuestContext, Reply};
 use crate::kernel::Kernel;
 use crate::kernel::descriptor::OpenKind;
 use crate::kernel::process::{HostPid, WaitReason};
 use crate::kernel::run::Step;
+use crate::{http, ready};
 
 #[derive(Clone, Debug)]
-pub(in crate::command) struct Listener {
+pub(super) struct Listener {
     /// Empty without `-e` and `-c`.
     command: Vec<String>,
     keeps_listening: bool,
@@ -31,9 +31,7 @@ pub(in crate::command) struct Listener {
 
 impl Listener {
     /// `None` if the command line is that of a client.
-    pub(in crate::command) fn new(
-        context: &mut Context<'_, '_>,
-    ) -> Option<Result<Self, CommandError>> {
+    pub(super) fn new(context: &mut Context<'_, '_>) -> Option<Result<Self, CommandError>> {
         let args = &context.argv[1..];
         let (own, program) = args.split_at(
             args.iter().position(|arg| arg == "-e" || arg == "--exec").unwrap_or(args.len()),
@@ -66,39 +64,53 @@ impl Listener {
         })
     }
 
-    pub(in crate::command) fn accept(&mut self, socket: SocketId, request: &HttpRequest) {
-        self.clients.push_back((socket, request.clone()));
-    }
-
-    pub(in crate::command) fn step(
-        &mut self,
+    /// Returns the descriptor of the answer.
+    fn pass_on(
+        &self,
+        received: Vec<u8>,
         host: HostPid,
         kernel: &mut Kernel<'_>,
         out: &mut [Vec<u8>; 2],
-    ) -> Progress {
+    ) -> Result<i32, Errno> {
+        if self.command.is_empty() {
+            out[0].extend(received);
+            return Ok(0);
+        }
+        let (reading, writing) = kernel.pipe();
+        let fd = kernel.install_descriptor(host, reading).ok_or(Errno::NoProcess)?;
+        let input = kernel.open_kind(OpenKind::Text(received.as_slice().into(), 0));
+        let env = GuestContext::new(host, kernel).env();
+        kernel.start_child(host, &self.command, env, &[(0, input), (1, writing)]).map(|_| fd)
+    }
+}
+
+impl Guest for Listener {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
         kernel.reap_children(host);
         let Some((socket, request)) = self.clients.front() else {
-            return Err(Step::Wait(WaitReason::Time, None));
+            return Step::Wait(WaitReason::Time, None);
         };
         let Some((fd, reader)) = &mut self.answer else {
             return match self.pass_on(http::format_request(request), host, kernel, out) {
                 Ok(fd) => {
                     self.answer = Some((fd, LineReader::from_fd(fd)));
-                    Err(Step::Exec)
+                    Step::Again
                 }
                 Err(error) => {
                     print_error(
                         out,
                         &format!("nc: can't execute '{}': {error}\n", self.command[0]),
                     );
-                    Ok(1)
+                    Step::exit(1)
                 }
             };
         };
         let bytes = if terminal(*fd, host, kernel).is_some() {
             Vec::new()
         } else {
-            reader.read_to_end(host, kernel)?
+            ready!(reader.read_to_end(host, kernel))
         };
         if *fd != 0 {
             kernel.close(host, *fd);
@@ -115,25 +127,16 @@ impl Listener {
         );
         self.clients.pop_front();
         self.answer = None;
-        if self.keeps_listening { Err(Step::Exec) } else { Ok(0) }
+        if self.keeps_listening { Step::Again } else { Step::exit(0) }
     }
 
-    /// Returns the descriptor of the answer.
-    fn pass_on(
-        &self,
-        received: Vec<u8>,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Result<i32, Errno> {
-        if self.command.is_empty() {
-            out[0].extend(received);
-            return Ok(0);
-        }
-        let (reading, writing) = kernel.pipe();
-        let fd = kernel.install_descriptor(host, reading).ok_or(Errno::NoProcess)?;
-        let input = kernel.open_kind(OpenKind::Text(received.as_slice().into(), 0));
-        let env = ServerContext::new(host, kernel).env();
-        kernel.start_child(host, &self.command, env, &[(0, input), (1, writing)]).map(|_| fd)
+    fn serve(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        _ctx: &mut GuestContext<'_, '_>,
+    ) -> Reply {
+        self.clients.push_back((socket, request.clone()));
+        None
     }
 }

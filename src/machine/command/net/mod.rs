@@ -5,7 +5,7 @@
 
 mod conntrack;
 mod http;
-pub(super) mod listener;
+mod listener;
 mod lookup;
 mod netcat;
 mod options;
@@ -13,18 +13,21 @@ mod tls;
 
 use std::net::{IpAddr, SocketAddr};
 
-pub(super) use self::netcat::Netcat;
+use self::listener::Listener;
+use self::netcat::Netcat;
 use self::options::Options;
-use super::CommandError;
 use super::resolve::{Resolution, Resolver, resolve_locally};
+use super::{CommandError, Context};
 use crate::cri::{HttpRequest, Outgoing, OutgoingId, OutgoingResult, RecordType, resolved_address};
 use crate::fs::path;
+use crate::guest::{Guest, GuestContext, boxed};
 use crate::http::parse_header;
 use crate::image::executable::Flavour;
 use crate::image::spec::parse_duration;
 use crate::kernel::Kernel;
 use crate::kernel::process::{HostPid, WaitReason};
 use crate::kernel::run::Step;
+use crate::ready;
 use podlab_engine::{SimDuration, SimTime};
 
 /// How long Linux tries to connect before it gives up (six SYNs, tcp_syn_retries).
@@ -146,8 +149,18 @@ enum Stage {
     Resolved(IpAddr),
 }
 
-/// The exit code, or as `Err` what an unfinished tool waits for.
-type Progress = Result<i32, Step>;
+/// Starts any of the tools but `nc`.
+pub(super) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
+    boxed(NetTool::new(context.argv, context.flavour, context.host, context.kernel))
+}
+
+/// Starts `nc`, as a server or as a client.
+pub(super) fn start_netcat(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
+    match Listener::new(context) {
+        Some(listener) => boxed(listener),
+        None => boxed(Netcat::new(context)),
+    }
+}
 
 impl NetTool {
     pub fn new(
@@ -214,24 +227,13 @@ impl NetTool {
         }
     }
 
-    /// Runs until the tool blocks or exits, and appends its stdout and stderr to `out`.
-    pub fn step(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Progress {
-        let code = self.advance(host, kernel, out)?;
-        self.write_out(kernel.now, out);
-        Ok(code)
-    }
-
+    /// Returns the exit code, once there is one.
     fn advance(
         &mut self,
         host: HostPid,
         kernel: &mut Kernel<'_>,
         out: &mut [Vec<u8>; 2],
-    ) -> Progress {
+    ) -> Result<i32, Step> {
         let deadline = self.started_at + self.timeout;
         loop {
             match &mut self.stage {
@@ -412,6 +414,16 @@ impl NetTool {
                 1
             }
         }
+    }
+}
+
+impl Guest for NetTool {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        let code = ready!(self.advance(host, kernel, out));
+        self.write_out(kernel.now, out);
+        Step::exit(code)
     }
 }
 

@@ -3,19 +3,21 @@
 //! **Not modelled.** Dialogues: input from a pipe is sent when it ends, and a terminal is not read.
 
 use super::options::Options;
-use super::{CommandError, Progress, print, print_error};
+use super::{CommandError, print, print_error};
 use crate::command::Context;
 use crate::command::connection::{Connection, Received};
 use crate::command::stdio::{LineReader, terminal};
 use crate::cri::{HttpRequest, RAW_TCP, UDP};
-use crate::http;
+use crate::guest::{Guest, GuestContext};
 use crate::image::executable::Flavour;
 use crate::image::spec::parse_duration;
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
+use crate::kernel::run::Step;
+use crate::{http, ready};
 
 #[derive(Clone, Debug)]
-pub(in crate::command) struct Netcat {
+pub(super) struct Netcat {
     connection: Connection,
     input: LineReader,
     stage: Stage,
@@ -36,7 +38,7 @@ enum Stage {
 }
 
 impl Netcat {
-    pub(in crate::command) fn new(context: &Context<'_, '_>) -> Result<Self, CommandError> {
+    pub(super) fn new(context: &Context<'_, '_>) -> Result<Self, CommandError> {
         let options = Options::parse("nc", &context.argv[1..]);
         let port = options.operands.get(1).and_then(|port| port.parse().ok());
         let port = port.ok_or((1, "no port specified".to_owned()))?;
@@ -55,41 +57,6 @@ impl Netcat {
             only_receives: options.has_long("--recv-only"),
             is_openbsd: context.flavour == Flavour::Gnu,
         })
-    }
-
-    pub(in crate::command) fn step(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Progress {
-        if let Stage::Reading = self.stage {
-            let is_silent =
-                self.only_connects || self.only_receives || terminal(0, host, kernel).is_some();
-            let bytes =
-                if is_silent { Vec::new() } else { self.input.read_to_end(host, kernel)? };
-            self.send(bytes, host, kernel);
-        }
-        let response = match self.connection.receive_response(host, kernel)? {
-            Ok(response) => response,
-            // Without an ICMP error, a UDP port counts as open.
-            Err(Received::TimedOut) if self.is_udp => None,
-            Err(Received::Closed) => None,
-            Err(failure) => {
-                print_error(out, &self.describe(Some(&failure)));
-                return Ok(1);
-            }
-        };
-        if self.is_verbose {
-            print_error(out, &self.describe(None));
-        }
-        if let (Some(response), Stage::Sent { is_http }) = (response, self.stage) {
-            if is_http {
-                print(out, &http::format_head(&response));
-            }
-            out[0].extend_from_slice(&response.body);
-        }
-        Ok(0)
     }
 
     fn send(&mut self, bytes: Vec<u8>, host: HostPid, kernel: &mut Kernel<'_>) {
@@ -133,5 +100,39 @@ impl Netcat {
                 format!("nc: connect to {peer} port {port} ({transport}) failed: {why}\n")
             }
         }
+    }
+}
+
+impl Guest for Netcat {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        if let Stage::Reading = self.stage {
+            let is_silent =
+                self.only_connects || self.only_receives || terminal(0, host, kernel).is_some();
+            let bytes =
+                if is_silent { Vec::new() } else { ready!(self.input.read_to_end(host, kernel)) };
+            self.send(bytes, host, kernel);
+        }
+        let response = match ready!(self.connection.receive_response(host, kernel)) {
+            Ok(response) => response,
+            // Without an ICMP error, a UDP port counts as open.
+            Err(Received::TimedOut) if self.is_udp => None,
+            Err(Received::Closed) => None,
+            Err(failure) => {
+                print_error(out, &self.describe(Some(&failure)));
+                return Step::exit(1);
+            }
+        };
+        if self.is_verbose {
+            print_error(out, &self.describe(None));
+        }
+        if let (Some(response), Stage::Sent { is_http }) = (response, self.stage) {
+            if is_http {
+                print(out, &http::format_head(&response));
+            }
+            out[0].extend_from_slice(&response.body);
+        }
+        Step::exit(0)
     }
 }

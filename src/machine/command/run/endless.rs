@@ -8,7 +8,7 @@ use crate::command::allocate::parse_size;
 use crate::fs::path;
 use crate::kernel::Kernel;
 use crate::kernel::descriptor::{OpenId, OpenKind, OpenMode, PipeId, ReadOutcome};
-use crate::kernel::process::{Body, HostPid, ProcessState, WaitReason};
+use crate::kernel::process::{HostPid, ProcessState, WaitReason};
 use crate::kernel::run::Step;
 
 /// The processor time of one piece of such work, in microseconds.
@@ -140,8 +140,9 @@ pub(super) fn is_output_lost(host: HostPid, kernel: &Kernel<'_>) -> bool {
 
 fn is_summed_up(pipe: PipeId, kernel: &Kernel<'_>) -> bool {
     kernel.sandbox.processes.values().any(|process| {
-        let sums_up = matches!(&process.body, Body::Tool(tool)
-            if matches!(&tool.state, State::Filter(stream) if stream.only_hashes()));
+        let sums_up = process.body.get::<ToolProcess>().is_some_and(
+            |tool| matches!(&tool.state, State::Filter(stream) if stream.only_hashes()),
+        );
         sums_up && process.state == ProcessState::Alive && process.waiting == WaitReason::Pipe(pipe)
     })
 }

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use super::{Step, ToolProcess};
 use crate::command::Context;
-use crate::data::context::ServerContext;
 use crate::fs::Errno;
 use crate::fs::view::NodeRef;
+use crate::guest::GuestContext;
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
 use crate::kernel::container::Environment;
@@ -122,7 +122,7 @@ impl ToolProcess {
         if let Err(error) = allowed {
             return self.finish(1, &format!("unshare failed: {error}"));
         }
-        ServerContext::new(host, kernel).note_not_modelled(
+        GuestContext::new(host, kernel).note_not_modelled(
             "unshare is permitted, but its command runs in the same namespaces.",
         );
         let env = Arc::clone(&kernel.sandbox.processes.get(&host)?.env);

@@ -11,22 +11,23 @@ mod generator;
 mod start;
 mod stream;
 
-use super::job::Job;
-use crate::cri::{HttpRequest, SocketId};
+use archive::ArchiveReader;
+use endless::DeviceCopy;
+use generator::Sequence;
+use stream::Stream;
+
+use crate::cri::{HttpRequest, SignalOutcome, SocketId};
 use crate::fs::Errno;
+use crate::guest::{Guest, GuestContext, Reply};
 use crate::image::Tool;
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
 use crate::kernel::cpu::KIB_COST;
 use crate::kernel::descriptor::WriteOutcome;
-use crate::kernel::process::{Body, ExitStatus, HostPid, WaitReason};
+use crate::kernel::process::{ExitStatus, HostPid, WaitReason};
 use crate::kernel::run::Step;
 use crate::signal::Signal;
-use archive::ArchiveReader;
-use endless::DeviceCopy;
-use generator::Sequence;
 use podlab_engine::{SimDuration, SimTime};
-use stream::Stream;
 
 /// A tool that buffers endless input grows by this much every `HOG_PERIOD`.
 const HOG_STEP_BYTES: u64 = 32 << 20;
@@ -58,7 +59,8 @@ enum State {
     Seq(Sequence),
     DeviceCopy(DeviceCopy),
     Tar(Box<ArchiveReader>),
-    Job(Box<Job>),
+    /// A tool that is a guest of its own.
+    Guest(Box<dyn Guest>),
     Done(i32),
 }
 
@@ -68,41 +70,10 @@ impl ToolProcess {
         Self { tool, state: State::Start, uncharged_bytes: 0, unwritten: [Vec::new(), Vec::new()] }
     }
 
-    /// The process of a job that another tool has forked.
-    pub(super) fn from_job(name: &str, job: Job) -> Self {
+    /// The process of a guest that a tool has forked.
+    pub(super) fn forked(name: &str, guest: impl Guest) -> Self {
         let tool = Tool { name: name.into(), flavour: Flavour::Gnu };
-        Self { state: State::Job(Box::new(job)), ..Self::new(tool) }
-    }
-
-    #[must_use]
-    pub fn handles_signal(&self, signal: Signal) -> bool {
-        matches!(&self.state, State::Job(job) if job.handles_signal(signal))
-    }
-
-    /// What it takes of the host's memory.
-    pub(crate) fn held_bytes(&self) -> usize {
-        let state = match &self.state {
-            State::Filter(stream) => stream.held_bytes(),
-            State::Job(job) => job.held_bytes(),
-            _ => 0,
-        };
-        state + self.unwritten.iter().map(Vec::len).sum::<usize>()
-    }
-
-    /// Delivers a signal for which the tool has a handler.
-    pub fn on_signal(&mut self, signal: Signal) {
-        if let State::Job(job) = &mut self.state {
-            job.on_signal(signal);
-        }
-    }
-
-    /// Queues a connection to the port that the tool listens on.
-    pub fn accept(&mut self, socket: SocketId, request: &HttpRequest) {
-        if let State::Job(job) = &mut self.state
-            && let Job::Listener(listener) = &mut **job
-        {
-            listener.accept(socket, request);
-        }
+        Self { state: State::Guest(Box::new(guest)), ..Self::new(tool) }
     }
 
     /// Runs until the tool blocks or exits.
@@ -156,17 +127,27 @@ impl ToolProcess {
             }
             State::Filter(_) => self.step_filter(host, kernel),
             State::Tar(_) => self.read_archive(host, kernel),
-            State::Job(job) => match job.step(host, kernel, &mut self.unwritten) {
-                Ok(code) => self.finish(code, ""),
-                // The job has replaced this process with another command.
-                Err(Step::Exec) if has_execed(host, kernel) => Some(Step::Exec),
-                Err(Step::Exec) => None,
-                Err(wait) => self.flush_and_wait(wait, host, kernel),
-            },
+            State::Guest(guest) => {
+                let mut ctx =
+                    GuestContext { host, kernel, out: std::mem::take(&mut self.unwritten) };
+                let step = guest.step(&mut ctx);
+                self.unwritten = ctx.out;
+                self.carry_out(step, host, kernel)
+            }
             State::Done(code) if self.unwritten.iter().all(Vec::is_empty) => {
                 Some(Step::Exit(ExitStatus::Code(*code)))
             }
             State::Done(_) => None,
+        }
+    }
+
+    /// Does what the guest has asked for, with its output written first.
+    fn carry_out(&mut self, step: Step, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+        match step {
+            Step::Again if kernel.sandbox.processes.contains_key(&host) => None,
+            Step::Again | Step::Exec => Some(step),
+            Step::Exit(ExitStatus::Code(code)) => self.finish(code, ""),
+            Step::Exit(_) | Step::Wait(..) => self.flush_and_wait(step, host, kernel),
         }
     }
 
@@ -219,10 +200,39 @@ impl ToolProcess {
     }
 }
 
-fn has_execed(host: HostPid, kernel: &Kernel<'_>) -> bool {
-    !kernel
-        .sandbox
-        .processes
-        .get(&host)
-        .is_some_and(|process| matches!(process.body, Body::Running))
+impl Guest for ToolProcess {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        ToolProcess::step(self, ctx.host, ctx.kernel)
+    }
+
+    fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
+        let State::Guest(guest) = &self.state else { return None };
+        guest.handles(signal)
+    }
+
+    fn on_signal(&mut self, signal: Signal) {
+        if let State::Guest(guest) = &mut self.state {
+            guest.on_signal(signal);
+        }
+    }
+
+    fn serve(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Reply {
+        ctx.kernel.sandbox.make_ready(ctx.host);
+        let State::Guest(guest) = &mut self.state else { return None };
+        guest.serve(socket, request, ctx)
+    }
+
+    fn held_bytes(&self) -> u64 {
+        let state = match &self.state {
+            State::Filter(stream) => stream.held_bytes() as u64,
+            State::Guest(guest) => guest.held_bytes(),
+            _ => 0,
+        };
+        state + self.unwritten.iter().map(Vec::len).sum::<usize>() as u64
+    }
 }

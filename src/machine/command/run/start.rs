@@ -3,11 +3,12 @@
 use std::sync::Arc;
 
 use super::{State, Stream, ToolProcess};
+use crate::command::Context;
 use crate::command::filter::parse_filter;
-use crate::command::job::{Follow, Job};
+use crate::command::job::Follow;
 use crate::command::sed_in_place::edit_in_place;
-use crate::command::{Context, run_immediate};
 use crate::cri::MachineEventKind;
+use crate::guest::Run;
 use crate::image::executable::Flavour;
 use crate::image::spec::parse_duration;
 use crate::kernel::Kernel;
@@ -43,7 +44,7 @@ impl ToolProcess {
                 {
                     let follow =
                         Follow::new(command.files, command.filter, args, self.tool.flavour);
-                    self.state = State::Job(Box::new(Job::Follow(follow)));
+                    self.state = State::Guest(Box::new(follow));
                     None
                 }
                 Ok(Some(command)) => {
@@ -59,7 +60,7 @@ impl ToolProcess {
         }
     }
 
-    /// Starts a tool that is not a filter: a job, or one that finishes immediately.
+    /// Starts a tool that is not a filter, with the code that the registry has for it.
     fn start_command(
         &mut self,
         argv: &[String],
@@ -71,17 +72,21 @@ impl ToolProcess {
         let container = process.container;
         let env = Arc::clone(&process.env);
         let mut context = Context::new(kernel, host, argv, self.tool.flavour, env);
-        match Job::new(&mut context) {
-            Some(Ok(job)) => {
-                self.state = State::Job(Box::new(job));
+        match context.kernel.shared.guests.command(context.name()).map(|command| command.run) {
+            Some(Run::Immediate(run)) => {
+                let code = run(&mut context);
+                return self.finish_with_output(context, code);
+            }
+            Some(Run::Guest(start)) => {
+                match start(&mut context) {
+                    Ok(guest) => self.state = State::Guest(guest),
+                    Err((code, text)) => return self.finish(code, &text),
+                }
                 return None;
             }
-            Some(Err((code, text))) => return self.finish(code, &text),
-            None => {}
+            Some(Run::InRunner) | None => {}
         }
-        if let Some(code) = run_immediate(&mut context) {
-            return self.finish_with_output(context, code);
-        }
+
         let note = format!("podlab does not model the command `{}`.", self.tool.name);
         kernel.emit(
             cause,

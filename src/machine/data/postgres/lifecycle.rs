@@ -1,8 +1,12 @@
 //! PostgreSQL startup, crash recovery and shutdown. Source of the messages: logs of version 18.
 
 use super::Postgres;
-use crate::data::context::{ServerContext, format_time};
+use crate::cri::{HttpRequest, HttpResponse, RAW_TCP, SignalOutcome, SocketId};
+use crate::data::context::format_time;
+use crate::guest::{Guest, GuestContext, Reply};
 use crate::kernel::process::ExitStatus;
+use crate::kernel::run::Step;
+use crate::ready;
 use crate::signal::Signal;
 use podlab_engine::{SimDuration, SimTime};
 
@@ -32,57 +36,82 @@ fn format_lsn(bytes: u64) -> String {
     format!("0/{:X}", INITIAL_LSN + bytes)
 }
 
-impl Postgres {
-    /// Writes a line to the server log.
-    pub(super) fn log(&self, pid: u32, text: &str, ctx: &mut ServerContext<'_, '_>) {
-        let millis = ctx.unix_millis();
-        let time = format_time(millis, "%Y-%m-%d %H:%M:%S");
-        ctx.eprintln(&format!("{time}.{:03} UTC [{pid}] {text}", millis % 1_000));
-    }
-
-    fn log_as_postmaster(&self, text: &str, ctx: &mut ServerContext<'_, '_>) {
-        let pid = ctx.pid();
-        self.log(pid, text, ctx);
-    }
-
-    /// Advances the lifecycle. Returns the next wake-up time, or the exit status as `Err`.
-    pub(crate) fn step(
-        &mut self,
-        signals: &[Signal],
-        ctx: &mut ServerContext<'_, '_>,
-    ) -> Result<Option<SimTime>, ExitStatus> {
+impl Guest for Postgres {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let signals = std::mem::take(&mut self.signals);
         let now = ctx.now();
         loop {
             self.stage = match self.stage {
-                Stage::New => self.start(ctx)?,
+                Stage::New => ready!(self.start(ctx)),
                 Stage::Initdb(at) | Stage::Starting(at) | Stage::Stopping(at) if at > now => {
-                    self.handle_signals(signals, ctx);
-                    return Ok(Some(at));
+                    self.handle_signals(&signals, ctx);
+                    return Step::until(Some(at));
                 }
                 Stage::Initdb(_) => {
-                    self.finish_initdb(ctx)?;
+                    ready!(self.finish_initdb(ctx));
                     Stage::Starting(now + STARTUP_DURATION)
                 }
                 Stage::Starting(_) => {
-                    self.recover_and_listen(ctx)?;
+                    ready!(self.recover_and_listen(ctx));
                     Stage::Up
                 }
                 Stage::Up => {
-                    self.handle_signals(signals, ctx);
+                    self.handle_signals(&signals, ctx);
                     return match self.stage {
-                        Stage::Stopping(at) => Ok(Some(at)),
-                        _ => Ok(None),
+                        Stage::Stopping(at) => Step::until(Some(at)),
+                        _ => Step::until(None),
                     };
                 }
                 Stage::Stopping(_) => {
                     self.log_as_postmaster("LOG:  database system is shut down", ctx);
-                    return Err(ExitStatus::Code(0));
+                    return Step::exit(0);
                 }
             };
         }
     }
 
-    fn start(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<Stage, ExitStatus> {
+    fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
+        matches!(signal, Signal::Term | Signal::Int | Signal::Quit | Signal::Hup)
+            .then_some(SignalOutcome::Handled)
+    }
+
+    fn on_signal(&mut self, signal: Signal) {
+        self.signals.push(signal);
+    }
+
+    fn serve(
+        &mut self,
+        _socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Reply {
+        let (bytes, delay) = if *request.method == *RAW_TCP {
+            self.handle_messages(request, ctx)?
+        } else {
+            self.handle_request(&request.body, request.from, ctx)?
+        };
+        Some((HttpResponse::plain(200, Vec::new(), bytes.into()), delay))
+    }
+
+    fn held_bytes(&self) -> u64 {
+        self.memory_bytes()
+    }
+}
+
+impl Postgres {
+    /// Writes a line to the server log.
+    pub(super) fn log(&self, pid: u32, text: &str, ctx: &mut GuestContext<'_, '_>) {
+        let millis = ctx.unix_millis();
+        let time = format_time(millis, "%Y-%m-%d %H:%M:%S");
+        ctx.eprintln(&format!("{time}.{:03} UTC [{pid}] {text}", millis % 1_000));
+    }
+
+    fn log_as_postmaster(&self, text: &str, ctx: &mut GuestContext<'_, '_>) {
+        let pid = ctx.pid();
+        self.log(pid, text, ctx);
+    }
+
+    fn start(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<Stage, ExitStatus> {
         let env = ctx.env();
         let env_var = |name: &str| env.get(name).filter(|value| !value.is_empty()).cloned();
         self.data_dir = env_var("PGDATA").unwrap_or_else(|| "/var/lib/postgresql/data".into());
@@ -108,7 +137,7 @@ impl Postgres {
     }
 
     /// `-c name=value`, `-p port`
-    fn read_settings(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(), ExitStatus> {
+    fn read_settings(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
         let defaults = [
             ("port", "5432"),
             ("listen_addresses", "*"),
@@ -156,7 +185,7 @@ impl Postgres {
 
     /// Since version 18 the image uses a different data directory and rejects data or a volume at
     /// the old path.
-    fn check_legacy_data_dir(&self, ctx: &mut ServerContext<'_, '_>) -> Result<(), ExitStatus> {
+    fn check_legacy_data_dir(&self, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
         const LEGACY_DATA_DIR: &str = "/var/lib/postgresql/data";
         if self.data_dir != format!("/var/lib/postgresql/{}/docker", self.major) {
             return Ok(());
@@ -195,7 +224,7 @@ impl Postgres {
     }
 
     /// Opens the port, loads the data, and replays the WAL after an unclean shutdown.
-    fn recover_and_listen(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(), ExitStatus> {
+    fn recover_and_listen(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
         let port = self.settings.get("port").and_then(|port| port.parse().ok()).unwrap_or(5_432);
         let version = self.version();
         self.log_as_postmaster(&format!("LOG:  starting {version}"), ctx);
@@ -263,7 +292,7 @@ impl Postgres {
         Ok(())
     }
 
-    fn handle_signals(&mut self, signals: &[Signal], ctx: &mut ServerContext<'_, '_>) {
+    fn handle_signals(&mut self, signals: &[Signal], ctx: &mut GuestContext<'_, '_>) {
         for signal in signals {
             let (mode, is_graceful) = match signal {
                 Signal::Term => ("smart", true),

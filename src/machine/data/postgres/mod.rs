@@ -30,11 +30,13 @@ use self::sql::run::abandon;
 use self::sql::session::Session;
 use self::store::WalRecord;
 use super::clients::Clients;
-use super::context::ServerContext;
+use crate::guest::GuestContext;
+use crate::image::spec::DataServerKind;
+use crate::signal::Signal;
 use podlab_engine::SimDuration;
 
 /// The protocol name used in requests.
-pub(crate) const PROTOCOL: &str = "postgresql";
+pub(crate) const PROTOCOL: &str = DataServerKind::Postgres.protocol();
 
 /// Maximum bytes of all tables together. The limit is podlab's, because it holds them in memory.
 const DATA_MAX: u64 = 128_000_000;
@@ -53,6 +55,8 @@ const RELEASES: [(&str, &str); 7] = [
 #[derive(Clone, Debug)]
 pub(crate) struct Postgres {
     stage: Stage,
+    /// Those that have arrived since the last step.
+    signals: Vec<Signal>,
     /// `PGDATA`
     data_dir: String,
     /// The major version, such as `18`.
@@ -75,6 +79,7 @@ impl Default for Postgres {
     fn default() -> Self {
         Self {
             stage: Stage::default(),
+            signals: Vec::new(),
             data_dir: String::new(),
             major: "18".into(),
             cluster: Cluster::new("postgres", ""),
@@ -141,7 +146,7 @@ impl Postgres {
         &mut self,
         bytes: &[u8],
         from: Option<IpAddr>,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Option<(Vec<u8>, SimDuration)> {
         let mut request: PgRequest = serde_json::from_slice(bytes).ok()?;
         request.is_local = from.is_none_or(|ip| ip.is_loopback());
@@ -163,7 +168,7 @@ impl Postgres {
     fn execute_and_persist(
         &mut self,
         request: PgRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> PgResponse {
         let now =
             ctx.unix_millis() * 1_000 + i64::try_from(ctx.now().as_micros() % 1_000).unwrap_or(0);

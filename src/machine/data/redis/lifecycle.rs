@@ -1,12 +1,15 @@
 //! Redis startup and shutdown. Source of the messages: logs of version 8.8.
 
-use super::rdb::RdbError;
+use super::rdb::{self, RdbError};
 use super::saving::TICK;
 use super::settings::{ConfigError, ParsedConfig, Settings};
-use super::{Redis, VERSION, rdb};
-use crate::data::context::ServerContext;
+use super::{Redis, VERSION, replication};
+use crate::cri::{HttpRequest, HttpResponse, SignalOutcome, SocketId};
 use crate::fs::Errno;
+use crate::guest::{Guest, GuestContext, Reply};
 use crate::kernel::process::ExitStatus;
+use crate::kernel::run::Step;
+use crate::ready;
 use crate::signal::Signal;
 use podlab_engine::{SimDuration, SimTime};
 
@@ -34,29 +37,25 @@ impl Stage {
     }
 }
 
-impl Redis {
-    /// Advances the lifecycle. Returns the next wake-up time, or the exit status as `Err`.
-    pub(crate) fn step(
-        &mut self,
-        signals: &[Signal],
-        ctx: &mut ServerContext<'_, '_>,
-    ) -> Result<Option<SimTime>, ExitStatus> {
+impl Guest for Redis {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let signals = std::mem::take(&mut self.signals);
         if self.stage == Stage::New {
-            self.load_config(ctx)?;
+            ready!(self.load_config(ctx));
             self.stage = Stage::Starting(ctx.now() + STARTUP_DURATION);
         }
         if let Stage::Starting(at) = self.stage {
             if at > ctx.now() {
-                return Ok(Some(at));
+                return Step::until(Some(at));
             }
-            self.listen_and_load(ctx)?;
+            ready!(self.listen_and_load(ctx));
             self.follow_configured_master(ctx);
             self.stage = Stage::Up;
         }
         for signal in signals {
             let pid = ctx.pid();
             let seconds = ctx.unix_millis() / 1_000;
-            let name = if *signal == Signal::Int { "SIGINT" } else { "SIGTERM" };
+            let name = if signal == Signal::Int { "SIGINT" } else { "SIGTERM" };
             ctx.println(&format!(
                 "{pid}:signal-handler ({seconds}) Received {name} scheduling shutdown..."
             ));
@@ -64,19 +63,46 @@ impl Redis {
         }
         if let Stage::Stopping(at) = self.stage {
             if at > ctx.now() {
-                return Ok(Some(at));
+                return Step::until(Some(at));
             }
             // If the final save fails, the server keeps running until it is killed.
             self.stage = if self.prepare_shutdown(None, ctx) { Stage::Exited } else { Stage::Up };
         }
         if self.stage == Stage::Exited {
-            return Err(ExitStatus::Code(0));
+            return Step::exit(0);
         }
-        Ok(self.replicate(ctx).into_iter().chain(self.run_cron(ctx)).min())
+        Step::until(self.replicate(ctx).into_iter().chain(self.run_cron(ctx)).min())
     }
 
+    fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
+        matches!(signal, Signal::Term | Signal::Int).then_some(SignalOutcome::Handled)
+    }
+
+    fn on_signal(&mut self, signal: Signal) {
+        self.signals.push(signal);
+    }
+
+    fn serve(
+        &mut self,
+        _socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Reply {
+        let (bytes, delay) = match request.body.strip_prefix(replication::SYNC) {
+            Some(request) => self.answer_replica(request, ctx),
+            None => (self.handle_request(request, ctx)?, SimDuration::ZERO),
+        };
+        Some((HttpResponse::plain(200, Vec::new(), bytes.into()), delay))
+    }
+
+    fn held_bytes(&self) -> u64 {
+        self.memory_bytes()
+    }
+}
+
+impl Redis {
     /// Reads the command line and the file that it names.
-    fn load_config(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(), ExitStatus> {
+    fn load_config(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
         let argv = ctx.argv();
         let pid = ctx.pid();
         let text = |file: &str| match ctx.read(file) {
@@ -132,7 +158,7 @@ impl Redis {
         Ok(())
     }
 
-    fn listen_and_load(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(), ExitStatus> {
+    fn listen_and_load(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
         let port = self.settings.number("port");
         if u16::try_from(port).map_or(Err(Errno::Invalid), |port| ctx.listen(port)).is_err() {
             let text = format!(
@@ -157,7 +183,7 @@ impl Redis {
         Ok(())
     }
 
-    fn load_rdb_file(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(), ExitStatus> {
+    fn load_rdb_file(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
         match ctx.read(&self.file_path(self.settings.text("dbfilename"))) {
             Ok(bytes) => {
                 self.load_rdb(&bytes, false, ctx)?;
@@ -179,7 +205,7 @@ impl Redis {
         &mut self,
         bytes: &[u8],
         is_base: bool,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), ExitStatus> {
         let now = ctx.unix_millis();
         let mut loaded = 0;
@@ -236,7 +262,7 @@ impl Redis {
     pub(super) fn prepare_shutdown(
         &mut self,
         saves: Option<bool>,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> bool {
         self.log(ctx, "* User requested shutdown...");
         if self.is_saving() && saves != Some(false) {

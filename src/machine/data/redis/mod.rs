@@ -43,11 +43,13 @@ use self::resp::{Reader, Reply, RespError, Text};
 use self::saving::SaveState;
 use self::settings::Settings;
 use super::clients::Clients;
-use super::context::ServerContext;
 use crate::cri::HttpRequest;
+use crate::guest::GuestContext;
+use crate::image::spec::DataServerKind;
+use crate::signal::Signal;
 
 /// The protocol name used in requests.
-pub(crate) const PROTOCOL: &str = "redis";
+pub(crate) const PROTOCOL: &str = DataServerKind::Redis.protocol();
 
 pub(crate) const VERSION: &str = "8.8.0";
 
@@ -63,6 +65,8 @@ const DATA_MAX: u64 = 256 << 20;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Redis {
     stage: Stage,
+    /// Those that have arrived since the last step.
+    signals: Vec<Signal>,
     settings: Settings,
     databases: BTreeMap<usize, Database>,
     saving: SaveState,
@@ -95,7 +99,7 @@ impl Redis {
     pub(crate) fn handle_request(
         &mut self,
         request: &HttpRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Option<Vec<u8>> {
         let mut client = self.clients.take(request, || {
             self.stats.connections += 1;
@@ -138,7 +142,7 @@ impl Redis {
     }
 
     /// Removes expired keys.
-    fn expire(&mut self, ctx: &ServerContext<'_, '_>) {
+    fn expire(&mut self, ctx: &GuestContext<'_, '_>) {
         let now = ctx.unix_millis();
         self.stats.expired +=
             self.databases.values_mut().map(|database| database.expire(now)).sum::<u64>();

@@ -5,7 +5,7 @@ use std::net::IpAddr;
 
 use crate::command::resolve::{Resolution, Resolver, resolve_locally};
 use crate::cri::resolved_address;
-use crate::data::context::ServerContext;
+use crate::guest::GuestContext;
 use podlab_engine::SimTime;
 
 #[derive(Clone, Debug, Default)]
@@ -20,7 +20,7 @@ impl Addresses {
     pub(super) fn resolve(
         &mut self,
         names: &[(String, String)],
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<Option<SimTime>, String> {
         while let Some((name, error)) =
             names.iter().find(|(name, _)| !self.known.contains_key(name))

@@ -2,7 +2,7 @@
 
 use crate::command::connection::{Connection, Received};
 use crate::cri::{HttpRequest, HttpResponse, RAW_TCP};
-use crate::data::context::ServerContext;
+use crate::guest::GuestContext;
 use crate::kernel::run::Step;
 use podlab_engine::{SimDuration, SimTime};
 
@@ -31,7 +31,7 @@ impl<T> Calls<T> {
         request: HttpRequest,
         timeout: SimDuration,
         purpose: T,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) {
         let mut connection = Connection::new(server, request.port, RAW_TCP);
         connection.timeout = timeout;
@@ -43,7 +43,7 @@ impl<T> Calls<T> {
 
     pub(super) fn next_done(
         &mut self,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Option<(T, Result<HttpResponse, Received>)> {
         self.deadline = None;
         for (index, (connection, _)) in self.pending.iter_mut().enumerate() {

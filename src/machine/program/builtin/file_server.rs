@@ -1,21 +1,21 @@
 //! Serves all files of the container, as Go's `http.FileServer` does in `test-webserver`.
 
-use super::{Builtin, LATENCY, Reply, not_found, reply};
+use super::{LATENCY, not_found, reply};
 use crate::cri::{HttpRequest, HttpResponse, SocketId};
-use crate::data::context::ServerContext;
 use crate::fs::Errno;
 use crate::fs::view::NodeRef;
+use crate::guest::{Guest, GuestContext, Reply};
 use crate::http::{decode_path, split_target};
 
 #[derive(Clone, Debug)]
 pub(super) struct FileServer;
 
-impl Builtin for FileServer {
+impl Guest for FileServer {
     fn serve(
         &mut self,
         _socket: SocketId,
         request: &HttpRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         let path = decode_path(split_target(&request.path).0);
         let view = ctx.view().ok()?;

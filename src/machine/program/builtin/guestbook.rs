@@ -2,11 +2,12 @@
 //! followers.
 
 use super::calls::Calls;
-use super::{Builtin, LATENCY, Next, Reply, log_request, reply};
+use super::{LATENCY, log_request, reply};
 use crate::cri::{HttpRequest, HttpResponse, SocketId};
-use crate::data::context::ServerContext;
 use crate::data::redis::{self, resp};
+use crate::guest::{Guest, GuestContext, Reply};
 use crate::http::{parameter, split_target};
+use crate::kernel::run::Step;
 use podlab_engine::SimDuration;
 
 /// The defaults of its client library, Predis.
@@ -19,12 +20,12 @@ pub(super) struct Guestbook {
     calls: Calls<(SocketId, String)>,
 }
 
-impl Builtin for Guestbook {
+impl Guest for Guestbook {
     fn serve(
         &mut self,
         socket: SocketId,
         request: &HttpRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         let path = split_target(&request.path).0;
         if path != "/guestbook.php" {
@@ -60,7 +61,7 @@ impl Builtin for Guestbook {
         None
     }
 
-    fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         while let Some(((socket, server), result)) = self.calls.next_done(ctx) {
             let fatal = |text: &str| {
                 format!("<b>Fatal error</b>:  Uncaught exception: {text} [tcp://{server}:{PORT}]\n")
@@ -79,6 +80,6 @@ impl Builtin for Guestbook {
             };
             ctx.kernel.respond(socket, HttpResponse::text(200, body), LATENCY);
         }
-        Ok(self.calls.deadline)
+        Step::until(self.calls.deadline)
     }
 }

@@ -8,9 +8,9 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::{Builtin, LATENCY, Reply, not_found, reply};
+use super::{LATENCY, not_found, reply};
 use crate::cri::{HttpRequest, HttpResponse, SocketId};
-use crate::data::context::ServerContext;
+use crate::guest::{Guest, GuestContext, Reply};
 use crate::http::{parameter, split_target};
 use podlab_engine::{Seed, SimTime};
 use podlab_model::field_selector::FieldSelector;
@@ -37,12 +37,12 @@ struct Key {
     name: String,
 }
 
-impl Builtin for SampleApiServer {
+impl Guest for SampleApiServer {
     fn serve(
         &mut self,
         _socket: SocketId,
         request: &HttpRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         let parts: Vec<&str> = split_target(&request.path).0.trim_matches('/').split('/').collect();
         let (code, body) = match &parts[..] {

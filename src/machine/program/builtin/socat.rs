@@ -1,10 +1,10 @@
 //! `socat TCP-LISTEN:port,fork TCP:server:port`: passes connections on to another server.
 
 use super::calls::Calls;
-use super::{Builtin, Next, Reply, Started, fail, not_modelled};
-use crate::cri::SocketOutcome;
-use crate::cri::{HttpRequest, SocketId};
-use crate::data::context::ServerContext;
+use super::{Started, fail, not_modelled};
+use crate::cri::{HttpRequest, SocketId, SocketOutcome};
+use crate::guest::{Guest, GuestContext, Reply};
+use crate::kernel::run::Step;
 use podlab_engine::SimDuration;
 
 /// How long Linux tries to connect (`tcp_syn_retries`).
@@ -17,7 +17,7 @@ struct Socat {
     calls: Calls<SocketId>,
 }
 
-pub(super) fn start(ctx: &mut ServerContext<'_, '_>) -> Started {
+pub(super) fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
     let (own_port, socat) = parse(&ctx.argv()).ok_or_else(|| {
         not_modelled("of socat only TCP-LISTEN:port TCP:server:port is modelled.", ctx)
     })?;
@@ -40,12 +40,12 @@ fn parse(argv: &[String]) -> Option<(u16, Socat)> {
     ))
 }
 
-impl Builtin for Socat {
+impl Guest for Socat {
     fn serve(
         &mut self,
         socket: SocketId,
         request: &HttpRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         self.calls.start(
             &self.server,
@@ -57,14 +57,14 @@ impl Builtin for Socat {
         None
     }
 
-    fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         while let Some((socket, result)) = self.calls.next_done(ctx) {
             match result {
                 Ok(response) => ctx.kernel.respond(socket, response, SimDuration::ZERO),
                 Err(_) => ctx.kernel.finish_socket(socket, SocketOutcome::Reset, None),
             }
         }
-        Ok(self.calls.deadline)
+        Step::until(self.calls.deadline)
     }
 
     fn takes_raw_tcp(&self) -> bool {

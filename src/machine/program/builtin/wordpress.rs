@@ -2,14 +2,15 @@
 //! site in MySQL.
 
 use super::calls::Calls;
-use super::{Builtin, LATENCY, Next, Reply, log_request};
+use super::{LATENCY, log_request};
 use crate::cri::{HttpRequest, HttpResponse, SocketId};
-use crate::data::context::ServerContext;
 use crate::data::mysql::lexer::quote;
 use crate::data::mysql::protocol::{
     Answer, ClientSession, Command, PORT, PROTOCOL, Response, decode,
 };
+use crate::guest::{Guest, GuestContext, Reply};
 use crate::http::parameter;
+use crate::kernel::run::Step;
 use podlab_engine::SimDuration;
 
 /// PHP's `default_socket_timeout`.
@@ -26,12 +27,12 @@ pub(super) struct Wordpress {
     calls: Calls<(SocketId, HttpRequest)>,
 }
 
-impl Builtin for Wordpress {
+impl Guest for Wordpress {
     fn serve(
         &mut self,
         socket: SocketId,
         request: &HttpRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         let env = ctx.env();
         let is_old = is_old_image(ctx);
@@ -68,7 +69,7 @@ impl Builtin for Wordpress {
         None
     }
 
-    fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         while let Some(((socket, request), result)) = self.calls.next_done(ctx) {
             let response = render(
                 &request,
@@ -78,12 +79,12 @@ impl Builtin for Wordpress {
             log_request(&request, response.status, ctx);
             ctx.kernel.respond(socket, response, LATENCY);
         }
-        Ok(self.calls.deadline)
+        Step::until(self.calls.deadline)
     }
 }
 
 /// Before 5.7 the image connected as root and created its database.
-fn is_old_image(ctx: &ServerContext<'_, '_>) -> bool {
+fn is_old_image(ctx: &GuestContext<'_, '_>) -> bool {
     ctx.env().get("WORDPRESS_VERSION").is_some_and(|version| version.as_str() < "5.7")
 }
 

@@ -8,17 +8,20 @@ use sha2::{Digest, Sha256};
 
 use super::{CLIENT_TIMEOUT, Flags, es256, open_error};
 use crate::cri::HttpRequest;
-use crate::data::context::ServerContext;
+use crate::guest::{Guest, GuestContext};
 use crate::http::reason_phrase;
+use crate::kernel::process::ExitStatus;
+use crate::kernel::run::Step;
 use crate::program::builtin::calls::Calls;
-use crate::program::builtin::{Builtin, Next, Started, fail, not_modelled};
+use crate::program::builtin::{Started, fail, not_modelled};
+use crate::ready;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::jwt;
 
 /// Source: client-go, `rest.InClusterConfig`.
 const TOKEN_FILE: &str = "/var/run/secrets/kubernetes.io/serviceaccount/token";
 
-fn read_token(file: &str, ctx: &mut ServerContext<'_, '_>) -> Result<String, i32> {
+fn read_token(file: &str, ctx: &mut GuestContext<'_, '_>) -> Result<String, ExitStatus> {
     let bytes = ctx.read(file).map_err(|error| fail(&open_error(file, error), ctx))?;
     Ok(String::from_utf8_lossy(&bytes).trim().to_owned())
 }
@@ -28,7 +31,7 @@ fn read_token(file: &str, ctx: &mut ServerContext<'_, '_>) -> Result<String, i32
 struct Client(Calls<String>);
 
 impl Client {
-    fn get(&mut self, url: String, ctx: &mut ServerContext<'_, '_>) -> Result<(), i32> {
+    fn get(&mut self, url: String, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
         let rest = url.trim_start_matches("https://");
         let (authority, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
         let with_port =
@@ -43,7 +46,7 @@ impl Client {
     }
 
     /// A body that is not JSON gives `null`.
-    fn next_response(&mut self, ctx: &mut ServerContext<'_, '_>) -> Option<Result<Value, String>> {
+    fn next_response(&mut self, ctx: &mut GuestContext<'_, '_>) -> Option<Result<Value, String>> {
         Some(match self.0.next_done(ctx)? {
             (_, Ok(response)) if response.status == 200 => {
                 Ok(serde_json::from_slice(&response.body).unwrap_or_default())
@@ -69,10 +72,7 @@ struct InClusterClient {
     due: SimTime,
 }
 
-pub(super) fn start_in_cluster_client(
-    flags: Flags<'_>,
-    ctx: &mut ServerContext<'_, '_>,
-) -> Started {
+pub(super) fn start_in_cluster_client(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
     ctx.eprintln("started");
     read_token(TOKEN_FILE, ctx)?;
     let interval =
@@ -80,24 +80,25 @@ pub(super) fn start_in_cluster_client(
     Ok(Box::new(InClusterClient { client: Client::default(), interval, due: ctx.now() + interval }))
 }
 
-impl Builtin for InClusterClient {
-    fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
+impl Guest for InClusterClient {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         if self.due <= ctx.now() {
             self.due = ctx.now() + self.interval;
-            let hash = Sha256::digest(format!("salt|Bearer {}", read_token(TOKEN_FILE, ctx)?));
+            let hash =
+                Sha256::digest(format!("salt|Bearer {}", ready!(read_token(TOKEN_FILE, ctx))));
             ctx.eprintln(&format!(
                 "calling /healthz\nauthz_header={}",
                 URL_SAFE_NO_PAD.encode(hash)
             ));
             let host = ctx.env().get("KUBERNETES_SERVICE_HOST").cloned().unwrap_or_default();
-            self.client.get(format!("https://{host}/healthz"), ctx)?;
+            ready!(self.client.get(format!("https://{host}/healthz"), ctx));
         }
         while let Some(response) = self.client.next_response(ctx) {
             if let Err(error) = response {
                 ctx.eprintln(&format!("status=failed\nerror checking /healthz: {error}"));
             }
         }
-        Ok(self.client.0.deadline.into_iter().chain([self.due]).min())
+        Step::until(self.client.0.deadline.into_iter().chain([self.due]).min())
     }
 }
 
@@ -112,7 +113,7 @@ struct IssuerDiscovery {
     awaits_keys: bool,
 }
 
-pub(super) fn start_issuer_discovery(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Started {
+pub(super) fn start_issuer_discovery(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
     let token = read_token(flags.text("token-path").unwrap_or_default(), ctx)?;
     ctx.eprintln("OK: Got token\nvalidating with in-cluster discovery");
     let claims = jwt::unverified_claims(&token).ok_or_else(|| fail("oidc: malformed jwt", ctx))?;
@@ -124,25 +125,27 @@ pub(super) fn start_issuer_discovery(flags: Flags<'_>, ctx: &mut ServerContext<'
     Ok(Box::new(IssuerDiscovery { client, token, claims, issuer, audience, awaits_keys: false }))
 }
 
-impl Builtin for IssuerDiscovery {
-    fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
+impl Guest for IssuerDiscovery {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         while let Some(response) = self.client.next_response(ctx) {
-            let document = response.map_err(|error| fail(&error, ctx))?;
+            let document = ready!(response.map_err(|error| fail(&error, ctx)));
             if std::mem::replace(&mut self.awaits_keys, true) {
-                return Err(
-                    self.verify(document["keys"].as_array().map_or(&[], Vec::as_slice), ctx)
+                return Step::Exit(
+                    self.verify(document["keys"].as_array().map_or(&[], Vec::as_slice), ctx),
                 );
             }
             ctx.eprintln(&format!("OK: Constructed OIDC provider for issuer {}", self.issuer));
-            self.client.get(document["jwks_uri"].as_str().unwrap_or_default().to_owned(), ctx)?;
+            ready!(
+                self.client.get(document["jwks_uri"].as_str().unwrap_or_default().to_owned(), ctx)
+            );
         }
-        Ok(self.client.0.deadline)
+        Step::until(self.client.0.deadline)
     }
 }
 
 impl IssuerDiscovery {
     /// Returns the exit code. An issuer in podlab has one key at most.
-    fn verify(&self, keys: &[Value], ctx: &mut ServerContext<'_, '_>) -> i32 {
+    fn verify(&self, keys: &[Value], ctx: &mut GuestContext<'_, '_>) -> ExitStatus {
         let Some(key) = keys.first() else {
             return not_modelled("the issuer has a public key only in `podlab serve`.", ctx);
         };
@@ -160,6 +163,6 @@ impl IssuerDiscovery {
             return fail("failed to verify signature: failed to verify id token signature", ctx);
         }
         ctx.eprintln("OK: Validated signature on JWT\nOK: Got valid claims from token!");
-        0
+        ExitStatus::Code(0)
     }
 }

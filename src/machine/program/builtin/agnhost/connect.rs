@@ -3,15 +3,15 @@
 use super::{Flags, dial_error};
 use crate::command::connection::{Connection, Received};
 use crate::cri::{HttpRequest, RAW_TCP, UDP};
-use crate::data::context::ServerContext;
+use crate::guest::{Guest, GuestContext};
 use crate::image::spec::parse_duration;
 use crate::kernel::run::Step;
-use crate::program::builtin::{Builtin, Next, Started, fail, not_modelled};
+use crate::program::builtin::{Started, fail, not_modelled};
 
 #[derive(Clone, Debug)]
 struct Connect(Connection);
 
-pub(super) fn start(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Started {
+pub(super) fn start(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
     let target =
         flags.0.iter().filter(|arg| !arg.starts_with('-')).find_map(|arg| arg.rsplit_once(':'));
     let Some((server, Ok(port))) = target.map(|(server, port)| (server, port.parse())) else {
@@ -33,17 +33,17 @@ pub(super) fn start(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Starte
     Ok(Box::new(Connect(connection)))
 }
 
-impl Builtin for Connect {
-    fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
+impl Guest for Connect {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         let message = match self.0.receive_response(ctx.host, ctx.kernel) {
-            Err(Step::Wait(_, until)) => return Ok(until),
+            Err(Step::Wait(_, until)) => return Step::until(until),
             Err(step) => unreachable!("a connection only waits, but it asked for {step:?}"),
-            Ok(Ok(_)) => return Err(0),
+            Ok(Ok(_)) => return Step::exit(0),
             Ok(Err(Received::Refused)) => "REFUSED".to_owned(),
             Ok(Err(Received::TimedOut)) => "TIMEOUT".to_owned(),
             Ok(Err(Received::UnknownHost)) => format!("DNS: lookup {}: no such host", self.0.name),
             Ok(Err(other)) => format!("OTHER: {}", dial_error(&self.0.name, self.0.port, &other)),
         };
-        Err(fail(&message, ctx))
+        Step::Exit(fail(&message, ctx))
     }
 }

@@ -4,9 +4,9 @@ use serde_json::{Value, json};
 
 use super::json_reply;
 use crate::cri::{HttpRequest, SocketId};
-use crate::data::context::ServerContext;
+use crate::guest::{Guest, GuestContext, Reply};
 use crate::http::split_target;
-use crate::program::builtin::{Builtin, Reply, not_found, reply};
+use crate::program::builtin::{not_found, reply};
 
 const V1: &str = "stable.example.com/v1";
 const V2: &str = "stable.example.com/v2";
@@ -14,12 +14,12 @@ const V2: &str = "stable.example.com/v2";
 #[derive(Clone, Debug)]
 pub(super) struct ConversionWebhook;
 
-impl Builtin for ConversionWebhook {
+impl Guest for ConversionWebhook {
     fn serve(
         &mut self,
         _socket: SocketId,
         request: &HttpRequest,
-        _ctx: &mut ServerContext<'_, '_>,
+        _ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         match split_target(&request.path).0 {
             "/readyz" => return reply(200, "ok"),

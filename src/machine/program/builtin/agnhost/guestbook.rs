@@ -7,10 +7,12 @@ use serde_json::{Value, json};
 
 use super::{CLIENT_TIMEOUT, Flags, json_reply};
 use crate::cri::{HttpRequest, HttpResponse, SocketId};
-use crate::data::context::ServerContext;
+use crate::guest::{Guest, GuestContext, Reply};
 use crate::http::{parameter, split_target};
+use crate::kernel::run::Step;
 use crate::program::builtin::calls::Calls;
-use crate::program::builtin::{Builtin, LATENCY, Next, Reply, fail, not_found, reply};
+use crate::program::builtin::{LATENCY, fail, not_found, reply};
+use crate::ready;
 use podlab_engine::{SimDuration, SimTime};
 
 /// A replica tries to register this often, for this long. Source: `guestbook.go`.
@@ -50,7 +52,7 @@ impl Guestbook {
         server: &str,
         target: &str,
         purpose: Purpose,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) {
         self.calls.start(
             server,
@@ -67,7 +69,7 @@ impl Guestbook {
         socket: SocketId,
         target: &Arc<str>,
         replica: usize,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) {
         match self.replicas.get(replica).cloned() {
             Some(server) => self.call(
@@ -85,12 +87,12 @@ impl Guestbook {
     }
 }
 
-impl Builtin for Guestbook {
+impl Guest for Guestbook {
     fn serve(
         &mut self,
         socket: SocketId,
         request: &HttpRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         ctx.eprintln(&format!("GET {}", request.path));
         let (path, query) = split_target(&request.path);
@@ -132,10 +134,10 @@ impl Builtin for Guestbook {
         None
     }
 
-    fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         if self.register_at.take_if(|at| *at <= ctx.now()).is_some() {
             if ctx.now().since(ctx.started_at()) >= REGISTER_TIMEOUT {
-                return Err(fail("Timed out while registering to primary.", ctx));
+                return Step::Exit(fail("Timed out while registering to primary.", ctx));
             }
             let own = ctx.kernel.sandbox.config.ip.map(|ip| ip.to_string()).unwrap_or_default();
             self.call(
@@ -150,9 +152,9 @@ impl Builtin for Guestbook {
                 (Purpose::Register, Ok(response)) => {
                     let store = serde_json::from_slice(&response.body)
                         .and_then(|body: Value| serde_json::from_value(body["data"].clone()));
-                    self.store = store.map_err(|error| {
+                    self.store = ready!(store.map_err(|error| {
                         fail(&format!("Error while unmarshaling primary's response: {error}"), ctx)
-                    })?;
+                    }));
                     ctx.eprintln(&format!("Registered to node: {}", self.primary));
                 }
                 (Purpose::Register, Err(_)) => self.register_at = Some(ctx.now() + RETRY),
@@ -169,6 +171,6 @@ impl Builtin for Guestbook {
                 }
             }
         }
-        Ok(self.register_at.into_iter().chain(self.calls.deadline).min())
+        Step::until(self.register_at.into_iter().chain(self.calls.deadline).min())
     }
 }

@@ -1,9 +1,11 @@
 //! `agnhost logs-generator`: a number of lines, spread evenly over a duration.
 
 use super::Flags;
-use crate::data::context::{ServerContext, format_time};
+use crate::data::context::format_time;
+use crate::guest::{Guest, GuestContext};
 use crate::image::spec::parse_duration;
-use crate::program::builtin::{Builtin, Next, Started, fail};
+use crate::kernel::run::Step;
+use crate::program::builtin::{Started, fail};
 use podlab_engine::{SimDuration, SimTime};
 
 /// The shortest pause between two lines; podlab's own limit, so that time passes.
@@ -17,7 +19,7 @@ struct LogsGenerator {
     due: SimTime,
 }
 
-pub(super) fn start(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Started {
+pub(super) fn start(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
     let total: u32 = flags.number("log-lines-total").unwrap_or(5);
     if total == 0 {
         return Err(fail("Invalid total number of lines: 0", ctx));
@@ -32,11 +34,11 @@ pub(super) fn start(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Starte
     }))
 }
 
-impl Builtin for LogsGenerator {
-    fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
+impl Guest for LogsGenerator {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         if ctx.now() >= self.due {
             if self.written == self.total {
-                return Err(0);
+                return Step::exit(0);
             }
             let number = self.written;
             // Multiplicative hashing stands in for the random choices.
@@ -53,6 +55,6 @@ impl Builtin for LogsGenerator {
             ));
             (self.written, self.due) = (number + 1, ctx.now() + self.pause);
         }
-        Ok(Some(self.due))
+        Step::until(Some(self.due))
     }
 }

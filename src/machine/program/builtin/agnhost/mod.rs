@@ -13,11 +13,12 @@ mod netexec;
 mod servers;
 mod webhook;
 
-use super::{LATENCY, Reply, Started, fail, not_modelled};
+use super::{LATENCY, Started, fail, not_modelled};
 use crate::command::connection::Received;
 use crate::cri::{Certificate, HttpResponse};
-use crate::data::context::ServerContext;
 use crate::fs::Errno;
+use crate::guest::{GuestContext, Reply};
+use crate::program::builtin::finished;
 use podlab_engine::SimDuration;
 
 const NOT_MODELLED: [&str; 11] = [
@@ -36,7 +37,7 @@ const NOT_MODELLED: [&str; 11] = [
 /// How long the subcommands wait for another server. Source: their `createHTTPClient`.
 const CLIENT_TIMEOUT: SimDuration = SimDuration::from_secs(5);
 
-pub(super) fn start(ctx: &mut ServerContext<'_, '_>) -> Started {
+pub(super) fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
     let argv = ctx.argv();
     let flags = Flags(argv.get(2..).unwrap_or_default());
     let dns = &ctx.kernel.sandbox.config.dns;
@@ -79,7 +80,7 @@ pub(super) fn start(ctx: &mut ServerContext<'_, '_>) -> Started {
         }
     };
     ctx.println(&output);
-    Err(0)
+    finished(0)
 }
 
 /// The arguments after the subcommand. As with pflag, the last value of a flag wins.
@@ -133,7 +134,7 @@ fn json_reply(value: &serde_json::Value) -> Reply {
 }
 
 /// Makes a port speak TLS if the file holds a certificate.
-fn load_certificate(port: u16, file: &str, ctx: &mut ServerContext<'_, '_>) {
+fn load_certificate(port: u16, file: &str, ctx: &mut GuestContext<'_, '_>) {
     if let Some(certificate) =
         ctx.read(file).ok().and_then(|pem| Certificate::parse_chain(&pem).into_iter().next())
     {

@@ -1,11 +1,11 @@
 //! `agnhost mounttest`: writes files and reports their file system, mode, owner and content.
 
 use super::{Flags, open_error};
-use crate::data::context::ServerContext;
-use crate::fs::Errno;
-use crate::fs::Meta;
 use crate::fs::view::NodeRef;
-use crate::program::builtin::{Builtin, Next, Started};
+use crate::fs::{Errno, Meta};
+use crate::guest::{Guest, GuestContext};
+use crate::kernel::run::Step;
+use crate::program::builtin::{Started, finished};
 use podlab_engine::{SimDuration, SimTime};
 
 const NEW_CONTENT: &str = "mount-tester new file\n";
@@ -23,7 +23,7 @@ struct ReadLoop {
 }
 
 /// The order of the steps is fixed, whatever that of the flags.
-pub(super) fn start(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Started {
+pub(super) fn start(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
     let mut results = Vec::from_iter(flags.text("fs_type").map(|path| file_system(path, ctx)));
     for mode in [0o644, 0o666, 0o660, 0o777] {
         results
@@ -37,8 +37,12 @@ pub(super) fn start(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Starte
         ctx.println(line);
     }
     let earlier_step_failed = results.iter().any(Result::is_err);
+    let Some(path) = flags.text("file_content_in_loop") else {
+        return finished(i32::from(earlier_step_failed));
+    };
+
     Ok(Box::new(ReadLoop {
-        path: flags.text("file_content_in_loop").ok_or(i32::from(earlier_step_failed))?.to_owned(),
+        path: path.to_owned(),
         due: ctx.now(),
         until: ctx.now()
             + SimDuration::from_secs(flags.number::<u32>("retry_time").unwrap_or(180).into()),
@@ -48,7 +52,7 @@ pub(super) fn start(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Starte
     }))
 }
 
-fn file_system(path: &str, ctx: &mut ServerContext<'_, '_>) -> Result<String, String> {
+fn file_system(path: &str, ctx: &mut GuestContext<'_, '_>) -> Result<String, String> {
     let full = ctx.absolute_path(path);
     // Other types are printed as their magic numbers. Source: statfs(2).
     let kind = match ctx.view().and_then(|view| view.file_system_type(&full)) {
@@ -65,7 +69,7 @@ fn file_system(path: &str, ctx: &mut ServerContext<'_, '_>) -> Result<String, St
     Ok(format!("mount type of {path:?}: {kind}"))
 }
 
-fn create(path: &str, mode: u16, ctx: &mut ServerContext<'_, '_>) -> Result<String, String> {
+fn create(path: &str, mode: u16, ctx: &mut GuestContext<'_, '_>) -> Result<String, String> {
     let full = ctx.absolute_path(path);
     let written = ctx.view().and_then(|mut view| {
         let is_new = view.find(&full).is_err();
@@ -78,7 +82,7 @@ fn create(path: &str, mode: u16, ctx: &mut ServerContext<'_, '_>) -> Result<Stri
     content(path, ctx)
 }
 
-fn metadata(flag: &str, path: &str, ctx: &mut ServerContext<'_, '_>) -> Result<String, String> {
+fn metadata(flag: &str, path: &str, ctx: &mut GuestContext<'_, '_>) -> Result<String, String> {
     let full = ctx.absolute_path(path);
     let found = ctx.view().and_then(|view| match view.find(&full)? {
         NodeRef::File(file) => Ok((file.meta, "")),
@@ -105,7 +109,7 @@ fn format_mode(kind: &str, mode: u16) -> String {
     format!("{front:-<1}{}", bits.map(|letter| letter.unwrap_or('-')).collect::<String>())
 }
 
-fn content(path: &str, ctx: &mut ServerContext<'_, '_>) -> Result<String, String> {
+fn content(path: &str, ctx: &mut GuestContext<'_, '_>) -> Result<String, String> {
     let bytes = ctx.read(path).map_err(|error| {
         format!("error reading file content for {path:?}: {}", open_error(path, error))
     })?;
@@ -116,13 +120,13 @@ fn format_content(path: &str, bytes: &[u8]) -> String {
     format!("content of file {path:?}: {}", String::from_utf8_lossy(bytes))
 }
 
-impl Builtin for ReadLoop {
-    fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
+impl Guest for ReadLoop {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         if ctx.now() < self.due {
-            return Ok(Some(self.due));
+            return Step::until(Some(self.due));
         }
         if ctx.now() >= self.until {
-            return Err(i32::from(self.earlier_step_failed || self.last_read_failed));
+            return Step::exit(i32::from(self.earlier_step_failed || self.last_read_failed));
         }
         let path = &self.path;
         let read = ctx.read(&self.path);
@@ -135,7 +139,7 @@ impl Builtin for ReadLoop {
         });
         match read.ok().filter(|_| self.stops_on_new_content) {
             Some(bytes) if *bytes == NEW_CONTENT.as_bytes() => {
-                return Err(i32::from(self.earlier_step_failed));
+                return Step::exit(i32::from(self.earlier_step_failed));
             }
             Some(_) => {
                 ctx.println(&format!("Unexpected content. Expected: {NEW_CONTENT}. Retrying"))
@@ -143,6 +147,6 @@ impl Builtin for ReadLoop {
             None => {}
         }
         self.due = ctx.now() + PERIOD;
-        Ok(Some(self.due))
+        Step::until(Some(self.due))
     }
 }

@@ -8,13 +8,15 @@ use serde_json::json;
 
 use super::{CLIENT_TIMEOUT, Flags, dial_error, load_certificate};
 use crate::cri::{HttpRequest, HttpResponse, SocketId, UDP};
-use crate::data::context::{ServerContext, format_time};
+use crate::data::context::format_time;
+use crate::guest::{Guest, GuestContext, Reply};
 use crate::http::{parameter, split_target};
 use crate::image::spec::parse_duration;
 use crate::kernel::descriptor::{OpenId, ReadOutcome};
 use crate::kernel::process::HostPid;
+use crate::kernel::run::Step;
 use crate::program::builtin::calls::Calls;
-use crate::program::builtin::{Builtin, LATENCY, Next, Reply, Started, reply};
+use crate::program::builtin::{LATENCY, Started, reply};
 use crate::signal::Signal;
 use podlab_engine::{SimDuration, SimTime};
 
@@ -54,7 +56,7 @@ struct Shell {
     output: Vec<u8>,
 }
 
-pub(super) fn start(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Started {
+pub(super) fn start(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
     let udp_port = flags.text("udp-port").unwrap_or("8081").parse().ok();
     if let Some(port) = udp_port {
         ctx.listen_udp(port);
@@ -67,12 +69,12 @@ pub(super) fn start(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Starte
     Ok(Box::new(Netexec { fixed_target, has_udp: udp_port.is_some(), ..Netexec::default() }))
 }
 
-impl Builtin for Netexec {
+impl Guest for Netexec {
     fn serve(
         &mut self,
         socket: SocketId,
         request: &HttpRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         if *request.method == *UDP {
             return serve_udp(socket, request, ctx);
@@ -119,9 +121,9 @@ impl Builtin for Netexec {
         }
     }
 
-    fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         if let Some((_, code)) = self.exit.filter(|(at, _)| *at <= ctx.now()) {
-            return Err(code);
+            return Step::exit(code);
         }
         while let Some((mut dial, result)) = self.dials.next_done(ctx) {
             let (list, text) = match result {
@@ -140,10 +142,12 @@ impl Builtin for Netexec {
         }
         self.shells.retain_mut(|shell| shell.poll(ctx));
         let next_poll = (!self.shells.is_empty()).then(|| ctx.now() + SHELL_PERIOD);
-        Ok([self.exit.map(|(at, _)| at), self.dials.deadline, next_poll]
-            .into_iter()
-            .flatten()
-            .min())
+        Step::until(
+            [self.exit.map(|(at, _)| at), self.dials.deadline, next_poll]
+                .into_iter()
+                .flatten()
+                .min(),
+        )
     }
 
     fn on_signal(&mut self, signal: Signal) {
@@ -156,7 +160,7 @@ impl Netexec {
         &mut self,
         socket: SocketId,
         request: &HttpRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         let [server, port, message, protocol, tries] =
             ["host", "port", "request", "protocol", "tries"].map(|name| parameter(request, name));
@@ -184,7 +188,7 @@ impl Netexec {
         None
     }
 
-    fn continue_dial(&mut self, dial: Dial, ctx: &mut ServerContext<'_, '_>) {
+    fn continue_dial(&mut self, dial: Dial, ctx: &mut GuestContext<'_, '_>) {
         match dial.tries_left.checked_sub(1) {
             Some(tries_left) => self.dials.start(
                 &dial.server.clone(),
@@ -205,7 +209,7 @@ impl Netexec {
         &mut self,
         socket: SocketId,
         command: String,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         let (pipe, writing) = ctx.kernel.pipe();
         ctx.kernel.retain(writing);
@@ -231,7 +235,7 @@ impl Netexec {
 
 impl Shell {
     /// Returns whether the command still runs.
-    fn poll(&mut self, ctx: &mut ServerContext<'_, '_>) -> bool {
+    fn poll(&mut self, ctx: &mut GuestContext<'_, '_>) -> bool {
         while let Ok(ReadOutcome::Bytes(bytes)) = ctx.kernel.read(self.pipe, OUTPUT_MAX) {
             self.output.extend(bytes);
             self.output.truncate(OUTPUT_MAX);
@@ -250,7 +254,7 @@ impl Shell {
     }
 }
 
-fn serve_udp(socket: SocketId, request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Reply {
+fn serve_udp(socket: SocketId, request: &HttpRequest, ctx: &mut GuestContext<'_, '_>) -> Reply {
     match String::from_utf8_lossy(&request.body).trim().to_lowercase().as_str() {
         "hostname" => reply(200, ctx.hostname()),
         "clientip" => reply(200, client_address(socket, request)),

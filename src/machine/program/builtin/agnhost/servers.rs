@@ -6,9 +6,9 @@ use serde_json::{Value, json};
 
 use super::{Flags, json_reply, load_certificate};
 use crate::cri::{HttpRequest, HttpResponse, SocketId};
-use crate::data::context::ServerContext;
+use crate::guest::{Guest, GuestContext, Reply};
 use crate::http::split_target;
-use crate::program::builtin::{Builtin, LATENCY, Reply, Started, fail, not_found, reply};
+use crate::program::builtin::{LATENCY, Started, fail, not_found, reply};
 
 /// Answers on each port with the value of a variable.
 #[derive(Clone, Debug)]
@@ -17,7 +17,7 @@ struct Porter {
     is_json: bool,
 }
 
-pub(super) fn start_porter(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Started {
+pub(super) fn start_porter(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
     let env = ctx.env();
     let mut bodies = BTreeMap::new();
     for (name, body) in env.iter() {
@@ -39,12 +39,12 @@ pub(super) fn start_porter(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) ->
     Ok(Box::new(Porter { bodies, is_json: flags.switch("json-response").unwrap_or(false) }))
 }
 
-impl Builtin for Porter {
+impl Guest for Porter {
     fn serve(
         &mut self,
         _socket: SocketId,
         request: &HttpRequest,
-        _ctx: &mut ServerContext<'_, '_>,
+        _ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         let body = self.bodies.get(&request.port)?;
         if self.is_json {
@@ -66,7 +66,7 @@ struct ServeHostname {
     is_raw: bool,
 }
 
-pub(super) fn start_serve_hostname(flags: Flags<'_>, ctx: &mut ServerContext<'_, '_>) -> Started {
+pub(super) fn start_serve_hostname(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
     let port = flags.number("port").unwrap_or(9376);
     let [is_raw, is_udp] = ["tcp", "udp"].map(|name| flags.switch(name).unwrap_or(false));
     if is_udp {
@@ -80,12 +80,12 @@ pub(super) fn start_serve_hostname(flags: Flags<'_>, ctx: &mut ServerContext<'_,
     Ok(Box::new(ServeHostname { is_raw }))
 }
 
-impl Builtin for ServeHostname {
+impl Guest for ServeHostname {
     fn serve(
         &mut self,
         _socket: SocketId,
         _request: &HttpRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         reply(200, ctx.hostname())
     }
@@ -101,12 +101,12 @@ pub(super) struct Nettest {
     received: BTreeMap<String, u64>,
 }
 
-impl Builtin for Nettest {
+impl Guest for Nettest {
     fn serve(
         &mut self,
         _socket: SocketId,
         request: &HttpRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         match split_target(&request.path).0 {
             "/write" => {

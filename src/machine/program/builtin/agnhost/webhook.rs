@@ -4,9 +4,9 @@ use serde_json::{Value, json};
 
 use super::{Flags, json_reply};
 use crate::cri::{HttpRequest, SocketId};
-use crate::data::context::ServerContext;
+use crate::guest::{Guest, GuestContext, Reply};
 use crate::http::split_target;
-use crate::program::builtin::{Builtin, Reply, not_found, reply};
+use crate::program::builtin::{not_found, reply};
 use podlab_engine::SimDuration;
 use podlab_model::ByteString;
 
@@ -85,12 +85,12 @@ impl Webhook {
     }
 }
 
-impl Builtin for Webhook {
+impl Guest for Webhook {
     fn serve(
         &mut self,
         _socket: SocketId,
         request: &HttpRequest,
-        _ctx: &mut ServerContext<'_, '_>,
+        _ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         let path = split_target(&request.path).0;
         if path == "/readyz" {

@@ -6,16 +6,16 @@ use sha2::{Digest, Sha256};
 use super::Mysqld;
 use super::settings::Settings;
 use super::store::Store;
-use crate::data::context::ServerContext;
 use crate::data::mysql::catalog::Catalog;
 use crate::data::mysql::lexer::{quote, split};
 use crate::data::mysql::protocol::ClientSession;
+use crate::guest::GuestContext;
 
 const SCRIPTS: &str = "/docker-entrypoint-initdb.d";
 
 pub(super) fn initialize(
     settings: &Settings,
-    ctx: &mut ServerContext<'_, '_>,
+    ctx: &mut GuestContext<'_, '_>,
 ) -> Result<Store, String> {
     let password = root_password(settings, ctx)?;
     let folder = settings.text("datadir");
@@ -82,7 +82,7 @@ impl Mysqld {
         &mut self,
         script: &str,
         database: &str,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), String> {
         let mut session = ClientSession {
             user: "root".into(),
@@ -98,7 +98,7 @@ impl Mysqld {
     }
 }
 
-fn root_password(settings: &Settings, ctx: &mut ServerContext<'_, '_>) -> Result<String, String> {
+fn root_password(settings: &Settings, ctx: &mut GuestContext<'_, '_>) -> Result<String, String> {
     if variable("RANDOM_ROOT_PASSWORD", ctx).is_some() {
         let digest = Sha256::digest(format!("{} {}", ctx.hostname(), ctx.unix_millis()));
         let password: String = digest.iter().map(|byte| char::from(b'a' + byte % 26)).collect();
@@ -122,7 +122,7 @@ fn root_password(settings: &Settings, ctx: &mut ServerContext<'_, '_>) -> Result
 }
 
 /// Given directly or, with `_FILE`, in a file.
-fn variable(name: &str, ctx: &mut ServerContext<'_, '_>) -> Option<String> {
+fn variable(name: &str, ctx: &mut GuestContext<'_, '_>) -> Option<String> {
     let env = ctx.env();
     let get = |suffix: &str| {
         ["MARIADB", "MYSQL"].iter().find_map(|prefix| {
@@ -134,6 +134,6 @@ fn variable(name: &str, ctx: &mut ServerContext<'_, '_>) -> Option<String> {
         .or_else(|| Some(ctx.read_text(get("_FILE")?).ok()?.trim_end_matches('\n').to_owned()))
 }
 
-fn note(text: &str, ctx: &mut ServerContext<'_, '_>) {
+fn note(text: &str, ctx: &mut GuestContext<'_, '_>) {
     ctx.println(&format!("[Note] [Entrypoint]: {text}"));
 }

@@ -10,12 +10,16 @@ mod store;
 use self::replica::Replica;
 use self::settings::Settings;
 use self::store::Store;
-use super::{Builtin, Next, Reply, Started, fail, hold_back, reply, reset};
+use super::{Started, fail, hold_back, reply, reset};
 use crate::cri::{HttpRequest, SocketId};
-use crate::data::context::{ServerContext, format_time};
+use crate::data::context::format_time;
 use crate::data::mysql::MysqlError;
 use crate::data::mysql::protocol::{Answer, ClientSession, Command, PORT};
 use crate::data::to_json;
+use crate::guest::{Guest, GuestContext, Reply};
+use crate::kernel::run::Step;
+use crate::program::builtin::finished;
+use crate::ready;
 use crate::signal::Signal;
 use podlab_engine::{SimDuration, SimTime};
 
@@ -33,12 +37,12 @@ struct Mysqld {
     exit_at: Option<SimTime>,
 }
 
-pub(super) fn start(ctx: &mut ServerContext<'_, '_>) -> Started {
+pub(super) fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
     let settings = Settings::read(ctx).map_err(|message| fail(&message, ctx))?;
     let version = settings.text("version");
     if ctx.argv().iter().any(|arg| arg == "--version" || arg == "-V") {
         ctx.println(&format!("mysqld  Ver {version} for Linux on x86_64"));
-        return Err(0);
+        return finished(0);
     }
     let (store, startup) = match ctx.list(&format!("{}/mysql", settings.text("datadir"))) {
         Ok(_) => (Store::open(settings.text("datadir"), ctx), STARTUP),
@@ -59,21 +63,21 @@ pub(super) fn start(ctx: &mut ServerContext<'_, '_>) -> Started {
     }))
 }
 
-fn log(text: &str, ctx: &mut ServerContext<'_, '_>) {
+fn log(text: &str, ctx: &mut GuestContext<'_, '_>) {
     ctx.eprintln(&format!("{} 0 {text}", format_time(ctx.unix_millis(), "%Y-%m-%dT%H:%M:%S%.6fZ")));
 }
 
-impl Builtin for Mysqld {
-    fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
+impl Guest for Mysqld {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         if self.listen_at.take_if(|at| *at <= ctx.now()).is_some() {
             let port = self.settings.text("port").parse().unwrap_or(PORT);
             let is_local = ["127.0.0.1", "localhost"].contains(&self.settings.text("bind_address"));
-            ctx.set_listeners(&[(port, is_local)]).map_err(|(_, error)| {
+            ready!(ctx.set_listeners(&[(port, is_local)]).map_err(|(_, error)| {
                 fail(
                     &format!("[ERROR] [Server] Can't start server: Bind on TCP/IP port: {error}"),
                     ctx,
                 )
-            })?;
+            }));
             log(
                 &format!(
                     "[System] [Server] mysqld: ready for connections. Version: '{}'  port: {port}",
@@ -83,9 +87,9 @@ impl Builtin for Mysqld {
             );
         }
         if self.exit_at.is_some_and(|at| at <= ctx.now()) {
-            return Err(0);
+            return Step::exit(0);
         }
-        Ok(self.listen_at.or(self.exit_at).or_else(|| {
+        Step::until(self.listen_at.or(self.exit_at).or_else(|| {
             self.replica.as_mut()?.step(&mut self.store, self.settings.text("server_id"), ctx)
         }))
     }
@@ -94,7 +98,7 @@ impl Builtin for Mysqld {
         &mut self,
         socket: SocketId,
         request: &HttpRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         let Ok((mut session, command)) = serde_json::from_slice(&request.body) else {
             return reset(socket, ctx);
@@ -124,7 +128,7 @@ impl Mysqld {
         session: &mut ClientSession,
         command: Command,
         host: &str,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<Answer, MysqlError> {
         let catalog = &self.store.catalog;
         let user = Some(session.user.as_str());

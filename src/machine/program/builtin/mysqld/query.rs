@@ -3,10 +3,10 @@
 use super::replica::Replica;
 use super::store::BINLOG;
 use super::{Mysqld, STARTUP};
-use crate::data::context::ServerContext;
 use crate::data::mysql::lexer::{Token, keywords, tokens};
 use crate::data::mysql::protocol::{Answer, ClientSession, Event};
 use crate::data::mysql::{MysqlError, translate};
+use crate::guest::GuestContext;
 
 /// podlab's own limit, since each statement repeats those before it.
 const TRANSACTION_MAX: usize = 200;
@@ -17,7 +17,7 @@ impl Mysqld {
         sql: &str,
         session: &mut ClientSession,
         host: &str,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<Answer, MysqlError> {
         let all: Vec<Token> = tokens(sql).collect();
         match keywords(&all)[..] {
@@ -74,7 +74,7 @@ impl Mysqld {
         sql: &str,
         session: &ClientSession,
         host: &str,
-        ctx: &ServerContext<'_, '_>,
+        ctx: &GuestContext<'_, '_>,
     ) -> Result<Event, MysqlError> {
         let sql = translate::bind(sql, |name| match name {
             "database()" => Some(session.database.clone()).filter(|name| !name.is_empty()),
@@ -115,7 +115,7 @@ impl Mysqld {
         verb: &str,
         event: Event,
         session: &mut ClientSession,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<Answer, MysqlError> {
         let is_administrator =
             self.store.catalog.accounts.require_administrator(Some(&session.user), "SUPER").is_ok();
@@ -151,7 +151,7 @@ impl Mysqld {
         &mut self,
         sql: &str,
         all: &[Token],
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), MysqlError> {
         match keywords(all)[..] {
             ["shutdown"] => self.exit_at = Some(ctx.now() + STARTUP),

@@ -6,11 +6,11 @@ use std::collections::BTreeMap;
 use super::log;
 use super::store::{BINLOG, Store};
 use crate::command::connection::Received;
-use crate::data::context::ServerContext;
 use crate::data::long_poll::LongPoll;
 use crate::data::mysql::MysqlError;
 use crate::data::mysql::lexer::{Token, items};
 use crate::data::mysql::protocol::{Answer, ClientSession, Command, Event, PORT, PROTOCOL, decode};
+use crate::guest::GuestContext;
 use podlab_engine::{SimDuration, SimTime};
 
 /// Has a line `name=value` for each option.
@@ -47,7 +47,7 @@ pub(super) fn unreadable_log(why: &str) -> MysqlError {
 }
 
 impl Replica {
-    pub(super) fn load(store: &Store, ctx: &mut ServerContext<'_, '_>) -> Option<Self> {
+    pub(super) fn load(store: &Store, ctx: &mut GuestContext<'_, '_>) -> Option<Self> {
         let text = ctx.read_text(&store.path(FILE)).ok()?;
         let options = text
             .lines()
@@ -61,7 +61,7 @@ impl Replica {
     pub(super) fn save(
         &self,
         store: &Store,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), MysqlError> {
         let text: String =
             self.options.iter().map(|(name, value)| format!("{name}={value}\n")).collect();
@@ -118,7 +118,7 @@ impl Replica {
         &mut self,
         store: &mut Store,
         server_id: &str,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Option<SimTime> {
         loop {
             let session = ClientSession {
@@ -174,7 +174,7 @@ impl Replica {
         events: Vec<(Event, u64)>,
         store: &mut Store,
         server_id: &str,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), MysqlError> {
         for (event, position) in events {
             // In a ring of servers an event comes back to where it began.

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::data::context::ServerContext;
+use crate::guest::GuestContext;
 use crate::shell::glob::expand_path;
 
 /// What the images read or include.
@@ -18,7 +18,7 @@ const DEFAULTS: &str = "autocommit=ON bind_address=* character_set_server=utf8mb
 pub(super) struct Settings(pub(super) BTreeMap<String, String>);
 
 impl Settings {
-    pub(super) fn read(ctx: &mut ServerContext<'_, '_>) -> Result<Self, String> {
+    pub(super) fn read(ctx: &mut GuestContext<'_, '_>) -> Result<Self, String> {
         let mut settings = Self(BTreeMap::new());
         let env = ctx.env();
         DEFAULTS.split(' ').for_each(|option| settings.set(option));

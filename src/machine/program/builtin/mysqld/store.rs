@@ -4,12 +4,12 @@
 //! The log serves both recovery and replication. A position in the binary log is an offset in this
 //! file.
 
-use crate::data::context::ServerContext;
 use crate::data::mysql::MysqlError;
 use crate::data::mysql::catalog::Catalog;
 use crate::data::mysql::protocol::Event;
 use crate::data::{long_poll, to_json};
 use crate::fs::Errno;
+use crate::guest::GuestContext;
 
 /// The name by which clients know the log.
 pub(super) const BINLOG: &str = "binlog.000001";
@@ -32,7 +32,7 @@ impl Store {
     pub(super) fn create(
         folder: &str,
         catalog: Catalog,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<Self, Errno> {
         let store =
             Self { folder: folder.to_owned(), catalog, position: 0, events_since_snapshot: 0 };
@@ -42,7 +42,7 @@ impl Store {
         ctx.make_directory(&store.path("mysql"), 0o750).map(|()| store)
     }
 
-    pub(super) fn open(folder: &str, ctx: &mut ServerContext<'_, '_>) -> Result<Self, String> {
+    pub(super) fn open(folder: &str, ctx: &mut GuestContext<'_, '_>) -> Result<Self, String> {
         let damaged = |file| {
             format!(
                 "[ERROR] [InnoDB] podlab cannot read {file}: it reads only what its own servers have written"
@@ -80,7 +80,7 @@ impl Store {
         &self,
         name: &str,
         bytes: Vec<u8>,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), Errno> {
         ctx.replace_file(&self.path(name), &self.path("ibtmp1"), bytes)
     }
@@ -89,7 +89,7 @@ impl Store {
     pub(super) fn events_after(
         &self,
         mut position: u64,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Option<Vec<(Event, u64)>> {
         let log = ctx.read(&self.path(LOG_FILE)).ok()?;
         let lines =
@@ -110,7 +110,7 @@ impl Store {
     pub(super) fn apply(
         &mut self,
         events: &[Event],
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), MysqlError> {
         if events.is_empty() { Ok(()) } else { self.commit(events, self.preview(events)?, ctx) }
     }
@@ -120,7 +120,7 @@ impl Store {
         &mut self,
         events: &[Event],
         changed: Catalog,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), MysqlError> {
         if changed.size().max(self.position) > BYTES_MAX {
             return Err(MysqlError::not_modelled("more than 16 MiB of data or of binary log"));

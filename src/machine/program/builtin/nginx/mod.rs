@@ -16,14 +16,16 @@ use self::route::{Action, Route, State, error_page};
 use self::syntax::system_error;
 use super::addresses::{Addresses, is_loopback};
 use super::calls::Calls;
-use super::{Builtin, Next, Reply};
 use crate::command::connection::Received;
 use crate::command::net::split_url;
 use crate::cri::{Certificate, HttpRequest, HttpResponse, SocketId};
-use crate::data::context::ServerContext;
 use crate::fs::path;
+use crate::guest::{Guest, GuestContext, Reply};
 use crate::http::split_target;
 use crate::image::spec::parse_duration;
+use crate::kernel::process::ExitStatus;
+use crate::kernel::run::Step;
+use crate::ready;
 use crate::security::Syscall;
 use crate::signal::Signal;
 use podlab_engine::{SimDuration, SimTime};
@@ -66,12 +68,12 @@ struct Loaded {
     addresses: Addresses,
 }
 
-pub(super) fn start() -> Box<dyn Builtin> {
+pub(super) fn start() -> Box<dyn Guest> {
     Box::new(Nginx { must_load: true, ..Nginx::default() })
 }
 
-impl Builtin for Nginx {
-    fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
+impl Guest for Nginx {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         let resolving_until = match self.load(ctx) {
             Ok(until) => until,
             Err(message) => {
@@ -79,19 +81,23 @@ impl Builtin for Nginx {
                 log("emerg", &message, ctx);
                 // After a failed reload the old configuration stays.
                 if self.active.is_none() {
-                    return Err(report_failure(&message, ctx));
+                    return Step::Exit(report_failure(&message, ctx));
                 }
                 None
             }
         };
-        if let Some(loaded) = self.loading.take_if(|_| resolving_until.is_none()) {
-            self.activate(loaded, ctx)?;
+        if let Some(loaded) = self.loading.take_if(|_| resolving_until.is_none())
+            && let exit @ Step::Exit(_) = self.activate(loaded, ctx)
+        {
+            return exit;
         }
         if self.listen_at.take_if(|at| *at <= ctx.now()).is_some()
             && !self.is_stopping
             && let Some(loaded) = &self.active
         {
-            open_ports(&loaded.config, ctx).map_err(|message| report_failure(&message, ctx))?;
+            ready!(
+                open_ports(&loaded.config, ctx).map_err(|message| report_failure(&message, ctx))
+            );
         }
         while let Some(((socket, request, state), result)) = self.calls.next_done(ctx) {
             let response =
@@ -103,14 +109,16 @@ impl Builtin for Nginx {
         } else {
             self.workers.replace_dead(ctx);
         }
-        Ok([resolving_until, self.listen_at, self.calls.deadline].into_iter().flatten().min())
+        Step::until(
+            [resolving_until, self.listen_at, self.calls.deadline].into_iter().flatten().min(),
+        )
     }
 
     fn serve(
         &mut self,
         socket: SocketId,
         request: &HttpRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         let Loaded { config, addresses } = self.active.as_ref()?;
         let mut route = Route::new(config, request)?;
@@ -160,7 +168,7 @@ impl Builtin for Nginx {
 
 impl Nginx {
     /// Returns the deadline of the name that is being resolved, if any.
-    fn load(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<Option<SimTime>, String> {
+    fn load(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<Option<SimTime>, String> {
         if self.loading.is_none() && std::mem::take(&mut self.must_load) {
             self.loading =
                 Some(Loaded { config: read_config(ctx)?.into(), addresses: Addresses::default() });
@@ -173,17 +181,17 @@ impl Nginx {
         create_files(config, ctx).map(|()| None)
     }
 
-    fn activate(&mut self, loaded: Loaded, ctx: &mut ServerContext<'_, '_>) -> Result<(), i32> {
+    fn activate(&mut self, loaded: Loaded, ctx: &mut GuestContext<'_, '_>) -> Step {
         if is_test(ctx) {
             let file = config_file(ctx);
             ctx.eprintln(&format!(
                 "nginx: the configuration file {file} syntax is ok\nnginx: configuration file {file} test is successful"
             ));
-            return Err(0);
+            return Step::exit(0);
         }
         if self.active.is_none() {
             if !loaded.config.main.all("daemon").any(|daemon| daemon.arg(0) == "off") {
-                return Err(daemonize(ctx));
+                return Step::Exit(daemonize(ctx));
             }
             if let Some(version) = ctx.env().get("NGINX_VERSION") {
                 log("notice", &format!("nginx/{version}"), ctx);
@@ -198,7 +206,7 @@ impl Nginx {
         }
         self.listen_at = Some(ctx.started_at() + STARTUP);
         self.active = Some(loaded);
-        Ok(())
+        Step::Again
     }
 
     fn finish_proxy(
@@ -206,7 +214,7 @@ impl Nginx {
         request: &HttpRequest,
         state: State,
         result: Result<HttpResponse, Received>,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Option<HttpResponse> {
         let mut route = Route::new(&self.active.as_ref()?.config, request)?;
         route.resume(state);
@@ -234,7 +242,7 @@ fn finish(
     route: &mut Route<'_>,
     request: &HttpRequest,
     mut response: HttpResponse,
-    ctx: &mut ServerContext<'_, '_>,
+    ctx: &mut GuestContext<'_, '_>,
 ) -> HttpResponse {
     let added = route
         .inherited("add_header")
@@ -274,40 +282,40 @@ fn finish(
     response
 }
 
-fn log(level: &str, message: &str, ctx: &mut ServerContext<'_, '_>) {
+fn log(level: &str, message: &str, ctx: &mut GuestContext<'_, '_>) {
     ctx.eprintln(&format!("[{level}] {0}#{0}: {message}", ctx.pid()));
 }
 
-fn report_failure(message: &str, ctx: &mut ServerContext<'_, '_>) -> i32 {
+fn report_failure(message: &str, ctx: &mut GuestContext<'_, '_>) -> ExitStatus {
     ctx.eprintln(&format!("nginx: [emerg] {message}"));
     if is_test(ctx) {
         ctx.eprintln(&format!("nginx: configuration file {} test failed", config_file(ctx)));
     }
-    1
+    ExitStatus::Code(1)
 }
 
-fn option(name: &str, ctx: &ServerContext<'_, '_>) -> Option<String> {
+fn option(name: &str, ctx: &GuestContext<'_, '_>) -> Option<String> {
     ctx.argv().windows(2).rfind(|pair| pair[0] == name).map(|pair| pair[1].clone())
 }
 
-fn is_test(ctx: &ServerContext<'_, '_>) -> bool {
+fn is_test(ctx: &GuestContext<'_, '_>) -> bool {
     ctx.argv().iter().any(|arg| arg == "-t" || arg == "-T")
 }
 
-fn config_file(ctx: &ServerContext<'_, '_>) -> String {
+fn config_file(ctx: &GuestContext<'_, '_>) -> String {
     path::absolute("/etc/nginx", option("-c", ctx).as_deref().unwrap_or("nginx.conf"))
 }
 
 /// Leaves the work to a child, and returns the exit code.
-fn daemonize(ctx: &mut ServerContext<'_, '_>) -> i32 {
+fn daemonize(ctx: &mut GuestContext<'_, '_>) -> ExitStatus {
     let globals =
         ["-g".to_owned(), format!("daemon off; {}", option("-g", ctx).unwrap_or_default())];
     let argv = [&ctx.argv()[..], &globals].concat();
     let env = ctx.env();
-    i32::from(ctx.kernel.start_child(ctx.host, &argv, env, &[]).is_err())
+    ExitStatus::Code(i32::from(ctx.kernel.start_child(ctx.host, &argv, env, &[]).is_err()))
 }
 
-fn read_config(ctx: &mut ServerContext<'_, '_>) -> Result<Config, String> {
+fn read_config(ctx: &mut GuestContext<'_, '_>) -> Result<Config, String> {
     let file = config_file(ctx);
     let globals = option("-g", ctx).unwrap_or_default();
     let (main, files) =
@@ -325,7 +333,7 @@ fn read_config(ctx: &mut ServerContext<'_, '_>) -> Result<Config, String> {
     Ok(config)
 }
 
-fn create_files(config: &Config, ctx: &mut ServerContext<'_, '_>) -> Result<(), String> {
+fn create_files(config: &Config, ctx: &mut GuestContext<'_, '_>) -> Result<(), String> {
     if let Some(http) = config.main.get("http") {
         for (name, default) in TEMP_PATHS {
             let folder = http.get(name).map_or(default, |own| own.arg(0));
@@ -367,7 +375,7 @@ fn create_files(config: &Config, ctx: &mut ServerContext<'_, '_>) -> Result<(), 
 /// That of the first server on each port that speaks TLS.
 fn certificates(
     config: &Config,
-    ctx: &mut ServerContext<'_, '_>,
+    ctx: &mut GuestContext<'_, '_>,
 ) -> Result<BTreeMap<u16, Certificate>, String> {
     let mut found = BTreeMap::new();
     for server in config.servers() {
@@ -391,7 +399,7 @@ fn certificates(
     Ok(found)
 }
 
-fn open_ports(config: &Config, ctx: &mut ServerContext<'_, '_>) -> Result<(), String> {
+fn open_ports(config: &Config, ctx: &mut GuestContext<'_, '_>) -> Result<(), String> {
     let is_local = |server: &syntax::Directive, port| {
         let mut listens =
             server.all("listen").filter(|it| listen_port(it) == Some(port)).peekable();

@@ -4,8 +4,8 @@
 use super::route::{Detour, Route, error_page, last_arg};
 use super::syntax::Directive;
 use crate::cri::HttpResponse;
-use crate::data::context::ServerContext;
 use crate::fs::Errno;
+use crate::guest::GuestContext;
 use crate::http::split_target;
 
 /// Why the directives of a block were not run to their end.
@@ -51,7 +51,7 @@ impl<'a> Route<'a> {
     pub(super) fn run_block(
         &mut self,
         block: &'a Directive,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<bool, Stop> {
         let mut has_changed = false;
         for directive in block.children() {
@@ -74,7 +74,7 @@ impl<'a> Route<'a> {
     }
 
     /// Unlike in nginx, all at the start of a request and in the order of the file.
-    pub(super) fn evaluate_maps(&mut self, ctx: &ServerContext<'_, '_>) {
+    pub(super) fn evaluate_maps(&mut self, ctx: &GuestContext<'_, '_>) {
         let http = self.scopes[0];
         for map in http.all("map") {
             let key = self.expand(map.arg(0), ctx);
@@ -94,7 +94,7 @@ impl<'a> Route<'a> {
         }
     }
 
-    fn assign(&mut self, name: &str, value: &str, ctx: &ServerContext<'_, '_>) {
+    fn assign(&mut self, name: &str, value: &str, ctx: &GuestContext<'_, '_>) {
         self.state
             .variables
             .insert(name.trim_start_matches('$').to_owned(), self.expand(value, ctx));
@@ -112,7 +112,7 @@ impl<'a> Route<'a> {
         true
     }
 
-    fn holds(&mut self, directive: &Directive, ctx: &mut ServerContext<'_, '_>) -> bool {
+    fn holds(&mut self, directive: &Directive, ctx: &mut GuestContext<'_, '_>) -> bool {
         match condition(directive).expect("the configuration has been checked")[..] {
             [name] => !["", "0"].contains(&self.expand(name, ctx).as_str()),
             [name, operator @ ("=" | "!="), value] => {
@@ -131,7 +131,7 @@ impl<'a> Route<'a> {
         }
     }
 
-    fn rewrite(&mut self, directive: &Directive, ctx: &ServerContext<'_, '_>) -> Result<(), Stop> {
+    fn rewrite(&mut self, directive: &Directive, ctx: &GuestContext<'_, '_>) -> Result<(), Stop> {
         let target = self.expand(directive.arg(1).trim_end_matches('?'), ctx);
         let (path, query) = split_target(&target);
         let kept = if directive.arg(1).ends_with('?') { "" } else { &self.state.query };
@@ -154,7 +154,7 @@ impl<'a> Route<'a> {
         }
     }
 
-    fn returned(&self, directive: &Directive, ctx: &ServerContext<'_, '_>) -> Detour {
+    fn returned(&self, directive: &Directive, ctx: &GuestContext<'_, '_>) -> Detour {
         let text = self.expand(last_arg(directive), ctx);
         match directive.arg(0).parse().unwrap_or(302) {
             status @ (301..=303 | 307 | 308) => self.redirect(status, &text, ctx),
@@ -167,7 +167,7 @@ impl<'a> Route<'a> {
     }
 
     /// nginx names its own port, which is wrong behind a Service with another one.
-    fn redirect(&self, status: u16, target: &str, ctx: &ServerContext<'_, '_>) -> Detour {
+    fn redirect(&self, status: u16, target: &str, ctx: &GuestContext<'_, '_>) -> Detour {
         let is_off = |name| self.inherited(name).any(|it| it.arg(0) == "off");
         let origin = match self.request.port {
             _ if !target.starts_with('/')

@@ -10,9 +10,9 @@ use super::config::{Config, listens_with, ports};
 use super::rewrite::Stop;
 use super::syntax::Directive;
 use crate::cri::{HttpRequest, HttpResponse};
-use crate::data::context::{ServerContext, format_time};
-use crate::fs::Errno;
-use crate::fs::path;
+use crate::data::context::format_time;
+use crate::fs::{Errno, path};
+use crate::guest::GuestContext;
 use crate::http::{decode_path, reason_phrase, split_target};
 
 /// Source: `NGX_HTTP_MAX_URI_CHANGES`.
@@ -139,7 +139,7 @@ impl<'a> Route<'a> {
     pub(super) fn run(
         &mut self,
         mut failure: Option<u16>,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Action {
         let mut is_error_page = false;
         let mut kept_status = None;
@@ -184,7 +184,7 @@ impl<'a> Route<'a> {
 
     /// Runs the directives of the server, unless only the location is to be found anew, and then
     /// those of the location.
-    fn rewrite_phase(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(), Detour> {
+    fn rewrite_phase(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), Detour> {
         if !std::mem::take(&mut self.skips_server) {
             if let Err(Stop::Leave(detour)) = self.run_block(self.scopes[1], ctx) {
                 return Err(detour);
@@ -202,7 +202,7 @@ impl<'a> Route<'a> {
         }
     }
 
-    fn handle(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<Action, Detour> {
+    fn handle(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<Action, Detour> {
         self.rewrite_phase(ctx)?;
         let location =
             self.scopes.iter().rfind(|scope| scope.name != "if").expect("there is a server");
@@ -258,7 +258,7 @@ impl<'a> Route<'a> {
     fn serve_file(
         &self,
         uri: &str,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<HttpResponse, Detour> {
         let file = self.file_of(uri);
         match ctx.read(&file) {
@@ -286,7 +286,7 @@ impl<'a> Route<'a> {
     }
 
     /// Replaces `$name` and `${name}`.
-    pub(super) fn expand(&self, text: &str, ctx: &ServerContext<'_, '_>) -> String {
+    pub(super) fn expand(&self, text: &str, ctx: &GuestContext<'_, '_>) -> String {
         let mut pieces = text.split('$');
         let start = pieces.next().unwrap_or_default().to_owned();
         pieces.fold(start, |expanded, piece| {
@@ -307,7 +307,7 @@ impl<'a> Route<'a> {
         })
     }
 
-    fn variable(&self, name: &str, ctx: &ServerContext<'_, '_>) -> String {
+    fn variable(&self, name: &str, ctx: &GuestContext<'_, '_>) -> String {
         if let Some(value) = self.state.variables.get(name) {
             return value.clone();
         }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::config::Config;
 use super::log;
 use crate::command::system_info::user_names;
-use crate::data::context::ServerContext;
+use crate::guest::GuestContext;
 use crate::kernel::process::{Body, ExitStatus, HostPid, SignalSet};
 use crate::signal::Signal;
 
@@ -24,7 +24,7 @@ pub(super) struct Workers {
 }
 
 impl Workers {
-    pub(super) fn restart(&mut self, config: &Config, ctx: &mut ServerContext<'_, '_>) {
+    pub(super) fn restart(&mut self, config: &Config, ctx: &mut GuestContext<'_, '_>) {
         let setting = |name, default| config.main.get(name).map_or(default, |it| it.arg(0));
         let master =
             ctx.kernel.sandbox.processes.get_mut(&ctx.host).expect("the master is running");
@@ -50,7 +50,7 @@ impl Workers {
         self.start(count.min(COUNT_MAX), ctx);
     }
 
-    fn start(&mut self, count: u64, ctx: &mut ServerContext<'_, '_>) {
+    fn start(&mut self, count: u64, ctx: &mut GuestContext<'_, '_>) {
         let title: Arc<[String]> = ["nginx:", "worker process"].map(str::to_owned).into();
         for _ in 0..count {
             let Some(worker) = ctx
@@ -74,7 +74,7 @@ impl Workers {
         }
     }
 
-    pub(super) fn replace_dead(&mut self, ctx: &mut ServerContext<'_, '_>) {
+    pub(super) fn replace_dead(&mut self, ctx: &mut GuestContext<'_, '_>) {
         for (host, status) in ctx.kernel.reap_children(ctx.host) {
             let Some(at) = self.running.iter().position(|(worker, _)| *worker == host) else {
                 continue;
@@ -89,7 +89,7 @@ impl Workers {
         }
     }
 
-    pub(super) fn stop(&mut self, ctx: &mut ServerContext<'_, '_>) {
+    pub(super) fn stop(&mut self, ctx: &mut GuestContext<'_, '_>) {
         for (worker, _) in self.running.drain(..) {
             ctx.kernel.exit_process(worker, ExitStatus::Code(0), podlab_engine::CauseId::NONE);
             ctx.kernel.reap(worker);

@@ -10,10 +10,11 @@ use std::sync::Arc;
 
 use self::compile::Instruction;
 use self::expression::{Datum, Variables};
-use super::BuiltinKind;
-use super::{Builtin, Next, Started, fail, not_modelled};
-use crate::data::context::ServerContext;
+use super::{BuiltinKind, Started, fail, not_modelled};
+use crate::guest::{Guest, GuestContext};
 use crate::image::spec::parse_duration;
+use crate::kernel::process::ExitStatus;
+use crate::kernel::run::Step;
 use podlab_engine::{SimDuration, SimTime};
 
 /// A script that never sleeps runs this many instructions in each [`SLICE`]; podlab's own limit, so
@@ -30,7 +31,7 @@ struct Script {
     due: SimTime,
 }
 
-pub(super) fn start(language: BuiltinKind, ctx: &mut ServerContext<'_, '_>) -> Started {
+pub(super) fn start(language: BuiltinKind, ctx: &mut GuestContext<'_, '_>) -> Started {
     let argv = ctx.argv();
     let source = argv.iter().skip_while(|arg| *arg != "-c" && *arg != "-e").nth(1);
     let instructions = source
@@ -45,7 +46,7 @@ pub(super) fn start(language: BuiltinKind, ctx: &mut ServerContext<'_, '_>) -> S
     }))
 }
 
-fn unsupported(language: BuiltinKind, ctx: &mut ServerContext<'_, '_>) -> i32 {
+fn unsupported(language: BuiltinKind, ctx: &mut GuestContext<'_, '_>) -> ExitStatus {
     not_modelled(
         &format!(
             "this script needs more of {language:?} than is modelled: printing, sleeping, exiting, the environment, whole numbers and strings."
@@ -54,19 +55,23 @@ fn unsupported(language: BuiltinKind, ctx: &mut ServerContext<'_, '_>) -> i32 {
     )
 }
 
-impl Builtin for Script {
-    fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
+impl Guest for Script {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         let instructions = Arc::clone(&self.instructions);
         for _ in 0..SLICE_INSTRUCTIONS {
             if ctx.now() < self.due {
-                return Ok(Some(self.due));
+                return Step::until(Some(self.due));
             }
-            let instruction = instructions.get(self.next).ok_or(0)?;
+            let Some(instruction) = instructions.get(self.next) else { return Step::exit(0) };
             self.next += 1;
-            self.execute(instruction, ctx).ok_or_else(|| unsupported(self.language, ctx))??;
+            match self.execute(instruction, ctx) {
+                Some(Step::Again) => {}
+                Some(step) => return step,
+                None => return Step::Exit(unsupported(self.language, ctx)),
+            }
         }
         self.due = self.due.max(ctx.now() + SLICE);
-        Ok(Some(self.due))
+        Step::until(Some(self.due))
     }
 }
 
@@ -75,8 +80,8 @@ impl Script {
     fn execute(
         &mut self,
         instruction: &Instruction,
-        ctx: &mut ServerContext<'_, '_>,
-    ) -> Option<Result<(), i32>> {
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Option<Step> {
         let env = ctx.env();
         let language = self.language;
         let value = |expression: &expression::Expression| {
@@ -92,10 +97,12 @@ impl Script {
                 self.due = ctx.now() + parse_duration(&(value(amount)?.show(language) + unit))?
             }
             Instruction::Exit(code) => {
-                return Some(Err(match value(code)? {
+                return Some(Step::exit(match value(code)? {
                     Datum::Number(code) => (code & 0xff) as i32,
                     Datum::Nothing => 0,
-                    Datum::Text(message) if language == BuiltinKind::Python => fail(&message, ctx),
+                    Datum::Text(message) if language == BuiltinKind::Python => {
+                        fail(&message, ctx).code()
+                    }
                     _ => return None,
                 }));
             }
@@ -106,6 +113,6 @@ impl Script {
             Instruction::JumpUnless(condition, _) if value(condition)?.is_true() => {}
             Instruction::JumpUnless(_, target) | Instruction::Jump(target) => self.next = *target,
         }
-        Some(Ok(()))
+        Some(Step::Again)
     }
 }

@@ -7,7 +7,7 @@ use super::super::addresses::Addresses;
 use super::settings::{Check, Member, Pool, Settings};
 use crate::command::connection::Connection;
 use crate::cri::{HttpRequest, RAW_TCP};
-use crate::data::context::ServerContext;
+use crate::guest::GuestContext;
 use crate::kernel::run::Step;
 use podlab_engine::{SimDuration, SimTime};
 
@@ -70,7 +70,7 @@ impl Balancer {
     pub(super) fn run_checks(
         &mut self,
         settings: &Settings,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> (Option<SimTime>, Vec<String>) {
         let mut changes = Vec::new();
         for (pool, member) in settings
@@ -101,7 +101,7 @@ impl Health {
         server: &str,
         port: u16,
         check: &Check,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Option<Result<(), String>> {
         let interval = check.interval.max(INTERVAL_MIN);
         if self.connection.is_none() && self.wake_at <= ctx.now() {

@@ -2,8 +2,8 @@
 
 use super::settings::{Action, Condition, Rule, Text, Value};
 use crate::cri::{HttpRequest, HttpResponse};
-use crate::data::context::ServerContext;
 use crate::fs::{Errno, path};
+use crate::guest::GuestContext;
 use crate::http::{decode_path, split_target};
 
 /// Ends rules that double a path or a header again and again. Source: `LimitRequestLine` of httpd.
@@ -39,7 +39,7 @@ impl Exchange {
         }
     }
 
-    pub(super) fn holds(&mut self, condition: &Condition, ctx: &mut ServerContext<'_, '_>) -> bool {
+    pub(super) fn holds(&mut self, condition: &Condition, ctx: &mut GuestContext<'_, '_>) -> bool {
         match condition {
             Condition::Matches(value, pattern) => {
                 let text = self.value(value, ctx);
@@ -62,7 +62,7 @@ impl Exchange {
     pub(super) fn run<'s>(
         &mut self,
         action: &'s Action,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Option<Verdict<'s>> {
         match action {
             Action::Rewrite(text) => self.rewrite(&self.expand(text, ctx)),
@@ -124,7 +124,7 @@ impl Exchange {
         &self,
         indexes: &[String],
         unlisted: Option<u16>,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<HttpResponse, u16> {
         let path = split_target(&self.request.path).0;
         let file = self.file(&self.request.path);
@@ -151,11 +151,11 @@ impl Exchange {
         }
     }
 
-    fn expand(&self, text: &Text, ctx: &ServerContext<'_, '_>) -> String {
+    fn expand(&self, text: &Text, ctx: &GuestContext<'_, '_>) -> String {
         text.0.iter().map(|value| self.value(value, ctx)).collect()
     }
 
-    fn value(&self, value: &Value, ctx: &ServerContext<'_, '_>) -> String {
+    fn value(&self, value: &Value, ctx: &GuestContext<'_, '_>) -> String {
         let request = &self.request;
         match value {
             Value::Literal(text) => text.clone(),

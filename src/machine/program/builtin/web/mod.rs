@@ -20,17 +20,19 @@ use self::balancer::Balancer;
 use self::exchange::{Exchange, Verdict, set_header};
 use self::settings::Settings;
 use super::calls::Calls;
-use super::{Builtin, LATENCY, Next, Reply, Started, fail, log_request, reset};
+use super::{LATENCY, Started, fail, log_request, reset};
 use crate::command::connection::Received;
 use crate::cri::{HttpRequest, HttpResponse, SocketId};
-use crate::data::context::ServerContext;
-use crate::http;
+use crate::guest::{Guest, GuestContext, Reply};
+use crate::kernel::process::ExitStatus;
+use crate::kernel::run::Step;
 use crate::signal::Signal;
+use crate::{http, ready};
 use podlab_engine::SimTime;
 
 trait Dialect: Debug + Send + Sync {
     /// The error is all that the program prints.
-    fn read(&self, args: &[&str], ctx: &mut ServerContext<'_, '_>) -> Result<Settings, String>;
+    fn read(&self, args: &[&str], ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String>;
     /// What it prints if the command line only asks to check the configuration.
     fn check_message(&self, args: &[&str]) -> Option<String>;
     fn ready_message(&self) -> &'static str;
@@ -85,16 +87,20 @@ fn arguments(argv: &[String]) -> Vec<&str> {
         .collect()
 }
 
-impl Builtin for WebServer {
-    fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
-        let resolving_until = self.load(ctx).or_else(|message| {
+impl Guest for WebServer {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let resolving_until = ready!(self.load(ctx).or_else(|message| {
             self.loading = None;
             let code = fail(&message, ctx);
             // After a failed reload the old configuration stays.
             self.active.as_ref().map(|_| None).ok_or(code)
-        })?;
+        }));
         if let Some(loaded) = self.loading.take_if(|_| resolving_until.is_none()) {
-            self.activate(&loaded.0, ctx)?;
+            if let Some(message) = self.dialect.check_message(&arguments(&ctx.argv())) {
+                ctx.println(&message);
+                return Step::exit(0);
+            }
+            ready!(self.activate(&loaded.0, ctx));
             self.active = Some(loaded);
         }
         while let Some((client, result)) = self.calls.next_done(ctx) {
@@ -103,7 +109,7 @@ impl Builtin for WebServer {
             }
         }
         if self.exit_at.is_some_and(|at| at <= ctx.now()) {
-            return Err(0);
+            return Step::exit(0);
         }
         let (next_check, changes) = self
             .active
@@ -111,17 +117,19 @@ impl Builtin for WebServer {
             .map(|(settings, balancer)| balancer.run_checks(settings, ctx))
             .unwrap_or_default();
         changes.iter().for_each(|line| ctx.eprintln(line));
-        Ok([resolving_until, next_check, self.calls.deadline, self.exit_at]
-            .into_iter()
-            .flatten()
-            .min())
+        Step::until(
+            [resolving_until, next_check, self.calls.deadline, self.exit_at]
+                .into_iter()
+                .flatten()
+                .min(),
+        )
     }
 
     fn serve(
         &mut self,
         socket: SocketId,
         request: &HttpRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         let (settings, balancer) = self.active.as_mut()?;
         let mut exchange = Exchange::new(request);
@@ -178,7 +186,7 @@ impl Builtin for WebServer {
 
 impl WebServer {
     /// Returns the deadline of the name that is being resolved, if any.
-    fn load(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<Option<SimTime>, String> {
+    fn load(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<Option<SimTime>, String> {
         if self.loading.is_none() && std::mem::take(&mut self.must_load) {
             self.loading = Some((
                 self.dialect.read(&arguments(&ctx.argv()), ctx)?.into(),
@@ -190,11 +198,11 @@ impl WebServer {
         })
     }
 
-    fn activate(&self, settings: &Settings, ctx: &mut ServerContext<'_, '_>) -> Result<(), i32> {
-        if let Some(message) = self.dialect.check_message(&arguments(&ctx.argv())) {
-            ctx.println(&message);
-            return Err(0);
-        }
+    fn activate(
+        &self,
+        settings: &Settings,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Result<(), ExitStatus> {
         let ports: Vec<_> =
             settings.sites.iter().map(|site| (site.port, site.is_loopback)).collect();
         ctx.set_listeners(&ports).map_err(|(port, _)| fail(&self.dialect.bind_error(port), ctx))?;
@@ -213,7 +221,7 @@ impl WebServer {
         &self,
         client: &Client,
         result: Result<HttpResponse, Option<Received>>,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         if client.is_tcp {
             return result

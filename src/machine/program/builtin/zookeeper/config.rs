@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::data::context::ServerContext;
+use crate::guest::GuestContext;
 
 #[derive(Clone, Debug)]
 pub(super) struct Config {
@@ -23,7 +23,7 @@ pub(super) struct Member {
 }
 
 impl Config {
-    pub(super) fn read(file: &str, ctx: &mut ServerContext<'_, '_>) -> Result<Self, String> {
+    pub(super) fn read(file: &str, ctx: &mut GuestContext<'_, '_>) -> Result<Self, String> {
         let text = ctx.read_text(file).map_err(|_| format!("{file} file is missing"))?;
         let values: BTreeMap<&str, &str> = text
             .lines()

@@ -11,13 +11,17 @@ use serde::{Deserialize, Serialize};
 
 use self::config::Config;
 use super::calls::Calls;
-use super::{Builtin, LATENCY, Next, Reply, Started, fail, hold_back, reply, reset};
+use super::{LATENCY, Started, fail, hold_back, reply, reset};
 use crate::command::connection::Received;
 use crate::cri::{HttpRequest, HttpResponse, SocketId};
-use crate::data::context::{ServerContext, format_time};
+use crate::data::context::format_time;
 use crate::data::long_poll::{self, LongPoll};
 use crate::data::to_json;
 use crate::data::zookeeper::{PROTOCOL, Response, Tree};
+use crate::guest::{Guest, GuestContext, Reply};
+use crate::kernel::process::ExitStatus;
+use crate::kernel::run::Step;
+use crate::ready;
 use podlab_engine::SimDuration;
 
 /// The usual `tickTime`, and `syncLimit` times it.
@@ -51,11 +55,11 @@ struct Peer {
     seen: Option<(Status, Arc<Tree>)>,
 }
 
-pub(super) fn start(ctx: &mut ServerContext<'_, '_>) -> Started {
+pub(super) fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
     let argv = ctx.argv();
     let config = Config::read(&argv[argv.len() - 1], ctx).map_err(|message| {
         ctx.eprintln(&format!("{message}\nInvalid config, exiting abnormally"));
-        2
+        ExitStatus::Code(2)
     })?;
     let tree = match ctx.read(&format!("{}/version-2/snapshot.0", config.data_dir)) {
         Ok(bytes) => serde_json::from_slice(&bytes)
@@ -100,8 +104,8 @@ pub(super) fn start(ctx: &mut ServerContext<'_, '_>) -> Started {
     Ok(Box::new(server))
 }
 
-impl Builtin for Zookeeper {
-    fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
+impl Guest for Zookeeper {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         for (id, Peer { poll, seen }) in &mut self.peers {
             while let Some(received) =
                 poll.next(|| to_json(&(id, seen.as_ref().map(|(status, _)| status))), ctx)
@@ -119,16 +123,18 @@ impl Builtin for Zookeeper {
             }
         }
         self.elect();
-        self.publish(ctx)?;
+        ready!(self.publish(ctx));
         self.answer_writes(ctx);
-        Ok(self.peers.values().map(|peer| peer.poll.wake_at).chain(self.forwarded.deadline).min())
+        Step::until(
+            self.peers.values().map(|peer| peer.poll.wake_at).chain(self.forwarded.deadline).min(),
+        )
     }
 
     fn serve(
         &mut self,
         socket: SocketId,
         request: &HttpRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         if let Ok((id, known)) = serde_json::from_slice::<(u32, Option<Status>)>(&request.body)
             && id == self.config.id
@@ -213,7 +219,7 @@ impl Zookeeper {
         }
     }
 
-    fn publish(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(), i32> {
+    fn publish(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
         let before = self.published.replace(self.status());
         if before == self.published {
             return Ok(());
@@ -248,7 +254,7 @@ impl Zookeeper {
         Ok(())
     }
 
-    fn answer_writes(&mut self, ctx: &mut ServerContext<'_, '_>) {
+    fn answer_writes(&mut self, ctx: &mut GuestContext<'_, '_>) {
         for (socket, zxid, response) in std::mem::take(&mut self.proposals) {
             if self.leader != Some(self.config.id) {
                 reset(socket, ctx);
@@ -273,7 +279,7 @@ impl Zookeeper {
     fn four_letter_word(
         &self,
         request: &HttpRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Option<String> {
         let word = std::str::from_utf8(request.body.get(..4)?).ok()?;
         let from = request.from.map(|ip| ip.to_string()).unwrap_or_default();
@@ -306,7 +312,7 @@ impl Zookeeper {
         })
     }
 
-    fn log(&self, source: &str, text: &str, ctx: &mut ServerContext<'_, '_>) {
+    fn log(&self, source: &str, text: &str, ctx: &mut GuestContext<'_, '_>) {
         let time = format_time(ctx.unix_millis(), "%Y-%m-%d %H:%M:%S,%3f");
         ctx.println(&format!("{time} [myid:{}] - INFO  [{source}] - {text}", self.config.id));
     }

@@ -9,7 +9,7 @@ use super::lines::{self, DEPTH_MAX, Line, after};
 use super::settings::{ALWAYS, Condition, Rule, Settings, Site, Value};
 use crate::command::connection::Received;
 use crate::cri::HttpResponse;
-use crate::data::context::ServerContext;
+use crate::guest::GuestContext;
 use crate::program::builtin::Started;
 use crate::program::builtin::addresses::is_loopback;
 use crate::signal::Signal;
@@ -22,7 +22,7 @@ pub(in crate::program::builtin) fn start() -> Started {
 }
 
 impl Dialect for Caddy {
-    fn read(&self, args: &[&str], ctx: &mut ServerContext<'_, '_>) -> Result<Settings, String> {
+    fn read(&self, args: &[&str], ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String> {
         let option = |name, default| after(args, &[name]).unwrap_or(default);
         let file = after(args, &["--config", "-c"]).unwrap_or("Caddyfile");
         let text = match args.first().copied() {

@@ -11,7 +11,7 @@ use super::lines::{after, is_among};
 use super::settings::{ALWAYS, Action, Check, Member, Pool, Rule, Settings, Site, Text, Value};
 use crate::command::connection::Received;
 use crate::cri::HttpResponse;
-use crate::data::context::ServerContext;
+use crate::guest::GuestContext;
 use crate::image::spec::parse_duration;
 use crate::program::builtin::Started;
 use crate::program::builtin::addresses::is_loopback;
@@ -33,7 +33,7 @@ fn config_path<'a>(args: &[&'a str]) -> &'a str {
 }
 
 impl Dialect for Envoy {
-    fn read(&self, args: &[&str], ctx: &mut ServerContext<'_, '_>) -> Result<Settings, String> {
+    fn read(&self, args: &[&str], ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String> {
         let file = config_path(args);
         let text = match (file, after(args, &["--config-yaml"])) {
             ("", Some(inline)) => Ok(inline.to_owned()),

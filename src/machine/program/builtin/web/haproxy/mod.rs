@@ -9,7 +9,7 @@ use super::Dialect;
 use super::lines::{self, Line, is_among};
 use super::settings::{ALWAYS, Action, Rule, Settings, Site};
 use crate::cri::HttpResponse;
-use crate::data::context::ServerContext;
+use crate::guest::GuestContext;
 use crate::http::reason_phrase;
 use crate::program::builtin::Started;
 use crate::signal::Signal;
@@ -25,7 +25,7 @@ pub(in crate::program::builtin) fn start() -> Started {
 }
 
 impl Dialect for Haproxy {
-    fn read(&self, args: &[&str], ctx: &mut ServerContext<'_, '_>) -> Result<Settings, String> {
+    fn read(&self, args: &[&str], ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String> {
         let pid = ctx.pid();
         let alert = |text: &str| {
             text.lines()
@@ -86,7 +86,7 @@ fn parsing_error(line: &Line, text: &str) -> String {
     ))
 }
 
-fn read_files(args: &[&str], ctx: &mut ServerContext<'_, '_>) -> Result<Vec<Line>, String> {
+fn read_files(args: &[&str], ctx: &mut GuestContext<'_, '_>) -> Result<Vec<Line>, String> {
     let mut all = Vec::new();
     for path in args.windows(2).filter(|pair| pair[0] == "-f").map(|pair| pair[1]) {
         let in_folder = ctx.list(path).map(|names| {

@@ -10,8 +10,8 @@ use super::Dialect;
 use super::lines::{Line, after};
 use super::settings::{ALWAYS, Rule, Settings, Site, Value};
 use crate::cri::HttpResponse;
-use crate::data::context::ServerContext;
 use crate::fs::path;
+use crate::guest::GuestContext;
 use crate::http::reason_phrase;
 use crate::program::builtin::Started;
 use crate::program::builtin::addresses::is_loopback;
@@ -28,7 +28,7 @@ pub(in crate::program::builtin) fn start() -> Started {
 }
 
 impl Dialect for Httpd {
-    fn read(&self, args: &[&str], ctx: &mut ServerContext<'_, '_>) -> Result<Settings, String> {
+    fn read(&self, args: &[&str], ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String> {
         let mut reader = Reader::default();
         let file = path::absolute(SERVER_ROOT, after(args, &["-f"]).unwrap_or("conf/httpd.conf"));
         let lines = reader.file(&file, 0, ctx).map_err(|text| format!("httpd: {text}"))?;

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use super::super::lines::{self, DEPTH_MAX, Line};
 use super::SERVER_ROOT;
-use crate::data::context::ServerContext;
 use crate::fs::path;
+use crate::guest::GuestContext;
 use crate::kernel::environment::Variables;
 use crate::shell::glob::expand_path;
 
@@ -58,7 +58,7 @@ impl Reader {
         &mut self,
         file: &str,
         depth: usize,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<Vec<Line>, String> {
         let text = ctx
             .read_text(file)
@@ -83,7 +83,7 @@ impl Reader {
         &mut self,
         lines: Vec<Line>,
         depth: usize,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<Vec<Line>, String> {
         let mut all = Vec::new();
         for line in lines {
@@ -124,7 +124,7 @@ impl Reader {
     pub(super) fn check(
         &self,
         lines: &[Line],
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), String> {
         if !self.modules.iter().any(|name| name.starts_with("mpm_")) {
             return Err("AH00534: httpd: Configuration error: No MPM loaded.".into());
