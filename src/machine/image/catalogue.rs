@@ -134,25 +134,29 @@ impl Catalogue {
     /// Names the invalid file. A test parses them all.
     pub fn built_in() -> Result<Self, String> {
         static READ: OnceLock<Result<Catalogue, String>> = OnceLock::new();
-        READ.get_or_init(|| Self::with_guests(crate::guests::registry())).clone()
+        READ.get_or_init(|| Self::new(crate::guests::registry()).with_built_in_images()).clone()
     }
 
-    /// Reads the images that come with podlab, and installs the tools of `guests` in them.
+    /// A catalogue without images. Those that are added get the tools of `guests`.
+    #[must_use]
+    pub fn new(guests: Registry) -> Self {
+        let node_programs = host::programs(&guests);
+        Self { guests: Arc::new(guests), node_programs, ..Self::default() }
+    }
+
+    /// Adds the images that come with podlab. `podlab_guests::catalogue` does so once for all.
     ///
     /// # Errors
     /// Names the invalid file. A test parses them all.
-    pub fn with_guests(guests: Registry) -> Result<Self, String> {
-        let node_programs = host::programs(&guests);
-        let mut catalogue = Self { guests: Arc::new(guests), node_programs, ..Self::default() };
-
+    pub fn with_built_in_images(mut self) -> Result<Self, String> {
         for (name, text) in BUILT_IN {
             let specs = Self::read(text).map_err(|error| format!("{name}: {error}"))?;
             for spec in specs {
-                let source = Source::new(spec, &catalogue.guests);
-                catalogue.insert(source).map_err(|error| format!("{name}: {error}"))?;
+                let source = Source::new(spec, &self.guests);
+                self.insert(source).map_err(|error| format!("{name}: {error}"))?;
             }
         }
-        Ok(catalogue)
+        Ok(self)
     }
 
     pub(crate) fn guests(&self) -> &Arc<Registry> {

@@ -9,6 +9,7 @@ mod data_server;
 mod dependency;
 mod guest;
 pub mod lifecycle;
+mod monitors;
 pub mod prometheus;
 pub mod serve;
 mod shutdown;
@@ -17,3 +18,4 @@ mod usage;
 
 pub use crate::guest::write_line;
 pub use lifecycle::Program;
+pub use monitors::Monitors;

@@ -17,6 +17,7 @@ pub mod terminated;
 pub mod usage;
 pub mod volumes;
 
+use std::borrow::Borrow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -65,9 +66,13 @@ pub struct Machine {
 }
 
 impl Machine {
-    /// A computer that has just been switched on.
+    /// A computer that has just been switched on. It runs the guests of the catalogue.
     #[must_use]
-    pub fn new(config: MachineConfig, catalogue: Arc<Catalogue>) -> Self {
+    pub fn new(config: MachineConfig, catalogue: Arc<impl Borrow<Catalogue>>) -> Self {
+        Self::boot(config, Arc::new((*catalogue).borrow().clone()))
+    }
+
+    fn boot(config: MachineConfig, catalogue: Arc<Catalogue>) -> Self {
         // Ids of different machines must differ: the machine's name decides where its numbers
         // begin.
         let first = fnv1a(&config.name) << 24 >> 1;
