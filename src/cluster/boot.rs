@@ -1,5 +1,6 @@
 //! Cluster boot: builds the machines and processes of a spec and schedules their start.
 
+use std::borrow::Borrow;
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -49,13 +50,17 @@ impl Cluster {
     /// If the spec is invalid.
     pub fn boot(
         spec: ClusterSpec,
-        catalogue: Arc<Catalogue>,
+        catalogue: Arc<impl Borrow<Catalogue>>,
         seed: Seed,
         recording: Recording,
     ) -> Result<Self, SpecError> {
         spec.check()?;
-        let catalogue =
-            if spec.stand_in_images { Arc::new(catalogue.with_stand_ins()) } else { catalogue };
+        let catalogue: &Catalogue = (*catalogue).borrow();
+        let catalogue = Arc::new(if spec.stand_in_images {
+            catalogue.with_stand_ins()
+        } else {
+            catalogue.clone()
+        });
         let mut cluster = Self {
             now: spec.start_time(),
             agenda: Agenda::new(),

@@ -86,7 +86,7 @@ impl Scenario {
     /// # Errors
     /// When an image of the scenario cannot be laid over the catalogue.
     pub fn catalogue(&self) -> Result<Arc<Catalogue>, String> {
-        let mut catalogue = Catalogue::built_in()?;
+        let mut catalogue = podlab_guests::catalogue()?;
         catalogue.overlay(self.spec().images.clone())?;
         Ok(Arc::new(catalogue))
     }

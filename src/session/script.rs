@@ -12,8 +12,8 @@ pub use podlab_machine::Signal;
 use podlab_machine::fs::Directory;
 pub use podlab_machine::image::Dialect;
 use podlab_machine::{
-    Catalogue, ContainerConfig, ContainerId, Ledger, LogStream, Machine, MachineConfig,
-    MachineEventKind, Mount, MountSource, SandboxConfig, VolumeHandle, VolumeOptions,
+    ContainerConfig, ContainerId, Ledger, LogStream, Machine, MachineConfig, MachineEventKind,
+    Mount, MountSource, SandboxConfig, VolumeHandle, VolumeOptions,
 };
 
 /// Where the script is mounted in the container.
@@ -63,7 +63,7 @@ impl Script {
     /// # Errors
     /// When the container cannot be started.
     pub fn run(&self) -> Result<Vec<TimedScriptEvent>, String> {
-        let catalogue = Arc::new(Catalogue::built_in()?);
+        let catalogue = Arc::new(podlab_guests::catalogue()?);
         let mut machine = Machine::new(MachineConfig::worker("node-1"), catalogue);
         let id = self.start(&mut machine)?;
         let mut signals: Vec<(SimTime, Signal)> =

@@ -8,7 +8,7 @@ pub(crate) mod metrics_server;
 pub(crate) mod prometheus;
 
 use podlab_engine::SimTime;
-use podlab_machine::program::prometheus::AlertInstance;
+use podlab_guest_program::prometheus::AlertInstance;
 
 use crate::index::{HeapsterIndex, IndexVec, MetricsServerIndex, PrometheusIndex};
 use crate::monitoring::heapster::HeapsterProcess;

@@ -8,10 +8,11 @@
 use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime};
+use podlab_guest_program::Monitors;
+use podlab_guest_program::prometheus::monitor::ScrapeResult;
+use podlab_guest_program::prometheus::series::{NAME, labels};
+use podlab_guest_program::prometheus::{AlertInstance, Job, Labels, Monitor, Role};
 use podlab_machine::ContainerId;
-use podlab_machine::program::prometheus::monitor::ScrapeResult;
-use podlab_machine::program::prometheus::series::{NAME, labels};
-use podlab_machine::program::prometheus::{AlertInstance, Job, Labels, Monitor, Role};
 use podlab_model::Meta;
 use podlab_network::{Load, LoadStats, Outcome};
 

@@ -134,7 +134,7 @@ impl Resolver<'_> {
         let at = |at: Option<SimTime>| {
             number(at.and_then(|at| i64::try_from(at.as_secs()).ok()).unwrap_or(-1))
         };
-        let value = |alert: &podlab_machine::program::prometheus::AlertInstance| -> Any {
+        let value = |alert: &podlab_guest_program::prometheus::AlertInstance| -> Any {
             map([
                 ("name", text(&*alert.name)),
                 ("summary", text(&*alert.summary)),
