@@ -95,6 +95,7 @@ impl SignalRecord {
             SignalOutcome::Terminated => "it ends".to_owned(),
             SignalOutcome::NoEffect => "no effect".to_owned(),
         };
+
         let mut sentence = format!(
             "{} {sender} to PID {} ({}): {outcome}",
             self.signal,

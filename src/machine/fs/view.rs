@@ -196,12 +196,15 @@ impl View<'_> {
             let Some((length, target)) = self.first_link(&parts, follow_last)? else {
                 return Ok(parts);
             };
+
+            // A relative target starts in the link's folder; an absolute one at the `chroot`.
             let parent = format!("/{}", parts[..length - 1].join("/"));
             let mut next = if target.starts_with('/') {
                 self.parts(target)
             } else {
                 path::parts(&parent, target)
             };
+
             next.extend_from_slice(&parts[length..]);
             parts = next;
         }
@@ -215,10 +218,12 @@ impl View<'_> {
         parts: &[String],
         follow_last: bool,
     ) -> Result<Option<(usize, &str)>, Errno> {
+        // A login session has the machine's own files as its root.
         let is_host = self.mounts.first().is_some_and(|mount| {
             mount.path == "/" && matches!(&mount.source, MountSource::HostPath(path) if path == "/")
         });
         let mut here = Some(if is_host { &*self.host } else { &*self.root });
+
         for length in 1..=parts.len() {
             let is_last = length == parts.len();
             let found = if self.is_mount_point(&parts[..length]) {
@@ -276,6 +281,7 @@ impl View<'_> {
             }
             return ResolvedPath { tree, parts: inner, is_read_only: mount.read_only };
         }
+
         if let Some(tree) = self.runtime_tree(parts) {
             return ResolvedPath {
                 is_read_only: tree == Tree::Generated,
@@ -283,6 +289,8 @@ impl View<'_> {
                 parts: parts.to_vec(),
             };
         }
+
+        // `/dev` is a tmpfs, and the image's `VOLUME`s are mounts, so they stay writable.
         let is_read_only = self.read_only_root
             && parts.first().is_none_or(|top| top != "dev")
             && self.image_volumes.iter().all(|volume| mount_depth(volume, parts).is_none());
@@ -332,12 +340,15 @@ impl View<'_> {
     /// Allocation-free [`Self::find`] for paths without links or mounts; `None` for other paths.
     fn find_fast(&self, path: &str) -> Option<Result<NodeRef<'_>, Errno>> {
         let parts = || path.split('/').filter(|part| !part.is_empty());
+        // These four folders hold what the runtime mounts or generates.
         let is_plain = path.starts_with('/')
             && self.base.is_empty()
             && !matches!(parts().next(), Some("etc" | "dev" | "proc" | "sys"));
         if !is_plain || parts().any(|part| part == "." || part == "..") {
             return None;
         }
+
+        // A path at or below a mount point leads into another tree.
         let points = || {
             self.mounts.iter().map(|mount| mount.path.split('/').filter(|part| !part.is_empty()))
         };
@@ -346,6 +357,7 @@ impl View<'_> {
         }) {
             return None;
         }
+
         let mut here = NodeRef::Directory(self.root);
         for part in parts() {
             let NodeRef::Directory(folder) = here else { return Some(Err(Errno::NotDirectory)) };
@@ -403,6 +415,8 @@ impl View<'_> {
     pub fn list(&self, path: &str) -> Result<Vec<Arc<str>>, Errno> {
         let place = self.resolve(path)?;
         let here = self.parts(path);
+
+        // A mount point is listed even if the folder below it has no such entry.
         let mut names: BTreeSet<Arc<str>> = BTreeSet::new();
         for mount in self.mounts {
             let point = path::parts("/", &mount.path);
@@ -410,6 +424,7 @@ impl View<'_> {
                 names.insert(point[here.len()].as_str().into());
             }
         }
+
         match self.node_at(&place) {
             Some(NodeRef::Directory(directory)) if !self.has_permission(directory.meta, 4) => {
                 return Err(Errno::Denied);
@@ -421,6 +436,7 @@ impl View<'_> {
             None if names.is_empty() => return Err(Errno::NotFound),
             None => {}
         }
+
         if place.tree == Tree::Root && here == ["etc"] {
             names.extend(POD_FILES.iter().map(|path| Arc::from(path::base_name(path))));
         }

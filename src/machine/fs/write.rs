@@ -35,6 +35,7 @@ impl View<'_> {
         if self.is_device(&place) {
             return Ok(0);
         }
+
         let before = self.length(&place);
         let start = offset.unwrap_or(before);
         let end = start + bytes.len() as u64;
@@ -42,6 +43,8 @@ impl View<'_> {
             return Err(Errno::NoSpace);
         }
         self.account_bytes(&place.tree, before, before.max(end))?;
+
+        // An existing file is changed in place, which copies it only if it is shared.
         let now = self.now;
         if let Some(Node::File(File { content: Content::Bytes(stored, zeros), meta })) =
             self.tree_mut(&place.tree).and_then(|tree| tree.get_mut(&place.parts))
@@ -50,6 +53,7 @@ impl View<'_> {
             meta.modified = now;
             return Ok(end);
         }
+
         let mut stored = Vec::new();
         let mut zeros = 0;
         overwrite(&mut stored, &mut zeros, start, bytes);
@@ -63,11 +67,13 @@ impl View<'_> {
         if self.is_device(&place) {
             return Ok(count);
         }
+
         let before = self.length(&place);
         let fits = count.min(self.free_bytes(&place.tree));
         if fits == 0 && count > 0 {
             return Err(Errno::NoSpace);
         }
+
         self.account_bytes(&place.tree, before, before + fits)?;
         let (bytes, zeros) = self.content(&place);
         self.set_bytes(&place, bytes, zeros + fits)?;
@@ -110,6 +116,7 @@ impl View<'_> {
             file.meta.modified = now;
             return Ok(());
         }
+
         self.account_inodes(&place.tree, 0, 1)?;
         let (group, _) = self.group_for_new_entry(place);
         let meta = Meta { mode, owner: user, group, modified: now };
@@ -123,6 +130,8 @@ impl View<'_> {
         if self.confinement.is_out_of_room && after > before {
             return Err(Errno::NoSpace);
         }
+
+        // tmpfs and disks of their own do not take inodes of the machine's disk.
         if self.is_in_memory(tree) {
             return Ok(());
         }
@@ -131,6 +140,7 @@ impl View<'_> {
         {
             return Ok(());
         }
+
         let wanted = (self.disk.inodes_used + after).saturating_sub(before);
         if after > before && wanted > self.disk.inodes() {
             return Err(Errno::NoSpace);
@@ -160,10 +170,12 @@ impl View<'_> {
         if after > before && after - before > self.free_bytes(tree) {
             return Err(Errno::NoSpace);
         }
+
         let adjust = |total: &mut u64| *total = (*total + after).saturating_sub(before);
         if self.is_in_memory(tree) {
             adjust(self.tmpfs_bytes);
         }
+
         match tree {
             Tree::Volume(handle) => {
                 let Some(volume) = self.volumes.get_mut(handle) else {
@@ -189,14 +201,17 @@ impl View<'_> {
         if self.node_at(&place).is_some() || self.implicit_directory(path).is_some() {
             return Err(Errno::Exists);
         }
+
         self.check_parent(&place)?;
         self.confinement.check(Syscall::Mkdir)?;
         self.check_profile(path, 'w')?;
+
         let (group, inherits_setgid) = self.group_for_new_entry(&place);
         let mode = mode & !self.umask | if inherits_setgid { SETGID } else { 0 };
         let meta = Meta { mode, owner: self.user, group, modified: self.now };
         let mut directory = Directory::with_mode(mode);
         directory.meta = meta;
+
         self.account_inodes(&place.tree, 0, 1)?;
         let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
         tree.put(&place.parts, Node::Directory(directory)).map(|_| ())
@@ -208,9 +223,11 @@ impl View<'_> {
         if self.node_at(&place).is_some() {
             return Err(Errno::Exists);
         }
+
         self.confinement.check(Syscall::Symlink)?;
         self.check_profile(path, 'w')?;
         self.check_parent(&place)?;
+
         self.account_inodes(&place.tree, 0, 1)?;
         let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
         tree.put(&place.parts, Node::Link(target.into())).map(|_| ())
@@ -225,9 +242,11 @@ impl View<'_> {
         if self.implicit_directory(path).is_some() {
             return Err(Errno::Busy);
         }
+
         self.confinement.check(Syscall::Unlink)?;
         self.check_profile(path, 'w')?;
         self.check_parent(&place)?;
+
         let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
         let node = tree.remove(&place.parts).ok_or(Errno::NotFound)?;
         self.account_bytes(&place.tree, node_size(&node), 0)?;
@@ -245,10 +264,12 @@ impl View<'_> {
         if self.is_device(&place) {
             return Ok(());
         }
+
         let before = self.length(&place);
         let was_there = u64::from(self.node_at(&place).is_some());
         self.account_bytes(&place.tree, before, node_size(&node))?;
         self.account_inodes(&place.tree, was_there, node.inode_count())?;
+
         let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
         tree.put(&place.parts, node).map(|_| ())
     }
@@ -294,6 +315,7 @@ impl View<'_> {
             Some(NodeRef::Directory(directory)) => directory.meta,
             _ => return Err(Errno::NotFound),
         };
+
         if place.is_read_only {
             return Err(Errno::ReadOnly);
         }
@@ -301,10 +323,12 @@ impl View<'_> {
         if !is_allowed(self, meta) {
             return Err(Errno::NotPermitted);
         }
+
         let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
         match tree.get_mut(&place.parts) {
             Some(Node::File(file)) => change(&mut file.meta),
             Some(Node::Directory(directory)) => change(&mut directory.meta),
+            // The path is the top of its tree, which has no entry of its own.
             _ => change(&mut tree.meta),
         }
         Ok(())
@@ -317,6 +341,7 @@ fn overwrite(stored: &mut Vec<u8>, zeros: &mut u64, start: u64, bytes: &[u8]) {
     let before = stored.len() as u64 + *zeros;
     let end = before.max(start + bytes.len() as u64);
     let index = |at: u64| usize::try_from(at).unwrap_or(usize::MAX);
+    // Bytes beyond podlab's limit count for the size, but are not stored.
     let kept = &bytes[..bytes.len().min(index(FILE_BYTES.saturating_sub(start)))];
     let appends_zeros = start == before && kept.iter().all(|byte| *byte == 0);
     if !kept.is_empty() && !appends_zeros {
@@ -325,6 +350,7 @@ fn overwrite(stored: &mut Vec<u8>, zeros: &mut u64, start: u64, bytes: &[u8]) {
         stored.extend_from_slice(&vec![0; length.saturating_sub(stored.len())]);
         stored[index(start)..index(start) + kept.len()].copy_from_slice(kept);
     }
+
     *zeros = end - stored.len() as u64;
 }
 

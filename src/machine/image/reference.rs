@@ -33,6 +33,7 @@ impl Reference {
             Some(at) => (&rest[..slash + at], Some(rest[slash + at + 1..].to_owned())),
             None => (rest, None),
         };
+
         let (registry, repository) = match path.split_once('/') {
             Some((first, rest)) if first.contains(['.', ':']) || first == "localhost" => {
                 (first, rest.to_owned())
@@ -46,6 +47,7 @@ impl Reference {
             Some((first, rest)) if first.to_lowercase() != first => (first, rest.to_owned()),
             _ => (registry, repository),
         };
+
         let registry = if registry == "index.docker.io" { "docker.io" } else { registry };
         let is_official = registry == "docker.io" && !repository.contains('/');
         let repository = if is_official { format!("library/{repository}") } else { repository };
@@ -54,6 +56,7 @@ impl Reference {
                 "invalid reference format: repository name ({repository}) must be lowercase"
             ));
         }
+
         let is_valid_component = |part: &str| {
             part.starts_with(|first: char| first.is_ascii_alphanumeric())
                 && part.ends_with(|last: char| last.is_ascii_alphanumeric())
@@ -71,6 +74,7 @@ impl Reference {
         if !repository.split('/').all(is_valid_component) || !tag_is_good || !digest_is_good {
             return Err("invalid reference format".to_owned());
         }
+
         let tag = tag.or_else(|| digest.is_none().then(|| "latest".to_owned()));
         Ok(Self { registry: registry.to_owned(), repository, tag, digest })
     }

@@ -15,6 +15,7 @@ pub(super) fn build_root(spec: &ImageSpec, guests: &Registry) -> Result<Director
     if has_system {
         add_system(&mut root, spec);
     }
+
     // Debian-based images have a merged /usr: /bin is a symlink.
     let is_merged = spec.tools == Some(Flavour::Gnu);
     if is_merged {
@@ -25,6 +26,7 @@ pub(super) fn build_root(spec: &ImageSpec, guests: &Registry) -> Result<Director
         Some(name) if is_merged => add(root, &format!("/usr/bin/{name}"), node),
         _ => add(root, path, node),
     };
+
     for (name, tool) in image_tools(spec, guests) {
         let tool_path =
             if name.starts_with('/') { name.to_owned() } else { format!("/bin/{name}") };
@@ -42,12 +44,15 @@ pub(super) fn build_root(spec: &ImageSpec, guests: &Registry) -> Result<Director
     if spec.bash {
         add(&mut root, "/bin/bash", executable(Executable::Shell(Dialect::Bash)))?;
     }
+
     for path in &spec.root_directories {
         add(&mut root, path, Node::Directory(Directory::default()))?;
     }
     for path in spec.directories.iter().chain(&spec.volumes) {
         add(&mut root, path, Node::Directory(Directory::with_mode(0o777)))?;
     }
+
+    // What comes later replaces what is there, so an image can override a tool with a file.
     for program in &spec.programs {
         add(&mut root, &program.path, executable(Executable::Program(Arc::new(program.clone()))))?;
     }
@@ -60,6 +65,7 @@ pub(super) fn build_root(spec: &ImageSpec, guests: &Registry) -> Result<Director
     for (path, target) in &spec.links {
         add(&mut root, path, Node::Link(target.as_str().into()))?;
     }
+
     Ok(root)
 }
 
@@ -128,6 +134,7 @@ fn add_system(root: &mut Directory, spec: &ImageSpec) {
     }
     root.put(&["var", "log"], Node::Directory(Directory::default())).unwrap_or_default();
     root.put(&["var", "run"], Node::Directory(Directory::default())).unwrap_or_default();
+
     let shell = if spec.shell == Some(Dialect::Bash) { "/bin/bash" } else { "/bin/sh" };
     let mut passwd = format!(
         "root:x:0:0:root:/root:{shell}\nnobody:x:65534:65534:nobody:/nonexistent:/bin/false\n"

@@ -106,6 +106,7 @@ impl Store {
             );
             Err(format!("rpc error: code = {code} desc = {whole}"))
         };
+
         let registry = pull.reference.registry.as_str();
         let host = if registry == "docker.io" { "registry-1.docker.io" } else { registry };
         let tag = pull
@@ -118,6 +119,7 @@ impl Store {
         let dial = |reason: String| {
             failed("Unknown", format!("failed to do request: Head \"{url}\": {reason}"))
         };
+
         let state = registries.get(registry).copied().unwrap_or_default();
         match state {
             RegistryState::Down => return dial(format!("dial tcp: lookup {host}: no such host")),
@@ -133,6 +135,7 @@ impl Store {
             }
             RegistryState::Reachable | RegistryState::Private | RegistryState::Slow(_) => {}
         }
+
         let Some(image) = catalogue.get(&pull.reference) else {
             if catalogue.has_repository(&pull.reference.name()) {
                 return failed("NotFound", format!("{full}: not found"));

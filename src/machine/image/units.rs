@@ -32,6 +32,7 @@ pub fn parse_duration(text: &str) -> Option<SimDuration> {
     if rest.is_empty() {
         return None;
     }
+
     while !rest.is_empty() {
         let digits = rest.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(rest.len());
         let (number, tail) = rest.split_at(digits);

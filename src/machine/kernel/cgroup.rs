@@ -63,6 +63,7 @@ impl Kernel<'_> {
                 .values()
                 .filter(|process| process.container == Some(container.id))
         };
+
         Some(match name {
             "cpu.stat" => {
                 let living = processes().filter(|process| process.is_alive());

@@ -27,6 +27,9 @@ impl Kernel<'_> {
         let Some(process) = self.sandbox.processes.get_mut(&child) else {
             return Err(Errno::NoProcess);
         };
+
+        // The child keeps only its standard streams. Any other end of a pipe that it held would
+        // keep the reader from seeing the end of the file.
         let mut closed: Vec<OpenId> = Vec::new();
         let inherited = std::mem::take(&mut process.descriptors);
         for (number, open) in inherited {
@@ -38,6 +41,7 @@ impl Kernel<'_> {
             }
         }
         process.descriptors.extend(streams.iter().copied());
+
         closed.into_iter().for_each(|open| self.release(open));
         Ok(child)
     }

@@ -98,6 +98,8 @@ impl CpuAccount {
             self.ahead += cost;
             return Some(self.settled_at);
         }
+
+        // Time spent blocked pays off the lead. A real pause also ends a busy loop.
         if now > self.settled_at {
             let passed = now.since(self.settled_at).as_micros();
             if passed > self.ahead + QUANTUM / 10 {
@@ -106,16 +108,20 @@ impl CpuAccount {
             self.ahead = self.ahead.saturating_sub(self.within_quota(passed));
             self.settled_at = now;
         }
+
         self.ahead += cost;
         self.is_suspended = self.ahead >= QUANTUM;
         if !self.is_suspended {
             return None;
         }
+
         self.spins += 1;
         let slowdown = 1 + self.spins / SPINS_PER_SLOWDOWN * 10;
         let ahead = std::mem::take(&mut self.ahead);
         self.total += ahead * (slowdown - 1);
         let busy = ahead * slowdown;
+
+        // Under a CPU limit the same work takes longer, and the difference is throttled time.
         let takes = (busy * 1_000).checked_div(self.quota).unwrap_or(busy);
         self.throttled_micros += takes - busy;
         self.settled_at = now + SimDuration::from_micros(takes);

@@ -124,6 +124,7 @@ impl Kernel<'_> {
             }
             _ => {}
         }
+
         let id = OpenId(self.shared.allocate_id());
         self.sandbox.open.insert(id, OpenFile { kind, references: 1 });
         id
@@ -149,6 +150,7 @@ impl Kernel<'_> {
         if open.references > 0 {
             return;
         }
+
         let Some(open) = self.sandbox.open.remove(&id) else { return };
         let (OpenKind::PipeRead(pipe) | OpenKind::PipeWrite(pipe)) = open.kind else { return };
         if let Some(ends) = self.sandbox.pipes.get_mut(&pipe) {
@@ -160,6 +162,8 @@ impl Kernel<'_> {
                 self.sandbox.pipes.remove(&pipe);
             }
         }
+
+        // A reader may now see the end of the file, and a writer a broken pipe.
         self.wake_pipe(pipe);
     }
 
@@ -187,6 +191,8 @@ impl Kernel<'_> {
         else {
             return Err(Errno::NotFound);
         };
+
+        // Devices and generated files come first, because no tree holds their content.
         match path {
             "/dev/null" => return Ok(self.open_kind(OpenKind::Null)),
             "/dev/zero" => return Ok(self.open_kind(OpenKind::Zero)),
@@ -214,12 +220,15 @@ impl Kernel<'_> {
                 Err(Errno::ReadOnly)
             };
         }
+
         let (container, path) = self.proc_root(opener, path)?.unwrap_or((container, path));
         let Some(mut view) = self.view(container, user) else { return Err(Errno::NotFound) };
         view.umask = umask;
         if let Err(error) = apply_open_mode(&mut view, path, mode) {
             return Err(self.explained(error));
         }
+
+        // The handle keeps the whole path, because a process with another root may inherit it.
         let path =
             if self.root.is_empty() { path.into() } else { format!("{}{path}", self.root).into() };
         let handle =
@@ -287,6 +296,7 @@ impl Kernel<'_> {
                 ReadOutcome::WouldBlock(pipe)
             });
         }
+
         let count = ends.bytes.len().min(limit);
         let chunk = ends.bytes.drain(..count).collect();
         self.wake_pipe(pipe);
@@ -300,6 +310,7 @@ impl Kernel<'_> {
         limit: usize,
     ) -> Result<ReadOutcome, Errno> {
         let view = self.view(handle.container, handle.user).ok_or(Errno::NotFound)?;
+        // The path of a handle already includes the `chroot` directory.
         let view = View { base: Arc::default(), ..view };
         let bytes = view.read(&handle.path)?;
         let length = match view.find(&handle.path) {
@@ -423,10 +434,12 @@ impl Kernel<'_> {
     pub fn write_log(&mut self, container: ContainerId, stream: LogStream, bytes: &[u8]) {
         self.write_attached(container, stream, bytes);
         let now = self.now;
+
         let Some(container) = self.sandbox.containers.get_mut(&container) else { return };
         if self.shared.disk.free() == 0 {
             return;
         }
+
         let before = container.log.bytes;
         if self.shared.restrictions.are_files_full {
             container.log.rotate_early();
@@ -457,6 +470,8 @@ impl Kernel<'_> {
         if ends.readers == 0 {
             return Err(Errno::BrokenPipe);
         }
+
+        // A write that does not fit is cut short; the caller writes the rest later.
         let free = PIPE_CAPACITY.saturating_sub(ends.bytes.len());
         if free == 0 && !bytes.is_empty() {
             return Ok(WriteOutcome::WouldBlock(pipe));

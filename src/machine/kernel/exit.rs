@@ -64,6 +64,7 @@ impl Kernel<'_> {
         if !process.is_alive() {
             return;
         }
+
         let container = process.container;
         let is_init = container.is_some_and(|id| {
             self.sandbox.containers.get(&id).is_some_and(|c| c.init == Some(host))
@@ -78,6 +79,7 @@ impl Kernel<'_> {
     pub fn exit_container(&mut self, id: ContainerId, status: ExitStatus, cause: CauseId) {
         let Some(container) = self.sandbox.containers.get_mut(&id) else { return };
         let Some(first) = container.init.take() else { return };
+
         let others =
             self.sandbox.processes.values().filter(|process| process.container == Some(id));
         let others: Vec<HostPid> =
@@ -88,6 +90,7 @@ impl Kernel<'_> {
             self.reap(host);
         }
         self.reap(first);
+
         let reason = match status {
             ExitStatus::OomKilled => ExitReason::OomKilled,
             _ if status.code() == 0 => ExitReason::Completed,
@@ -100,11 +103,14 @@ impl Kernel<'_> {
         };
         let exit =
             Exit { code: status.code(), signal, reason, message: "".into(), at: self.now, cause };
+
+        // A last line without a newline still belongs in the log.
         let Some(container) = self.sandbox.containers.get_mut(&id) else { return };
         let before = container.log.bytes;
         container.log.finish(self.now);
         self.shared.disk.used =
             (self.shared.disk.used + container.log.bytes).saturating_sub(before);
+
         container.mark_exited(exit.clone());
         self.emit(cause, MachineEventKind::ContainerExited { container: id, exit });
         self.finish_attached(id);
@@ -117,6 +123,7 @@ impl Kernel<'_> {
         if !process.is_alive() {
             return;
         }
+
         let spent = process.cpu_spent(self.now, &self.sandbox.config.hostname);
         process.state = ProcessState::Zombie(status);
         process.cause = cause;
@@ -129,12 +136,14 @@ impl Kernel<'_> {
         let pid = process.pid;
         let argv = Arc::clone(&process.argv);
         let end = || ProcessExit { at, pid, command: argv.join(" ").into(), code: status.code() };
+
         self.shared.memory_used = self.shared.memory_used.saturating_sub(memory);
         if let Some(container) = container.and_then(|id| self.sandbox.containers.get_mut(&id)) {
             container.memory = container.memory.saturating_sub(memory);
             container.exited_cpu_micros += spent;
             container.record_process_exit(end);
         }
+
         self.drop_sockets(host, cause, &freed_ports);
         self.adopt_orphans(host, namespace);
         match parent {

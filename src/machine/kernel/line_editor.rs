@@ -49,6 +49,7 @@ impl LineEditor {
         if self.partial[0] == 0x1b && self.is_editing {
             return (KeyOutcome::Nothing, self.escape());
         }
+
         let typed = std::mem::take(&mut self.partial);
         match typed.as_slice() {
             [b'\r' | b'\n'] => self.enter(),

@@ -20,6 +20,7 @@ pub(crate) fn mount_table(host: HostPid, kernel: &Kernel<'_>) -> Vec<MountEntry>
     else {
         return Vec::new();
     };
+
     let disk = Some((kernel.shared.disk.capacity, kernel.shared.disk.used));
     let row = |device, target: &str, kind, options, space| MountEntry {
         device,
@@ -28,6 +29,7 @@ pub(crate) fn mount_table(host: HostPid, kernel: &Kernel<'_>) -> Vec<MountEntry>
         options,
         space,
     };
+
     let root = if container.config.read_only_root { "ro,relatime" } else { "rw,relatime" };
     let mut rows = vec![
         row("overlay", "/", "overlay", root, disk),
@@ -36,6 +38,7 @@ pub(crate) fn mount_table(host: HostPid, kernel: &Kernel<'_>) -> Vec<MountEntry>
         row("sysfs", "/sys", "sysfs", "ro,nosuid,nodev,noexec,relatime", None),
         row("cgroup", "/sys/fs/cgroup", "cgroup2", "ro,nosuid,nodev,noexec,relatime", None),
     ];
+
     let volume_entry = |mount: &Mount| {
         let options = if mount.read_only { "ro,relatime" } else { "rw,relatime" };
         let volume = match &mount.source {
@@ -54,7 +57,10 @@ pub(crate) fn mount_table(host: HostPid, kernel: &Kernel<'_>) -> Vec<MountEntry>
             _ => row("/dev/sda1", &mount.path, "ext4", options, disk),
         }
     };
+
     rows.extend(container.config.mounts.iter().map(volume_entry));
+
+    // The kubelet and the runtime bind-mount these files from the machine's disk.
     for file in ["/etc/hosts", "/etc/hostname", "/etc/resolv.conf", "/dev/termination-log"] {
         rows.push(row("/dev/sda1", file, "ext4", "rw,relatime", disk));
     }

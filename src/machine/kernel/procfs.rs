@@ -59,6 +59,7 @@ impl Kernel<'_> {
         let visible = || {
             self.sandbox.processes.values().filter(|process| process.namespace == reader.namespace)
         };
+
         let mut paths = Vec::from(SYSTEM_FILES.map(|name| format!("/proc/{name}")));
         paths.extend(CGROUP_FILES.map(|name| format!("/sys/fs/cgroup/{name}")));
         paths.extend(self.hairpin_files());
@@ -70,6 +71,7 @@ impl Kernel<'_> {
                 PROCESS_FILES.map(|name| format!("/proc/{}/{name}", process.pid))
             }),
         );
+
         let files: Vec<_> = paths
             .iter()
             .filter_map(|path| Some((path, self.pseudo_file(reader.host, path)?)))
@@ -78,6 +80,8 @@ impl Kernel<'_> {
             files.iter().map(|(path, text)| (path.as_str(), text.as_bytes())),
             0o444,
         );
+
+        // `/proc/<pid>/root` is how a debug container reads the files of its target.
         let mut add =
             |parts: &[&str], node| tree.put(parts, node).expect("only folders are above it");
         add(&["proc", "self"], Node::Link(reader.pid.to_string().into()));
@@ -267,6 +271,7 @@ impl Kernel<'_> {
             .flat_map(|container| &container.config.groups)
             .map(ToString::to_string)
             .collect();
+
         let mask = |is_in: &dyn Fn(Signal) -> bool| {
             Signal::ALL
                 .into_iter()
@@ -276,6 +281,7 @@ impl Kernel<'_> {
         let ignored = mask(&|signal| process.ignored.contains(signal));
         let caught = mask(&|signal| process.body.handles(signal).is_some());
         let four = |id: u32| format!("{id}\t{id}\t{id}\t{id}");
+
         format!(
             "Name:\t{name}\nUmask:\t{:04o}\nState:\t{state}\nTgid:\t{pid}\nPid:\t{pid}\nPPid:\t{parent}\nUid:\t{}\nGid:\t{}\nGroups:\t{}\nVmRSS:\t{:>8} kB\nThreads:\t1\nSigBlk:\t{:016x}\nSigIgn:\t{ignored:016x}\nSigCgt:\t{caught:016x}\n",
             process.umask,

@@ -45,6 +45,7 @@ impl Kernel<'_> {
     pub fn run(&mut self) {
         while let Some(host) = self.sandbox.ready.pop_front() {
             self.run_one(host);
+            // A request to a process that was running has had to wait for the end of its step.
             while let Some((socket, request)) = self.sandbox.backlog.pop_front() {
                 self.deliver_request(socket, request);
             }
@@ -69,6 +70,8 @@ impl Kernel<'_> {
             if process.state != ProcessState::Alive {
                 return;
             }
+
+            // The guest is moved out, so that it can borrow the kernel.
             let mut body = std::mem::replace(&mut process.body, Body::Running);
             self.root = Arc::clone(&process.root);
             let step = match &mut body {
@@ -76,15 +79,20 @@ impl Kernel<'_> {
                 Body::Idle => Step::until(None),
                 Body::Running => return,
             };
+
+            // Meanwhile the process may have been killed, or have replaced its program.
             let Some(process) = self.sandbox.processes.get_mut(&host) else { return };
             if matches!(process.body, Body::Running) {
                 process.body = body;
             }
+
+            // Files in memory count towards the limit, and any step may have written some.
             let container = process.container.and_then(|id| self.sandbox.containers.get(&id));
             if container.is_some_and(|it| it.tmpfs_bytes > 0 && it.is_over_memory_limit()) {
                 self.oom_kill(host);
                 return;
             }
+
             match step {
                 Step::Again => {}
                 Step::Exec => {
@@ -107,6 +115,7 @@ impl Kernel<'_> {
         let Some(process) = self.sandbox.processes.get_mut(&host) else { return };
         process.waiting = waiting;
         if let Some(at) = until {
+            // Timers are never removed from the agenda; a newer generation voids the older ones.
             process.timer_generation += 1;
             let generation = process.timer_generation;
             self.shared.schedule(at, Timer::Process(self.sandbox.id, host, generation));
@@ -126,6 +135,7 @@ impl Kernel<'_> {
         let Some(process) = self.sandbox.processes.get_mut(&host) else { return false };
         let before = std::mem::replace(&mut process.memory, bytes);
         self.shared.memory_used = (self.shared.memory_used + bytes).saturating_sub(before);
+
         let (cause, Some(id)) = (process.cause, process.container) else { return false };
         let Some(container) = self.sandbox.containers.get_mut(&id) else { return false };
         container.memory = (container.memory + bytes).saturating_sub(before);

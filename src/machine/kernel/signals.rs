@@ -30,6 +30,7 @@ impl Kernel<'_> {
             process.self_signals.push((signal, sender, cause));
             return;
         }
+
         let handled = process.body.handles(signal);
         match self.resolve_signal(host, signal, sender, handled, cause) {
             SignalOutcome::Handled | SignalOutcome::WaitsForCommand { .. } => {
@@ -78,6 +79,7 @@ impl Kernel<'_> {
         let Some(process) = self.sandbox.processes.get(&host) else {
             return SignalOutcome::NoEffect;
         };
+
         let is_uncatchable = matches!(signal, Signal::Kill | Signal::Stop);
         let is_external = matches!(sender, SignalSender::Runtime | SignalSender::Kernel);
         let is_protected = process.pid == 1 && !(is_uncatchable && is_external);
@@ -89,6 +91,7 @@ impl Kernel<'_> {
             (DefaultAction::Terminate, _) => SignalOutcome::Terminated,
             (DefaultAction::Stop, _) => SignalOutcome::NoEffect,
         };
+
         self.record_signal_outcome(host, signal, sender, &outcome, cause);
         outcome
     }
@@ -137,6 +140,7 @@ impl Kernel<'_> {
                 .map(|child| format!("PID {} ({})", child.pid, child.command()).into())
                 .collect(),
         };
+
         let record = SignalRecord {
             at: self.now,
             signal,
@@ -147,6 +151,7 @@ impl Kernel<'_> {
             not_forwarded_to,
             cause,
         };
+
         let Some(container) = process.container else { return };
         if let Some(container) = self.sandbox.containers.get_mut(&container) {
             container.record_signal(record);

@@ -88,6 +88,8 @@ impl Kernel<'_> {
                 }
                 Content::Bytes(text, _) => text,
             };
+
+            // A script: as on Linux, all that follows the interpreter is a single argument.
             let line = text.split(|byte| *byte == b'\n').next().unwrap_or_default();
             let line = String::from_utf8_lossy(line).into_owned();
             let interpreter = line.strip_prefix("#!").ok_or(Errno::ExecFormat)?.trim();
@@ -128,6 +130,9 @@ impl Kernel<'_> {
             let file = path::absolute(cwd, name);
             return read_executable(&view, &file).map(|content| (file, content));
         }
+
+        // As in `execvp`, a file that may not be executed is skipped, and reported only if no other
+        // is found.
         let mut best = Errno::NotFound;
         for folder in search_path.unwrap_or(DEFAULT_PATH).split(':') {
             let file = path::absolute(cwd, &format!("{folder}/{name}"));
@@ -201,6 +206,8 @@ impl Kernel<'_> {
         let cwd = Arc::clone(&process.cwd);
         let pid = process.pid;
         let search_path = env.get("PATH").map(String::as_str);
+
+        // Each string counts with its NUL; an argument also with its pointer.
         let sizes = env.iter().map(|(name, value)| name.len() + value.len() + 2);
         if argv.iter().map(|arg| arg.len() + 9).chain(sizes).sum::<usize>() > ARGUMENTS_MAX {
             return Err(Errno::TooLong);
@@ -235,6 +242,7 @@ impl Kernel<'_> {
         if !self.may_fork() {
             return None;
         }
+
         let process = self.sandbox.processes.get(&parent)?;
         let spawn = SpawnConfig {
             parent: Some(parent),
@@ -252,6 +260,7 @@ impl Kernel<'_> {
             cpu: process.cpu.inherited(),
             cause: process.cause,
         };
+
         for open in spawn.descriptors.values() {
             self.retain(*open);
         }
@@ -280,6 +289,7 @@ impl Kernel<'_> {
         let last = self.sandbox.last_pids.get_or_insert_with(spawn.namespace, || 0);
         // With `hostPID`, the PID is the host PID.
         *last = if self.sandbox.config.host_pid { host.0 } else { *last + 1 };
+
         let group = spawn
             .parent
             .and_then(|parent| self.sandbox.processes.get(&parent))
@@ -310,6 +320,7 @@ impl Kernel<'_> {
             cpu: spawn.cpu,
             self_signals: Vec::new(),
         };
+
         self.sandbox.processes.insert(host, process);
         self.sandbox.make_ready(host);
         host

@@ -53,6 +53,7 @@ impl Machine {
         if argv.is_empty() {
             return Err(RuntimeError::NoCommand);
         }
+
         for mount in &config.mounts {
             if let MountSource::Volume(handle) = &mount.source
                 && !self.shared.volumes.contains_key(handle)
@@ -63,6 +64,7 @@ impl Machine {
                 )));
             }
         }
+
         let confinement = Confinement::load(&config, &self.shared.host)?;
         let id = ContainerId(self.allocate_id());
         let holder = self
@@ -70,12 +72,14 @@ impl Machine {
             .get_mut(&sandbox)
             .ok_or_else(|| RuntimeError::NotFound(sandbox.to_string()))?;
         let holder = Arc::make_mut(holder);
+
         let config = Arc::new(config);
         let env = Arc::new(Variables::of_container(
             Arc::clone(&config),
             Arc::clone(&image),
             &holder.config.hostname,
         ));
+
         let mut root = image.root.clone();
         if let Some(file) = config
             .termination_message_path
@@ -86,6 +90,7 @@ impl Machine {
             let made = root.put(&path::parts("/", file), Node::File(File::new("", 0o666)));
             made.map_err(|error| RuntimeError::Mount(format!("{file}: {error}")))?;
         }
+
         let container = Container {
             id,
             sandbox,
@@ -109,6 +114,7 @@ impl Machine {
             tmpfs_bytes: 0,
             exited_cpu_micros: 0,
         };
+
         holder.containers.insert(id, container);
         self.containers.insert(id, sandbox);
         Ok(id)
@@ -189,6 +195,7 @@ impl Machine {
         {
             self.terminated.record(home, container);
         }
+
         self.with_kernel(now, sandbox, |kernel| {
             kernel.exit_container(
                 id,
@@ -202,6 +209,7 @@ impl Machine {
                 disk.inodes_used = disk.inodes_used.saturating_sub(container.inodes());
             }
         });
+
         self.containers.remove(&id);
         self.cpu.remove(id);
     }

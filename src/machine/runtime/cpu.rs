@@ -54,6 +54,7 @@ impl Machine {
     /// Settles the accounts of all containers; cheap enough to be done whenever somebody reads
     /// them.
     pub fn settle_cpu(&mut self, now: SimTime) {
+        // Each container's own limit applies first; what is left competes for the machine.
         let mut demands = Vec::new();
         for sandbox in self.sandboxes.values() {
             let demanded = demanded(sandbox, now);
@@ -62,11 +63,13 @@ impl Machine {
                 let started = container.started_at.unwrap_or(now);
                 let fresh = Account { settled_at: started, ..Account::default() };
                 let account = self.cpu.containers.entry(id).or_insert(fresh);
+
                 let elapsed = now.since(account.settled_at).as_micros();
                 let mut micros = demanded.saturating_sub(account.demanded);
                 if let Some(limit) = container.config.cpu_limit_milli {
                     micros = micros.min(cpu_time(elapsed, limit));
                 }
+
                 (account.demanded, account.settled_at) = (account.demanded.max(demanded), now);
                 demands.push(Demand {
                     id,
@@ -75,6 +78,7 @@ impl Machine {
                 });
             }
         }
+
         let elapsed = now.since(self.cpu.settled_at).as_micros();
         self.cpu.settled_at = now;
         let capacity = cpu_time(elapsed, self.config.cpu_milli);
@@ -133,6 +137,7 @@ fn grant(mut demands: Vec<Demand>, mut left: u64) -> Vec<(ContainerId, u64)> {
         let two_side = u128::from(two.micros) * u128::from(one.weight);
         one_side.cmp(&two_side).then(one.id.cmp(&two.id))
     });
+
     let mut weights: u64 = demands.iter().map(|demand| demand.weight).sum();
     let mut granted = Vec::with_capacity(demands.len());
     for demand in demands {

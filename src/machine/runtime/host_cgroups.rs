@@ -21,6 +21,7 @@ impl Machine {
         if !self.has_host_cgroups {
             return;
         }
+
         let mut files = Vec::new();
         let mut add = |folder: &str, limits| {
             files
@@ -33,6 +34,7 @@ impl Machine {
             else {
                 continue;
             };
+
             let slice = format!(
                 "/{}-pod{}.slice",
                 slice_prefix(first),
@@ -43,6 +45,7 @@ impl Machine {
                 add(&format!("{slice}/cri-containerd-{}.scope", it.id), limits_of(it))
             });
         }
+
         let tree = Directory::from_files(
             files.iter().map(|(path, text)| (path.as_str(), text.as_bytes())),
             0o444,

@@ -26,6 +26,7 @@ impl Machine {
         if !self.is_on {
             return Err(RuntimeError::Down);
         }
+
         let reference = parse(image)?;
         let id = PullId(self.allocate_id());
         let pull = Pull { id, reference, credentials, requested_at: now, started_at: now, cause };
@@ -54,9 +55,11 @@ impl Machine {
             started_at: now,
             cause: CauseId::NONE,
         };
+
         let Ok(image) = self.images.pull_result(&pull, &self.catalogue, &self.registries) else {
             return false;
         };
+
         let size = image.info.size;
         let fits = size <= self.shared.disk.free();
         if fits && self.images.insert(image) {
@@ -76,6 +79,7 @@ impl Machine {
     pub(super) fn finish_pull(&mut self, now: SimTime, id: PullId) {
         let Some(index) = self.images.running.iter().position(|pull| pull.id == id) else { return };
         let pull = self.images.running.remove(index);
+
         let what = match self.images.pull_result(&pull, &self.catalogue, &self.registries) {
             Ok(image) if image.info.size > self.shared.disk.free() => {
                 let full = pull.reference.to_string();
@@ -100,7 +104,10 @@ impl Machine {
             }
             Err(error) => MachineEventKind::ImagePullFailed { pull: id, error: error.into() },
         };
+
         self.shared.events.push(MachineEvent { at: now, cause: pull.cause, what });
+
+        // Serialized pulls go on whether this one has failed or not.
         if let Some(next) = self.images.waiting.pop_front() {
             self.start_pull(now, next);
         }

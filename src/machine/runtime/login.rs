@@ -51,11 +51,14 @@ impl Machine {
             .ok()
             .and_then(|reference| self.catalogue.get(&reference));
         let image = image.ok_or_else(|| RuntimeError::ImageMissing(OPERATING_SYSTEM.into()))?;
+
+        // The machine's own `/dev` is empty until somebody logs in.
         if let Some(devices) =
             image.root.entry("dev").filter(|_| self.shared.host.get(&["dev", "null"]).is_none())
         {
             self.shared.host.put(&["dev"], devices.clone()).expect("the root is a directory");
         }
+
         let config = SandboxConfig {
             namespace: NAMESPACE.into(),
             hostname: Arc::clone(&self.config.name),
@@ -66,6 +69,8 @@ impl Machine {
             ..SandboxConfig::default()
         };
         let sandbox = self.run_sandbox(now, config, cause)?;
+
+        // The sleeping process stands for sshd: it keeps the container alive for the exec.
         let root = Mount {
             path: "/".into(),
             source: MountSource::HostPath("/".into()),
@@ -80,6 +85,7 @@ impl Machine {
             mounts: vec![root],
             ..ContainerConfig::default()
         };
+
         let created = self.create_from_image(now, sandbox, config, image);
         let started = created
             .and_then(|container| self.start_container(now, container, cause).map(|()| container));

@@ -163,11 +163,13 @@ impl Machine {
         id: SandboxId,
         act: impl FnOnce(&mut Kernel<'_>),
     ) {
+        // `ps` and `crictl` in such a Pod see the whole machine. They get a snapshot of it.
         if self.sandboxes.get(&id).is_some_and(|sandbox| sandbox.config.host_pid) {
             let others = self.sandboxes.iter().filter(|(other, _)| **other != id);
             self.shared.other_sandboxes = others.map(|(_, sandbox)| Arc::clone(sandbox)).collect();
             self.shared.images = self.images.iter().map(Arc::clone).collect();
         }
+
         let Some(sandbox) = self.sandboxes.get_mut(&id) else { return };
         let first_new = self.shared.events.len();
         let mut kernel = Kernel {
@@ -179,8 +181,11 @@ impl Machine {
         act(&mut kernel);
         kernel.run();
         self.index_events(first_new, id);
+
+        // A snapshot that stayed would make the next change of those sandboxes copy them.
         self.shared.other_sandboxes.clear();
         self.shared.images.clear();
+
         self.deliver_cross_pod_signals(now);
         if self.shared.memory_used > self.shared.memory_capacity {
             self.run_oom_killer(now);

@@ -61,6 +61,7 @@ impl Machine {
         let mut names = vec![last.to_owned()];
         if let Some((prefix, end)) = last.split_once('*') {
             let is_match = |name: &str| {
+                // A ConfigMap volume keeps its versions in entries that begin with `..`.
                 name.starts_with(prefix) && name.ends_with(end) && !name.starts_with("..")
             };
             names.clear();
@@ -75,6 +76,7 @@ impl Machine {
                 }
             });
         }
+
         let mut texts = Vec::new();
         for name in names {
             let path = format!("{folder}/{name}");

@@ -32,10 +32,13 @@ impl Machine {
         if !self.is_on {
             return Err(RuntimeError::Down);
         }
+
         let id = SandboxId(self.allocate_id());
         let shares = config.share_processes;
         self.pod_hashes.insert(id, fnv1a(&config.uid));
         self.sandboxes.insert(id, Arc::new(Sandbox::new(id, config, now)));
+
+        // The pause process is visible, and so worth running, only in a shared PID namespace.
         if shares {
             self.with_kernel(now, id, |kernel| {
                 let pause = ResolvedCommand {
@@ -95,6 +98,8 @@ impl Machine {
             for container in running {
                 kernel.exit_container(container, ExitStatus::Signal(Signal::Kill), cause);
             }
+
+            // The pause process belongs to no container.
             let left: Vec<_> = kernel.sandbox.processes.keys().copied().collect();
             for process in left {
                 kernel.exit_process(process, ExitStatus::Signal(Signal::Kill), cause);
@@ -108,6 +113,7 @@ impl Machine {
         self.stop_sandbox(now, id, cause);
         let Some(sandbox) = self.sandboxes.remove(&id) else { return };
         self.pod_hashes.remove(&id);
+
         for (container, state) in &sandbox.containers {
             self.terminated.record(&sandbox, state);
             self.containers.remove(container);
@@ -115,6 +121,7 @@ impl Machine {
             disk.used = disk.used.saturating_sub(state.layer_bytes + state.log.bytes);
             disk.inodes_used = disk.inodes_used.saturating_sub(state.inodes());
         }
+
         self.execs.retain(|_, sandbox| *sandbox != id);
         self.outgoing_requests.retain(|_, sandbox| *sandbox != id);
         self.drop_sockets_of(now, id);
@@ -167,6 +174,7 @@ impl Machine {
     pub fn power_off(&mut self, now: SimTime, cause: CauseId) {
         self.catch_up(now);
         self.is_on = false;
+
         for sandbox in self.sandboxes.values_mut() {
             let sandbox = Arc::make_mut(sandbox);
             for container in
@@ -183,6 +191,7 @@ impl Machine {
                 });
                 container.memory = 0;
             }
+
             sandbox.is_ready = false;
             sandbox.processes.clear();
             sandbox.ready.clear();
@@ -193,12 +202,14 @@ impl Machine {
             sandbox.pending_requests.clear();
             sandbox.execs.clear();
         }
+
         self.images.running.clear();
         self.images.waiting.clear();
         self.execs.clear();
         self.outgoing_requests.clear();
         self.dialled.clear();
         self.sockets.clear();
+
         self.shared.agenda = podlab_engine::Agenda::new();
         self.shared.memory_used = 0;
         self.shared.host_ports.clear();

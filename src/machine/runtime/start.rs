@@ -62,12 +62,14 @@ impl Kernel<'_> {
         if container.state != ContainerState::Created {
             return Err(RuntimeError::WrongState("CONTAINER_EXITED"));
         }
+
         let is_wrong_arch =
             container.image.spec.architecture.as_deref().is_some_and(|built| built != ARCHITECTURE);
         let argv = Arc::clone(&container.argv);
         let env = Arc::clone(&container.env);
         let user = container.user();
         let cwd = working_dir(container);
+
         if let Some(container) = self.sandbox.containers.get_mut(&id) {
             // runc creates the working directory (`prepareRootfs` in
             // `libcontainer/rootfs_linux.go`).
@@ -77,6 +79,7 @@ impl Kernel<'_> {
                 container.root.put(&parts, folder).map(drop).unwrap_or_default();
             }
         }
+
         let search = env.get("PATH").map(String::as_str);
         let found = self.find_command(id, user, &cwd, search, &argv);
         let command = match self.stand_in_command(id, found.is_ok(), cause).map_or(found, Ok) {
@@ -85,6 +88,7 @@ impl Kernel<'_> {
             Ok(command) => command,
             Err(error) => return Err(self.fail_start(id, &argv[0], error, cause)),
         };
+
         let namespace = self.namespace_of(id);
         let (stdin_sink, descriptors) = self.container_descriptors(id);
         // The first process of a container is PID 1 unless the Pod shares its namespace.
@@ -107,6 +111,7 @@ impl Kernel<'_> {
             cause,
         };
         let first = self.spawn(spawn, body);
+
         let now = self.now;
         if let Some(container) = self.sandbox.containers.get_mut(&id) {
             container.init = Some(first);
@@ -219,6 +224,7 @@ impl Kernel<'_> {
             OpenKind::Capture(exec, LogStream::Stdout),
             OpenKind::Capture(exec, LogStream::Stderr),
         ];
+
         match config.live {
             None => {
                 let input = self.open_kind(OpenKind::Text(config.stdin.as_slice().into(), 0));
@@ -266,10 +272,13 @@ impl Kernel<'_> {
             let error = RuntimeError::WrongState("CONTAINER_EXITED");
             return self.emit(cause, MachineEventKind::ExecFailed { exec, error });
         };
+
         let env = Arc::clone(&container.env);
         let user = container.user();
         let cwd = working_dir(container);
         let search = env.get("PATH").map(String::as_str);
+
+        // A stand-in lacks the commands of the real image's probes, so they are made to pass.
         let is_expected =
             container.config.stand_in.as_ref().is_some_and(|it| it.commands.contains(&config.argv));
         let config = if is_expected {
@@ -277,6 +286,7 @@ impl Kernel<'_> {
         } else {
             config
         };
+
         let command = match self.find_command(id, user, &cwd, search, &config.argv) {
             Ok(command) => command,
             Err(Errno::ExecFormat) => exec_format_error_command(config.argv.as_slice().into()),
@@ -287,12 +297,14 @@ impl Kernel<'_> {
                 return self.emit(cause, MachineEventKind::ExecFailed { exec, error });
             }
         };
+
         let deadline = config.timeout.map(|timeout| self.now + timeout);
         let (io, descriptors) = self.exec_descriptors(exec, &config);
         self.sandbox.execs.insert(exec, Session::new(id, deadline, io, cause));
         if let Some(at) = deadline {
             self.shared.schedule(at, Timer::ExecTimeout(self.sandbox.id, exec));
         }
+
         let namespace = self.namespace_of(id);
         let body = self.new_body(&command, &env, self.next_pid(namespace));
         let ignored = SignalSet::default();
