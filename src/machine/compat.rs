@@ -1,6 +1,8 @@
 //! Names of earlier releases.
 
-use crate::cri::MachineEventKind;
+use crate::Machine;
+use crate::cri::{MachineEventKind, SandboxId};
+use crate::fs::File;
 use crate::image::executable::Flavour;
 
 #[deprecated(note = "renamed to `MachineEventKind`")]
@@ -26,5 +28,19 @@ impl Flavour {
             Self::Gnu => GNU_TOOLS,
         };
         COMMON_TOOLS.split(' ').chain(extra.split(' '))
+    }
+}
+
+impl File {
+    #[deprecated(note = "renamed to `new`")]
+    pub fn of(bytes: impl Into<Vec<u8>>, mode: u16) -> Self {
+        Self::new(bytes, mode)
+    }
+}
+
+impl Machine {
+    #[deprecated(note = "renamed to `listening_ports`")]
+    pub fn listening(&self, sandbox: SandboxId) -> Vec<u16> {
+        self.listening_ports(sandbox)
     }
 }

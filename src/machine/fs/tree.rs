@@ -110,11 +110,6 @@ impl File {
         Self { content: Content::Bytes(Arc::new(bytes.into()), 0), meta: Meta::root(mode) }
     }
 
-    #[deprecated(note = "renamed to `new`")]
-    pub fn of(bytes: impl Into<Vec<u8>>, mode: u16) -> Self {
-        Self::new(bytes, mode)
-    }
-
     /// Length in bytes; 0 for an executable.
     #[must_use]
     pub fn len(&self) -> u64 {

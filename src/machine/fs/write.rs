@@ -299,7 +299,8 @@ impl View<'_> {
             view.is_capable("CHOWN") || (keeps_owner && group.is_none_or(is_own_group))
         };
         self.change_meta(path, is_allowed, |meta| {
-            (meta.owner, meta.group) = (user.unwrap_or(meta.owner), group.unwrap_or(meta.group))
+            meta.owner = user.unwrap_or(meta.owner);
+            meta.group = group.unwrap_or(meta.group);
         })
     }
 

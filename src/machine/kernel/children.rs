@@ -22,7 +22,9 @@ impl Kernel<'_> {
     ) -> Result<HostPid, Errno> {
         self.charge_cpu(parent, FORK_COST);
         let child = self.spawn_command(parent, argv, env).inspect_err(|_| {
-            streams.iter().for_each(|(_, open)| self.release(*open));
+            for (_, open) in streams {
+                self.release(*open);
+            }
         })?;
         let Some(process) = self.sandbox.processes.get_mut(&child) else {
             return Err(Errno::NoProcess);
@@ -42,7 +44,9 @@ impl Kernel<'_> {
         }
         process.descriptors.extend(streams.iter().copied());
 
-        closed.into_iter().for_each(|open| self.release(open));
+        for open in closed {
+            self.release(open);
+        }
         Ok(child)
     }
 

@@ -187,10 +187,9 @@ impl Kernel<'_> {
         let Some(process) = self.sandbox.processes.get(&opener) else {
             return Err(Errno::NoProcess);
         };
-        let (Some(container), user, umask) = (process.container, process.user, process.umask)
-        else {
-            return Err(Errno::NotFound);
-        };
+        let container = process.container.ok_or(Errno::NotFound)?;
+        let user = process.user;
+        let umask = process.umask;
 
         // Devices and generated files come first, because no tree holds their content.
         match path {
@@ -345,7 +344,9 @@ impl Kernel<'_> {
             }
             OpenKind::PipeRead(pipe) => {
                 if let Some(ends) = self.sandbox.pipes.get_mut(pipe) {
-                    bytes.iter().rev().for_each(|byte| ends.bytes.push_front(*byte));
+                    for byte in bytes.iter().rev() {
+                        ends.bytes.push_front(*byte);
+                    }
                 }
             }
             OpenKind::Terminal(id) => {

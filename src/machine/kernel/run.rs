@@ -125,7 +125,8 @@ impl Kernel<'_> {
     /// OOM-kills the container of a process that needs more memory than podlab can hold.
     pub fn oom_kill(&mut self, host: HostPid) -> bool {
         let Some(process) = self.sandbox.processes.get(&host) else { return false };
-        let (cause, Some(id)) = (process.cause, process.container) else { return false };
+        let Some(id) = process.container else { return false };
+        let cause = process.cause;
         self.exit_container(id, ExitStatus::OomKilled, cause);
         true
     }
@@ -136,7 +137,8 @@ impl Kernel<'_> {
         let before = std::mem::replace(&mut process.memory, bytes);
         self.shared.memory_used = (self.shared.memory_used + bytes).saturating_sub(before);
 
-        let (cause, Some(id)) = (process.cause, process.container) else { return false };
+        let Some(id) = process.container else { return false };
+        let cause = process.cause;
         let Some(container) = self.sandbox.containers.get_mut(&id) else { return false };
         container.memory = (container.memory + bytes).saturating_sub(before);
         let is_over = container.is_over_memory_limit();

@@ -180,7 +180,8 @@ impl Kernel<'_> {
     /// Sends a response once its processing time has elapsed.
     pub fn send_response(&mut self, socket: SocketId) {
         let Some(open) = self.sandbox.connections.get(&socket) else { return };
-        let (server, Some(response)) = (open.server, open.response.clone()) else { return };
+        let Some(response) = open.response.clone() else { return };
+        let server = open.server;
         self.finish_socket(socket, SocketOutcome::Answered(response), None);
         self.finish_request(server);
     }

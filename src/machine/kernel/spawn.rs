@@ -163,14 +163,8 @@ impl Kernel<'_> {
         argv: &[String],
         env: Environment,
     ) -> Result<(), Errno> {
-        let (command, pid) = self.resolve_command(host, argv, &env)?;
-        let body = self.new_body(&command, &env, pid);
-        if let Some(process) = self.sandbox.processes.get_mut(&host) {
-            process.user = command.set_user.unwrap_or(process.user);
-            process.argv = command.argv;
-            process.env = env;
-            process.body = body;
-        }
+        let command = self.resolve_command(host, argv, &env)?;
+        self.load_command(host, command, env);
         Ok(())
     }
 
@@ -181,17 +175,22 @@ impl Kernel<'_> {
         argv: &[String],
         env: Environment,
     ) -> Result<HostPid, Errno> {
-        let (command, _) = self.resolve_command(parent, argv, &env)?;
+        let command = self.resolve_command(parent, argv, &env)?;
         let child = self.fork(parent, Body::Running).ok_or(Errno::Again)?;
-        let pid = self.sandbox.processes.get(&child).map_or(0, |process| process.pid);
-        let body = self.new_body(&command, &env, pid);
-        if let Some(process) = self.sandbox.processes.get_mut(&child) {
-            process.user = command.set_user.unwrap_or(process.user);
-            process.argv = command.argv;
-            process.env = env;
-            process.body = body;
-        }
+        self.load_command(child, command, env);
         Ok(child)
+    }
+
+    /// The part of `execve` that cannot fail.
+    fn load_command(&mut self, host: HostPid, command: ResolvedCommand, env: Environment) {
+        let Some(process) = self.sandbox.processes.get(&host) else { return };
+        let body = self.new_body(&command, &env, process.pid);
+
+        let process = self.sandbox.processes.get_mut(&host).expect("it was just found");
+        process.user = command.set_user.unwrap_or(process.user);
+        process.argv = command.argv;
+        process.env = env;
+        process.body = body;
     }
 
     fn resolve_command(
@@ -199,12 +198,12 @@ impl Kernel<'_> {
         host: HostPid,
         argv: &[String],
         env: &Environment,
-    ) -> Result<(ResolvedCommand, u32), Errno> {
+    ) -> Result<ResolvedCommand, Errno> {
         let process = self.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
         let container = process.container.ok_or(Errno::NotFound)?;
         let user = process.user;
         let cwd = Arc::clone(&process.cwd);
-        let pid = process.pid;
+
         let search_path = env.get("PATH").map(String::as_str);
 
         // Each string counts with its NUL; an argument also with its pointer.
@@ -212,7 +211,7 @@ impl Kernel<'_> {
         if argv.iter().map(|arg| arg.len() + 9).chain(sizes).sum::<usize>() > ARGUMENTS_MAX {
             return Err(Errno::TooLong);
         }
-        Ok((self.find_command(container, user, &cwd, search_path, argv)?, pid))
+        self.find_command(container, user, &cwd, search_path, argv)
     }
 
     /// The path of the executable that `name` resolves to.

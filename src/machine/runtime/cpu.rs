@@ -70,7 +70,8 @@ impl Machine {
                     micros = micros.min(cpu_time(elapsed, limit));
                 }
 
-                (account.demanded, account.settled_at) = (account.demanded.max(demanded), now);
+                account.demanded = account.demanded.max(demanded);
+                account.settled_at = now;
                 demands.push(Demand {
                     id,
                     micros,

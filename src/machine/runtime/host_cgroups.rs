@@ -41,9 +41,10 @@ impl Machine {
                 sandbox.config.uid.replace('-', "_")
             );
             add(&slice, total);
-            running().for_each(|it| {
-                add(&format!("{slice}/cri-containerd-{}.scope", it.id), limits_of(it))
-            });
+            for container in running() {
+                let scope = format!("{slice}/cri-containerd-{}.scope", container.id);
+                add(&scope, limits_of(container));
+            }
         }
 
         let tree = Directory::from_files(

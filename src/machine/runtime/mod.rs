@@ -21,6 +21,8 @@ use std::borrow::Borrow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use cpu::CpuAccounts;
+
 use super::cri::{
     ContainerId, ExecId, MachineConfig, MachineEvent, OutgoingId, Registries, SandboxId, SocketId,
 };
@@ -29,8 +31,7 @@ use super::image::store::Store;
 use super::kernel::process::HostPid;
 use super::kernel::shared::{Shared, Timer};
 use super::kernel::{Kernel, Sandbox};
-use cpu::CpuAccounts;
-use podlab_engine::{SimTime, VecMap};
+use podlab_engine::{SimTime, VecMap, fnv};
 
 /// One simulated host.
 ///
@@ -75,7 +76,7 @@ impl Machine {
     fn boot(config: MachineConfig, catalogue: Arc<Catalogue>) -> Self {
         // Ids of different machines must differ: the machine's name decides where its numbers
         // begin.
-        let first = fnv1a(&config.name) << 24 >> 1;
+        let first = fnv::hash_64a(config.name.as_bytes()) << 24 >> 1;
         let mut shared = Shared::new(&config, first);
         shared.install(&catalogue);
 
@@ -216,12 +217,6 @@ impl Machine {
     fn allocate_id(&mut self) -> u64 {
         self.shared.allocate_id()
     }
-}
-
-fn fnv1a(text: &str) -> u64 {
-    text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
-        (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
-    })
 }
 
 #[cfg(test)]

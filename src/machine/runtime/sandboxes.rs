@@ -4,18 +4,19 @@ use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::sync::Arc;
 
-use super::{Machine, fnv1a};
+use super::Machine;
 use crate::cri::{
     Exit, ExitReason, MachineEvent, MachineEventKind, RuntimeError, SandboxConfig, SandboxId,
     SocketId, SocketOutcome,
 };
+use crate::image::spec::{MemorySpec, ReactionSpec, Template};
 use crate::image::{Executable, ProgramSpec};
 use crate::kernel::cpu::CpuAccount;
 use crate::kernel::process::{ExitStatus, PidNamespace, SignalSet};
 use crate::kernel::spawn::{ResolvedCommand, SpawnConfig};
 use crate::kernel::{Sandbox, UMASK};
 use crate::signal::Signal;
-use podlab_engine::{CauseId, SimTime, VecMap};
+use podlab_engine::{CauseId, SimTime, VecMap, fnv};
 
 impl Machine {
     /// Makes a sandbox.
@@ -35,7 +36,7 @@ impl Machine {
 
         let id = SandboxId(self.allocate_id());
         let shares = config.share_processes;
-        self.pod_hashes.insert(id, fnv1a(&config.uid));
+        self.pod_hashes.insert(id, fnv::hash_64a(config.uid.as_bytes()));
         self.sandboxes.insert(id, Arc::new(Sandbox::new(id, config, now)));
 
         // The pause process is visible, and so worth running, only in a shared PID namespace.
@@ -153,7 +154,7 @@ impl Machine {
 
     /// The sandboxes of the Pod with this UID, oldest first.
     pub fn sandboxes_of(&self, uid: &str) -> impl Iterator<Item = &Sandbox> {
-        let hash = fnv1a(uid);
+        let hash = fnv::hash_64a(uid.as_bytes());
         let candidates = self.pod_hashes.iter().filter(move |(_, other)| **other == hash);
         candidates
             .filter_map(|(id, _)| self.sandbox(*id))
@@ -234,15 +235,12 @@ impl Machine {
 /// The program that holds the namespaces of a Pod: ends on INT and TERM, collects orphans.
 /// Source: `build/pause/linux/pause.c`.
 fn pause() -> ProgramSpec {
-    let end = |code| crate::image::spec::ReactionSpec { exit: Some(code), ..Default::default() };
+    let end = |code| ReactionSpec { exit: Some(code), ..Default::default() };
     ProgramSpec {
         path: "/pause".into(),
         reaps: true,
         signals: BTreeMap::from([(Signal::Int, end(0)), (Signal::Term, end(0))]),
-        memory: crate::image::spec::MemorySpec {
-            start: crate::image::spec::Template("512Ki".into()),
-            ..Default::default()
-        },
+        memory: MemorySpec { start: Template("512Ki".into()), ..Default::default() },
         ..ProgramSpec::default()
     }
 }

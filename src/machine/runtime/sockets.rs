@@ -125,11 +125,6 @@ impl Machine {
         sandbox.listeners.keys().copied().filter(|port| sandbox.listens_externally(*port)).collect()
     }
 
-    #[deprecated(note = "renamed to `listening_ports`")]
-    pub fn listening(&self, sandbox: SandboxId) -> Vec<u16> {
-        self.listening_ports(sandbox)
-    }
-
     /// Answers a request that a process sent out.
     pub fn complete_outgoing(&mut self, now: SimTime, request: OutgoingId, result: OutgoingResult) {
         self.catch_up(now);
