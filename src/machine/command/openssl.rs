@@ -2,7 +2,7 @@
 
 use super::Context;
 use crate::cri::Certificate;
-use crate::data::context::format_time;
+use crate::guest::format_time;
 
 const USAGE: &str = "podlab models only: openssl x509 -in FILE -noout [-subject] [-issuer] [-dates] [-startdate] [-enddate]";
 

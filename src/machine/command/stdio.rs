@@ -3,6 +3,8 @@
 
 use std::collections::VecDeque;
 
+use crate::cri::LogStream;
+use crate::guest::Output;
 use crate::kernel::Kernel;
 use crate::kernel::descriptor::{OpenId, PipeId, ReadOutcome};
 use crate::kernel::process::{ExitStatus, HostPid, WaitReason};
@@ -10,27 +12,31 @@ use crate::kernel::run::Step;
 
 /// Pending stdout and stderr text, in the order in which it was printed.
 #[derive(Clone, Debug, Default)]
-pub(super) struct OutputQueue(VecDeque<(usize, String)>);
+pub(super) struct OutputQueue(VecDeque<(LogStream, String)>);
 
 impl OutputQueue {
     pub(super) fn print(&mut self, text: impl Into<String>) {
-        self.0.push_back((0, text.into()));
+        self.0.push_back((LogStream::Stdout, text.into()));
     }
 
     /// Queues a line for stderr.
     pub(super) fn print_error(&mut self, text: &str) {
-        self.0.push_back((1, format!("{text}\n")));
+        self.0.push_back((LogStream::Stderr, format!("{text}\n")));
     }
 
     /// Moves text to `out` as long as the order of the two streams is preserved. Returns `false` if
     /// the rest must wait until `out` is written.
-    pub(super) fn flush(&mut self, out: &mut [Vec<u8>; 2]) -> bool {
+    pub(super) fn flush(&mut self, out: &mut Output) -> bool {
         while let Some((stream, text)) = self.0.pop_front() {
-            if !out[1 - stream].is_empty() {
+            let (own, other) = match stream {
+                LogStream::Stdout => (&mut out.stdout, &out.stderr),
+                LogStream::Stderr => (&mut out.stderr, &out.stdout),
+            };
+            if !other.is_empty() {
                 self.0.push_front((stream, text));
                 return false;
             }
-            out[stream].extend_from_slice(text.as_bytes());
+            own.extend_from_slice(text.as_bytes());
         }
         true
     }

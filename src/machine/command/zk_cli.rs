@@ -6,7 +6,7 @@ use super::stdio::{LineReader, prompt};
 use crate::data::redis::split::split_args;
 use crate::data::to_json;
 use crate::data::zookeeper::{CONNECT, PROTOCOL, Response};
-use crate::guest::{Guest, GuestContext};
+use crate::guest::{Guest, GuestContext, Output};
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 use crate::kernel::run::Step;
@@ -60,14 +60,14 @@ impl ZkCli {
     }
 
     /// Returns the exit code if this was the last answer.
-    fn print(&self, received: Received, out: &mut [Vec<u8>; 2]) -> Option<i32> {
+    fn print(&self, received: Received, out: &mut Output) -> Option<i32> {
         let response = if let Received::Bytes(bytes) = received {
             serde_json::from_slice::<Response>(&bytes).ok()
         } else {
             None
         };
         let Some(response) = response else {
-            out[1].extend(
+            out.stderr.extend(
                 format!(
                     "KeeperErrorCode = ConnectionLoss for {}\n",
                     self.command.get(1).map_or("/", String::as_str)
@@ -77,10 +77,11 @@ impl ZkCli {
             return Some(1);
         };
         match &response {
-            Ok(_) if self.commands_sent == 0 => out[0]
+            Ok(_) if self.commands_sent == 0 => out
+                .stdout
                 .extend(b"\nWATCHER::\n\nWatchedEvent state:SyncConnected type:None path:null\n"),
-            Ok(text) => out[0].extend(text.bytes()),
-            Err(text) => out[1].extend(format!("{text}\n").bytes()),
+            Ok(text) => out.stdout.extend(text.bytes()),
+            Err(text) => out.stderr.extend(format!("{text}\n").bytes()),
         }
         (self.commands_sent > 0 && !self.command.is_empty()).then_some(i32::from(response.is_err()))
     }
@@ -93,7 +94,7 @@ impl Guest for ZkCli {
         let server = format!("{}:{}", self.connection.name, self.connection.port);
         self.stage = match self.stage {
             Stage::New => {
-                out[0].extend(format!("Connecting to {server}\n").bytes());
+                out.stdout.extend(format!("Connecting to {server}\n").bytes());
                 self.connection.send(to_json(&[CONNECT]), host, kernel);
                 Stage::Waiting
             }

@@ -12,7 +12,6 @@
 //! password, database or open transaction.
 
 mod clients;
-pub(crate) mod context;
 pub mod etcd;
 #[cfg(test)]
 mod fuzz_tests;

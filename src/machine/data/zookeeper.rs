@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::context::format_time;
+use crate::guest::format_time;
 
 pub(crate) const PROTOCOL: &str = "zookeeper";
 /// Opens a session, which takes a transaction like any write.

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
+use super::Output;
 use crate::cri::MachineEventKind;
 use crate::fs::{Errno, File, Node, View, path};
 use crate::kernel::Kernel;
@@ -11,9 +12,6 @@ use crate::kernel::container::Environment;
 use crate::kernel::process::HostPid;
 use podlab_engine::SimTime;
 use podlab_model::time::EPOCH_UNIX_SECONDS;
-
-/// Buffered standard output and standard error.
-pub type Output = [Vec<u8>; 2];
 
 /// The guest's process and kernel, borrowed for one step.
 #[derive(Debug)]

@@ -11,6 +11,7 @@
 
 mod command;
 mod context;
+mod output;
 mod registry;
 mod service;
 
@@ -18,7 +19,8 @@ use std::any::Any;
 use std::fmt::Debug;
 
 pub use self::command::{CommandError, Context, INNER_NEWLINE, run_immediate};
-pub use self::context::{GuestContext, Output, format_time, unix_millis, write_line};
+pub use self::context::{GuestContext, format_time, unix_millis, write_line};
+pub use self::output::Output;
 pub use self::registry::{Command, Installed, Launch, Registry, Run, boxed, boxed_or_message};
 pub use self::service::{ComponentUpdate, Service};
 use crate::cri::{HttpRequest, HttpResponse, SignalOutcome, SocketId};

@@ -179,7 +179,7 @@ struct Message {
 
 impl Guest for Message {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
-        let stream = if self.code == 0 { &mut ctx.out[0] } else { &mut ctx.out[1] };
+        let stream = if self.code == 0 { &mut ctx.out.stdout } else { &mut ctx.out.stderr };
         stream.extend_from_slice(format!("{}\n", self.text).as_bytes());
         Step::exit(self.code)
     }

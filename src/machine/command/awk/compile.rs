@@ -125,7 +125,7 @@ impl Compiler {
             match body {
                 Some(body) => self.block(body),
                 None => {
-                    drop(self.emit(Instruction::Print { count: 0, is_formatted: false, to: None }))
+                    self.emit(Instruction::Print { count: 0, is_formatted: false, to: None });
                 }
             }
 

@@ -10,10 +10,10 @@ impl Compiler {
     pub(super) fn expression(&mut self, expression: &Expression) {
         match expression {
             Expression::Number(number) => {
-                drop(self.emit(Instruction::Push(Value::Number(*number))))
+                self.emit(Instruction::Push(Value::Number(*number)));
             }
             Expression::Text(text) => {
-                drop(self.emit(Instruction::Push(Value::from_text(text.as_str()))))
+                self.emit(Instruction::Push(Value::from_text(text.as_str())));
             }
             Expression::Regex(_) => {
                 // A bare regex means `$0 ~ /…/`.
@@ -93,7 +93,7 @@ impl Compiler {
     fn pattern(&mut self, pattern: &Expression) {
         match pattern {
             Expression::Regex(text) => {
-                drop(self.emit(Instruction::Push(Value::from_text(text.as_str()))))
+                self.emit(Instruction::Push(Value::from_text(text.as_str())));
             }
             other => self.expression(other),
         }
@@ -168,7 +168,7 @@ impl Compiler {
                 self.emit(Instruction::Substitute { is_global: function == "gsub", target });
             }
             ("split" | "sub" | "gsub", _) => {
-                drop(self.undefined_function.get_or_insert_with(|| function.to_owned()))
+                self.undefined_function.get_or_insert_with(|| function.to_owned());
             }
             _ => {
                 for (index, argument) in arguments.iter().enumerate() {

@@ -9,11 +9,13 @@ use super::record::Record;
 use super::regex_cache::RegexCache;
 use super::streams::{BUFFER_SIZE, Reader, Streams};
 use super::value::{Value, to_integer};
+use crate::guest::{Guest, GuestContext, Output};
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
 use crate::kernel::container::Environment;
 use crate::kernel::process::{ExitStatus, HostPid, WaitReason};
 use crate::kernel::run::Step;
+use crate::ready;
 
 /// Work units between two charges of CPU time: one per instruction, and more for long strings.
 const SLICE_WORK: usize = 500;
@@ -226,65 +228,6 @@ impl Awk {
         self.frames.len() < FRAMES_MAX
     }
 
-    /// Runs until the program blocks or exits, and appends its stdout and stderr to `out`.
-    ///
-    /// # Errors
-    /// The step for the kernel while there is no exit code.
-    pub(in crate::command) fn step(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Result<i32, Step> {
-        let code = Arc::clone(&self.code);
-        loop {
-            self.streams.flush(BUFFER_SIZE, kernel)?;
-            self.needs_flush = false;
-            while self.work < SLICE_WORK && !self.needs_flush {
-                self.work += 1;
-                match self.execute(&code.instructions[self.pc], host, kernel) {
-                    Ok(()) => {}
-                    Err(Interrupt::OutOfMemory) => return Err(self.run_out_of_memory(host, kernel)),
-                    Err(Interrupt::Wait(step)) => {
-                        // `Step::Exec` requests a flush of stdout.
-                        if step == Step::Exec {
-                            out[0].append(&mut self.stdout_buffer);
-                        }
-                        return Err(step);
-                    }
-                    Err(Interrupt::OpenError(text)) => {
-                        return Ok(self.fail(&format!("awk: {text}\n"), out));
-                    }
-                    Err(Interrupt::RuntimeError(text)) => {
-                        return Ok(self.fail(&self.format_runtime_error(&text), out));
-                    }
-                    Err(Interrupt::End) => return Ok(self.status),
-                }
-            }
-
-            if self.memory_used() > MEMORY_MAX {
-                return Err(self.run_out_of_memory(host, kernel));
-            }
-
-            let work = std::mem::take(&mut self.work) as u64;
-            if let Some(until) =
-                kernel.charge_cpu(host, work * SLICE_COST_MICROS / SLICE_WORK as u64)
-            {
-                return Err(Step::Wait(WaitReason::Time, Some(until)));
-            }
-
-            let buffer_limit = if self.flavour == Flavour::Busybox || is_terminal(host, kernel) {
-                0
-            } else {
-                BUFFER_SIZE
-            };
-            if self.stdout_buffer.len() > buffer_limit {
-                out[0].append(&mut self.stdout_buffer);
-                return Err(Step::Exec);
-            }
-        }
-    }
-
     fn run_out_of_memory(&self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
         kernel.kill_for_variables(host);
         Step::Exit(ExitStatus::OomKilled)
@@ -302,9 +245,9 @@ impl Awk {
     }
 
     /// Writes buffered output, then the error message, and returns the exit code.
-    fn fail(&self, message: &str, out: &mut [Vec<u8>; 2]) -> i32 {
-        out[0].extend_from_slice(&self.stdout_buffer);
-        out[1].extend_from_slice(message.as_bytes());
+    fn fail(&self, message: &str, out: &mut Output) -> i32 {
+        out.stdout.extend_from_slice(&self.stdout_buffer);
+        out.stderr.extend_from_slice(message.as_bytes());
         if self.flavour == Flavour::Gnu { 2 } else { 1 }
     }
 
@@ -323,7 +266,7 @@ impl Awk {
     }
 
     /// The bytes in variables and arrays.
-    pub(in crate::command) fn memory_used(&self) -> usize {
+    pub(super) fn memory_used(&self) -> usize {
         let texts = self.stack.iter().map(|value| match value {
             Value::Text(text) | Value::StrNum(text) => text.len(),
             _ => 0,
@@ -343,6 +286,64 @@ impl Awk {
     /// Converts a field number, `NF` or string position.
     pub(super) fn to_index(value: f64) -> usize {
         usize::try_from(to_integer(value)).unwrap_or(0)
+    }
+}
+
+impl Guest for Awk {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        let code = Arc::clone(&self.code);
+        loop {
+            ready!(self.streams.flush(BUFFER_SIZE, kernel));
+            self.needs_flush = false;
+            while self.work < SLICE_WORK && !self.needs_flush {
+                self.work += 1;
+                match self.execute(&code.instructions[self.pc], host, kernel) {
+                    Ok(()) => {}
+                    Err(Interrupt::OutOfMemory) => return self.run_out_of_memory(host, kernel),
+                    Err(Interrupt::Wait(step)) => {
+                        // `Step::Again` requests a flush of stdout.
+                        if step == Step::Again {
+                            out.stdout.append(&mut self.stdout_buffer);
+                        }
+                        return step;
+                    }
+                    Err(Interrupt::OpenError(text)) => {
+                        return Step::exit(self.fail(&format!("awk: {text}\n"), out));
+                    }
+                    Err(Interrupt::RuntimeError(text)) => {
+                        return Step::exit(self.fail(&self.format_runtime_error(&text), out));
+                    }
+                    Err(Interrupt::End) => return Step::exit(self.status),
+                }
+            }
+
+            if self.memory_used() > MEMORY_MAX {
+                return self.run_out_of_memory(host, kernel);
+            }
+
+            let work = std::mem::take(&mut self.work) as u64;
+            if let Some(until) =
+                kernel.charge_cpu(host, work * SLICE_COST_MICROS / SLICE_WORK as u64)
+            {
+                return Step::Wait(WaitReason::Time, Some(until));
+            }
+
+            let buffer_limit = if self.flavour == Flavour::Busybox || is_terminal(host, kernel) {
+                0
+            } else {
+                BUFFER_SIZE
+            };
+            if self.stdout_buffer.len() > buffer_limit {
+                out.stdout.append(&mut self.stdout_buffer);
+                return Step::Again;
+            }
+        }
+    }
+
+    fn held_bytes(&self) -> u64 {
+        self.memory_used() as u64
     }
 }
 

@@ -121,7 +121,7 @@ impl Awk {
 
     /// Suspends the current instruction until buffered stdout has been written.
     pub(super) fn flush_stdout(&self) -> Result<(), Interrupt> {
-        if self.stdout_buffer.is_empty() { Ok(()) } else { Err(Interrupt::Wait(Step::Exec)) }
+        if self.stdout_buffer.is_empty() { Ok(()) } else { Err(Interrupt::Wait(Step::Again)) }
     }
 
     /// At exit: flushes, closes all streams and waits for piped commands.

@@ -11,12 +11,13 @@ mod snapshot;
 use self::options::{Format, Options, Subcommand};
 use super::connection::{Connection, Received};
 use super::{CommandError, Context};
-use crate::data::context::{format_time, unix_millis};
 use crate::data::etcd::{Call, EtcdRequest, EtcdResponse, PORT, PROTOCOL, Snapshot};
 use crate::fs::{Errno, path};
+use crate::guest::{Guest, GuestContext, Output, format_time, unix_millis};
 use crate::kernel::Kernel;
 use crate::kernel::process::{HostPid, WaitReason};
 use crate::kernel::run::Step;
+use crate::ready;
 use podlab_engine::SimTime;
 
 /// A running `etcdctl`.
@@ -54,50 +55,6 @@ impl Etcdctl {
     pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
         let options = Options::parse(context)?;
         Ok(Self { options, calls: Vec::new(), started_at: context.kernel.now, is_started: false })
-    }
-
-    pub(super) fn step(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Result<i32, Step> {
-        if let Some(result) = self.run_offline(host, kernel) {
-            match &result {
-                Ok(text) => out[0].extend_from_slice(text.as_bytes()),
-                Err(text) => print_error(out, &format!("Error: {text}")),
-            }
-            return Ok(i32::from(result.is_err()));
-        }
-
-        if !self.is_started {
-            self.is_started = true;
-            let call = if self.options.all_members { Call::Members } else { self.call() };
-            self.send_requests(&self.options.endpoints.clone(), &call, host, kernel);
-        }
-        self.poll_responses(host, kernel)?;
-
-        // With `--cluster`, the first call only listed the members. The real call goes to each that
-        // has started.
-        if self.options.all_members {
-            self.options.all_members = false;
-            if let Some(Ok(EtcdResponse::Members(members))) =
-                self.calls.iter().find_map(|member_call| {
-                    member_call.response.as_ref().map(|response| response.0.clone())
-                })
-            {
-                let endpoints: Vec<String> = members
-                    .iter()
-                    .filter(|member| !member.name.is_empty())
-                    .map(|member| format!("https://{}:{PORT}", member.address))
-                    .collect();
-                self.started_at = kernel.now;
-                self.send_requests(&endpoints, &self.call(), host, kernel);
-                self.poll_responses(host, kernel)?;
-            }
-        }
-
-        Ok(self.finish(host, kernel, out))
     }
 
     fn call(&self) -> Call {
@@ -192,26 +149,23 @@ impl Etcdctl {
         }
     }
 
-    fn finish(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> i32 {
+    fn finish(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut Output) -> i32 {
         let mut calls = std::mem::take(&mut self.calls);
         if matches!(self.call(), Call::MoveLeader(_)) {
             // Followers do nothing.
             calls.retain(|call| !matches!(call.response, Some((Ok(EtcdResponse::Done), _))));
             if calls.is_empty() {
-                print_error(
-                    out,
-                    &format!(
-                        "Error: no leader endpoint given at [{}]",
-                        self.options.endpoints.join(" ")
-                    ),
-                );
+                out.eprintln(&format!(
+                    "Error: no leader endpoint given at [{}]",
+                    self.options.endpoints.join(" ")
+                ));
                 return 128;
             }
         }
 
         for member_call in &calls {
             if let Some((Err(error), _)) = &member_call.response {
-                print_error(out, &retry_warning(member_call, error, kernel.now));
+                out.eprintln(&retry_warning(member_call, error, kernel.now));
             }
         }
 
@@ -228,7 +182,7 @@ impl Etcdctl {
                     statuses.push((endpoint.clone(), status.clone()))
                 }
                 Ok(EtcdResponse::Failed(_, text)) => {
-                    print_error(out, &format!("Error: {text}"));
+                    out.eprintln(&format!("Error: {text}"));
                     code = 1;
                 }
                 Ok(EtcdResponse::Snapshot(snapshot)) => {
@@ -244,13 +198,11 @@ impl Etcdctl {
                         }
                         _ => printer::format_response(call, reply, &self.options),
                     };
-                    out[0].extend_from_slice(text.as_bytes());
+                    out.stdout.extend_from_slice(text.as_bytes());
                 }
                 Err(_) => {
                     code = 1;
-                    print_error(
-                        out,
-                        &match call {
+                    out.eprintln(&match call {
                             Call::Status => {
                                 format!(
                                     "Failed to get the status of endpoint {endpoint} (context deadline exceeded)"
@@ -269,14 +221,14 @@ impl Etcdctl {
         }
 
         if self.call() == Call::Status {
-            out[0].extend_from_slice(
+            out.stdout.extend_from_slice(
                 printer::format_statuses(&statuses, self.options.format).as_bytes(),
             );
         }
         code
     }
 
-    fn report_health(&self, calls: &[MemberCall], out: &mut [Vec<u8>; 2]) -> i32 {
+    fn report_health(&self, calls: &[MemberCall], out: &mut Output) -> i32 {
         let mut rows = Vec::new();
         let mut is_healthy = true;
         for MemberCall { endpoint, response, .. } in calls {
@@ -303,22 +255,21 @@ impl Etcdctl {
                     let text = format!(
                         "{endpoint} is healthy: successfully committed proposal: took = {took}\n"
                     );
-                    out[0].extend_from_slice(text.as_bytes());
+                    out.stdout.extend_from_slice(text.as_bytes());
                 }
-                Some(error) => print_error(
-                    out,
-                    &format!("{endpoint} is unhealthy: failed to commit proposal: {error}"),
-                ),
+                Some(error) => out.eprintln(&format!(
+                    "{endpoint} is unhealthy: failed to commit proposal: {error}"
+                )),
             }
         }
 
         if self.options.format == Format::Table {
-            out[0].extend_from_slice(
+            out.stdout.extend_from_slice(
                 printer::table(&["endpoint", "health", "took", "error"], &rows).as_bytes(),
             );
         }
         if !is_healthy {
-            print_error(out, "Error: unhealthy cluster");
+            out.eprintln("Error: unhealthy cluster");
         }
         i32::from(!is_healthy)
     }
@@ -330,7 +281,7 @@ impl Etcdctl {
         endpoint: &str,
         host: HostPid,
         kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) -> i32 {
         let Subcommand::SnapshotSave(file) = &self.options.subcommand else { return 0 };
 
@@ -342,22 +293,17 @@ impl Etcdctl {
             if rest > 0 { view.write_zeros(full, rest).map(drop) } else { Ok(()) }
         });
         if let Err(error) = written {
-            print_error(
-                out,
-                &format!("Error: could not open {file}.part (open {file}.part: {error})"),
-            );
+            out.eprintln(&format!("Error: could not open {file}.part (open {file}.part: {error})"));
             return 5;
         }
 
         let time = format_time(unix_millis(kernel.now), "%Y-%m-%dT%H:%M:%S.%3fZ");
         let size = printer::human_size(snapshot.size);
-        print_error(
-            out,
-            &format!(
+        out.eprintln(&format!(
                 "{{\"level\":\"info\",\"ts\":\"{time}\",\"caller\":\"snapshot/v3_snapshot.go:96\",\"msg\":\"fetched snapshot\",\"endpoint\":\"{endpoint}\",\"size\":\"{size}\"}}"
             ),
         );
-        out[0].extend_from_slice(
+        out.stdout.extend_from_slice(
             format!("Snapshot saved at {file}\nServer version 3.6.0\n").as_bytes(),
         );
         0
@@ -377,6 +323,49 @@ impl Etcdctl {
             Subcommand::SnapshotRestore(options) => Some(options.restore(host, kernel)),
             _ => None,
         }
+    }
+}
+
+impl Guest for Etcdctl {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        if let Some(result) = self.run_offline(host, kernel) {
+            match &result {
+                Ok(text) => out.stdout.extend_from_slice(text.as_bytes()),
+                Err(text) => out.eprintln(&format!("Error: {text}")),
+            }
+            return Step::exit(i32::from(result.is_err()));
+        }
+
+        if !self.is_started {
+            self.is_started = true;
+            let call = if self.options.all_members { Call::Members } else { self.call() };
+            self.send_requests(&self.options.endpoints.clone(), &call, host, kernel);
+        }
+        ready!(self.poll_responses(host, kernel));
+
+        // With `--cluster`, the first call only listed the members. The real call goes to each that
+        // has started.
+        if self.options.all_members {
+            self.options.all_members = false;
+            if let Some(Ok(EtcdResponse::Members(members))) =
+                self.calls.iter().find_map(|member_call| {
+                    member_call.response.as_ref().map(|response| response.0.clone())
+                })
+            {
+                let endpoints: Vec<String> = members
+                    .iter()
+                    .filter(|member| !member.name.is_empty())
+                    .map(|member| format!("https://{}:{PORT}", member.address))
+                    .collect();
+                self.started_at = kernel.now;
+                self.send_requests(&endpoints, &self.call(), host, kernel);
+                ready!(self.poll_responses(host, kernel));
+            }
+        }
+
+        Step::exit(self.finish(host, kernel, out))
     }
 }
 
@@ -422,9 +411,4 @@ fn retry_warning(member_call: &MemberCall, error: &CallError, now: SimTime) -> S
     format!(
         "{{\"level\":\"warn\",\"ts\":\"{time}\",\"logger\":\"etcd-client\",\"caller\":\"v3@v3.6.6/retry_interceptor.go:65\",\"msg\":\"retrying of unary invoker failed\",\"target\":\"etcd-endpoints://0xc000196000/{address}\",\"method\":\"/etcdserverpb.{method}\",\"attempt\":0,\"error\":\"rpc error: code = DeadlineExceeded desc = {why}\"}}"
     )
-}
-
-fn print_error(out: &mut [Vec<u8>; 2], text: &str) {
-    out[1].extend_from_slice(text.as_bytes());
-    out[1].push(b'\n');
 }

@@ -3,9 +3,9 @@
 use super::membership::peer_address;
 use super::with_view;
 use crate::command::CommandError;
-use crate::data::context::{format_time, unix_millis};
 use crate::data::etcd::{DATABASE_FILE, Database, Restore, Snapshot};
 use crate::fs::{Errno, View};
+use crate::guest::{format_time, unix_millis};
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 

@@ -6,11 +6,10 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use super::find_expression::{Comparison, Expression, Options, parse_options};
-use super::{print, print_error};
 use crate::command::{CommandError, Context};
 use crate::fs::view::NodeRef;
 use crate::fs::{Errno, Meta, View, path};
-use crate::guest::{Guest, GuestContext};
+use crate::guest::{Guest, GuestContext, Output};
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
 use crate::kernel::process::{ExitStatus, HostPid, WaitReason};
@@ -59,7 +58,7 @@ struct Evaluation<'l, 'm> {
     entry: &'l Entry,
     host: HostPid,
     kernel: &'l mut Kernel<'m>,
-    out: &'l mut [Vec<u8>; 2],
+    out: &'l mut Output,
     actions_seen: usize,
     prunes: bool,
 }
@@ -81,7 +80,7 @@ impl Find {
         })
     }
 
-    fn start_next_root(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) {
+    fn start_next_root(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut Output) {
         let Some(root) = self.roots.pop_front() else {
             self.is_done = true;
             return;
@@ -96,7 +95,7 @@ impl Find {
             Ok(entry) => self.pending.push_front(entry),
             Err(error) => {
                 let root = if self.flavour == Flavour::Gnu { format!("'{root}'") } else { root };
-                print_error(out, &format!("find: {root}: {error}\n"));
+                out.eprint(&format!("find: {root}: {error}\n"));
                 self.status = 1;
             }
         }
@@ -107,7 +106,7 @@ impl Find {
         entry: &Entry,
         host: HostPid,
         kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) -> Result<(), Step> {
         let options = Arc::clone(&self.options);
         let is_directory = entry.kind == 'd' && entry.depth < options.max_depth;
@@ -135,7 +134,7 @@ impl Find {
         directory: &Entry,
         host: HostPid,
         kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) {
         let Some(process) = kernel.sandbox.processes.get(&host) else { return };
         let (Some(container), user) = (process.container, process.user) else { return };
@@ -154,7 +153,7 @@ impl Find {
                 let shown = &directory.display_path;
                 let shown =
                     if self.flavour == Flavour::Gnu { format!("'{shown}'") } else { shown.clone() };
-                print_error(out, &format!("find: {shown}: {error}\n"));
+                out.eprint(&format!("find: {shown}: {error}\n"));
                 self.status = 1;
             }
         }
@@ -165,7 +164,7 @@ impl Find {
         &mut self,
         host: HostPid,
         kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) -> Result<(), Step> {
         let options = Arc::clone(&self.options);
         let mut commands = Vec::new();
@@ -194,14 +193,14 @@ impl Find {
         argv: &[String],
         host: HostPid,
         kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) -> Result<ExitStatus, Step> {
         if let Some(child) = self.child {
             let exit_status = kernel.try_wait(child).ok_or(Step::Wait(WaitReason::Child, None))?;
             self.child = None;
             return Ok(exit_status);
         }
-        if out.iter().any(|bytes| !bytes.is_empty()) {
+        if !out.is_empty() {
             // Pending output must be written before the command's own.
             return Err(Step::Again);
         }
@@ -220,7 +219,7 @@ impl Find {
                 } else {
                     argv[0].clone()
                 };
-                print_error(out, &format!("find: {name}: {error}\n"));
+                out.eprint(&format!("find: {name}: {error}\n"));
                 Ok(ExitStatus::Code(1))
             }
         }
@@ -358,7 +357,7 @@ impl Evaluation<'_, '_> {
         let shown = &self.entry.display_path;
         let result = match action {
             Expression::Print(end) => {
-                print(self.out, &format!("{shown}{end}"));
+                self.out.print(&format!("{shown}{end}"));
                 true
             }
             Expression::Quit => {
@@ -392,10 +391,8 @@ impl Evaluation<'_, '_> {
             view.remove(&self.entry.path).map(drop)
         };
         if let Err(error) = result {
-            print_error(
-                self.out,
-                &format!("find: cannot delete '{}': {error}\n", self.entry.display_path),
-            );
+            self.out
+                .eprint(&format!("find: cannot delete '{}': {error}\n", self.entry.display_path));
             self.find.status = 1;
             return false;
         }

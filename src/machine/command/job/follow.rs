@@ -1,6 +1,5 @@
 //! `tail -f` and `tail -F` on files: prints their ends, then whatever is appended.
 
-use super::{print, print_error};
 use crate::command::filter::Filter;
 use crate::fs::Errno;
 use crate::guest::{Guest, GuestContext};
@@ -57,7 +56,7 @@ impl Guest for Follow {
                 Ok(bytes) => bytes,
                 Err(error) => {
                     if filter.is_some() {
-                        print_error(out, &cannot_open(file, error, self.is_gnu));
+                        out.eprint(&cannot_open(file, error, self.is_gnu));
                     }
                     *seen = seen.filter(|_| !self.retries);
                     continue;
@@ -69,7 +68,7 @@ impl Guest for Follow {
                 } else {
                     format!("tail: {file} has appeared; following end of new file\n")
                 };
-                print_error(out, &text);
+                out.eprint(&text);
             }
             // A file that has shrunk is read from its beginning.
             let new = bytes.get(seen.replace(bytes.len()).unwrap_or(0)..).unwrap_or(&bytes);
@@ -78,18 +77,15 @@ impl Guest for Follow {
                 && self.last_printed != Some(index)
             {
                 let gap = if self.last_printed.replace(index).is_some() { "\n" } else { "" };
-                print(out, &format!("{gap}==> {file} <==\n"));
+                out.print(&format!("{gap}==> {file} <==\n"));
             }
             match filter.clone() {
-                Some(filter) => apply(*filter, new, &mut out[0]),
-                None => out[0].extend_from_slice(new),
+                Some(filter) => apply(*filter, new, &mut out.stdout),
+                None => out.stdout.extend_from_slice(new),
             }
         }
         if !self.retries && self.files.iter().all(|(_, seen)| seen.is_none()) {
-            print_error(
-                out,
-                if self.is_gnu { "tail: no files remaining\n" } else { "tail: no files\n" },
-            );
+            out.eprint(if self.is_gnu { "tail: no files remaining\n" } else { "tail: no files\n" });
             return Step::exit(1);
         }
         Step::Wait(WaitReason::Time, Some(kernel.now + PERIOD))

@@ -1,6 +1,5 @@
 //! `getent`: queries the hosts, passwd and group databases.
 
-use super::print;
 use crate::command::resolve::{Resolution, Resolver, resolve_locally};
 use crate::command::{CommandError, Context};
 use crate::cri::resolved_address;
@@ -54,7 +53,7 @@ impl Guest for Getent {
 
         match self {
             Self::Done(text, code) => {
-                print(out, text);
+                out.print(text);
                 Step::exit(*code)
             }
             Self::Resolving { name, is_ahosts, resolver } => match resolver.step(host, kernel) {
@@ -65,14 +64,11 @@ impl Guest for Getent {
                     let Some(address) = resolved_address(&full, &records) else {
                         return Step::exit(EXIT_NOT_FOUND);
                     };
-                    print(
-                        out,
-                        &format_host(
-                            &address.to_string(),
-                            if *is_ahosts { name } else { &full },
-                            *is_ahosts,
-                        ),
-                    );
+                    out.print(&format_host(
+                        &address.to_string(),
+                        if *is_ahosts { name } else { &full },
+                        *is_ahosts,
+                    ));
                     Step::exit(0)
                 }
                 _ => Step::exit(EXIT_NOT_FOUND),

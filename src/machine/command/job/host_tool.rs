@@ -1,6 +1,5 @@
 //! The process of a tool that [administers the machine](crate::data::host).
 
-use super::{print, print_error};
 use crate::command::{CommandError, Context};
 use crate::cri::{Outgoing, OutgoingId, OutgoingResult};
 use crate::data::host::{HostCall, HostReply};
@@ -51,8 +50,8 @@ impl Guest for HostTool {
         let reply = reply.unwrap_or_else(|| {
             HostReply::failed(1, "podlab: this machine is not part of a cluster")
         });
-        print(out, &reply.stdout);
-        print_error(out, &reply.stderr);
+        out.print(&reply.stdout);
+        out.eprint(&reply.stderr);
         let Some(stage) = reply.next_stage else { return Step::exit(reply.exit_code) };
         (self.call.stage, self.pending) = (stage, None);
         Step::Again

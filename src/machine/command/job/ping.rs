@@ -2,12 +2,11 @@
 
 use std::net::IpAddr;
 
-use super::{print, print_error};
 use crate::command::filter::arguments::Arguments;
 use crate::command::resolve::{Resolution, Resolver, resolve_locally};
 use crate::command::{CommandError, Context};
 use crate::cri::{Outgoing, OutgoingId, OutgoingResult, SignalOutcome, resolved_address};
-use crate::guest::{Guest, GuestContext};
+use crate::guest::{Guest, GuestContext, Output};
 use crate::image::executable::Flavour;
 use crate::image::spec::parse_duration;
 use crate::kernel::Kernel;
@@ -97,7 +96,7 @@ impl Ping {
         })
     }
 
-    fn resolve(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Step {
+    fn resolve(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut Output) -> Step {
         let Some(resolver) = &mut self.resolver else { return Step::exit(1) };
         match resolver.step(host, kernel) {
             Resolution::Waiting(request, until) => {
@@ -114,19 +113,16 @@ impl Ping {
             Flavour::Gnu => (format!("ping: {}: Name or service not known\n", self.name), 2),
             Flavour::Busybox => (format!("ping: bad address '{}'\n", self.name), 1),
         };
-        print_error(out, &text);
+        out.eprint(&text);
         Step::exit(code)
     }
 
-    fn print_header(&self, address: IpAddr, out: &mut [Vec<u8>; 2]) {
+    fn print_header(&self, address: IpAddr, out: &mut Output) {
         let name = &self.name;
-        print(
-            out,
-            &match self.flavour {
-                Flavour::Gnu => format!("PING {name} ({address}) 56(84) bytes of data.\n"),
-                Flavour::Busybox => format!("PING {name} ({address}): 56 data bytes\n"),
-            },
-        );
+        out.print(&match self.flavour {
+            Flavour::Gnu => format!("PING {name} ({address}) 56(84) bytes of data.\n"),
+            Flavour::Busybox => format!("PING {name} ({address}): 56 data bytes\n"),
+        });
     }
 
     fn on_reply(
@@ -135,16 +131,16 @@ impl Ping {
         sent_at: SimTime,
         address: IpAddr,
         kernel: &Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) {
         let OutgoingResult::Echo { routers } = result else {
             self.errors += 1;
             if let Some(pod_ip) = kernel.sandbox.config.ip.filter(|_| self.flavour == Flavour::Gnu)
             {
-                print(
-                    out,
-                    &format!("From {pod_ip} icmp_seq={} Destination Host Unreachable\n", self.sent),
-                );
+                out.print(&format!(
+                    "From {pod_ip} icmp_seq={} Destination Host Unreachable\n",
+                    self.sent
+                ));
             }
             return;
         };
@@ -155,33 +151,25 @@ impl Ping {
         }
         let ttl = TTL.saturating_sub(*routers);
         let time = format_millis(micros);
-        print(
-            out,
-            &match self.flavour {
-                Flavour::Gnu => format!(
-                    "64 bytes from {address}: icmp_seq={} ttl={ttl} time={time} ms\n",
-                    self.sent
-                ),
-                Flavour::Busybox => {
-                    format!(
-                        "64 bytes from {address}: seq={} ttl={ttl} time={time} ms\n",
-                        self.sent - 1
-                    )
-                }
-            },
-        );
+        out.print(&match self.flavour {
+            Flavour::Gnu => format!(
+                "64 bytes from {address}: icmp_seq={} ttl={ttl} time={time} ms\n",
+                self.sent
+            ),
+            Flavour::Busybox => {
+                format!("64 bytes from {address}: seq={} ttl={ttl} time={time} ms\n", self.sent - 1)
+            }
+        });
     }
 
-    fn finish(&self, now: SimTime, out: &mut [Vec<u8>; 2]) -> i32 {
+    fn finish(&self, now: SimTime, out: &mut Output) -> i32 {
         let sent = self.sent;
         let received = self.round_trip_micros.len();
         let lost = ((sent - received) * 100).checked_div(sent).unwrap_or(0);
-        print(out, &format!("\n--- {} ping statistics ---\n", self.name));
+        out.print(&format!("\n--- {} ping statistics ---\n", self.name));
         let errors =
             if self.errors > 0 { format!("+{} errors, ", self.errors) } else { String::new() };
-        print(
-            out,
-            &match self.flavour {
+        out.print(&match self.flavour {
                 Flavour::Gnu => {
                     let elapsed = now.since(self.started_at).as_millis();
                     format!(
@@ -203,24 +191,21 @@ impl Ping {
         let mean = self.round_trip_micros.iter().sum::<u64>() / received as u64;
         let min = format_millis(*min);
         let max = format_millis(*max);
-        print(
-            out,
-            &match self.flavour {
-                Flavour::Gnu => {
-                    let deviation =
-                        self.round_trip_micros.iter().map(|time| time.abs_diff(mean)).sum::<u64>()
-                            / received as u64;
-                    format!(
-                        "rtt min/avg/max/mdev = {min}/{}/{max}/{} ms\n",
-                        format_millis(mean),
-                        format_millis(deviation)
-                    )
-                }
-                Flavour::Busybox => {
-                    format!("round-trip min/avg/max = {min}/{}/{max} ms\n", format_millis(mean))
-                }
-            },
-        );
+        out.print(&match self.flavour {
+            Flavour::Gnu => {
+                let deviation =
+                    self.round_trip_micros.iter().map(|time| time.abs_diff(mean)).sum::<u64>()
+                        / received as u64;
+                format!(
+                    "rtt min/avg/max/mdev = {min}/{}/{max}/{} ms\n",
+                    format_millis(mean),
+                    format_millis(deviation)
+                )
+            }
+            Flavour::Busybox => {
+                format!("round-trip min/avg/max = {min}/{}/{max} ms\n", format_millis(mean))
+            }
+        });
         0
     }
 }

@@ -3,10 +3,9 @@
 //!
 //! Messages are those of stress 1.0.4. **Not modelled.** `--io` and `--hdd` workers only wait.
 
-use super::{print, print_error};
 use crate::command::{CommandError, Context, ToolProcess};
 use crate::cri::SignalSender;
-use crate::guest::{Guest, GuestContext};
+use crate::guest::{Guest, GuestContext, Output};
 use crate::image::spec::{parse_bytes, parse_duration};
 use crate::kernel::Kernel;
 use crate::kernel::process::{Body, ExitStatus, HostPid, WaitReason};
@@ -117,13 +116,11 @@ impl Stress {
         pid: u32,
         host: HostPid,
         kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) -> i32 {
         let passed = self.started_at.map_or(0, |started_at| kernel.now.since(started_at).as_secs());
         let signal = exit_status.code().saturating_sub(128);
-        print_error(
-            out,
-            &format!(
+        out.eprint(&format!(
                 "stress: FAIL: [{pid}] (415) <-- worker {worker} got signal {signal}\nstress: WARN: [{pid}] (417) now reaping child worker processes\nstress: FAIL: [{pid}] (451) failed run completed in {passed}s\n"
             ),
         );
@@ -142,16 +139,13 @@ impl Guest for Stress {
         let pid = kernel.sandbox.processes.get(&host).map_or(1, |process| process.pid);
         let Some(started_at) = self.started_at else {
             if self.hogs.is_empty() {
-                print(out, "`stress' imposes certain types of compute stress on your system\n");
+                out.print("`stress' imposes certain types of compute stress on your system\n");
                 return Step::exit(0);
             }
             let [cpu, io, vm, hdd] = self.counts;
-            print(
-                out,
-                &format!(
-                    "stress: info: [{pid}] dispatching hogs: {cpu} cpu, {io} io, {vm} vm, {hdd} hdd\n"
-                ),
-            );
+            out.print(&format!(
+                "stress: info: [{pid}] dispatching hogs: {cpu} cpu, {io} io, {vm} vm, {hdd} hdd\n"
+            ));
             self.started_at = Some(kernel.now);
             self.spawn_workers(host, kernel);
             return Step::Again;
@@ -169,7 +163,7 @@ impl Guest for Stress {
         let passed = kernel.now.since(started_at).as_secs();
         if until.is_some_and(|until| until <= kernel.now) {
             self.kill_workers(host, kernel);
-            print(out, &format!("stress: info: [{pid}] successful run completed in {passed}s\n"));
+            out.print(&format!("stress: info: [{pid}] successful run completed in {passed}s\n"));
             return Step::exit(0);
         }
         Step::Wait(WaitReason::Child, until)

@@ -5,11 +5,10 @@
 
 use std::sync::Arc;
 
-use super::print_error;
 use crate::command::{CommandError, Context, ToolProcess};
 use crate::cri::{SignalOutcome, SignalSender};
 use crate::fs::Errno;
-use crate::guest::{Guest, GuestContext};
+use crate::guest::{Guest, GuestContext, Output};
 use crate::image::executable::Flavour;
 use crate::image::spec::parse_duration;
 use crate::kernel::Kernel;
@@ -69,12 +68,7 @@ impl Timeout {
         })
     }
 
-    fn spawn_command(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Step {
+    fn spawn_command(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut Output) -> Step {
         let Some(process) = kernel.sandbox.processes.get_mut(&host) else { return Step::exit(125) };
         // A new process group, so that signals reach the command and its descendants.
         process.group = host;
@@ -88,24 +82,16 @@ impl Timeout {
                 Step::Wait(WaitReason::Child, self.deadline)
             }
             Err(error) => {
-                print_error(
-                    out,
-                    &format!(
-                        "timeout: failed to run command '{}': {error}\n",
-                        self.options.argv[0]
-                    ),
-                );
+                out.eprint(&format!(
+                    "timeout: failed to run command '{}': {error}\n",
+                    self.options.argv[0]
+                ));
                 Step::exit(if error == Errno::NotFound { 127 } else { 126 })
             }
         }
     }
 
-    fn exec_command(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Step {
+    fn exec_command(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut Output) -> Step {
         let Options { signal, after, kill_after, argv, .. } = &self.options;
         let watchdog = Watchdog {
             target: host,
@@ -126,7 +112,7 @@ impl Timeout {
         match kernel.execv(host, argv) {
             Ok(()) => Step::Exec,
             Err(error) => {
-                print_error(out, &format!("timeout: can't execute '{}': {error}\n", argv[0]));
+                out.eprint(&format!("timeout: can't execute '{}': {error}\n", argv[0]));
                 Step::exit(if error == Errno::NotFound { 127 } else { 126 })
             }
         }

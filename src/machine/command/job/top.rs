@@ -5,7 +5,6 @@
 
 use std::fmt::Write as _;
 
-use super::print;
 use crate::command::basics::START_UNIX_SECONDS;
 use crate::command::filter::arguments::Arguments;
 use crate::command::ps::{ProcessRow, process_rows};
@@ -133,15 +132,12 @@ impl Guest for Top {
         let mut rows = process_rows(host, kernel);
         rows.sort_by_key(|row| (std::cmp::Reverse(row.cpu_milli), row.pid));
         if !self.is_batch {
-            print(out, "\x1b[H\x1b[J");
+            out.print("\x1b[H\x1b[J");
         }
-        print(
-            out,
-            &match self.flavour {
-                Flavour::Gnu => self.render_procps(&rows, kernel),
-                Flavour::Busybox => render_busybox(&rows, kernel),
-            },
-        );
+        out.print(&match self.flavour {
+            Flavour::Gnu => self.render_procps(&rows, kernel),
+            Flavour::Busybox => render_busybox(&rows, kernel),
+        });
         self.iterations_left = self.iterations_left.map(|iterations_left| iterations_left - 1);
         if self.iterations_left == Some(0) {
             return Step::exit(0);

@@ -3,11 +3,10 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use super::print_error;
 use crate::command::filter::arguments::Arguments;
 use crate::command::{CommandError, Context};
 use crate::fs::Errno;
-use crate::guest::{Guest, GuestContext};
+use crate::guest::{Guest, GuestContext, Output};
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
 use crate::kernel::descriptor::{OpenKind, ReadOutcome};
@@ -110,7 +109,7 @@ impl Xargs {
         &mut self,
         host: HostPid,
         kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) -> Result<(), Step> {
         let input = kernel
             .sandbox
@@ -146,7 +145,7 @@ impl Xargs {
                         }
                         Flavour::Busybox => "",
                     };
-                    print_error(out, &format!("xargs: unmatched {kind} quote{rest}\n"));
+                    out.eprint(&format!("xargs: unmatched {kind} quote{rest}\n"));
                     (self.is_stopped, self.status) = (true, 1);
                 }
             },
@@ -164,7 +163,7 @@ impl Xargs {
         Ok(())
     }
 
-    fn spawn_command(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) {
+    fn spawn_command(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut Output) {
         self.has_run = true;
         let count = self.max_args.min(self.items.len());
         let items: Vec<String> = self.items.drain(..count).collect();
@@ -175,7 +174,7 @@ impl Xargs {
             None => self.command.iter().cloned().chain(items).collect(),
         };
         if self.is_verbose {
-            print_error(out, &format!("{}\n", argv.join(" ")));
+            out.eprint(&format!("{}\n", argv.join(" ")));
         }
         let Some(env) = kernel.sandbox.processes.get(&host).map(|process| Arc::clone(&process.env))
         else {
@@ -185,37 +184,34 @@ impl Xargs {
         match kernel.start_child(host, &argv, env, &[(0, null)]) {
             Ok(child) => self.running.push(child),
             Err(error) => {
-                print_error(out, &format!("xargs: {}: {error}\n", argv[0]));
+                out.eprint(&format!("xargs: {}: {error}\n", argv[0]));
                 (self.is_stopped, self.status) =
                     (true, if error == Errno::NotFound { 127 } else { 126 });
             }
         }
     }
 
-    fn reap_children(&mut self, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) {
+    fn reap_children(&mut self, kernel: &mut Kernel<'_>, out: &mut Output) {
         let name = &self.command[0];
         for child in std::mem::take(&mut self.running) {
             match kernel.try_wait(child) {
                 None => self.running.push(child),
                 Some(ExitStatus::Code(0)) => {}
                 Some(ExitStatus::Code(255)) => {
-                    print_error(out, &format!("xargs: {name}: exited with status 255; aborting\n"));
+                    out.eprint(&format!("xargs: {name}: exited with status 255; aborting\n"));
                     (self.is_stopped, self.status) = (true, 124);
                 }
                 Some(ExitStatus::Code(_)) => self.status = 123,
                 Some(exit_status) => {
                     let signal = exit_status.code() - 128;
-                    print_error(
-                        out,
-                        &match self.flavour {
-                            Flavour::Gnu => {
-                                format!("xargs: {name}: terminated by signal {signal}\n")
-                            }
-                            Flavour::Busybox => {
-                                format!("xargs: '{name}' terminated by signal {signal}\n")
-                            }
-                        },
-                    );
+                    out.eprint(&match self.flavour {
+                        Flavour::Gnu => {
+                            format!("xargs: {name}: terminated by signal {signal}\n")
+                        }
+                        Flavour::Busybox => {
+                            format!("xargs: '{name}' terminated by signal {signal}\n")
+                        }
+                    });
                     (self.is_stopped, self.status) = (true, 125);
                 }
             }

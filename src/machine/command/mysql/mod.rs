@@ -9,16 +9,16 @@ use std::collections::VecDeque;
 
 use self::options::Options;
 use super::connection::{Connection, Received};
-use super::job::Progress;
 use super::stdio::{LineReader, OutputQueue, prompt, terminal};
 use super::{CommandError, Context};
-use crate::data::context::ServerContext;
 use crate::data::mysql::MysqlError;
 use crate::data::mysql::lexer::{Statement, split};
 use crate::data::mysql::protocol::{Answer, ClientSession, Command, PORT, PROTOCOL, decode};
+use crate::guest::{Guest, GuestContext};
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 use crate::kernel::run::Step;
+use crate::ready;
 
 #[derive(Clone, Debug)]
 pub(super) struct Mysql {
@@ -49,7 +49,7 @@ enum Stage {
 impl Mysql {
     pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
         let name = context.name();
-        let env = ServerContext::new(context.host, context.kernel).env();
+        let env = GuestContext::new(context.host, context.kernel).env();
         let options = Options::parse(&context.argv[1..])
             .map_err(|text| (5, format!("{name}: [ERROR] {name}: {text}")))?;
         if options.has('V') {
@@ -102,33 +102,6 @@ impl Mysql {
             has_prompted: false,
             options,
         })
-    }
-
-    pub(super) fn step(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Progress {
-        loop {
-            if !self.output.flush(out) || out.iter().any(|bytes| !bytes.is_empty()) {
-                return Err(Step::Exec);
-            }
-
-            self.stage = match self.stage.clone() {
-                Stage::New => self.connect(host, kernel)?,
-                Stage::Connecting => match self.receive(host, kernel)? {
-                    Ok(answer) => self.greet(answer),
-                    Err(error) => self.report_refusal(&error),
-                },
-                Stage::Idle => self.send_next(host, kernel)?,
-                Stage::Querying(statement) => {
-                    let result = self.receive(host, kernel)?;
-                    self.print(result, &statement)
-                }
-                Stage::Done(code) => return Ok(code),
-            };
-        }
     }
 
     fn is_interactive(&self) -> bool {
@@ -355,5 +328,31 @@ impl Mysql {
             self.output.print(summary + "\n");
         }
         Stage::Idle
+    }
+}
+
+impl Guest for Mysql {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        loop {
+            if !self.output.flush(out) || !out.is_empty() {
+                return Step::Again;
+            }
+
+            self.stage = match self.stage.clone() {
+                Stage::New => ready!(self.connect(host, kernel)),
+                Stage::Connecting => match ready!(self.receive(host, kernel)) {
+                    Ok(answer) => self.greet(answer),
+                    Err(error) => self.report_refusal(&error),
+                },
+                Stage::Idle => ready!(self.send_next(host, kernel)),
+                Stage::Querying(statement) => {
+                    let result = ready!(self.receive(host, kernel));
+                    self.print(result, &statement)
+                }
+                Stage::Done(code) => return Step::exit(code),
+            };
+        }
     }
 }

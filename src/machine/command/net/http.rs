@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
-use super::{NetTool, Stage, Tool, print, print_error, split_url};
+use super::{NetTool, Stage, Tool, split_url};
 use crate::command::resolve::{Resolver, resolve_locally};
 use crate::cri::HttpResponse;
 use crate::fs::path;
+use crate::guest::Output;
 use crate::http::{format_head, reason_phrase, split_target};
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
@@ -24,22 +25,22 @@ impl NetTool {
         response: &HttpResponse,
         host: HostPid,
         kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) -> Option<i32> {
         if let Some(code) = self.verify_tls(Some(response), host, kernel, out) {
             return Some(code);
         }
         if let Tool::Curl { with_headers: true, .. } = self.tool {
-            print(out, &format_head(response));
+            out.print(&format_head(response));
         }
         self.redirects_left = self.redirects_left.and_then(|left| left.checked_sub(1));
         if self.redirects_left.is_none() {
             let Tool::Curl { shows_errors, .. } = self.tool else {
-                print_error(out, "wget: too many redirections\n");
+                out.eprint("wget: too many redirections\n");
                 return Some(1);
             };
             if shows_errors {
-                print_error(out, "curl: (47) Maximum (50) redirects followed\n");
+                out.eprint("curl: (47) Maximum (50) redirects followed\n");
             }
             return Some(47);
         }
@@ -76,35 +77,35 @@ impl NetTool {
         response: &HttpResponse,
         host: HostPid,
         kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) -> i32 {
         let Tool::Wget { is_quiet, only_checks, shows_headers, output } = &self.tool else {
             return 1;
         };
         if *shows_headers {
-            format_head(response).lines().for_each(|line| print_error(out, &format!("  {line}\n")));
+            format_head(response).lines().for_each(|line| out.eprint(&format!("  {line}\n")));
         }
         if response.status >= 300 {
             let phrase = reason_phrase(response.status);
-            print_error(
-                out,
-                &format!("wget: server returned error: HTTP/1.1 {} {phrase}\n", response.status),
-            );
+            out.eprint(&format!(
+                "wget: server returned error: HTTP/1.1 {} {phrase}\n",
+                response.status
+            ));
             return 1;
         }
         if *only_checks {
             if !is_quiet {
-                print_error(out, "remote file exists\n");
+                out.eprint("remote file exists\n");
             }
             return 0;
         }
         if output.as_deref() == Some("-") {
             if !is_quiet {
-                print_error(out, "writing to stdout\n");
+                out.eprint("writing to stdout\n");
             }
-            out[0].extend_from_slice(&response.body);
+            out.stdout.extend_from_slice(&response.body);
             if !is_quiet {
-                print_error(out, "written to stdout\n");
+                out.eprint("written to stdout\n");
             }
             return 0;
         }
@@ -112,10 +113,10 @@ impl NetTool {
         let default_name = if last.is_empty() || last == "/" { "index.html" } else { last };
         let file = output.clone().unwrap_or_else(|| default_name.to_owned());
         if !is_quiet {
-            print_error(out, &format!("saving to '{file}'\n'{file}' saved\n"));
+            out.eprint(&format!("saving to '{file}'\n'{file}' saved\n"));
         }
         save(&file, &response.body, host, kernel).unwrap_or_else(|text| {
-            print_error(out, &format!("wget: {text}\n"));
+            out.eprint(&format!("wget: {text}\n"));
             1
         })
     }
@@ -125,7 +126,7 @@ impl NetTool {
         response: &HttpResponse,
         host: HostPid,
         kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) -> i32 {
         let Tool::Curl { shows_errors, fails_on_http_error: fails, with_headers, output, .. } =
             &self.tool
@@ -134,10 +135,10 @@ impl NetTool {
         };
         if *fails && response.status >= 400 {
             if *shows_errors {
-                print_error(
-                    out,
-                    &format!("curl: (22) The requested URL returned error: {}\n", response.status),
-                );
+                out.eprint(&format!(
+                    "curl: (22) The requested URL returned error: {}\n",
+                    response.status
+                ));
             }
             return 22;
         }
@@ -150,13 +151,12 @@ impl NetTool {
         }
         let mut code = 0;
         match output.as_deref() {
-            None | Some("-") => out[0].extend(body),
+            None | Some("-") => out.stdout.extend(body),
             Some(file) => {
                 code = save(file, &body, host, kernel).unwrap_or_else(|text| {
-                    print_error(
-                        out,
-                        &format!("curl: (23) Failure writing output to destination: {text}\n"),
-                    );
+                    out.eprint(&format!(
+                        "curl: (23) Failure writing output to destination: {text}\n"
+                    ));
                     23
                 });
             }
@@ -165,7 +165,7 @@ impl NetTool {
     }
 
     /// `curl -w` prints even if the request failed; without a response the status is `000`.
-    pub(super) fn write_out(&self, now: SimTime, out: &mut [Vec<u8>; 2]) {
+    pub(super) fn write_out(&self, now: SimTime, out: &mut Output) {
         let Tool::Curl { format: Some(format), .. } = &self.tool else { return };
         let since = |now: SimTime| {
             let micros = now.since(self.started_at).as_micros();
@@ -175,7 +175,7 @@ impl NetTool {
         let text = format.replace("%{http_code}", &status).replace("%{response_code}", &status);
         let text = text.replace("%{time_namelookup}", &since(self.resolved_at));
         let text = text.replace("%{time_total}", &since(now));
-        out[0].extend_from_slice(crate::shell::escape::unescape(&text, false).0.as_bytes());
+        out.stdout.extend_from_slice(crate::shell::escape::unescape(&text, false).0.as_bytes());
     }
 }
 

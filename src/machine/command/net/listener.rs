@@ -6,13 +6,13 @@
 
 use std::collections::VecDeque;
 
+use super::CommandError;
 use super::options::Options;
-use super::{CommandError, print_error};
 use crate::command::Context;
 use crate::command::stdio::{LineReader, terminal};
 use crate::cri::{HttpRequest, HttpResponse, SocketId, SocketOutcome};
 use crate::fs::Errno;
-use crate::guest::{Guest, GuestContext, Reply};
+use crate::guest::{Guest, GuestContext, Output, Reply};
 use crate::kernel::Kernel;
 use crate::kernel::descriptor::OpenKind;
 use crate::kernel::process::{HostPid, WaitReason};
@@ -70,10 +70,10 @@ impl Listener {
         received: Vec<u8>,
         host: HostPid,
         kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) -> Result<i32, Errno> {
         if self.command.is_empty() {
-            out[0].extend(received);
+            out.stdout.extend(received);
             return Ok(0);
         }
         let (reading, writing) = kernel.pipe();
@@ -99,10 +99,7 @@ impl Guest for Listener {
                     Step::Again
                 }
                 Err(error) => {
-                    print_error(
-                        out,
-                        &format!("nc: can't execute '{}': {error}\n", self.command[0]),
-                    );
+                    out.eprint(&format!("nc: can't execute '{}': {error}\n", self.command[0]));
                     Step::exit(1)
                 }
             };

@@ -3,9 +3,10 @@
 use std::net::{IpAddr, Ipv4Addr};
 
 use super::options::Options;
-use super::{CommandError, NetTool, Stage, Tool, print, print_error};
+use super::{CommandError, NetTool, Stage, Tool};
 use crate::command::resolve::{Resolution, Resolver};
 use crate::cri::{DnsData, DnsRecord, HttpRequest, RecordType};
+use crate::guest::Output;
 use crate::image::executable::Flavour;
 use crate::image::tags::version_of;
 use crate::kernel::Kernel;
@@ -122,13 +123,13 @@ impl NetTool {
         ))
     }
 
-    pub(super) fn print_records(&self, resolution: &Resolution, out: &mut [Vec<u8>; 2]) -> i32 {
+    pub(super) fn print_records(&self, resolution: &Resolution, out: &mut Output) -> i32 {
         if let Tool::LibcNslookup(server, server_name) = &self.tool {
             return self.print_libc_nslookup(resolution, *server, server_name, out);
         }
         if let Tool::Dig { is_short, record, server, .. } = self.tool {
             if let Some(lines) = no_server_message(resolution, server) {
-                print(out, &lines);
+                out.print(&lines);
                 return 9;
             }
             return self.print_dig(resolution, is_short, record, out);
@@ -144,16 +145,13 @@ impl NetTool {
             } else {
                 &lines
             };
-            print(out, &format!("{text}\n"));
+            out.print(&format!("{text}\n"));
             return 1;
         }
-        print(
-            out,
-            &format!(
-                "Server:\t\t{server}\nAddress:\t{server}{}53\n\n",
-                if is_busybox { ':' } else { '#' }
-            ),
-        );
+        out.print(&format!(
+            "Server:\t\t{server}\nAddress:\t{server}{}53\n\n",
+            if is_busybox { ':' } else { '#' }
+        ));
         let dot = if is_busybox { "" } else { "." };
         match resolution {
             Resolution::Records(name, records) => {
@@ -161,46 +159,43 @@ impl NetTool {
                 for record in records {
                     match &record.data {
                         DnsData::Alias(target) => {
-                            print(
-                                out,
-                                &format!("{}\tcanonical name = {target}{dot}\n", record.name),
-                            );
+                            out.print(&format!(
+                                "{}\tcanonical name = {target}{dot}\n",
+                                record.name
+                            ));
                             name = target.clone();
                         }
                         DnsData::Address(address) => {
-                            print(out, &format!("Name:\t{name}\nAddress: {address}\n"))
+                            out.print(&format!("Name:\t{name}\nAddress: {address}\n"))
                         }
                         DnsData::Pointer(target) => {
-                            print(out, &format!("{name}\tname = {target}{dot}\n"))
+                            out.print(&format!("{name}\tname = {target}{dot}\n"))
                         }
                         DnsData::Service(priority, weight, port, target) => {
-                            print(
-                                out,
-                                &format!(
-                                    "{name}\tservice = {priority} {weight} {port} {target}{dot}\n"
-                                ),
-                            );
+                            out.print(&format!(
+                                "{name}\tservice = {priority} {weight} {port} {target}{dot}\n"
+                            ));
                         }
                     }
                 }
-                print(out, if is_busybox { "\n\n" } else { "\n" });
+                out.print(if is_busybox { "\n\n" } else { "\n" });
                 0
             }
             Resolution::NotFound(aliases) => {
                 let mut last = self.name.clone();
                 for record in aliases {
                     if let DnsData::Alias(target) = &record.data {
-                        print(out, &format!("{}\tcanonical name = {target}.\n", record.name));
+                        out.print(&format!("{}\tcanonical name = {target}.\n", record.name));
                         last = target.clone();
                     }
                 }
                 let line = format!("** server can't find {last}: NXDOMAIN\n\n");
                 // busybox queries both A and AAAA, and reports each failure.
-                print(out, &line.repeat(if is_busybox { 2 } else { 1 }));
+                out.print(&line.repeat(if is_busybox { 2 } else { 1 }));
                 1
             }
             _ => {
-                print(out, &format!("** server can't find {}: SERVFAIL\n\n", self.name));
+                out.print(&format!("** server can't find {}: SERVFAIL\n\n", self.name));
                 1
             }
         }
@@ -213,36 +208,36 @@ impl NetTool {
         resolution: &Resolution,
         server: IpAddr,
         server_name: &str,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) -> i32 {
         let server_name =
             if no_server_message(resolution, server).is_some() { "" } else { server_name };
-        print(out, &format!("Server:    {server}\nAddress 1: {server}{server_name}\n\n"));
+        out.print(&format!("Server:    {server}\nAddress 1: {server}{server_name}\n\n"));
         let reversed = self
             .name
             .strip_suffix(".in-addr.arpa")
             .map(|octets| octets.rsplit('.').collect::<Vec<_>>().join("."));
         let asked = reversed.as_ref().unwrap_or(&self.name);
         let Resolution::Records(_, records) = resolution else {
-            print_error(out, &format!("nslookup: can't resolve '{asked}'\n"));
+            out.eprint(&format!("nslookup: can't resolve '{asked}'\n"));
             return 1;
         };
-        print(out, &format!("Name:      {asked}\n"));
+        out.print(&format!("Name:      {asked}\n"));
         let lines = records.iter().filter_map(|record| match &record.data {
             DnsData::Address(address) => Some(format!("{address} {}", record.name)),
             DnsData::Pointer(name) => Some(format!("{asked} {name}")),
             _ => None,
         });
         for (line, number) in lines.zip(1..) {
-            print(out, &format!("Address {number}: {line}\n"));
+            out.print(&format!("Address {number}: {line}\n"));
         }
         0
     }
 
     /// Source of messages: BIND 9.18, `host.c`.
-    fn print_host(&self, resolution: &Resolution, server: IpAddr, out: &mut [Vec<u8>; 2]) -> i32 {
+    fn print_host(&self, resolution: &Resolution, server: IpAddr, out: &mut Output) -> i32 {
         if let Some(lines) = no_server_message(resolution, server) {
-            print(out, &lines);
+            out.print(&lines);
             return 1;
         }
         let (records, why) = match resolution {
@@ -262,10 +257,10 @@ impl NetTool {
                     format!("has SRV record {priority} {weight} {port} {target}.")
                 }
             };
-            print(out, &format!("{name} {what}\n"));
+            out.print(&format!("{name} {what}\n"));
         }
         if let Some(why) = why {
-            print(out, &format!("Host {} not found: {why}\n", self.name));
+            out.print(&format!("Host {} not found: {why}\n", self.name));
         }
         i32::from(why.is_some())
     }
@@ -275,7 +270,7 @@ impl NetTool {
         resolution: &Resolution,
         is_short: bool,
         record: RecordType,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) -> i32 {
         let records: &[DnsRecord] = match resolution {
             Resolution::Records(_, records) => records,
@@ -296,7 +291,7 @@ impl NetTool {
             }
         };
         if is_short {
-            records.iter().for_each(|record| print(out, &format!("{}\n", data(record).1)));
+            records.iter().for_each(|record| out.print(&format!("{}\n", data(record).1)));
             return 0;
         }
         let line = |record: &&DnsRecord| {
@@ -305,7 +300,7 @@ impl NetTool {
         };
         let answers: String = records.iter().map(line).collect();
         if matches!(self.tool, Tool::Dig { only_answers: true, .. }) {
-            print(out, &answers);
+            out.print(&answers);
             return 0;
         }
         let status = match resolution {
@@ -314,16 +309,14 @@ impl NetTool {
             _ => "NXDOMAIN",
         };
         let kind = if only_aliases { "CNAME" } else { record.as_str() };
-        print(
-            out,
-            &format!(
+        out.print(&format!(
                 ";; ->>HEADER<<- opcode: QUERY, status: {status}\n\n;; QUESTION SECTION:\n;{}.\tIN\t{kind}\n\n",
                 self.name
             ),
         );
         if !records.is_empty() {
-            print(out, ";; ANSWER SECTION:\n");
-            print(out, &answers);
+            out.print(";; ANSWER SECTION:\n");
+            out.print(&answers);
         }
         0
     }

@@ -20,7 +20,7 @@ use super::resolve::{Resolution, Resolver, resolve_locally};
 use super::{CommandError, Context};
 use crate::cri::{HttpRequest, Outgoing, OutgoingId, OutgoingResult, RecordType, resolved_address};
 use crate::fs::path;
-use crate::guest::{Guest, GuestContext, boxed};
+use crate::guest::{Guest, GuestContext, Output, boxed};
 use crate::http::parse_header;
 use crate::image::executable::Flavour;
 use crate::image::spec::parse_duration;
@@ -232,7 +232,7 @@ impl NetTool {
         &mut self,
         host: HostPid,
         kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) -> Result<i32, Step> {
         let deadline = self.started_at + self.timeout;
         loop {
@@ -299,41 +299,33 @@ impl NetTool {
         }
     }
 
-    fn print_connecting(&self, to: SocketAddr, out: &mut [Vec<u8>; 2]) {
+    fn print_connecting(&self, to: SocketAddr, out: &mut Output) {
         if let Tool::Wget { is_quiet: false, .. } = self.tool {
-            print_error(
-                out,
-                &format!("Connecting to {} ({to})\n", with_port(&self.name, self.port)),
-            );
+            out.eprint(&format!("Connecting to {} ({to})\n", with_port(&self.name, self.port)));
         }
     }
 
-    fn report_unknown_host(&self, out: &mut [Vec<u8>; 2]) -> i32 {
+    fn report_unknown_host(&self, out: &mut Output) -> i32 {
         match &self.tool {
             Tool::Curl { shows_errors, .. } => {
                 if *shows_errors {
-                    print_error(out, &format!("curl: (6) Could not resolve host: {}\n", self.name));
+                    out.eprint(&format!("curl: (6) Could not resolve host: {}\n", self.name));
                 }
                 6
             }
             _ => {
-                print_error(
-                    out,
-                    &format!("wget: bad address '{}'\n", with_port(&self.name, self.port)),
-                );
+                out.eprint(&format!("wget: bad address '{}'\n", with_port(&self.name, self.port)));
                 1
             }
         }
     }
 
-    fn report_timeout(&self, now: SimTime, out: &mut [Vec<u8>; 2]) -> i32 {
+    fn report_timeout(&self, now: SimTime, out: &mut Output) -> i32 {
         let millis = now.since(self.started_at).as_millis();
         match &self.tool {
             Tool::Curl { shows_errors, .. } => {
                 if *shows_errors {
-                    print_error(
-                        out,
-                        &format!(
+                    out.eprint(&format!(
                             "curl: (28) Operation timed out after {millis} milliseconds with 0 bytes received\n"
                         ),
                     );
@@ -341,7 +333,7 @@ impl NetTool {
                 28
             }
             _ => {
-                print_error(out, "wget: download timed out\n");
+                out.eprint("wget: download timed out\n");
                 1
             }
         }
@@ -353,7 +345,7 @@ impl NetTool {
         to: SocketAddr,
         host: HostPid,
         kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) -> i32 {
         let millis = kernel.now.since(self.started_at).as_millis();
         let response = match &result {
@@ -372,17 +364,17 @@ impl NetTool {
             (OutgoingResult::Http(response), _) => self.finish_curl(&response, host, kernel, out),
 
             (OutgoingResult::Conntrack(table), Tool::Conntrack(report)) => {
-                print(out, &conntrack::format_report(&table, *report));
+                out.print(&conntrack::format_report(&table, *report));
                 0
             }
             (OutgoingResult::Reset, Tool::Curl { shows_errors, .. }) => {
                 if *shows_errors {
-                    print_error(out, "curl: (56) Recv failure: Connection reset by peer\n");
+                    out.eprint("curl: (56) Recv failure: Connection reset by peer\n");
                 }
                 56
             }
             (OutgoingResult::Reset, _) => {
-                print_error(out, "wget: error getting response: Connection reset by peer\n");
+                out.eprint("wget: error getting response: Connection reset by peer\n");
                 1
             }
             (failure, Tool::Curl { shows_errors, .. }) => {
@@ -394,9 +386,7 @@ impl NetTool {
                 if *shows_errors {
                     let name = &self.name;
                     let port = self.port;
-                    print_error(
-                        out,
-                        &format!(
+                    out.eprint(&format!(
                             "curl: (7) Failed to connect to {name} port {port} after {millis} ms: {why}\n"
                         ),
                     );
@@ -410,7 +400,7 @@ impl NetTool {
                     "Connection refused"
                 };
                 let text = format!("wget: can't connect to remote host ({}): {why}\n", to.ip());
-                print_error(out, &text);
+                out.eprint(&text);
                 1
             }
         }
@@ -425,14 +415,6 @@ impl Guest for NetTool {
         self.write_out(kernel.now, out);
         Step::exit(code)
     }
-}
-
-fn print(out: &mut [Vec<u8>; 2], text: &str) {
-    out[0].extend_from_slice(text.as_bytes());
-}
-
-fn print_error(out: &mut [Vec<u8>; 2], text: &str) {
-    out[1].extend_from_slice(text.as_bytes());
 }
 
 /// busybox leaves out the port 80.

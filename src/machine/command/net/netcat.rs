@@ -2,8 +2,8 @@
 //!
 //! **Not modelled.** Dialogues: input from a pipe is sent when it ends, and a terminal is not read.
 
+use super::CommandError;
 use super::options::Options;
-use super::{CommandError, print, print_error};
 use crate::command::Context;
 use crate::command::connection::{Connection, Received};
 use crate::command::stdio::{LineReader, terminal};
@@ -120,18 +120,18 @@ impl Guest for Netcat {
             Err(Received::TimedOut) if self.is_udp => None,
             Err(Received::Closed) => None,
             Err(failure) => {
-                print_error(out, &self.describe(Some(&failure)));
+                out.eprint(&self.describe(Some(&failure)));
                 return Step::exit(1);
             }
         };
         if self.is_verbose {
-            print_error(out, &self.describe(None));
+            out.eprint(&self.describe(None));
         }
         if let (Some(response), Stage::Sent { is_http }) = (response, self.stage) {
             if is_http {
-                print(out, &http::format_head(&response));
+                out.print(&http::format_head(&response));
             }
-            out[0].extend_from_slice(&response.body);
+            out.stdout.extend_from_slice(&response.body);
         }
         Step::exit(0)
     }

@@ -1,8 +1,9 @@
 //! TLS certificate verification in `curl` and `wget`.
 
-use super::{NetTool, Tool, print_error};
+use super::{NetTool, Tool};
 use crate::cri::{Certificate, HttpResponse, VerifyError};
 use crate::fs::path;
+use crate::guest::Output;
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 
@@ -20,7 +21,7 @@ impl NetTool {
         response: Option<&HttpResponse>,
         host: HostPid,
         kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) -> Option<i32> {
         let server_name = self.request.tls.as_deref()?;
         let Tool::Curl { shows_errors, is_insecure: trusts_all, ca_file: authorities, .. } =
@@ -28,15 +29,15 @@ impl NetTool {
         else {
             // busybox does not verify certificates, and prints a note about it.
             if response.is_none_or(|response| response.certificate.is_none()) {
-                print_error(out, "wget: TLS error from peer (alert code 80): internal error\n");
+                out.eprint("wget: TLS error from peer (alert code 80): internal error\n");
                 return Some(1);
             }
-            print_error(out, "wget: note: TLS certificate validation not implemented\n");
+            out.eprint("wget: note: TLS certificate validation not implemented\n");
             return None;
         };
         let mut fail = |code: i32, text: &str| {
             if *shows_errors {
-                print_error(out, &format!("curl: ({code}) {text}\n"));
+                out.eprint(&format!("curl: ({code}) {text}\n"));
             }
             Some(code)
         };

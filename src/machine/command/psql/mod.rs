@@ -19,9 +19,11 @@ use crate::data::postgres::protocol::{PgRequest, Query, ReplayState};
 use crate::data::postgres::script::{ScriptItem, ScriptSplitter};
 use crate::data::postgres::{PROTOCOL, release};
 use crate::fs::path;
+use crate::guest::{Guest, GuestContext};
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 use crate::kernel::run::Step;
+use crate::ready;
 
 /// A running `psql`.
 #[derive(Clone, Debug)]
@@ -83,51 +85,6 @@ impl Psql {
             opened_files: 0,
             options,
         })
-    }
-
-    pub(in crate::command) fn step(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Result<i32, Step> {
-        loop {
-            // A prompt is written directly, so all other output must be flushed first.
-            let is_flushed =
-                self.output.flush(out) && (!self.is_interactive || out.iter().all(Vec::is_empty));
-            if !is_flushed {
-                return Err(Step::Exec);
-            }
-
-            match std::mem::replace(&mut self.stage, Stage::Ready) {
-                Stage::Ready => self.advance(host, kernel)?,
-                Stage::AwaitingInput => {
-                    let line = self
-                        .input
-                        .next_line(host, kernel)
-                        .inspect_err(|_| self.stage = Stage::AwaitingInput)?;
-                    self.on_input_line(line);
-                }
-                Stage::AwaitingPassword => {
-                    let line = self
-                        .input
-                        .next_line(host, kernel)
-                        .inspect_err(|_| self.stage = Stage::AwaitingPassword)?;
-                    self.options.password = Some(line.unwrap_or_default());
-                    self.send_queries(Vec::new(), host, kernel);
-                }
-                Stage::AwaitingResponse(queries, skipped) => {
-                    match self.connection.receive(host, kernel) {
-                        Ok(received) => self.on_response(received, &queries, skipped, host, kernel),
-                        Err(step) => {
-                            self.stage = Stage::AwaitingResponse(queries, skipped);
-                            return Err(step);
-                        }
-                    }
-                }
-                Stage::Done => return Ok(self.code),
-            }
-        }
     }
 
     /// Sends pending statements, starts the next task, or prompts.
@@ -298,6 +255,51 @@ impl Psql {
         // Serializing a request cannot fail.
         self.connection.send(serde_json::to_vec(&request).unwrap_or_default(), host, kernel);
         self.stage = Stage::AwaitingResponse(queries, skipped);
+    }
+}
+
+impl Guest for Psql {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        loop {
+            // A prompt is written directly, so all other output must be flushed first.
+            let is_flushed = self.output.flush(out) && (!self.is_interactive || out.is_empty());
+            if !is_flushed {
+                return Step::Again;
+            }
+
+            match std::mem::replace(&mut self.stage, Stage::Ready) {
+                Stage::Ready => ready!(self.advance(host, kernel)),
+                Stage::AwaitingInput => {
+                    let line = ready!(
+                        self.input
+                            .next_line(host, kernel)
+                            .inspect_err(|_| self.stage = Stage::AwaitingInput)
+                    );
+                    self.on_input_line(line);
+                }
+                Stage::AwaitingPassword => {
+                    let line = ready!(
+                        self.input
+                            .next_line(host, kernel)
+                            .inspect_err(|_| self.stage = Stage::AwaitingPassword)
+                    );
+                    self.options.password = Some(line.unwrap_or_default());
+                    self.send_queries(Vec::new(), host, kernel);
+                }
+                Stage::AwaitingResponse(queries, skipped) => {
+                    match self.connection.receive(host, kernel) {
+                        Ok(received) => self.on_response(received, &queries, skipped, host, kernel),
+                        Err(step) => {
+                            self.stage = Stage::AwaitingResponse(queries, skipped);
+                            return step;
+                        }
+                    }
+                }
+                Stage::Done => return Step::exit(self.code),
+            }
+        }
     }
 }
 

@@ -13,9 +13,11 @@ use super::{CommandError, Context};
 use crate::data::redis::PROTOCOL;
 use crate::data::redis::resp::{Reader, Reply, write_command};
 use crate::data::redis::split::split_args;
+use crate::guest::{Guest, GuestContext, Output};
 use crate::kernel::Kernel;
 use crate::kernel::process::{HostPid, WaitReason};
 use crate::kernel::run::Step;
+use crate::ready;
 use podlab_engine::{SimDuration, SimTime};
 
 /// `BLPOP` and `BRPOP` are modelled by polling.
@@ -82,57 +84,6 @@ impl RedisCli {
         })
     }
 
-    pub(super) fn step(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Result<i32, Step> {
-        if self.options.warns_about_password {
-            self.options.warns_about_password = false;
-            print_error(
-                out,
-                "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.",
-            );
-        }
-
-        loop {
-            // A prompt is written directly, so all other output must be flushed first.
-            if self.is_interactive && !out.iter().all(Vec::is_empty) {
-                return Err(Step::Exec);
-            }
-
-            match std::mem::replace(&mut self.stage, Stage::Ready) {
-                Stage::Ready => self.advance(host, kernel)?,
-                Stage::AwaitingInput => {
-                    let line = self
-                        .input
-                        .next_line(host, kernel)
-                        .inspect_err(|_| self.stage = Stage::AwaitingInput)?;
-                    match line {
-                        Some(line) => self.run_line(&line, host, kernel, out),
-                        None => self.stage = Stage::Done,
-                    }
-                }
-                Stage::AwaitingReply(command, skipped) => {
-                    match self.connection.receive(host, kernel) {
-                        Ok(received) => self.on_reply(received, command, skipped, kernel.now, out),
-                        Err(step) => {
-                            self.stage = Stage::AwaitingReply(command, skipped);
-                            return Err(step);
-                        }
-                    }
-                }
-                Stage::Sleeping(command, until) if kernel.now < until => {
-                    self.stage = Stage::Sleeping(command, until);
-                    return Err(Step::Wait(WaitReason::Time, Some(until)));
-                }
-                Stage::Sleeping(command, _) => self.send(command, host, kernel),
-                Stage::Done => return Ok(self.code),
-            }
-        }
-    }
-
     /// Sends the command from the command line, or prepares to read the next line.
     fn advance(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Step> {
         if !self.reads_commands {
@@ -168,27 +119,19 @@ impl RedisCli {
         format!("{}:{}{database}{transaction}> ", self.options.host, self.options.port)
     }
 
-    fn run_line(
-        &mut self,
-        line: &str,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) {
+    fn run_line(&mut self, line: &str, host: HostPid, kernel: &mut Kernel<'_>, out: &mut Output) {
         match split_args(line) {
-            None => out[0].extend_from_slice(b"Invalid argument(s)\n"),
+            None => out.stdout.extend_from_slice(b"Invalid argument(s)\n"),
             Some(args) if args.is_empty() => {}
             Some(args) => match args[0].to_ascii_lowercase().as_slice() {
                 b"quit" | b"exit" => {
                     if !self.is_interactive && args[0].eq_ignore_ascii_case(b"quit") {
-                        out[0].extend_from_slice(b"OK\n");
+                        out.stdout.extend_from_slice(b"OK\n");
                     }
                     self.stage = Stage::Done;
                 }
                 b"help" | b"?" | b"clear" if self.is_interactive => {
-                    print_error(
-                        out,
-                        "podlab does not model the help of redis-cli: https://redis.io/docs/latest/commands/",
+                    out.eprintln("podlab does not model the help of redis-cli: https://redis.io/docs/latest/commands/",
                     );
                 }
                 _ => self.send(args, host, kernel),
@@ -231,7 +174,7 @@ impl RedisCli {
         command: Command,
         skipped: usize,
         now: SimTime,
-        out: &mut [Vec<u8>; 2],
+        out: &mut Output,
     ) {
         let name = command.first().map(|arg| arg.to_ascii_lowercase()).unwrap_or_default();
         let Received::Bytes(bytes) = received else {
@@ -242,18 +185,15 @@ impl RedisCli {
                 // A server that shuts down closes the connection instead of replying.
                 Received::Closed if name == b"shutdown" => {}
                 Received::Closed => {
-                    print_error(out, "Error: Server closed the connection");
+                    out.eprintln("Error: Server closed the connection");
                     self.code = 1;
                 }
                 received => {
                     let Options { host, port, .. } = &self.options;
-                    print_error(
-                        out,
-                        &format!(
-                            "Could not connect to Redis at {host}:{port}: {}",
-                            received.error_message()
-                        ),
-                    );
+                    out.eprintln(&format!(
+                        "Could not connect to Redis at {host}:{port}: {}",
+                        received.error_message()
+                    ));
                     self.code = 1;
                 }
             }
@@ -267,13 +207,10 @@ impl RedisCli {
         for args in self.preamble().iter().take(skipped) {
             let reply = reader.reply();
             if let Some(Reply::Error(text)) = reply.filter(|_| !self.is_handshake_done) {
-                print_error(
-                    out,
-                    &match args[0].as_slice() {
-                        b"auth" => format!("AUTH failed: {text}"),
-                        _ => format!("SELECT {} failed: {text}", self.database),
-                    },
-                );
+                out.eprintln(&match args[0].as_slice() {
+                    b"auth" => format!("AUTH failed: {text}"),
+                    _ => format!("SELECT {} failed: {text}", self.database),
+                });
             }
         }
         self.is_handshake_done = true;
@@ -282,7 +219,7 @@ impl RedisCli {
             return;
         }
         let Some(reply) = reader.reply() else {
-            print_error(out, "Error: Protocol error, got \"H\" as reply type byte");
+            out.eprintln("Error: Protocol error, got \"H\" as reply type byte");
             (self.stage, self.code) = (Stage::Done, 1);
             return;
         };
@@ -298,7 +235,7 @@ impl RedisCli {
             return self.continue_scan(parts, command, out);
         }
 
-        out[0].extend(match &reply {
+        out.stdout.extend(match &reply {
             // `INFO` is printed verbatim.
             Reply::Text(text) if name == b"info" && self.format != Format::Csv => text.to_vec(),
             reply => printer::format_reply(reply, self.format),
@@ -357,13 +294,13 @@ impl RedisCli {
         }
     }
 
-    fn continue_scan(&mut self, parts: &[Reply], mut command: Command, out: &mut [Vec<u8>; 2]) {
+    fn continue_scan(&mut self, parts: &[Reply], mut command: Command, out: &mut Output) {
         let [Reply::Text(cursor), Reply::List(keys)] = parts else {
             self.stage = Stage::Done;
             return;
         };
 
-        keys.iter().for_each(|key| out[0].extend(printer::format_reply(key, Format::Raw)));
+        keys.iter().for_each(|key| out.stdout.extend(printer::format_reply(key, Format::Raw)));
         self.stage = if **cursor == *b"0" {
             Stage::Done
         } else {
@@ -373,7 +310,51 @@ impl RedisCli {
     }
 }
 
-fn print_error(out: &mut [Vec<u8>; 2], text: &str) {
-    out[1].extend_from_slice(text.as_bytes());
-    out[1].push(b'\n');
+impl Guest for RedisCli {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        if self.options.warns_about_password {
+            self.options.warns_about_password = false;
+            out.eprintln("Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.",
+            );
+        }
+
+        loop {
+            // A prompt is written directly, so all other output must be flushed first.
+            if self.is_interactive && !out.is_empty() {
+                return Step::Again;
+            }
+
+            match std::mem::replace(&mut self.stage, Stage::Ready) {
+                Stage::Ready => ready!(self.advance(host, kernel)),
+                Stage::AwaitingInput => {
+                    let line = ready!(
+                        self.input
+                            .next_line(host, kernel)
+                            .inspect_err(|_| self.stage = Stage::AwaitingInput)
+                    );
+                    match line {
+                        Some(line) => self.run_line(&line, host, kernel, out),
+                        None => self.stage = Stage::Done,
+                    }
+                }
+                Stage::AwaitingReply(command, skipped) => {
+                    match self.connection.receive(host, kernel) {
+                        Ok(received) => self.on_reply(received, command, skipped, kernel.now, out),
+                        Err(step) => {
+                            self.stage = Stage::AwaitingReply(command, skipped);
+                            return step;
+                        }
+                    }
+                }
+                Stage::Sleeping(command, until) if kernel.now < until => {
+                    self.stage = Stage::Sleeping(command, until);
+                    return Step::Wait(WaitReason::Time, Some(until));
+                }
+                Stage::Sleeping(command, _) => self.send(command, host, kernel),
+                Stage::Done => return Step::exit(self.code),
+            }
+        }
+    }
 }

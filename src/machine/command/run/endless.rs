@@ -46,7 +46,7 @@ impl ToolProcess {
         match &mut copy.left {
             None if copy.is_discarded || is_output_lost(host, kernel) => burn_a_while(host, kernel),
             Some(0) => {
-                self.unwritten[1].extend_from_slice(copy.report.as_bytes());
+                self.unwritten.stderr.extend_from_slice(copy.report.as_bytes());
                 self.finish(0, "")
             }
             Some(left) if copy.is_discarded => {
@@ -57,11 +57,11 @@ impl ToolProcess {
             left => {
                 let wanted =
                     left.map_or(ZEROS_READ_SIZE, |left| left.min(ZEROS_READ_SIZE as u64) as usize);
-                self.unwritten[0] = match kernel.read(copy.input, wanted) {
+                self.unwritten.stdout = match kernel.read(copy.input, wanted) {
                     Ok(ReadOutcome::Bytes(bytes)) => bytes,
                     _ => vec![0; wanted],
                 };
-                *left = left.map(|left| left - self.unwritten[0].len() as u64);
+                *left = left.map(|left| left - self.unwritten.stdout.len() as u64);
                 None
             }
         }

@@ -49,7 +49,7 @@ impl ToolProcess {
         if args.is_empty() {
             let text: String =
                 env.iter().map(|(name, value)| format!("{name}={value}\n")).collect();
-            self.unwritten[0] = text.into_bytes();
+            self.unwritten.stdout = text.into_bytes();
             return self.finish(0, "");
         }
         self.exec_command(args, Arc::new(Variables::Own(env)), "", host, kernel)

@@ -108,7 +108,7 @@ impl ToolProcess {
         match &mut self.state {
             State::Yes(line) => {
                 let lines = (YES_BYTES_MAX / line.len()).clamp(1, YES_LINES);
-                self.unwritten[0] = line.repeat(lines).into_bytes();
+                self.unwritten.stdout = line.repeat(lines).into_bytes();
             }
             State::Seq(sequence) => {
                 let text = sequence.next_chunk();
@@ -116,7 +116,7 @@ impl ToolProcess {
                     return self.finish(0, "");
                 }
                 self.uncharged_bytes += text.len() as u64 * LINE_COST_FACTOR;
-                self.unwritten[0] = text.into_bytes();
+                self.unwritten.stdout = text.into_bytes();
             }
             _ => {}
         }

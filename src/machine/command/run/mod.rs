@@ -18,7 +18,7 @@ use stream::Stream;
 
 use crate::cri::{HttpRequest, SignalOutcome, SocketId};
 use crate::fs::Errno;
-use crate::guest::{Guest, GuestContext, Reply};
+use crate::guest::{Guest, GuestContext, Output, Reply};
 use crate::image::Tool;
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
@@ -46,7 +46,7 @@ pub struct ToolProcess {
     state: State,
     /// Bytes read and written whose CPU time has not been charged.
     uncharged_bytes: u64,
-    unwritten: [Vec<u8>; 2],
+    unwritten: Output,
 }
 
 #[derive(Clone, Debug)]
@@ -67,7 +67,7 @@ enum State {
 impl ToolProcess {
     #[must_use]
     pub fn new(tool: Tool) -> Self {
-        Self { tool, state: State::Start, uncharged_bytes: 0, unwritten: [Vec::new(), Vec::new()] }
+        Self { tool, state: State::Start, uncharged_bytes: 0, unwritten: Output::default() }
     }
 
     /// The process of a guest that a tool has forked.
@@ -94,10 +94,8 @@ impl ToolProcess {
                 Ok(Some(wait)) => return wait,
                 Err(Errno::BrokenPipe) => return Step::Exit(ExitStatus::Signal(Signal::Pipe)),
                 Err(error) => {
-                    self.unwritten = [
-                        Vec::new(),
-                        format!("{}: write error: {error}\n", self.tool.name).into_bytes(),
-                    ];
+                    self.unwritten = Output::default();
+                    self.unwritten.eprintln(&format!("{}: write error: {error}", self.tool.name));
                     self.state = State::Done(1);
                 }
             }
@@ -134,7 +132,7 @@ impl ToolProcess {
                 self.unwritten = ctx.out;
                 self.carry_out(step, host, kernel)
             }
-            State::Done(code) if self.unwritten.iter().all(Vec::is_empty) => {
+            State::Done(code) if self.unwritten.is_empty() => {
                 Some(Step::Exit(ExitStatus::Code(*code)))
             }
             State::Done(_) => None,
@@ -166,7 +164,8 @@ impl ToolProcess {
 
     /// Writes what can be written; `Some` when a pipe is full.
     fn flush(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Option<Step>, Errno> {
-        for (bytes, descriptor) in self.unwritten.iter_mut().rev().zip([2, 1]) {
+        let Output { stdout, stderr } = &mut self.unwritten;
+        for (descriptor, bytes) in [(2, stderr), (1, stdout)] {
             let process = kernel.sandbox.processes.get(&host);
             let open = process.and_then(|process| process.descriptors.get(&descriptor)).copied();
             while !bytes.is_empty() {
@@ -192,7 +191,8 @@ impl ToolProcess {
     /// Exits with `code` once the error message, if any, is written.
     fn finish(&mut self, code: i32, message: &str) -> Option<Step> {
         if !message.is_empty() {
-            self.unwritten[1]
+            self.unwritten
+                .stderr
                 .extend_from_slice(format!("{}: {message}\n", self.tool.name).as_bytes());
         }
         self.state = State::Done(code);
@@ -233,6 +233,6 @@ impl Guest for ToolProcess {
             State::Guest(guest) => guest.held_bytes(),
             _ => 0,
         };
-        state + self.unwritten.iter().map(Vec::len).sum::<usize>() as u64
+        state + (self.unwritten.stdout.len() + self.unwritten.stderr.len()) as u64
     }
 }

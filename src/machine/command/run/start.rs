@@ -8,7 +8,7 @@ use crate::command::filter::parse_filter;
 use crate::command::job::Follow;
 use crate::command::sed_in_place::edit_in_place;
 use crate::cri::MachineEventKind;
-use crate::guest::Run;
+use crate::guest::{Output, Run};
 use crate::image::executable::Flavour;
 use crate::image::spec::parse_duration;
 use crate::kernel::Kernel;
@@ -118,7 +118,7 @@ impl ToolProcess {
         context: Context<'_, '_>,
         code: i32,
     ) -> Option<Step> {
-        self.unwritten = [context.out, context.err];
+        self.unwritten = Output { stdout: context.out, stderr: context.err };
         self.finish(code, "")
     }
 

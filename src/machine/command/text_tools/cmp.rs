@@ -1,10 +1,10 @@
 //! `cmp`: the first byte in which two files differ, or all of them.
 
-use super::{Output, TextTool};
+use super::{Outcome, TextTool};
 use crate::image::executable::Flavour;
 
-pub(super) fn cmp(tool: &TextTool) -> Output {
-    let [one, two] = tool.inputs.as_slice() else { return Output::default() };
+pub(super) fn cmp(tool: &TextTool) -> Outcome {
+    let [one, two] = tool.inputs.as_slice() else { return Outcome::default() };
 
     let skipped = |at: usize| {
         tool.arguments.operands.get(at).and_then(|text| text.parse::<usize>().ok()).unwrap_or(0)
@@ -18,7 +18,7 @@ pub(super) fn cmp(tool: &TextTool) -> Output {
     let shorter = first.len().min(second.len());
     let line_at = |end: usize| first[..end].iter().filter(|byte| **byte == b'\n').count();
 
-    let mut output = Output::default();
+    let mut output = Outcome::default();
     if tool.has('l') {
         let width = if is_gnu { shorter.to_string().len() } else { 1 };
         for (at, (one, two)) in differing {
@@ -37,7 +37,7 @@ pub(super) fn cmp(tool: &TextTool) -> Output {
                 format!("{} {} differ: char {}, line {line}\n", one.name, two.name, at + 1)
                     .into_bytes();
         }
-        return Output { code: 1, ..output };
+        return Outcome { code: 1, ..output };
     }
 
     // One file is a prefix of the other, or `-l` has listed the differences in their common length.

@@ -2,16 +2,16 @@
 
 use std::cmp::Ordering;
 
-use super::{Output, TextTool, lines};
+use super::{Outcome, TextTool, lines};
 use crate::image::executable::Flavour;
 
-pub(super) fn comm(tool: &TextTool) -> Output {
-    let [one, two] = tool.inputs.as_slice() else { return Output::default() };
+pub(super) fn comm(tool: &TextTool) -> Outcome {
+    let [one, two] = tool.inputs.as_slice() else { return Outcome::default() };
     let one = lines(&one.bytes);
     let two = lines(&two.bytes);
 
     let mut at = [0, 0];
-    let mut output = Output::default();
+    let mut output = Outcome::default();
     let mut warned = [false; 2];
     let mut has_unpaired = false;
     loop {

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use similar::{Algorithm, DiffOp, capture_diff_slices, group_diff_ops};
 
-use super::{Input, Output, TextTool, absolute_path, lossy_string};
-use crate::data::context::{format_time as time_of, unix_millis};
+use super::{Input, Outcome, TextTool, absolute_path, lossy_string};
 use crate::fs::view::NodeRef;
 use crate::fs::{View, path};
+use crate::guest::{format_time as time_of, unix_millis};
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
@@ -185,8 +185,8 @@ fn compare(
     differs
 }
 
-pub(super) fn diff(tool: &TextTool, kernel: &mut Kernel<'_>, host: HostPid) -> Output {
-    let [one, two] = tool.inputs.as_slice() else { return Output::default() };
+pub(super) fn diff(tool: &TextTool, kernel: &mut Kernel<'_>, host: HostPid) -> Outcome {
+    let [one, two] = tool.inputs.as_slice() else { return Outcome::default() };
     let now = unix_millis(kernel.now);
 
     let at = kernel
@@ -199,7 +199,7 @@ pub(super) fn diff(tool: &TextTool, kernel: &mut Kernel<'_>, host: HostPid) -> O
 
     let mut out = Vec::new();
     let code = i32::from(compare(one, two, headers, tool, &mut out));
-    Output { out, code, ..Output::default() }
+    Outcome { out, code, ..Outcome::default() }
 }
 
 /// Compares two directories file by file. For a file and a directory, it selects the file of the
@@ -208,7 +208,7 @@ pub(super) fn diff_directories(
     tool: &mut TextTool,
     host: HostPid,
     kernel: &mut Kernel<'_>,
-) -> Option<Output> {
+) -> Option<Outcome> {
     let now = unix_millis(kernel.now);
     let paths = [0, 1].map(|at: usize| {
         tool.arguments.operands.get(at).map(|file| absolute_path(file, host, kernel))
@@ -253,7 +253,7 @@ pub(super) fn diff_directories(
 
     let out = tree.out;
     let code = i32::from(tree.differs);
-    Some(Output { out, code, ..Output::default() })
+    Some(Outcome { out, code, ..Outcome::default() })
 }
 
 struct DirectoryDiff<'t> {

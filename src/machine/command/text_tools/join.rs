@@ -1,6 +1,6 @@
 //! `join`: joins the lines of two sorted files on a common field.
 
-use super::{Input, Output, TextTool, lines, lossy_string};
+use super::{Input, Outcome, TextTool, lines, lossy_string};
 
 /// A line with its fields.
 struct Row {
@@ -107,13 +107,13 @@ impl Options {
     }
 }
 
-pub(super) fn join(tool: &TextTool) -> Output {
+pub(super) fn join(tool: &TextTool) -> Outcome {
     let options = match Options::parse(tool) {
         Ok(options) => options,
-        Err(err) => return Output { err, code: 1, ..Output::default() },
+        Err(err) => return Outcome { err, code: 1, ..Outcome::default() },
     };
 
-    let [one, two] = tool.inputs.as_slice() else { return Output::default() };
+    let [one, two] = tool.inputs.as_slice() else { return Outcome::default() };
     let rows = [options.rows(one, 0), options.rows(two, 1)];
 
     let has_option = |letter: char, side: &str| {
@@ -123,7 +123,7 @@ pub(super) fn join(tool: &TextTool) -> Output {
     let only_unpaired = tool.arguments.value('v').is_some();
 
     let mut at = [0, 0];
-    let mut output = Output::default();
+    let mut output = Outcome::default();
     let mut has_unpaired = false;
     while at[0] < rows[0].len() || at[1] < rows[1].len() {
         let keys = [0, 1].map(|side| rows[side].get(at[side]).map(|row| row.key.as_str()));

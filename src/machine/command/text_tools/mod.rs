@@ -16,14 +16,16 @@ use super::stdio::LineReader;
 use super::{CommandError, Context};
 use crate::fs::view::NodeRef;
 use crate::fs::{Errno, path};
+use crate::guest::{Guest, GuestContext, Output};
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
 use crate::kernel::descriptor::OpenMode;
 use crate::kernel::process::HostPid;
 use crate::kernel::run::Step;
+use crate::ready;
 
 #[derive(Debug, Default)]
-struct Output {
+struct Outcome {
     out: Vec<u8>,
     err: String,
     code: i32,
@@ -123,67 +125,10 @@ impl TextTool {
         })
     }
 
-    pub(super) fn step(
-        &mut self,
-        host: HostPid,
-        kernel: &mut Kernel<'_>,
-        out: &mut [Vec<u8>; 2],
-    ) -> Result<i32, Step> {
-        if self.name == "diff"
-            && self.reading.is_none()
-            && self.inputs.is_empty()
-            && let Some(output) = diff::diff_directories(self, host, kernel)
-        {
-            return Ok(self.emit(output, out));
-        }
-
-        loop {
-            if let Some((name, lines)) = &mut self.reading {
-                let bytes = lines.read_to_end(host, kernel)?;
-                let path = (name != "-").then(|| self::absolute_path(name, host, kernel));
-                self.inputs.push(Input { name: std::mem::take(name), path, bytes });
-                self.reading = None;
-            }
-
-            let Some(name) = self.pending.pop() else { break };
-            let opened = match name.as_str() {
-                // Stdin can be read only once.
-                "-" if self.inputs.iter().any(|text| text.name == "-") => {
-                    self.inputs.push(Input { name, path: None, bytes: Vec::new() });
-                    continue;
-                }
-                "-" => Ok(LineReader::default()),
-                file => open(&absolute_path(file, host, kernel), host, kernel),
-            };
-
-            match opened {
-                Ok(lines) => self.reading = Some((name, lines)),
-                Err(error) => {
-                    let output = Output {
-                        err: self.cannot_read(&name, error),
-                        code: self.error_code(),
-                        ..Output::default()
-                    };
-                    return Ok(self.emit(output, out));
-                }
-            }
-        }
-
-        let output = match &*self.name {
-            "paste" => paste::paste(self),
-            "comm" => comm::comm(self),
-            "join" => join::join(self),
-            "cmp" => cmp::cmp(self),
-            "diff" => diff::diff(self, kernel, host),
-            _ => split::split(self, host, kernel),
-        };
-        Ok(self.emit(output, out))
-    }
-
-    fn emit(&self, output: Output, out: &mut [Vec<u8>; 2]) -> i32 {
-        out[0].extend_from_slice(&output.out);
+    fn emit(&self, output: Outcome, out: &mut Output) -> i32 {
+        out.stdout.extend_from_slice(&output.out);
         for line in output.err.lines() {
-            out[1].extend_from_slice(format!("{}: {line}\n", self.name).as_bytes());
+            out.stderr.extend_from_slice(format!("{}: {line}\n", self.name).as_bytes());
         }
         output.code
     }
@@ -204,6 +149,62 @@ impl TextTool {
 
     fn has(&self, letter: char) -> bool {
         self.arguments.letters.contains(letter)
+    }
+}
+
+impl Guest for TextTool {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        if self.name == "diff"
+            && self.reading.is_none()
+            && self.inputs.is_empty()
+            && let Some(output) = diff::diff_directories(self, host, kernel)
+        {
+            return Step::exit(self.emit(output, out));
+        }
+
+        loop {
+            if let Some((name, lines)) = &mut self.reading {
+                let bytes = ready!(lines.read_to_end(host, kernel));
+                let path = (name != "-").then(|| self::absolute_path(name, host, kernel));
+                self.inputs.push(Input { name: std::mem::take(name), path, bytes });
+                self.reading = None;
+            }
+
+            let Some(name) = self.pending.pop() else { break };
+            let opened = match name.as_str() {
+                // Stdin can be read only once.
+                "-" if self.inputs.iter().any(|text| text.name == "-") => {
+                    self.inputs.push(Input { name, path: None, bytes: Vec::new() });
+                    continue;
+                }
+                "-" => Ok(LineReader::default()),
+                file => open(&absolute_path(file, host, kernel), host, kernel),
+            };
+
+            match opened {
+                Ok(lines) => self.reading = Some((name, lines)),
+                Err(error) => {
+                    let output = Outcome {
+                        err: self.cannot_read(&name, error),
+                        code: self.error_code(),
+                        ..Outcome::default()
+                    };
+                    return Step::exit(self.emit(output, out));
+                }
+            }
+        }
+
+        let output = match &*self.name {
+            "paste" => paste::paste(self),
+            "comm" => comm::comm(self),
+            "join" => join::join(self),
+            "cmp" => cmp::cmp(self),
+            "diff" => diff::diff(self, kernel, host),
+            _ => split::split(self, host, kernel),
+        };
+        Step::exit(self.emit(output, out))
     }
 }
 

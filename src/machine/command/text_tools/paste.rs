@@ -1,14 +1,14 @@
 //! `paste`: lines side by side.
 
-use super::{Output, TextTool, lines};
+use super::{Outcome, TextTool, lines};
 use crate::image::executable::Flavour;
 use crate::shell::escape::unescape;
 
-pub(super) fn paste(tool: &TextTool) -> Output {
+pub(super) fn paste(tool: &TextTool) -> Outcome {
     let delimiters =
         tool.arguments.value('d').map_or_else(|| "\t".to_owned(), |text| unescape(&text, false).0);
     if delimiters.is_empty() && tool.flavour == Flavour::Busybox {
-        return Output { err: "-d '' is not supported".into(), code: 1, ..Output::default() };
+        return Outcome { err: "-d '' is not supported".into(), code: 1, ..Outcome::default() };
     }
 
     let separators: Vec<char> = delimiters.chars().collect();
@@ -29,7 +29,7 @@ pub(super) fn paste(tool: &TextTool) -> Output {
             }
             out.push(b'\n');
         }
-        return Output { out, ..Output::default() };
+        return Outcome { out, ..Outcome::default() };
     }
 
     let mut texts: Vec<_> = tool.inputs.iter().map(|text| lines(&text.bytes).into_iter()).collect();
@@ -42,7 +42,7 @@ pub(super) fn paste(tool: &TextTool) -> Output {
             })
             .collect();
         if row.iter().all(Option::is_none) {
-            return Output { out, ..Output::default() };
+            return Outcome { out, ..Outcome::default() };
         }
 
         for (at, line) in row.iter().enumerate() {

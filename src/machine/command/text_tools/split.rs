@@ -1,6 +1,6 @@
 //! `split`: splits a file into pieces.
 
-use super::{Output, TextTool, absolute_path};
+use super::{Outcome, TextTool, absolute_path};
 use crate::image::units::parse_bytes;
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
@@ -68,8 +68,8 @@ fn suffix(mut number: usize, length: usize, is_numeric: bool) -> Option<String> 
     (number == 0).then(|| letters.iter().rev().collect())
 }
 
-pub(super) fn split(tool: &TextTool, host: HostPid, kernel: &mut Kernel<'_>) -> Output {
-    let failed = |err: String| Output { err, code: 1, ..Output::default() };
+pub(super) fn split(tool: &TextTool, host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
+    let failed = |err: String| Outcome { err, code: 1, ..Outcome::default() };
     let size = match parse_size(tool) {
         Ok(PieceSize::Parts(PIECES_MAX..)) => {
             return failed("podlab makes at most 10000 pieces".into());
@@ -98,7 +98,7 @@ pub(super) fn split(tool: &TextTool, host: HostPid, kernel: &mut Kernel<'_>) -> 
             .get(&host)
             .and_then(|process| Some((process.container?, process.user)))
         else {
-            return Output::default();
+            return Outcome::default();
         };
 
         let written = kernel.view(container, user).map(|mut view| {
@@ -109,5 +109,5 @@ pub(super) fn split(tool: &TextTool, host: HostPid, kernel: &mut Kernel<'_>) -> 
             return failed(format!("{name}: {error}"));
         }
     }
-    Output::default()
+    Outcome::default()
 }

@@ -7,7 +7,7 @@
 use super::Postgres;
 use super::protocol::{PgRequest, Query, StatementResult};
 use crate::cri::HttpRequest;
-use crate::data::context::ServerContext;
+use crate::guest::GuestContext;
 use podlab_engine::SimDuration;
 
 /// A request for encryption has 1234 where a startup message has its major protocol version.
@@ -29,7 +29,7 @@ impl Postgres {
     pub(crate) fn handle_messages(
         &mut self,
         request: &HttpRequest,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Option<(Vec<u8>, SimDuration)> {
         let mut client = self.clients.take(request, Connection::default)?;
         let mut rest = &client.unread[..];
@@ -90,7 +90,7 @@ impl Postgres {
         sql: &[u8],
         connection: &mut Connection,
         out: &mut Messages,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) {
         let login = connection.login.as_mut().expect("messages have a type only after the login");
 

@@ -9,8 +9,8 @@ use super::script::{ScriptItem, ScriptSplitter};
 use super::sql::catalog::Cluster;
 use super::store::WalRecord;
 use crate::command::psql::table::{Style, format_table};
-use crate::data::context::ServerContext;
 use crate::fs::Errno;
+use crate::guest::GuestContext;
 use crate::kernel::process::ExitStatus;
 
 const INIT_SCRIPTS_DIR: &str = "/docker-entrypoint-initdb.d";
@@ -51,10 +51,7 @@ Success. You can now start the database server using:
 
 impl Postgres {
     /// Like `mkdir -p`.
-    pub(super) fn create_data_dir(
-        &self,
-        ctx: &mut ServerContext<'_, '_>,
-    ) -> Result<(), ExitStatus> {
+    pub(super) fn create_data_dir(&self, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
         let mut path = String::new();
         for part in self.data_dir.split('/').filter(|part| !part.is_empty()) {
             path += &format!("/{part}");
@@ -67,7 +64,7 @@ impl Postgres {
     }
 
     /// Fails with `initdb`'s message unless the directory is empty and writable.
-    fn check_data_dir(&self, ctx: &mut ServerContext<'_, '_>) -> Result<(), ExitStatus> {
+    fn check_data_dir(&self, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
         let folder = &self.data_dir;
         let names = ctx.list(folder).unwrap_or_default();
         let names: Vec<&str> = names.iter().map(|name| &**name).collect();
@@ -116,7 +113,7 @@ impl Postgres {
     /// Checks the password and the data directory before anything is created.
     pub(super) fn start_initdb(
         &mut self,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), ExitStatus> {
         let env = ctx.env();
         let env_var = |name: &str| env.get(name).filter(|value| !value.is_empty()).cloned();
@@ -148,7 +145,7 @@ impl Postgres {
     /// Populates the data directory, creates `POSTGRES_DB` and runs the init scripts.
     pub(super) fn finish_initdb(
         &mut self,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), ExitStatus> {
         if let Err(error) = self.create(ctx) {
             let folder = &self.data_dir;
@@ -196,7 +193,7 @@ impl Postgres {
         user: &str,
         database: &str,
         sql: &str,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<String, String> {
         let request = PgRequest {
             user: user.to_owned(),
@@ -229,7 +226,7 @@ impl Postgres {
         &mut self,
         user: &str,
         database: &str,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), ExitStatus> {
         const ENTRYPOINT: &str = "/usr/local/bin/docker-entrypoint.sh";
         let mut names = ctx.list(INIT_SCRIPTS_DIR).unwrap_or_default();

@@ -2,8 +2,7 @@
 
 use super::Postgres;
 use crate::cri::{HttpRequest, HttpResponse, RAW_TCP, SignalOutcome, SocketId};
-use crate::data::context::format_time;
-use crate::guest::{Guest, GuestContext, Reply};
+use crate::guest::{Guest, GuestContext, Reply, format_time};
 use crate::kernel::process::ExitStatus;
 use crate::kernel::run::Step;
 use crate::ready;

@@ -9,8 +9,8 @@ use serde::{Deserialize, Serialize};
 use super::Postgres;
 use super::protocol::PgRequest;
 use super::sql::catalog::{Cluster, SavedCluster};
-use crate::data::context::ServerContext;
 use crate::fs::Errno;
+use crate::guest::GuestContext;
 
 const SNAPSHOT_FILE: &str = "base/podlab.json";
 const CONTROL_FILE: &str = "global/pg_control";
@@ -51,19 +51,19 @@ impl Postgres {
         &self,
         name: &str,
         text: Vec<u8>,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), Errno> {
         ctx.replace_file(&self.file_path(name), &self.file_path("podlab.tmp"), text)
     }
 
     /// The content of `PG_VERSION`; `None` if the directory is not initialized.
-    pub(super) fn data_dir_version(&self, ctx: &mut ServerContext<'_, '_>) -> Option<String> {
+    pub(super) fn data_dir_version(&self, ctx: &mut GuestContext<'_, '_>) -> Option<String> {
         let text = ctx.read(&self.file_path("PG_VERSION")).ok()?;
         Some(String::from_utf8_lossy(&text).trim().to_owned())
     }
 
     /// Populates the data directory from the in-memory state.
-    pub(super) fn create(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(), Errno> {
+    pub(super) fn create(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), Errno> {
         for folder in ["base", "base/1", "global", "pg_wal", "pg_stat", "pg_tblspc", "pg_xact"] {
             ctx.make_directory(&self.file_path(folder), 0o700)?;
         }
@@ -88,7 +88,7 @@ impl Postgres {
     pub(super) fn checkpoint(
         &mut self,
         is_clean: bool,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), Errno> {
         let text = serde_json::to_vec(&SavedCluster::from_cluster(&self.cluster))
             .map_err(|_| Errno::Invalid)?;
@@ -101,7 +101,7 @@ impl Postgres {
     pub(super) fn write_control_file(
         &mut self,
         is_clean: bool,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), Errno> {
         let control = ControlFile { is_clean, at: ctx.unix_millis(), position: self.wal_position };
         self.write_file(
@@ -114,7 +114,7 @@ impl Postgres {
     pub(super) fn append_to_wal(
         &mut self,
         change: &WalRecord,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), Errno> {
         let mut line = serde_json::to_vec(change).map_err(|_| Errno::Invalid)?;
         line.push(b'\n');
@@ -128,7 +128,7 @@ impl Postgres {
     /// Restores the snapshot. Returns the control file and the WAL records to replay.
     pub(super) fn load(
         &mut self,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(ControlFile, Vec<WalRecord>), String> {
         let mut read = |name: &str| {
             ctx.read(&self.file_path(name))

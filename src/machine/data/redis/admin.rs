@@ -5,7 +5,7 @@ use super::call::{Call, CommandResult, check_pattern, glob_matches, lower};
 use super::error::{RedisError, SYNTAX};
 use super::lifecycle::Stage;
 use super::resp::{Reply, Text};
-use crate::data::context::ServerContext;
+use crate::guest::GuestContext;
 
 /// Settings that are read once. Source: `IMMUTABLE_CONFIG` in `config.c`.
 const IMMUTABLE: &str = "databases daemonize pidfile supervised logfile tcp-backlog cluster-enabled appendfilename appenddirname \
@@ -48,7 +48,7 @@ pub(super) fn flushdb(call: &mut Call<'_>) -> CommandResult {
 pub(super) fn flushall(
     redis: &mut Redis,
     args: &[Text],
-    ctx: &mut ServerContext<'_, '_>,
+    ctx: &mut GuestContext<'_, '_>,
 ) -> CommandResult {
     check_flush(args)?;
     redis.databases.values_mut().for_each(super::Database::clear);
@@ -59,11 +59,7 @@ pub(super) fn flushall(
     Ok(Reply::Status("OK"))
 }
 
-pub(super) fn save(
-    redis: &mut Redis,
-    _: &[Text],
-    ctx: &mut ServerContext<'_, '_>,
-) -> CommandResult {
+pub(super) fn save(redis: &mut Redis, _: &[Text], ctx: &mut GuestContext<'_, '_>) -> CommandResult {
     if redis.is_saving() {
         return Err("ERR Background save already in progress".into());
     }
@@ -73,7 +69,7 @@ pub(super) fn save(
 pub(super) fn bgsave(
     redis: &mut Redis,
     args: &[Text],
-    ctx: &mut ServerContext<'_, '_>,
+    ctx: &mut GuestContext<'_, '_>,
 ) -> CommandResult {
     match args {
         [_] => {}
@@ -91,7 +87,7 @@ pub(super) fn bgsave(
 pub(super) fn bgrewriteaof(
     redis: &mut Redis,
     _: &[Text],
-    ctx: &mut ServerContext<'_, '_>,
+    ctx: &mut GuestContext<'_, '_>,
 ) -> CommandResult {
     if !redis.is_aof_enabled() {
         return Err(
@@ -106,16 +102,16 @@ pub(super) fn bgrewriteaof(
 pub(super) fn lastsave(
     redis: &mut Redis,
     _: &[Text],
-    _: &mut ServerContext<'_, '_>,
+    _: &mut GuestContext<'_, '_>,
 ) -> CommandResult {
-    Ok(Reply::Integer(crate::data::context::unix_millis(redis.saving.last_save_at) / 1_000))
+    Ok(Reply::Integer(crate::guest::unix_millis(redis.saving.last_save_at) / 1_000))
 }
 
 /// `SHUTDOWN [NOSAVE|SAVE] [NOW] [FORCE]`
 pub(super) fn shutdown(
     redis: &mut Redis,
     args: &[Text],
-    ctx: &mut ServerContext<'_, '_>,
+    ctx: &mut GuestContext<'_, '_>,
 ) -> CommandResult {
     let mut saves = None;
     let mut is_forced = false;
@@ -136,7 +132,7 @@ pub(super) fn shutdown(
     Err("ERR Errors trying to SHUTDOWN. Check logs.".into())
 }
 
-pub(super) fn time(_: &mut Redis, _: &[Text], ctx: &mut ServerContext<'_, '_>) -> CommandResult {
+pub(super) fn time(_: &mut Redis, _: &[Text], ctx: &mut GuestContext<'_, '_>) -> CommandResult {
     let millis = ctx.unix_millis();
     let micros = ctx.now().as_micros() % 1_000_000;
     Ok(Reply::List(vec![
@@ -145,21 +141,21 @@ pub(super) fn time(_: &mut Redis, _: &[Text], ctx: &mut ServerContext<'_, '_>) -
     ]))
 }
 
-pub(super) fn debug(_: &mut Redis, _: &[Text], _: &mut ServerContext<'_, '_>) -> CommandResult {
+pub(super) fn debug(_: &mut Redis, _: &[Text], _: &mut GuestContext<'_, '_>) -> CommandResult {
     Err("ERR DEBUG command not allowed. If the enable-debug-command option is set to \"local\", you can run it from a local \
 connection, otherwise you need to set this option in the configuration file, and then restart the server."
         .into())
 }
 
 /// `PUBLISH` and `WAIT`: there are no subscribers, and replicas do not acknowledge.
-pub(super) fn publish(_: &mut Redis, _: &[Text], _: &mut ServerContext<'_, '_>) -> CommandResult {
+pub(super) fn publish(_: &mut Redis, _: &[Text], _: &mut GuestContext<'_, '_>) -> CommandResult {
     Ok(Reply::Integer(0))
 }
 
 pub(super) fn info(
     redis: &mut Redis,
     args: &[Text],
-    ctx: &mut ServerContext<'_, '_>,
+    ctx: &mut GuestContext<'_, '_>,
 ) -> CommandResult {
     let sections: Vec<String> = args[1..].iter().map(|arg| lower(arg)).collect();
     Ok(Reply::text(redis.info(&sections, ctx)))
@@ -168,7 +164,7 @@ pub(super) fn info(
 pub(super) fn config(
     redis: &mut Redis,
     args: &[Text],
-    ctx: &mut ServerContext<'_, '_>,
+    ctx: &mut GuestContext<'_, '_>,
 ) -> CommandResult {
     let arity_error = |name: &str| {
         Err(RedisError(format!("ERR wrong number of arguments for 'config|{name}' command")))
@@ -223,7 +219,7 @@ fn config_set(
     redis: &mut Redis,
     name: &str,
     value: &str,
-    ctx: &mut ServerContext<'_, '_>,
+    ctx: &mut GuestContext<'_, '_>,
 ) -> Result<(), RedisError> {
     let reject = |reason: &str| {
         RedisError(format!(

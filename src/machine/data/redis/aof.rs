@@ -9,8 +9,8 @@ use super::Redis;
 use super::connection::Connection;
 use super::resp::{Reader, Reply, Text, write_command};
 use super::value::Value;
-use crate::data::context::ServerContext;
 use crate::fs::Errno;
+use crate::guest::GuestContext;
 use crate::kernel::process::ExitStatus;
 
 /// A longer AOF is rewritten. The value is podlab's own: Redis waits for 64 MB
@@ -92,7 +92,7 @@ impl Redis {
         write_command(&command, out);
     }
 
-    pub(super) fn flush_aof(&mut self, ctx: &mut ServerContext<'_, '_>) {
+    pub(super) fn flush_aof(&mut self, ctx: &mut GuestContext<'_, '_>) {
         if self.aof.pending.is_empty() {
             return;
         }
@@ -119,7 +119,7 @@ impl Redis {
     }
 
     /// Loads or creates the AOF at startup. As in Redis, an existing `dump.rdb` is ignored.
-    pub(super) fn open_aof(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(), ExitStatus> {
+    pub(super) fn open_aof(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
         let manifest = format!("{}.manifest", self.settings.text("appendfilename"));
         match ctx.read(&self.aof_path(&manifest)) {
             Ok(text) => {
@@ -158,7 +158,7 @@ impl Redis {
         &mut self,
         pid: u32,
         role: char,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), Errno> {
         let folder = self.file_path(self.settings.text("appenddirname"));
         ctx.make_directory(&folder, 0o755)?;
@@ -186,7 +186,7 @@ impl Redis {
         Ok(())
     }
 
-    fn load_aof(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(), ExitStatus> {
+    fn load_aof(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
         let base = self.aof_file_name("base.rdb");
         let incr = self.aof_file_name("incr.aof");
         self.log(ctx, "* Reading RDB base file on AOF loading...");
@@ -247,7 +247,7 @@ impl Redis {
     }
 
     /// `BGREWRITEAOF`: compacts the log into a new base file.
-    pub(super) fn rewrite_aof(&mut self, ctx: &mut ServerContext<'_, '_>) {
+    pub(super) fn rewrite_aof(&mut self, ctx: &mut GuestContext<'_, '_>) {
         let child = ctx.allocate_child_pid();
         let old = [self.aof_file_name("incr.aof"), self.aof_file_name("base.rdb")];
         self.aof.sequence += 1;
@@ -284,7 +284,7 @@ impl Redis {
     pub(super) fn set_aof_enabled(
         &mut self,
         is_on: bool,
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<(), Errno> {
         if is_on && !self.aof.is_open {
             self.aof.sequence = self.aof.sequence.max(1);

@@ -7,7 +7,7 @@ use super::resp::{Reply, Text, parse_integer};
 use super::settings::Settings;
 use super::table::{Command, Handler, NOT_MODELLED};
 use super::{DATA_MAX, Redis};
-use crate::data::context::ServerContext;
+use crate::guest::GuestContext;
 
 const OUT_OF_MEMORY: &str = "OOM command not allowed when used memory > 'maxmemory'.";
 const CANNOT_SAVE: &str = "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to disk. Commands \
@@ -74,7 +74,7 @@ impl Redis {
         &mut self,
         connection: &mut Connection,
         args: &[Text],
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         self.stats.commands += 1;
         let result = find_command(args).and_then(|command| {
@@ -107,7 +107,7 @@ impl Redis {
         command: &Command,
         connection: &mut Connection,
         args: &[Text],
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<Reply, RedisError> {
         let (handler, is_growing) = match command.handler {
             Handler::Connection => {
@@ -173,7 +173,7 @@ impl Redis {
         name: &str,
         connection: &mut Connection,
         args: &[Text],
-        ctx: &mut ServerContext<'_, '_>,
+        ctx: &mut GuestContext<'_, '_>,
     ) -> Result<Reply, RedisError> {
         match name {
             "ping" => {

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use super::{Redis, VERSION};
-use crate::data::context::{ServerContext, unix_millis};
+use crate::guest::{GuestContext, unix_millis};
 
 /// In output order.
 const SECTIONS: [&str; 7] =
@@ -21,7 +21,7 @@ fn bytes_to_human(bytes: u64) -> String {
 
 impl Redis {
     /// Renders the named sections, or all if `names` is empty.
-    pub(super) fn info(&self, names: &[String], ctx: &ServerContext<'_, '_>) -> String {
+    pub(super) fn info(&self, names: &[String], ctx: &GuestContext<'_, '_>) -> String {
         let is_wanted = |name: &str| {
             names.is_empty()
                 || names.iter().any(|own| {
@@ -43,7 +43,7 @@ impl Redis {
         text
     }
 
-    fn fields(&self, section: &str, ctx: &ServerContext<'_, '_>) -> Vec<(String, String)> {
+    fn fields(&self, section: &str, ctx: &GuestContext<'_, '_>) -> Vec<(String, String)> {
         let field = |name: &str, value: &dyn ToString| (name.to_owned(), value.to_string());
         let used = self.used_memory();
         match section {

@@ -4,8 +4,8 @@ use super::call::{CommandResult, lower};
 use super::resp::{Reader, Reply, Text};
 use super::{PROTOCOL, Redis, rdb};
 use crate::command::connection::Received;
-use crate::data::context::ServerContext;
 use crate::data::long_poll::{self, HEARTBEAT, LongPoll};
+use crate::guest::GuestContext;
 use podlab_engine::{SimDuration, SimTime};
 
 /// Begins a replica's request. Its revision and, on another line, its password follow.
@@ -31,7 +31,7 @@ pub(super) struct Master {
 }
 
 impl Redis {
-    pub(super) fn follow_configured_master(&mut self, ctx: &mut ServerContext<'_, '_>) {
+    pub(super) fn follow_configured_master(&mut self, ctx: &mut GuestContext<'_, '_>) {
         let setting = ["replicaof", "slaveof"]
             .iter()
             .find_map(|name| self.settings.text(name).split_once(' '));
@@ -41,7 +41,7 @@ impl Redis {
         }
     }
 
-    fn follow(&mut self, host: String, port: u16, ctx: &mut ServerContext<'_, '_>) {
+    fn follow(&mut self, host: String, port: u16, ctx: &mut GuestContext<'_, '_>) {
         let line = format!("* Connecting to MASTER {host}:{port}");
         let poll = LongPoll::new(&host, port, PROTOCOL, RETRY_DELAY);
         self.replication.master = Some(Master { host, port, poll, revision: Vec::new() });
@@ -51,7 +51,7 @@ impl Redis {
     pub(crate) fn answer_replica(
         &self,
         request: &[u8],
-        ctx: &ServerContext<'_, '_>,
+        ctx: &GuestContext<'_, '_>,
     ) -> (Vec<u8>, SimDuration) {
         let request = String::from_utf8_lossy(request);
         let (known, password) = request.split_once('\n').unwrap_or_default();
@@ -88,7 +88,7 @@ impl Redis {
     }
 
     /// Returns when to run again.
-    pub(super) fn replicate(&mut self, ctx: &mut ServerContext<'_, '_>) -> Option<SimTime> {
+    pub(super) fn replicate(&mut self, ctx: &mut GuestContext<'_, '_>) -> Option<SimTime> {
         while let Some(Master { poll, revision, .. }) = &mut self.replication.master
             && let Some(received) = poll.next(
                 || [SYNC, revision, b"\n", self.settings.text("masterauth").as_bytes()].concat(),
@@ -119,7 +119,7 @@ impl Redis {
         self.replication.master.as_ref().map(|master| master.poll.wake_at)
     }
 
-    fn load_snapshot(&mut self, snapshot: &[u8], ctx: &mut ServerContext<'_, '_>) {
+    fn load_snapshot(&mut self, snapshot: &[u8], ctx: &mut GuestContext<'_, '_>) {
         let now = ctx.unix_millis();
         let changes = self.changes();
         self.databases.clear();
@@ -139,7 +139,7 @@ impl Redis {
         }
     }
 
-    pub(super) fn replication_info(&self, ctx: &ServerContext<'_, '_>) -> Vec<(String, String)> {
+    pub(super) fn replication_info(&self, ctx: &GuestContext<'_, '_>) -> Vec<(String, String)> {
         let mut fields = match &self.replication.master {
             None => vec![("role", "master".to_owned())],
             Some(master) => vec![
@@ -174,7 +174,7 @@ fn read_snapshot(received: Received) -> Result<Option<(Text, Text)>, String> {
     }
 }
 
-pub(super) fn role(redis: &mut Redis, _: &[Text], _: &mut ServerContext<'_, '_>) -> CommandResult {
+pub(super) fn role(redis: &mut Redis, _: &[Text], _: &mut GuestContext<'_, '_>) -> CommandResult {
     Ok(Reply::List(match &redis.replication.master {
         None => vec![Reply::text("master"), Reply::Integer(0), Reply::List(Vec::new())],
         Some(Master { host, port, revision, .. }) => {
@@ -193,7 +193,7 @@ pub(super) fn role(redis: &mut Redis, _: &[Text], _: &mut ServerContext<'_, '_>)
 pub(super) fn replicaof(
     redis: &mut Redis,
     args: &[Text],
-    ctx: &mut ServerContext<'_, '_>,
+    ctx: &mut GuestContext<'_, '_>,
 ) -> CommandResult {
     match (lower(&args[1]), lower(&args[2])) {
         (host, port) if host == "no" && port == "one" => redis.replication.master = None,

@@ -3,8 +3,8 @@
 
 use super::rdb::{self, RdbMetadata};
 use super::{Redis, VERSION};
-use crate::data::context::{ServerContext, format_time};
 use crate::fs::Errno;
+use crate::guest::{GuestContext, format_time};
 use podlab_engine::{SimDuration, SimTime};
 
 /// The `serverCron` period (`hz 10`).
@@ -28,13 +28,13 @@ pub(super) struct SaveState {
 
 impl Redis {
     /// Logs a line as the main process.
-    pub(super) fn log(&self, ctx: &mut ServerContext<'_, '_>, text: &str) {
+    pub(super) fn log(&self, ctx: &mut GuestContext<'_, '_>, text: &str) {
         let pid = ctx.pid();
         self.log_as(pid, if self.replication.master.is_some() { 'S' } else { 'M' }, ctx, text);
     }
 
     /// `role` is `M` for the main process and `C` for a child.
-    pub(super) fn log_as(&self, pid: u32, role: char, ctx: &mut ServerContext<'_, '_>, text: &str) {
+    pub(super) fn log_as(&self, pid: u32, role: char, ctx: &mut GuestContext<'_, '_>, text: &str) {
         let is_quiet = matches!(self.settings.text("loglevel"), "warning" | "nothing");
         if is_quiet && !text.starts_with('#') {
             return;
@@ -53,7 +53,7 @@ impl Redis {
     /// Returns the number of keys and the file content.
     pub(super) fn encode_rdb(
         &self,
-        ctx: &ServerContext<'_, '_>,
+        ctx: &GuestContext<'_, '_>,
         is_aof_base: bool,
     ) -> (usize, Vec<u8>) {
         let metadata = RdbMetadata {
@@ -67,7 +67,7 @@ impl Redis {
     }
 
     /// Writes `dump.rdb` and returns whether that succeeded.
-    fn write_rdb(&mut self, pid: u32, role: char, ctx: &mut ServerContext<'_, '_>) -> bool {
+    fn write_rdb(&mut self, pid: u32, role: char, ctx: &mut GuestContext<'_, '_>) -> bool {
         let (keys, bytes) = self.encode_rdb(ctx, false);
         let length = bytes.len();
         let scratch = format!("temp-{pid}.rdb");
@@ -108,7 +108,7 @@ impl Redis {
     }
 
     /// A foreground save, for `SAVE` and shutdown.
-    pub(super) fn save(&mut self, ctx: &mut ServerContext<'_, '_>) -> bool {
+    pub(super) fn save(&mut self, ctx: &mut GuestContext<'_, '_>) -> bool {
         let pid = ctx.pid();
         let is_saved = self.write_rdb(pid, 'M', ctx);
         if is_saved {
@@ -118,7 +118,7 @@ impl Redis {
     }
 
     /// `BGSAVE`: a child writes the file.
-    pub(super) fn background_save(&mut self, ctx: &mut ServerContext<'_, '_>) {
+    pub(super) fn background_save(&mut self, ctx: &mut GuestContext<'_, '_>) {
         let child = ctx.allocate_child_pid();
         self.log(ctx, &format!("* Background saving started by pid {child}"));
         if self.write_rdb(child, 'C', ctx) {
@@ -141,7 +141,7 @@ impl Redis {
     }
 
     /// Finishes a background save or starts one that is due. Returns the next wake-up time.
-    pub(super) fn run_cron(&mut self, ctx: &mut ServerContext<'_, '_>) -> Option<SimTime> {
+    pub(super) fn run_cron(&mut self, ctx: &mut GuestContext<'_, '_>) -> Option<SimTime> {
         let now = ctx.now();
         if self.saving.child_ends_at.is_some_and(|at| at <= now) {
             self.saving.child_ends_at = None;

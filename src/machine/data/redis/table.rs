@@ -1,10 +1,11 @@
 //! The Redis command table: name, arity and handler.
 
-use super::admin;
+use Handler::{Connection, Grow, Read, Server, Shrink};
+
 use super::call::{Call, CommandResult};
 use super::resp::Text;
-use super::{Redis, hashes, keys, lists, replication, sets, sorted_sets, strings};
-use crate::data::context::ServerContext;
+use super::{Redis, admin, hashes, keys, lists, replication, sets, sorted_sets, strings};
+use crate::guest::GuestContext;
 
 #[derive(Clone, Copy)]
 pub(super) enum Handler {
@@ -14,7 +15,7 @@ pub(super) enum Handler {
     /// A write that is rejected when memory is full.
     Grow(fn(&mut Call<'_>) -> CommandResult),
     /// An administration command.
-    Server(fn(&mut Redis, &[Text], &mut ServerContext<'_, '_>) -> CommandResult),
+    Server(fn(&mut Redis, &[Text], &mut GuestContext<'_, '_>) -> CommandResult),
     /// A connection or transaction command, handled in [`super::connection`].
     Connection,
 }
@@ -41,8 +42,6 @@ impl Command {
 const fn command(name: &'static str, arity: i8, handler: Handler) -> Command {
     Command { name, arity, handler }
 }
-
-use Handler::{Connection, Grow, Read, Server, Shrink};
 
 pub(super) const COMMANDS: &[Command] = &[
     command("ping", -1, Connection),

@@ -21,7 +21,7 @@ impl ToolProcess {
             // The last line may lack a newline.
             let line = std::mem::take(&mut stream.line_buffer);
             stream.searched = 0;
-            if !stream.filter.feed_line(&line, &mut self.unwritten[0])
+            if !stream.filter.feed_line(&line, &mut self.unwritten.stdout)
                 && stream.initial_filter.is_none()
             {
                 return self.stop_reading(host, kernel);
@@ -31,7 +31,7 @@ impl ToolProcess {
             }
         }
         if stream.next_file > 0 && stream.next_file >= stream.files.len() {
-            let code = stream.filter.finish(&mut self.unwritten[0]);
+            let code = stream.filter.finish(&mut self.unwritten.stdout);
             if stream.filter.is_busy() {
                 return None;
             }
@@ -41,7 +41,7 @@ impl ToolProcess {
         if stream.next_file > 0
             && let Some(initial) = stream.initial_filter.clone()
         {
-            stream.filter.finish(&mut self.unwritten[0]);
+            stream.filter.finish(&mut self.unwritten.stdout);
             stream.filter = *initial;
         }
         if std::mem::take(&mut stream.is_recursive) {
@@ -84,11 +84,11 @@ impl ToolProcess {
     fn start_input(&mut self, file: Option<&str>, open: OpenId) {
         let State::Filter(stream) = &mut self.state else { return };
         stream.input = Some(open);
-        stream.filter.start_file(file, &mut self.unwritten[0]);
+        stream.filter.start_file(file, &mut self.unwritten.stdout);
         if stream.initial_filter.is_some() {
             let between = if stream.next_file > 1 { "\n" } else { "" };
             let title = format!("{between}==> {} <==\n", file.unwrap_or("standard input"));
-            self.unwritten[0].extend_from_slice(title.as_bytes());
+            self.unwritten.stdout.extend_from_slice(title.as_bytes());
         }
     }
 
@@ -101,7 +101,7 @@ impl ToolProcess {
         }
         stream.error_code = if &*self.tool.name == "grep" { 2 } else { 1 };
         let message = format!("{}: {}\n", self.tool.name, cannot_read(&self.tool, file, error));
-        self.unwritten[1].extend_from_slice(message.as_bytes());
+        self.unwritten.stderr.extend_from_slice(message.as_bytes());
     }
 }
 

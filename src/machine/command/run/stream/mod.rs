@@ -145,7 +145,8 @@ impl ToolProcess {
                 Ok(open) => tee.push(open),
                 Err(error) => {
                     error_code = 1;
-                    self.unwritten[1]
+                    self.unwritten
+                        .stderr
                         .extend_from_slice(format!("tee: {file}: {error}\n").as_bytes());
                 }
             }
@@ -174,10 +175,10 @@ impl ToolProcess {
         if stream.filter.is_busy() {
             // A looping script is charged like a read.
             self.uncharged_bytes += SCRIPT_SLICE_COST;
-            stream.filter.resume(&mut self.unwritten[0]);
+            stream.filter.resume(&mut self.unwritten.stdout);
             return None;
         }
-        if !stream.feed_lines(&mut self.unwritten[0]) {
+        if !stream.feed_lines(&mut self.unwritten.stdout) {
             return self.stop_reading(host, kernel);
         }
         let Some(input) = stream.input else { return self.next_input(host, kernel) };
@@ -192,7 +193,7 @@ impl ToolProcess {
             Ok(ReadOutcome::Eof) => self.next_input(host, kernel),
             Err(error) => {
                 stream.error_code = 1;
-                self.unwritten[1].extend_from_slice(
+                self.unwritten.stderr.extend_from_slice(
                     format!("{}: read error: {error}\n", self.tool.name).as_bytes(),
                 );
                 self.next_input(host, kernel)
@@ -219,7 +220,7 @@ impl ToolProcess {
             let _unwritten = kernel.write(*open, bytes);
         }
         if stream.is_bytewise {
-            stream.filter.feed_bytes(bytes, &mut self.unwritten[0]);
+            stream.filter.feed_bytes(bytes, &mut self.unwritten.stdout);
             return if stream.filter.is_done() { self.stop_reading(host, kernel) } else { None };
         }
         self.uncharged_bytes += bytes.len() as u64 * (LINE_COST_FACTOR - 1);
@@ -238,7 +239,7 @@ impl ToolProcess {
             Filter::HeadBytes(left) => {
                 let count = left.min(ZEROS_READ_SIZE);
                 self.uncharged_bytes += count as u64;
-                stream.filter.feed_bytes(&vec![0; count], &mut self.unwritten[0]);
+                stream.filter.feed_bytes(&vec![0; count], &mut self.unwritten.stdout);
                 if stream.filter.is_done() { self.stop_reading(host, kernel) } else { None }
             }
             Filter::Cat | Filter::Tr { .. } | Filter::TailBytes(..) => {
@@ -254,7 +255,7 @@ impl ToolProcess {
     fn follow(&mut self, now: SimTime) -> Option<Step> {
         let State::Filter(stream) = &mut self.state else { return None };
         if let Filter::Tail(..) = stream.filter {
-            stream.filter.finish(&mut self.unwritten[0]);
+            stream.filter.finish(&mut self.unwritten.stdout);
             stream.filter = Filter::Cat;
             stream.is_bytewise = true;
             return None;
@@ -283,7 +284,7 @@ impl ToolProcess {
         if stream.initial_filter.is_some() {
             return self.next_input(host, kernel);
         }
-        let code = stream.filter.finish(&mut self.unwritten[0]);
+        let code = stream.filter.finish(&mut self.unwritten.stdout);
         self.finish(code, "")
     }
 }

@@ -1,8 +1,7 @@
 //! `agnhost logs-generator`: a number of lines, spread evenly over a duration.
 
 use super::Flags;
-use crate::data::context::format_time;
-use crate::guest::{Guest, GuestContext};
+use crate::guest::{Guest, GuestContext, format_time};
 use crate::image::spec::parse_duration;
 use crate::kernel::run::Step;
 use crate::program::builtin::{Started, fail};

@@ -8,8 +8,7 @@ use serde_json::json;
 
 use super::{CLIENT_TIMEOUT, Flags, dial_error, load_certificate};
 use crate::cri::{HttpRequest, HttpResponse, SocketId, UDP};
-use crate::data::context::format_time;
-use crate::guest::{Guest, GuestContext, Reply};
+use crate::guest::{Guest, GuestContext, Reply, format_time};
 use crate::http::{parameter, split_target};
 use crate::image::spec::parse_duration;
 use crate::kernel::descriptor::{OpenId, ReadOutcome};

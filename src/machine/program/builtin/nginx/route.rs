@@ -10,9 +10,8 @@ use super::config::{Config, listens_with, ports};
 use super::rewrite::Stop;
 use super::syntax::Directive;
 use crate::cri::{HttpRequest, HttpResponse};
-use crate::data::context::format_time;
 use crate::fs::{Errno, path};
-use crate::guest::GuestContext;
+use crate::guest::{GuestContext, format_time};
 use crate::http::{decode_path, reason_phrase, split_target};
 
 /// Source: `NGX_HTTP_MAX_URI_CHANGES`.
