@@ -30,7 +30,8 @@
 //! | [`printers`] | objects to table rows and `describe` text |
 //! | [`apiserver`] | the Kubernetes API; the only client of etcd |
 //! | [`client`] | what every component holds: informer, work queue, recorder, lease lock |
-//! | [`machine`] | the computer under the kubelet: processes, signals, files, images, a shell |
+//! | [`machine`] | the computer under the kubelet: kernel, files, images, container runtime; it knows no program |
+//! | `guests`, with a crate in each of its folders | what runs on a machine: the shell, tools, databases, web servers. Each is a [`Guest`](machine::guest::Guest), and comes to the kernel in the [`Registry`](machine::guest::Registry) of the catalogue that `cluster` hands in |
 //! | [`scheduler`] [`controllers`] [`kubelet`] [`network`] [`storage`] [`monitoring`] | one file per plugin, controller, duty; they never import each other |
 //! | [`kubectl`] | the kubectl verbs, as resumable programs |
 //! | [`cluster`] | the composition root: boots the parts, carries signals, breaks things on purpose |
@@ -50,7 +51,8 @@
 //! | a lesson | `scenarios/NAME.yaml`, by the schema of `podlab schema`; `podlab lint` and `podlab test` prove it | [`scenario::catalog::FILES`], the table in `docs/lessons.md` |
 //! | a task of exams, an incident of nights | an entry in `assets/pools/` | |
 //! | an image | an entry in `assets/images/`, as `docs/images.md` says | |
-//! | a tool of containers, like `ls` | a file in [`machine::command`] | [`machine::command::run_immediate`], or its `Job` if it takes time; the tools of a [`Flavour`](machine::image::executable::Flavour) |
+//! | a tool of containers, like `ls` | a file in `guests/tools/` with a function, or with a [`Guest`](machine::guest::Guest) if it takes time | the table in `guests/tools/table.rs`, which also says which images have it |
+//! | a server with code of its own, like nginx | a file in `guests/web/` or `guests/apps/` with a [`Guest`](machine::guest::Guest) | [`BuiltinKind`](machine::image::spec::BuiltinKind), `start_builtin` in `guests/lib.rs` |
 //! | a kubectl verb | a file in [`kubectl::verbs`] | the table in `kubectl/commands/table.rs`; an example and its flags in `assets/kubectl-help.txt` |
 //! | a controller | a file in [`controllers`] with a [`Controller`](client::Controller) | [`controllers::all`] |
 //! | a scheduler plugin | a file in [`scheduler::plugins`] with a [`Plugin`](scheduler::framework::Plugin) | [`scheduler::plugins::default_set`], or [`optional_set`](scheduler::plugins::optional_set) if profiles have to ask for it |
@@ -65,6 +67,9 @@
 //! - No terminal, disk or socket outside `cli`, `wire` and `class_server`.
 //! - No screen changes anything: drawing takes `&Session`.
 
+mod compat;
+
+pub use compat::machine;
 pub use podlab_apiserver as apiserver;
 pub use podlab_class_server as class_server;
 pub use podlab_classroom as classroom;
@@ -76,7 +81,6 @@ pub use podlab_engine as engine;
 pub use podlab_etcd as etcd;
 pub use podlab_kubectl as kubectl;
 pub use podlab_kubelet as kubelet;
-pub use podlab_machine as machine;
 pub use podlab_model as model;
 pub use podlab_monitoring as monitoring;
 pub use podlab_network as network;

@@ -8,5 +8,5 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let Ok(program) = str::from_utf8(program) else { return };
     let flavour = if choice & 1 == 0 { Flavour::Gnu } else { Flavour::Busybox };
 
-    podlab_machine::fuzzing::awk(program, flavour);
+    drop(podlab_guest_tools::compile_awk(program, flavour));
 });

@@ -1,8 +1,9 @@
 //! Scripts, arithmetic and patterns of the shell. The first byte chooses the dialect.
 #![no_main]
 
+use podlab_guest_common::pattern;
+use podlab_guest_shell::{arithmetic, parse};
 use podlab_machine::image::executable::Dialect;
-use podlab_machine::shell::{arithmetic, parse, pattern};
 
 /// `a` names itself, and `b` holds the smallest number.
 struct Variables;

@@ -4,9 +4,13 @@ use crate::Machine;
 use crate::cri::{MachineEventKind, SandboxId};
 use crate::fs::File;
 use crate::image::executable::Flavour;
+use crate::image::spec::DataServerKind;
 
 #[deprecated(note = "renamed to `MachineEventKind`")]
 pub type Happening = MachineEventKind;
+
+#[deprecated(note = "renamed to `image::spec::DataServerKind`")]
+pub type Kept = DataServerKind;
 
 const COMMON_TOOLS: &str = "[ awk base64 basename cat chmod chown chroot cmp comm cp cut date dd \
     df diff dirname du echo egrep env expr fallocate false fgrep find fold \

@@ -2,9 +2,10 @@
 //! strings.
 
 use crate::cri::{HttpRequest, HttpResponse};
+use crate::guest::CommandError;
 
 /// `None` unless the bytes begin with a request line.
-pub(crate) fn parse_request(port: u16, bytes: &[u8]) -> Option<HttpRequest> {
+pub fn parse_request(port: u16, bytes: &[u8]) -> Option<HttpRequest> {
     let text = std::str::from_utf8(bytes).ok()?;
     let (head, body) =
         text.split_once("\r\n\r\n").or_else(|| text.split_once("\n\n")).unwrap_or((text, ""));
@@ -23,12 +24,12 @@ pub(crate) fn parse_request(port: u16, bytes: &[u8]) -> Option<HttpRequest> {
 }
 
 /// Requests in other protocols have no such path.
-pub(crate) fn is_http(request: &HttpRequest) -> bool {
+pub fn is_http(request: &HttpRequest) -> bool {
     request.path.starts_with('/')
 }
 
 /// The bytes that the client has sent.
-pub(crate) fn format_request(request: &HttpRequest) -> Vec<u8> {
+pub fn format_request(request: &HttpRequest) -> Vec<u8> {
     if !is_http(request) {
         return request.body.clone();
     }
@@ -42,7 +43,7 @@ pub(crate) fn format_request(request: &HttpRequest) -> Vec<u8> {
 }
 
 /// `None` unless the bytes begin with a status line.
-pub(crate) fn parse_response(bytes: &[u8]) -> Option<HttpResponse> {
+pub fn parse_response(bytes: &[u8]) -> Option<HttpResponse> {
     let text = String::from_utf8_lossy(bytes);
     let mut lines = text.split_inclusive('\n');
     let status = lines.next()?.strip_prefix("HTTP/")?.split_whitespace().nth(1)?.parse().ok()?;
@@ -54,12 +55,12 @@ pub(crate) fn parse_response(bytes: &[u8]) -> Option<HttpResponse> {
     Some(HttpResponse::plain(status, headers, lines.collect::<String>().into_bytes().into()))
 }
 
-pub(crate) fn parse_header(line: &str) -> Option<(String, String)> {
+pub fn parse_header(line: &str) -> Option<(String, String)> {
     line.split_once(':').map(|(name, value)| (name.to_owned(), value.trim().to_owned()))
 }
 
 /// The status line, the headers and the empty line after them.
-pub(crate) fn format_head(response: &HttpResponse) -> String {
+pub fn format_head(response: &HttpResponse) -> String {
     let headers: String =
         response.headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
     let status = response.status;
@@ -71,7 +72,7 @@ pub(crate) fn format_head(response: &HttpResponse) -> String {
 }
 
 /// The reply to bytes that are not HTTP. Source: Go, `net/http/server.go`.
-pub(crate) fn bad_request() -> HttpResponse {
+pub fn bad_request() -> HttpResponse {
     HttpResponse::text(
         400,
         "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n400 Bad Request",
@@ -79,12 +80,12 @@ pub(crate) fn bad_request() -> HttpResponse {
 }
 
 /// Path and query.
-pub(crate) fn split_target(target: &str) -> (&str, &str) {
+pub fn split_target(target: &str) -> (&str, &str) {
     target.split_once('?').unwrap_or((target, ""))
 }
 
 /// A decoded parameter of the query or of a posted form; empty if there is none.
-pub(crate) fn parameter(request: &HttpRequest, name: &str) -> String {
+pub fn parameter(request: &HttpRequest, name: &str) -> String {
     let form = std::str::from_utf8(&request.body).unwrap_or_default();
     let mut pairs = form.split('&').chain(split_target(&request.path).1.split('&'));
     pairs
@@ -94,11 +95,11 @@ pub(crate) fn parameter(request: &HttpRequest, name: &str) -> String {
 }
 
 /// In a path, unlike in a query, `+` is no space.
-pub(crate) fn decode_path(path: &str) -> String {
+pub fn decode_path(path: &str) -> String {
     url_decode(&path.replace('+', "%2B"))
 }
 
-pub(crate) fn url_decode(text: &str) -> String {
+pub fn url_decode(text: &str) -> String {
     let mut bytes = Vec::new();
     let mut rest = text.bytes();
     while let Some(byte) = rest.next() {
@@ -115,7 +116,7 @@ pub(crate) fn url_decode(text: &str) -> String {
     String::from_utf8_lossy(&bytes).into_owned()
 }
 
-pub(crate) fn reason_phrase(status: u16) -> &'static str {
+pub fn reason_phrase(status: u16) -> &'static str {
     match status {
         200 => "OK",
         201 => "Created",
@@ -139,4 +140,19 @@ pub(crate) fn reason_phrase(status: u16) -> &'static str {
         504 => "Gateway Timeout",
         _ => "",
     }
+}
+
+/// Returns host, port, path, and whether the scheme is `https`.
+pub fn split_url(url: &str) -> Result<(String, u16, String, bool), CommandError> {
+    let (rest, is_secure) = match url.strip_prefix("https://") {
+        Some(rest) => (rest, true),
+        None => (url.strip_prefix("http://").unwrap_or(url), false),
+    };
+    let (place, path) = rest.split_at(rest.find(['/', '?']).unwrap_or(rest.len()));
+    let path = if path.starts_with('/') { path.to_owned() } else { format!("/{path}") };
+    let (name, port) = match place.rsplit_once(':') {
+        Some((name, port)) => (name, port.parse().map_err(|_| (1, format!("bad port '{port}'")))?),
+        None => (place, if is_secure { 443 } else { 80 }),
+    };
+    Ok((name.to_owned(), port, path, is_secure))
 }

@@ -2,9 +2,7 @@
 //! container runtime.
 //!
 //! Inputs are runtime calls ([`cri`]), each with a time and a cause, and the passing of time
-//! ([`Machine::advance`]). Outputs are [`MachineEvent`]s. A container runs either shell scripts,
-//! interpreted in virtual time ([`shell`]), or programs of the image catalogue, described as data
-//! ([`image`]). Models Linux with cgroup v2 and containerd 2.x
+//! ([`Machine::advance`]). Outputs are [`MachineEvent`]s. The machine knows no program: what a container runs is a [`guest`], found in the registry that comes with the [`image`] catalogue. Models Linux with cgroup v2 and containerd 2.x
 //! (<https://kubernetes.io/docs/concepts/containers/cri/>).
 //!
 //! **Invariants.** A machine is a value: a clone is a checkpoint, and nothing in it is a thread or
@@ -17,9 +15,8 @@
 //! [`MachineEventKind::NotModelled`].
 //!
 //! Reading order: [`cri`], [`csi`], [`signal`], [`image`], [`fs`], [`security`], [`kernel`],
-//! [`program`], [`data`], [`shell`], [`command`], [`runtime`].
+//! [`guest`], [`runtime`]. For the guests there are also one parser of [`options`], and [`http`] as text.
 
-pub mod command;
 mod compat;
 pub mod cri;
 pub mod csi;
@@ -28,15 +25,13 @@ pub mod fs;
 #[cfg(fuzzing)]
 pub mod fuzzing;
 pub mod guest;
-mod guests;
-mod http;
+pub mod http;
 pub mod image;
 pub mod kernel;
 mod lazy;
-pub mod program;
+pub mod options;
 pub mod runtime;
 pub mod security;
-pub mod shell;
 pub mod signal;
 
 pub use cri::*;

@@ -1,3 +1,26 @@
-//! Programs that an image describes as data, and Prometheus.
+//! Running catalogue programs. They start, log, listen, respond, use memory, handle signals, drain
+//! and exit as their [`ProgramSpec`](podlab_machine::image::spec::ProgramSpec) describes.
 
-pub use podlab_machine::program::{Monitors, prometheus};
+mod admission;
+mod builtin_server;
+mod control_signal;
+mod data_server;
+mod dependency;
+mod guest;
+pub mod lifecycle;
+mod monitors;
+pub mod prometheus;
+pub mod promtool;
+pub mod serve;
+mod shutdown;
+pub mod template;
+mod usage;
+
+use podlab_machine::guest::Command;
+use podlab_machine::guest::Installed::OnRequest;
+
+pub use lifecycle::Program;
+pub use monitors::Monitors;
+
+/// The tools of this crate, for the registry.
+pub const COMMANDS: &[Command] = &[Command::immediate("promtool", OnRequest, promtool::promtool)];

@@ -21,7 +21,7 @@ impl View<'_> {
             || (bit == 4 && self.is_capable("DAC_READ_SEARCH"))
     }
 
-    pub(crate) fn is_capable(&self, capability: &str) -> bool {
+    pub fn is_capable(&self, capability: &str) -> bool {
         self.confinement.is_capable(self.user, capability)
     }
 

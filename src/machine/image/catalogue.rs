@@ -1,16 +1,15 @@
 //! The catalogue: every image that exists in the simulated registries, shared by all machines.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 use sha2::{Digest, Sha256};
 
-use super::document;
 use super::reference::Reference;
 use super::root::build_root;
 use super::spec::ImageSpec;
-use super::stand_in;
 use super::tags::with_tag;
+use super::{document, stand_in};
 use crate::cri::ImageInfo;
 use crate::fs::{Directory, host};
 use crate::guest::Registry;
@@ -128,15 +127,6 @@ impl Repository {
 }
 
 impl Catalogue {
-    /// The built-in images, parsed once.
-    ///
-    /// # Errors
-    /// Names the invalid file. A test parses them all.
-    pub fn built_in() -> Result<Self, String> {
-        static READ: OnceLock<Result<Catalogue, String>> = OnceLock::new();
-        READ.get_or_init(|| Self::new(crate::guests::registry()).with_built_in_images()).clone()
-    }
-
     /// A catalogue without images. Those that are added get the tools of `guests`.
     #[must_use]
     pub fn new(guests: Registry) -> Self {
@@ -303,7 +293,7 @@ mod tests {
 
     #[test]
     fn every_image_of_the_catalogue_can_be_read_and_has_a_command_to_run() {
-        let catalogue = Catalogue::built_in().unwrap();
+        let catalogue = Catalogue::default().with_built_in_images().unwrap();
         for source in catalogue.repositories.values().flat_map(|repository| &repository.sources) {
             assert_eq!(source.check_files(), Ok(()), "{}", source.spec.name);
         }

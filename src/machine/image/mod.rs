@@ -1,8 +1,7 @@
 //! Container images, defined as data in `assets/images/`.
 //!
 //! A catalogue image lists its files and its *programs*. A program is a description of behaviour
-//! (ports, responses, signal handling, resource usage); a few name [code](crate::program::builtin)
-//! as well.
+//! (ports, responses, signal handling, resource usage); a few name [code](spec::BuiltinKind) as well.
 //! A scenario can add or replace images with [`Catalogue::overlay`].
 //!
 //! **Not modelled.** Layers with content of their own, architectures, building.
@@ -16,7 +15,7 @@ mod server;
 pub mod spec;
 pub(crate) mod stand_in;
 pub mod store;
-pub(crate) mod tags;
+pub mod tags;
 pub mod units;
 
 pub use catalogue::{Catalogue, Image};

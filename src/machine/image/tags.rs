@@ -61,7 +61,7 @@ fn is_in_range(version: &str, range: &str, margin: u32) -> bool {
 }
 
 /// The version that a tag begins with; empty if it has none.
-pub(crate) fn version_of(tag: &str) -> &str {
+pub fn version_of(tag: &str) -> &str {
     tag.split(|letter| !is_version_char(letter)).next().unwrap_or_default()
 }
 

@@ -104,8 +104,11 @@ mod tests {
             }),
             ..ContainerConfig::default()
         };
-        let image =
-            Catalogue::built_in().unwrap().get(&Reference::parse("nginx:1.27").unwrap()).unwrap();
+        let image = Catalogue::default()
+            .with_built_in_images()
+            .unwrap()
+            .get(&Reference::parse("nginx:1.27").unwrap())
+            .unwrap();
         let env = Variables::of_container(Arc::new(config), image, "web");
         let values =
             ["HOME", "A_PORT", "B_PORT", "HOSTNAME"].map(|name| env.get(name).unwrap().as_str());

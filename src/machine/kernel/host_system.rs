@@ -34,22 +34,22 @@ pub struct SystemService {
 }
 
 /// The process of a running service.
-pub(crate) struct Daemon {
-    pub(crate) pid: u32,
-    pub(crate) name: &'static str,
-    pub(crate) command: String,
-    pub(crate) started_at: SimTime,
+pub struct Daemon {
+    pub pid: u32,
+    pub name: &'static str,
+    pub command: String,
+    pub started_at: SimTime,
 }
 
 /// The machine's end of a Pod's `eth0`.
-pub(crate) struct Veth {
-    pub(crate) name: String,
-    pub(crate) pod: Ipv4Addr,
+pub struct Veth {
+    pub name: String,
+    pub pod: Ipv4Addr,
 }
 
 impl Kernel<'_> {
     /// Empty without `hostPID`.
-    pub(crate) fn daemons(&self) -> Vec<Daemon> {
+    pub fn daemons(&self) -> Vec<Daemon> {
         if !self.sandbox.config.host_pid {
             return Vec::new();
         }
@@ -70,13 +70,13 @@ impl Kernel<'_> {
     }
 
     /// The error for a signal to `pid`, if that is a service.
-    pub(crate) fn daemon_signal_error(&self, pid: u32) -> Option<String> {
+    pub fn daemon_signal_error(&self, pid: u32) -> Option<String> {
         let name = self.daemons().iter().find(|daemon| daemon.pid == pid)?.name;
         Some(format!("podlab delivers no signals to {name}; use systemctl stop {name}"))
     }
 
     /// Empty without `hostNetwork` and `hostPID`.
-    pub(crate) fn veths(&self) -> Vec<Veth> {
+    pub fn veths(&self) -> Vec<Veth> {
         let prefix = self.shared.system.veth_prefix;
         if !self.sandbox.config.host_network || prefix.is_empty() {
             return Vec::new();

@@ -71,7 +71,7 @@ impl Kernel<'_> {
 
     /// Tells the running process, on its standard error, that podlab does not do all that it asks
     /// for.
-    pub(crate) fn explain_limit(&mut self, text: &str) {
+    pub fn explain_limit(&mut self, text: &str) {
         let running =
             self.sandbox.processes.values().find(|process| matches!(process.body, Body::Running));
         let Some(process) = running else { return };
@@ -92,7 +92,7 @@ impl Kernel<'_> {
     }
 
     /// OOM-kills the container of a shell or an `awk` that holds too much, and says why in its log.
-    pub(crate) fn kill_for_variables(&mut self, host: HostPid) -> bool {
+    pub fn kill_for_variables(&mut self, host: HostPid) -> bool {
         if let Some(container) =
             self.sandbox.processes.get(&host).and_then(|process| process.container)
         {

@@ -17,7 +17,7 @@ pub mod host_system;
 pub(crate) mod limits;
 pub mod line_editor;
 mod log;
-pub(crate) mod mount_table;
+pub mod mount_table;
 mod permission;
 pub mod process;
 mod procfs;

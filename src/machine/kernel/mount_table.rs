@@ -4,17 +4,17 @@ use super::{HostPid, Kernel};
 use crate::cri::{Mount, MountSource};
 use crate::fs::device::TMPFS_SIZE;
 
-pub(crate) struct MountEntry {
-    pub(crate) device: &'static str,
-    pub(crate) target: String,
-    pub(crate) kind: &'static str,
-    pub(crate) options: &'static str,
+pub struct MountEntry {
+    pub device: &'static str,
+    pub target: String,
+    pub kind: &'static str,
+    pub options: &'static str,
     /// Total and used bytes; `None` for file systems without a size.
-    pub(crate) space: Option<(u64, u64)>,
+    pub space: Option<(u64, u64)>,
 }
 
 /// The mounts of the container, in mount order.
-pub(crate) fn mount_table(host: HostPid, kernel: &Kernel<'_>) -> Vec<MountEntry> {
+pub fn mount_table(host: HostPid, kernel: &Kernel<'_>) -> Vec<MountEntry> {
     let container = kernel.sandbox.processes.get(&host).and_then(|process| process.container);
     let Some(container) = container.and_then(|container| kernel.sandbox.containers.get(&container))
     else {

@@ -23,12 +23,12 @@ impl Kernel<'_> {
             .is_some_and(|(user, container)| container.confinement.is_capable(user, capability))
     }
 
-    pub(crate) fn check_call(&self, host: HostPid, call: Syscall) -> Result<(), Errno> {
+    pub fn check_call(&self, host: HostPid, call: Syscall) -> Result<(), Errno> {
         self.user_and_container(host)
             .map_or(Ok(()), |(_, container)| container.confinement.check(call))
     }
 
-    pub(crate) fn check_privileged_call(
+    pub fn check_privileged_call(
         &self,
         host: HostPid,
         call: Syscall,
@@ -38,7 +38,7 @@ impl Kernel<'_> {
         if self.is_capable(host, capability) { Ok(()) } else { Err(Errno::NotPermitted) }
     }
 
-    pub(crate) fn may_signal(&self, sender: HostPid, target: HostPid) -> bool {
+    pub fn may_signal(&self, sender: HostPid, target: HostPid) -> bool {
         let elsewhere =
             || self.shared.other_sandboxes.iter().find_map(|other| other.processes.get(&target));
         let owner =

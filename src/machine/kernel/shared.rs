@@ -62,7 +62,7 @@ pub struct Shared {
     pub host_ports: BTreeMap<u16, (SandboxId, HostPid)>,
     pub(crate) restrictions: Restrictions,
     /// About how many bytes the processes can have stored since the machine was last measured.
-    pub(crate) activity: u64,
+    pub activity: u64,
     last_id: u64,
     last_pid: u32,
 }

@@ -218,10 +218,3 @@ impl Machine {
         self.shared.allocate_id()
     }
 }
-
-#[cfg(test)]
-mod image_tests;
-#[cfg(test)]
-mod session_tests;
-#[cfg(test)]
-pub(crate) mod tests;

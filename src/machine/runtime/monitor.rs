@@ -1,4 +1,4 @@
-//! Monitoring calls: access to a Prometheus container's state and files, and servers' response
+//! Monitoring calls: the files of a Prometheus container, and servers' response
 //! counters.
 
 use std::collections::BTreeMap;
@@ -7,8 +7,6 @@ use super::Machine;
 use crate::cri::ContainerId;
 use crate::fs::view::NodeRef;
 use crate::guest::Service;
-use crate::program::Program;
-use crate::program::prometheus::Monitor;
 use podlab_engine::SimTime;
 
 impl Machine {
@@ -28,25 +26,6 @@ impl Machine {
     #[must_use]
     pub fn sighup_count(&self, id: ContainerId) -> u32 {
         self.service(id).map_or(0, Service::sighup_count)
-    }
-
-    /// The state of a Prometheus container.
-    #[must_use]
-    pub fn monitor(&self, id: ContainerId) -> Option<&Monitor> {
-        self.main_process(id)?.body.get::<Program>()?.monitor()
-    }
-
-    /// Mutable access to the state of a Prometheus container.
-    pub fn with_monitor<R>(
-        &mut self,
-        now: SimTime,
-        id: ContainerId,
-        act: impl FnOnce(&mut Monitor) -> R,
-    ) -> Option<R> {
-        self.with_main_process(now, id, |host, kernel| {
-            let program = kernel.sandbox.processes.get_mut(&host)?.body.get_mut::<Program>()?;
-            Some(act(program.monitor_mut()))
-        })?
     }
 
     /// The path and text of each file that matches `pattern`; only its last component may contain a

@@ -55,7 +55,7 @@ impl Confinement {
             && self.apparmor.as_ref().is_none_or(|it| it.allows_capability(capability))
     }
 
-    pub(crate) fn check(&self, call: Syscall) -> Result<(), Errno> {
+    pub fn check(&self, call: Syscall) -> Result<(), Errno> {
         if self.seccomp.as_ref().is_some_and(|filter| !filter.allows(call)) {
             return Err(Errno::NotPermitted);
         }

@@ -1,0 +1,415 @@
+//! `etcdctl` and `etcdutl`: clients that call etcd members over the simulated network.
+//!
+//! **Not modelled.** Writing keys, watches, users, and the contents of certificates: any
+//! certificate is accepted.
+
+mod membership;
+mod options;
+mod printer;
+mod snapshot;
+
+use self::options::{Format, Options, Subcommand};
+use podlab_engine::SimTime;
+use podlab_guest_common::connection::{Connection, Received};
+use podlab_machine::data::etcd::{Call, EtcdRequest, EtcdResponse, PORT, PROTOCOL, Snapshot};
+use podlab_machine::fs::{Errno, path};
+use podlab_machine::guest::{
+    CommandError, Context, Guest, GuestContext, Output, format_time, unix_millis,
+};
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::{HostPid, WaitReason};
+use podlab_machine::kernel::run::Step;
+use podlab_machine::ready;
+
+/// A running `etcdctl`.
+#[derive(Clone, Debug)]
+pub(super) struct Etcdctl {
+    options: Options,
+    /// Concurrent calls, one per endpoint.
+    calls: Vec<MemberCall>,
+    started_at: SimTime,
+    is_started: bool,
+}
+
+#[derive(Clone, Debug)]
+struct MemberCall {
+    endpoint: String,
+    connection: Connection,
+    call: Call,
+    response: Option<(Result<EtcdResponse, CallError>, SimTime)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum CallError {
+    /// The connection failed or was closed at once. The client retries until its timeout.
+    Unavailable(String),
+    DeadlineExceeded,
+}
+
+fn connection_to(endpoint: &str) -> Connection {
+    let address = endpoint.split("://").last().unwrap_or(endpoint).trim_end_matches('/');
+    let (name, port) = address.rsplit_once(':').unwrap_or((address, ""));
+    Connection::new(name, port.parse().unwrap_or(PORT), PROTOCOL)
+}
+
+impl Etcdctl {
+    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
+        let options = Options::parse(context)?;
+        Ok(Self { options, calls: Vec::new(), started_at: context.kernel.now, is_started: false })
+    }
+
+    fn call(&self) -> Call {
+        match &self.options.subcommand {
+            Subcommand::Request(call) => call.clone(),
+            Subcommand::SnapshotSave(_) => Call::Snapshot,
+            Subcommand::Health => Call::Health,
+            Subcommand::SnapshotStatus(_) | Subcommand::SnapshotRestore(_) => {
+                unreachable!("etcdutl calls no member")
+            }
+        }
+    }
+
+    /// Per-member requests go to every endpoint, cluster-wide ones to the first.
+    fn send_requests(
+        &mut self,
+        endpoints: &[String],
+        call: &Call,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
+        let is_for_each =
+            matches!(call, Call::Status | Call::Defragment | Call::Health | Call::MoveLeader(_));
+        let count = if is_for_each && !self.options.all_members { endpoints.len() } else { 1 };
+
+        let request =
+            EtcdRequest { has_certificate: self.options.has_certificate, call: call.clone() };
+        self.calls = endpoints
+            .iter()
+            .take(count)
+            .map(|endpoint| {
+                let mut connection = connection_to(endpoint);
+                connection.timeout = self.options.timeout;
+                connection.send(serde_json::to_vec(&request).unwrap_or_default(), host, kernel);
+                MemberCall {
+                    endpoint: endpoint.clone(),
+                    connection,
+                    call: call.clone(),
+                    response: None,
+                }
+            })
+            .collect();
+    }
+
+    /// Waits until every member has responded or the timeout expires.
+    fn poll_responses(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Step> {
+        let deadline = self.started_at + self.options.timeout;
+        let has_certificate = self.options.has_certificate;
+
+        let mut wait = None;
+        for member_call in
+            self.calls.iter_mut().filter(|member_call| member_call.response.is_none())
+        {
+            match member_call.connection.receive(host, kernel) {
+                Ok(response) => {
+                    let result = match &response {
+                        Received::Bytes(bytes) => {
+                            serde_json::from_slice(bytes).map_err(|_| CallError::DeadlineExceeded)
+                        }
+                        Received::TimedOut => Err(CallError::DeadlineExceeded),
+                        Received::Closed if !has_certificate => Err(CallError::Unavailable(
+                            "error reading server preface: remote error: tls: certificate required"
+                                .into(),
+                        )),
+                        other => {
+                            let address =
+                                member_call.endpoint.split("://").last().unwrap_or_default();
+                            let why = other.error_message().to_lowercase();
+                            Err(CallError::Unavailable(format!(
+                                "transport: Error while dialing: dial tcp {address}: connect: {why}"
+                            )))
+                        }
+                    };
+                    member_call.response = Some((result, kernel.now));
+                }
+                Err(step) => wait = Some(step),
+            }
+        }
+
+        if let Some(step) = wait {
+            return Err(step);
+        }
+
+        // The real client retries unavailable endpoints until the deadline.
+        let is_retrying = self.calls.iter().any(|member_call| {
+            matches!(&member_call.response, Some((Err(CallError::Unavailable(_)), _)))
+        });
+        if is_retrying && kernel.now < deadline {
+            Err(Step::Wait(WaitReason::Time, Some(deadline)))
+        } else {
+            Ok(())
+        }
+    }
+
+    fn finish(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut Output) -> i32 {
+        let mut calls = std::mem::take(&mut self.calls);
+        if matches!(self.call(), Call::MoveLeader(_)) {
+            // Followers do nothing.
+            calls.retain(|call| !matches!(call.response, Some((Ok(EtcdResponse::Done), _))));
+            if calls.is_empty() {
+                out.eprintln(&format!(
+                    "Error: no leader endpoint given at [{}]",
+                    self.options.endpoints.join(" ")
+                ));
+                return 128;
+            }
+        }
+
+        for member_call in &calls {
+            if let Some((Err(error), _)) = &member_call.response {
+                out.eprintln(&retry_warning(member_call, error, kernel.now));
+            }
+        }
+
+        if self.options.subcommand == Subcommand::Health {
+            return self.report_health(&calls, out);
+        }
+
+        let mut statuses = Vec::new();
+        let mut code = 0;
+        for MemberCall { endpoint, call, response, .. } in &calls {
+            let Some((result, at)) = response else { continue };
+            match result {
+                Ok(EtcdResponse::Status(status)) => {
+                    statuses.push((endpoint.clone(), status.clone()))
+                }
+                Ok(EtcdResponse::Failed(_, text)) => {
+                    out.eprintln(&format!("Error: {text}"));
+                    code = 1;
+                }
+                Ok(EtcdResponse::Snapshot(snapshot)) => {
+                    code = self.save_snapshot(snapshot, endpoint, host, kernel, out)
+                }
+                Ok(reply) => {
+                    let text = match call {
+                        Call::Compact(revision) => format!("compacted revision {revision}\n"),
+                        Call::Defragment => {
+                            let took =
+                                printer::format_duration(at.since(self.started_at).as_micros());
+                            format!("Finished defragmenting etcd member[{endpoint}]. took {took}\n")
+                        }
+                        _ => printer::format_response(call, reply, &self.options),
+                    };
+                    out.stdout.extend_from_slice(text.as_bytes());
+                }
+                Err(_) => {
+                    code = 1;
+                    out.eprintln(&match call {
+                            Call::Status => {
+                                format!(
+                                    "Failed to get the status of endpoint {endpoint} (context deadline exceeded)"
+                                )
+                            }
+                            Call::Defragment => {
+                                format!(
+                                    "Failed to defragment etcd member[{endpoint}] (context deadline exceeded)"
+                                )
+                            }
+                            _ => "Error: context deadline exceeded".into(),
+                        },
+                    );
+                }
+            }
+        }
+
+        if self.call() == Call::Status {
+            out.stdout.extend_from_slice(
+                printer::format_statuses(&statuses, self.options.format).as_bytes(),
+            );
+        }
+        code
+    }
+
+    fn report_health(&self, calls: &[MemberCall], out: &mut Output) -> i32 {
+        let mut rows = Vec::new();
+        let mut is_healthy = true;
+        for MemberCall { endpoint, response, .. } in calls {
+            let Some((result, at)) = response else { continue };
+            let took = printer::format_duration(at.since(self.started_at).as_micros());
+            let error = match result {
+                Ok(EtcdResponse::Failed(_, text)) => Some(text.clone()),
+                Ok(_) => None,
+                Err(_) => Some("context deadline exceeded".to_owned()),
+            };
+            is_healthy &= error.is_none();
+
+            if self.options.format == Format::Table {
+                rows.push(vec![
+                    endpoint.clone(),
+                    error.is_none().to_string(),
+                    took,
+                    error.unwrap_or_default(),
+                ]);
+                continue;
+            }
+            match error {
+                None => {
+                    let text = format!(
+                        "{endpoint} is healthy: successfully committed proposal: took = {took}\n"
+                    );
+                    out.stdout.extend_from_slice(text.as_bytes());
+                }
+                Some(error) => out.eprintln(&format!(
+                    "{endpoint} is unhealthy: failed to commit proposal: {error}"
+                )),
+            }
+        }
+
+        if self.options.format == Format::Table {
+            out.stdout.extend_from_slice(
+                printer::table(&["endpoint", "health", "took", "error"], &rows).as_bytes(),
+            );
+        }
+        if !is_healthy {
+            out.eprintln("Error: unhealthy cluster");
+        }
+        i32::from(!is_healthy)
+    }
+
+    /// Writes the snapshot's metadata, padded with zeros to its size.
+    fn save_snapshot(
+        &self,
+        snapshot: &Snapshot,
+        endpoint: &str,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut Output,
+    ) -> i32 {
+        let Subcommand::SnapshotSave(file) = &self.options.subcommand else { return 0 };
+
+        let text = serde_json::to_vec(snapshot).unwrap_or_default();
+        let rest = snapshot.size.saturating_sub(text.len() as u64);
+        let written = with_view(host, kernel, file, |view, full| {
+            view.truncate(full)?;
+            view.write(full, None, &text)?;
+            if rest > 0 { view.write_zeros(full, rest).map(drop) } else { Ok(()) }
+        });
+        if let Err(error) = written {
+            out.eprintln(&format!("Error: could not open {file}.part (open {file}.part: {error})"));
+            return 5;
+        }
+
+        let time = format_time(unix_millis(kernel.now), "%Y-%m-%dT%H:%M:%S.%3fZ");
+        let size = printer::human_size(snapshot.size);
+        out.eprintln(&format!(
+                "{{\"level\":\"info\",\"ts\":\"{time}\",\"caller\":\"snapshot/v3_snapshot.go:96\",\"msg\":\"fetched snapshot\",\"endpoint\":\"{endpoint}\",\"size\":\"{size}\"}}"
+            ),
+        );
+        out.stdout.extend_from_slice(
+            format!("Snapshot saved at {file}\nServer version 3.6.0\n").as_bytes(),
+        );
+        0
+    }
+
+    /// Runs a command of `etcdutl`, which needs no member.
+    fn run_offline(
+        &self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<Result<String, String>> {
+        match &self.options.subcommand {
+            Subcommand::SnapshotStatus(file) => Some(
+                snapshot::read(file, "stat", host, kernel)
+                    .map(|found| printer::format_snapshot(&found, self.options.format)),
+            ),
+            Subcommand::SnapshotRestore(options) => Some(options.restore(host, kernel)),
+            _ => None,
+        }
+    }
+}
+
+impl Guest for Etcdctl {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        if let Some(result) = self.run_offline(host, kernel) {
+            match &result {
+                Ok(text) => out.stdout.extend_from_slice(text.as_bytes()),
+                Err(text) => out.eprintln(&format!("Error: {text}")),
+            }
+            return Step::exit(i32::from(result.is_err()));
+        }
+
+        if !self.is_started {
+            self.is_started = true;
+            let call = if self.options.all_members { Call::Members } else { self.call() };
+            self.send_requests(&self.options.endpoints.clone(), &call, host, kernel);
+        }
+        ready!(self.poll_responses(host, kernel));
+
+        // With `--cluster`, the first call only listed the members. The real call goes to each that
+        // has started.
+        if self.options.all_members {
+            self.options.all_members = false;
+            if let Some(Ok(EtcdResponse::Members(members))) =
+                self.calls.iter().find_map(|member_call| {
+                    member_call.response.as_ref().map(|response| response.0.clone())
+                })
+            {
+                let endpoints: Vec<String> = members
+                    .iter()
+                    .filter(|member| !member.name.is_empty())
+                    .map(|member| format!("https://{}:{PORT}", member.address))
+                    .collect();
+                self.started_at = kernel.now;
+                self.send_requests(&endpoints, &self.call(), host, kernel);
+                ready!(self.poll_responses(host, kernel));
+            }
+        }
+
+        Step::exit(self.finish(host, kernel, out))
+    }
+}
+
+fn with_view<T>(
+    host: HostPid,
+    kernel: &mut Kernel<'_>,
+    file: &str,
+    work: impl FnOnce(&mut podlab_machine::fs::View<'_>, &str) -> Result<T, Errno>,
+) -> Result<T, Errno> {
+    let process = kernel.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
+    let container = process.container.ok_or(Errno::NotFound)?;
+    let user = process.user;
+    let full = path::absolute(&process.cwd, file);
+    work(&mut kernel.view(container, user).ok_or(Errno::NotFound)?, &full)
+}
+
+/// The client library's log line for an exceeded deadline.
+fn retry_warning(member_call: &MemberCall, error: &CallError, now: SimTime) -> String {
+    let time = format_time(unix_millis(now), "%Y-%m-%dT%H:%M:%S.%3fZ");
+    let address = member_call.endpoint.split("://").last().unwrap_or_default();
+    let method = match member_call.call {
+        Call::Range { .. } | Call::Health => "KV/Range",
+        Call::AddMember { .. } => "Cluster/MemberAdd",
+        Call::RemoveMember(_) => "Cluster/MemberRemove",
+        Call::PromoteMember(_) => "Cluster/MemberPromote",
+        Call::MoveLeader(_) => "Maintenance/MoveLeader",
+        Call::Compact(_) => "KV/Compact",
+        Call::Members => "Cluster/MemberList",
+        Call::Alarms | Call::Disarm => "Maintenance/Alarm",
+        Call::Defragment => "Maintenance/Defragment",
+        Call::Snapshot => "Maintenance/Snapshot",
+        Call::Status => "Maintenance/Status",
+    };
+
+    let why = match error {
+        CallError::DeadlineExceeded => "context deadline exceeded".to_owned(),
+        CallError::Unavailable(why) => {
+            format!(
+                "latest balancer error: last connection error: connection error: desc = \\\"{why}\\\""
+            )
+        }
+    };
+    format!(
+        "{{\"level\":\"warn\",\"ts\":\"{time}\",\"logger\":\"etcd-client\",\"caller\":\"v3@v3.6.6/retry_interceptor.go:65\",\"msg\":\"retrying of unary invoker failed\",\"target\":\"etcd-endpoints://0xc000196000/{address}\",\"method\":\"/etcdserverpb.{method}\",\"attempt\":0,\"error\":\"rpc error: code = DeadlineExceeded desc = {why}\"}}"
+    )
+}

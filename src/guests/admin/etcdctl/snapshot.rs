@@ -1,0 +1,114 @@
+//! `etcdutl snapshot`: reads a snapshot file, and makes a data directory of it.
+
+use super::membership::peer_address;
+use super::with_view;
+use podlab_machine::data::etcd::{DATABASE_FILE, Database, Restore, Snapshot};
+use podlab_machine::fs::{Errno, View};
+use podlab_machine::guest::{CommandError, format_time, unix_millis};
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct RestoreOptions {
+    file: String,
+    data_dir: String,
+    peers: Vec<String>,
+    bump: Option<u64>,
+}
+
+impl RestoreOptions {
+    pub(super) fn parse(
+        files: &[&str],
+        flag: impl Fn(&str) -> Option<String>,
+    ) -> Result<Self, CommandError> {
+        let [file] = files else {
+            return Err((128, "Error: snapshot restore requires exactly one argument".into()));
+        };
+
+        let bump = flag("bump-revision")
+            .map_or(Some(0), |text| text.parse().ok())
+            .filter(|bump| *bump <= Restore::BUMP_MAX);
+        let bump = bump.ok_or_else(|| {
+            (1, format!("podlab: --bump-revision takes a number up to {}", Restore::BUMP_MAX))
+        })?;
+        if (bump > 0) != flag("mark-compacted").is_some_and(|value| value != "false") {
+            return Err((128, "Error: --mark-compacted required if --revision-bump > 0".into()));
+        }
+
+        let name = flag("name").unwrap_or_else(|| "default".into());
+        let cluster =
+            flag("initial-cluster").unwrap_or_else(|| "default=http://localhost:2380".into());
+        let members =
+            || cluster.split(',').map(|member| member.split_once('=').unwrap_or(("", member)));
+        if members().all(|(member, _)| member != name) {
+            return Err((
+                1,
+                format!(
+                    "Error: couldn't find local name {name:?} in the initial cluster configuration"
+                ),
+            ));
+        }
+
+        let mut peers =
+            members().map(|(_, url)| peer_address(url)).collect::<Result<Vec<_>, _>>()?;
+        peers.sort();
+        peers.dedup();
+        let data_dir = flag("data-dir").unwrap_or_else(|| format!("{name}.etcd"));
+        Ok(Self { file: (*file).to_owned(), data_dir, peers, bump: (bump > 0).then_some(bump) })
+    }
+
+    /// Returns the last line of etcdutl's log.
+    pub(super) fn restore(&self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<String, String> {
+        let Self { file, data_dir, .. } = self;
+        if with_view(host, kernel, data_dir, |view, full| view.list(full))
+            .is_ok_and(|names| !names.is_empty())
+        {
+            return Err(format!("data-dir {data_dir:?} not empty or could not be read"));
+        }
+
+        let restore = Restore {
+            snapshot: read(file, "open", host, kernel)?,
+            peers: self.peers.clone(),
+            bump: self.bump,
+        };
+        let bytes =
+            serde_json::to_vec(&Database::Restored(restore)).expect("plain data is valid JSON");
+        with_view(host, kernel, &format!("{data_dir}/{DATABASE_FILE}"), |view, full| {
+            create(view, full, &bytes)
+        })
+        .map_err(|error| format!("mkdir {data_dir}: {}", error.to_string().to_lowercase()))?;
+
+        let time = format_time(unix_millis(kernel.now), "%Y-%m-%dT%H:%M:%SZ");
+        Ok(format!(
+            "{time}\tinfo\trestored snapshot\t{{\"path\": {file:?}, \"data-dir\": {data_dir:?}}}\n"
+        ))
+    }
+}
+
+/// `operation` is the system call that an error names.
+pub(super) fn read(
+    file: &str,
+    operation: &str,
+    host: HostPid,
+    kernel: &mut Kernel<'_>,
+) -> Result<Snapshot, String> {
+    let bytes = with_view(host, kernel, file, |view, full| view.read(full));
+    let bytes = bytes
+        .map_err(|error| format!("{operation} {file}: {}", error.to_string().to_lowercase()))?;
+
+    // The file is the snapshot's metadata, padded with zeros.
+    let text = bytes.split(|byte| *byte == 0).next().unwrap_or_default();
+    serde_json::from_slice(text)
+        .map_err(|_| "snapshot file integrity check failed. invalid database".into())
+}
+
+fn create(view: &mut View<'_>, file: &str, bytes: &[u8]) -> Result<(), Errno> {
+    for (end, _) in file.match_indices('/').skip(1) {
+        if view.find(&file[..end]).is_err() {
+            view.make_directory(&file[..end], 0o700)?;
+        }
+    }
+
+    view.truncate(file)?;
+    view.write(file, None, bytes).map(drop)
+}

@@ -1,0 +1,168 @@
+//! The clients of the API in agnhost: `inclusterclient` and
+//! `test-service-account-issuer-discovery`.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use serde_json::Value;
+use sha2::{Digest, Sha256};
+
+use super::{CLIENT_TIMEOUT, Flags, es256, open_error};
+use podlab_engine::{SimDuration, SimTime};
+use podlab_guest_common::calls::Calls;
+use podlab_guest_common::server::{Started, fail, not_modelled};
+use podlab_machine::cri::HttpRequest;
+use podlab_machine::guest::{Guest, GuestContext};
+use podlab_machine::http::reason_phrase;
+use podlab_machine::kernel::process::ExitStatus;
+use podlab_machine::kernel::run::Step;
+use podlab_machine::ready;
+use podlab_model::jwt;
+
+/// Source: client-go, `rest.InClusterConfig`.
+const TOKEN_FILE: &str = "/var/run/secrets/kubernetes.io/serviceaccount/token";
+
+fn read_token(file: &str, ctx: &mut GuestContext<'_, '_>) -> Result<String, ExitStatus> {
+    let bytes = ctx.read(file).map_err(|error| fail(&open_error(file, error), ctx))?;
+    Ok(String::from_utf8_lossy(&bytes).trim().to_owned())
+}
+
+/// Sends requests with the token of the Pod.
+#[derive(Clone, Debug, Default)]
+struct Client(Calls<String>);
+
+impl Client {
+    fn get(&mut self, url: String, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
+        let rest = url.trim_start_matches("https://");
+        let (authority, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
+        let with_port =
+            authority.split_once(':').and_then(|(host, port)| Some((host, port.parse().ok()?)));
+        let (host, port) = with_port.unwrap_or((authority, 443));
+        let headers =
+            vec![("Authorization".to_owned(), format!("Bearer {}", read_token(TOKEN_FILE, ctx)?))];
+        let request =
+            HttpRequest { headers, tls: Some(host.into()), ..HttpRequest::get(port, path) };
+        self.0.start(host, request, CLIENT_TIMEOUT, url.clone(), ctx);
+        Ok(())
+    }
+
+    /// A body that is not JSON gives `null`.
+    fn next_response(&mut self, ctx: &mut GuestContext<'_, '_>) -> Option<Result<Value, String>> {
+        Some(match self.0.next_done(ctx)? {
+            (_, Ok(response)) if response.status == 200 => {
+                Ok(serde_json::from_slice(&response.body).unwrap_or_default())
+            }
+            (_, Ok(it)) => Err(format!(
+                "{} {}: {}",
+                it.status,
+                reason_phrase(it.status),
+                String::from_utf8_lossy(&it.body)
+            )),
+            (url, Err(failure)) => {
+                Err(format!("Get {url:?}: {}", failure.error_message().to_lowercase()))
+            }
+        })
+    }
+}
+
+/// Polls `/healthz` and logs a hash of its token.
+#[derive(Clone, Debug)]
+struct InClusterClient {
+    client: Client,
+    interval: SimDuration,
+    due: SimTime,
+}
+
+pub(super) fn start_in_cluster_client(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
+    ctx.eprintln("started");
+    read_token(TOKEN_FILE, ctx)?;
+    let interval =
+        SimDuration::from_secs(flags.number::<u32>("poll-interval").unwrap_or(30).max(1).into());
+    Ok(Box::new(InClusterClient { client: Client::default(), interval, due: ctx.now() + interval }))
+}
+
+impl Guest for InClusterClient {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        if self.due <= ctx.now() {
+            self.due = ctx.now() + self.interval;
+            let hash =
+                Sha256::digest(format!("salt|Bearer {}", ready!(read_token(TOKEN_FILE, ctx))));
+            ctx.eprintln(&format!(
+                "calling /healthz\nauthz_header={}",
+                URL_SAFE_NO_PAD.encode(hash)
+            ));
+            let host = ctx.env().get("KUBERNETES_SERVICE_HOST").cloned().unwrap_or_default();
+            ready!(self.client.get(format!("https://{host}/healthz"), ctx));
+        }
+        while let Some(response) = self.client.next_response(ctx) {
+            if let Err(error) = response {
+                ctx.eprintln(&format!("status=failed\nerror checking /healthz: {error}"));
+            }
+        }
+        Step::until(self.client.0.deadline.into_iter().chain([self.due]).min())
+    }
+}
+
+/// Verifies a token with the keys that its issuer publishes.
+#[derive(Clone, Debug)]
+struct IssuerDiscovery {
+    client: Client,
+    token: String,
+    claims: Value,
+    issuer: String,
+    audience: String,
+    awaits_keys: bool,
+}
+
+pub(super) fn start_issuer_discovery(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
+    let token = read_token(flags.text("token-path").unwrap_or_default(), ctx)?;
+    ctx.eprintln("OK: Got token\nvalidating with in-cluster discovery");
+    let claims = jwt::unverified_claims(&token).ok_or_else(|| fail("oidc: malformed jwt", ctx))?;
+    let issuer = claims["iss"].as_str().unwrap_or_default().to_owned();
+    ctx.eprintln(&format!("OK: got issuer {issuer}"));
+    let mut client = Client::default();
+    client.get(format!("{issuer}/.well-known/openid-configuration"), ctx)?;
+    let audience = flags.text("audience").unwrap_or_default().to_owned();
+    Ok(Box::new(IssuerDiscovery { client, token, claims, issuer, audience, awaits_keys: false }))
+}
+
+impl Guest for IssuerDiscovery {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        while let Some(response) = self.client.next_response(ctx) {
+            let document = ready!(response.map_err(|error| fail(&error, ctx)));
+            if std::mem::replace(&mut self.awaits_keys, true) {
+                return Step::Exit(
+                    self.verify(document["keys"].as_array().map_or(&[], Vec::as_slice), ctx),
+                );
+            }
+            ctx.eprintln(&format!("OK: Constructed OIDC provider for issuer {}", self.issuer));
+            ready!(
+                self.client.get(document["jwks_uri"].as_str().unwrap_or_default().to_owned(), ctx)
+            );
+        }
+        Step::until(self.client.0.deadline)
+    }
+}
+
+impl IssuerDiscovery {
+    /// Returns the exit code. An issuer in podlab has one key at most.
+    fn verify(&self, keys: &[Value], ctx: &mut GuestContext<'_, '_>) -> ExitStatus {
+        let Some(key) = keys.first() else {
+            return not_modelled("the issuer has a public key only in `podlab serve`.", ctx);
+        };
+        let audiences = &self.claims["aud"];
+        if !audiences.as_array().is_some_and(|all| all.iter().any(|one| *one == self.audience)) {
+            return fail(
+                &format!("oidc: expected audience {:?} got {audiences}", self.audience),
+                ctx,
+            );
+        }
+        if self.claims["exp"].as_i64() < Some(ctx.unix_millis() / 1_000) {
+            return fail("oidc: token is expired", ctx);
+        }
+        if es256::verify(&self.token, key) != Some(true) {
+            return fail("failed to verify signature: failed to verify id token signature", ctx);
+        }
+        ctx.eprintln("OK: Validated signature on JWT\nOK: Got valid claims from token!");
+        ExitStatus::Code(0)
+    }
+}

@@ -1,0 +1,176 @@
+//! `agnhost guestbook`: frontend, primary and replica of a small key-value store.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use serde_json::{Value, json};
+
+use super::{CLIENT_TIMEOUT, Flags, json_reply};
+use podlab_engine::{SimDuration, SimTime};
+use podlab_guest_common::calls::Calls;
+use podlab_guest_common::server::{LATENCY, fail, not_found, reply};
+use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId};
+use podlab_machine::guest::{Guest, GuestContext, Reply};
+use podlab_machine::http::{parameter, split_target};
+use podlab_machine::kernel::run::Step;
+use podlab_machine::ready;
+
+/// A replica tries to register this often, for this long. Source: `guestbook.go`.
+const RETRY: SimDuration = SimDuration::from_secs(1);
+const REGISTER_TIMEOUT: SimDuration = SimDuration::from_secs(15);
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Guestbook {
+    backend_port: u16,
+    primary: String,
+    register_at: Option<SimTime>,
+    replicas: Vec<String>,
+    store: BTreeMap<String, String>,
+    calls: Calls<Purpose>,
+}
+
+#[derive(Clone, Debug)]
+enum Purpose {
+    Register,
+    Forward(SocketId),
+    Replicate { socket: SocketId, target: Arc<str>, replica: usize },
+}
+
+impl Guestbook {
+    pub(super) fn new(flags: Flags<'_>, now: SimTime) -> Self {
+        let primary = flags.text("replicaof");
+        Self {
+            backend_port: flags.number("backend-port").unwrap_or(6379),
+            primary: primary.unwrap_or_default().to_owned(),
+            register_at: primary.map(|_| now),
+            ..Self::default()
+        }
+    }
+
+    fn call(
+        &mut self,
+        server: &str,
+        target: &str,
+        purpose: Purpose,
+        ctx: &mut GuestContext<'_, '_>,
+    ) {
+        self.calls.start(
+            server,
+            HttpRequest::get(self.backend_port, target),
+            CLIENT_TIMEOUT,
+            purpose,
+            ctx,
+        );
+    }
+
+    /// Passes a write on to one replica; after the last, the client gets its response.
+    fn replicate(
+        &mut self,
+        socket: SocketId,
+        target: &Arc<str>,
+        replica: usize,
+        ctx: &mut GuestContext<'_, '_>,
+    ) {
+        match self.replicas.get(replica).cloned() {
+            Some(server) => self.call(
+                &server,
+                target,
+                Purpose::Replicate { socket, target: Arc::clone(target), replica },
+                ctx,
+            ),
+            None => ctx.kernel.respond(
+                socket,
+                HttpResponse::text(200, json!({"message": "Updated"}).to_string()),
+                LATENCY,
+            ),
+        }
+    }
+}
+
+impl Guest for Guestbook {
+    fn serve(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Reply {
+        ctx.eprintln(&format!("GET {}", request.path));
+        let (path, query) = split_target(&request.path);
+        let key = parameter(request, "key");
+        let command = parameter(request, "cmd").to_lowercase();
+        match (path, command.as_str()) {
+            ("/register", _) => {
+                self.replicas.push(parameter(request, "host"));
+                return json_reply(&json!({"data": self.store}));
+            }
+            ("/get", _) if key.is_empty() => return json_reply(&json!({"data": self.store})),
+            ("/get", _) => {
+                return json_reply(
+                    &json!({"data": self.store.get(&key).map_or("", String::as_str)}),
+                );
+            }
+            ("/set", _) | ("/guestbook", "set") if key.is_empty() => {
+                return reply(400, "cannot set with empty key.\n");
+            }
+            ("/set", _) => {
+                self.store.insert(key, parameter(request, "value"));
+                self.replicate(socket, &request.path, 0, ctx);
+            }
+            ("/guestbook", "set") => self.call(
+                "agnhost-primary",
+                &format!("/set?{query}"),
+                Purpose::Forward(socket),
+                ctx,
+            ),
+            ("/guestbook", "get") => self.call(
+                "agnhost-replica",
+                &format!("/get?{query}"),
+                Purpose::Forward(socket),
+                ctx,
+            ),
+            ("/guestbook", _) => return reply(400, format!("unsupported cmd: '{command}'\n")),
+            _ => return not_found(),
+        }
+        None
+    }
+
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        if self.register_at.take_if(|at| *at <= ctx.now()).is_some() {
+            if ctx.now().since(ctx.started_at()) >= REGISTER_TIMEOUT {
+                return Step::Exit(fail("Timed out while registering to primary.", ctx));
+            }
+            let own = ctx.kernel.sandbox.config.ip.map(|ip| ip.to_string()).unwrap_or_default();
+            self.call(
+                &self.primary.clone(),
+                &format!("/register?host={own}"),
+                Purpose::Register,
+                ctx,
+            );
+        }
+        while let Some(done) = self.calls.next_done(ctx) {
+            match done {
+                (Purpose::Register, Ok(response)) => {
+                    let store = serde_json::from_slice(&response.body)
+                        .and_then(|body: Value| serde_json::from_value(body["data"].clone()));
+                    self.store = ready!(store.map_err(|error| {
+                        fail(&format!("Error while unmarshaling primary's response: {error}"), ctx)
+                    }));
+                    ctx.eprintln(&format!("Registered to node: {}", self.primary));
+                }
+                (Purpose::Register, Err(_)) => self.register_at = Some(ctx.now() + RETRY),
+                (Purpose::Forward(socket), Ok(response)) => {
+                    ctx.kernel.respond(socket, response, LATENCY)
+                }
+                (Purpose::Replicate { socket, target, replica }, Ok(_)) => {
+                    self.replicate(socket, &target, replica + 1, ctx)
+                }
+                (Purpose::Forward(socket) | Purpose::Replicate { socket, .. }, Err(failure)) => {
+                    let message =
+                        format!("encountered error: {}\n", failure.error_message().to_lowercase());
+                    ctx.kernel.respond(socket, HttpResponse::text(417, message), LATENCY);
+                }
+            }
+        }
+        Step::until(self.register_at.into_iter().chain(self.calls.deadline).min())
+    }
+}

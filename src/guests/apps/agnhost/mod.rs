@@ -1,0 +1,142 @@
+//! `agnhost`, the program of Kubernetes' end-to-end tests. Models `test/images/agnhost`.
+//!
+//! **Not modelled.** SCTP, and the subcommands in [`NOT_MODELLED`].
+
+mod api_clients;
+mod connect;
+mod conversion;
+mod es256;
+mod guestbook;
+mod logs_generator;
+mod mounttest;
+mod netexec;
+mod servers;
+mod webhook;
+
+use podlab_engine::SimDuration;
+use podlab_guest_common::connection::Received;
+use podlab_guest_common::server::{LATENCY, Started, fail, finished, not_modelled};
+use podlab_machine::cri::{Certificate, HttpResponse};
+use podlab_machine::fs::Errno;
+use podlab_machine::guest::{GuestContext, Reply};
+
+const NOT_MODELLED: [&str; 11] = [
+    "audit-proxy",
+    "fake-gitserver",
+    "fake-registry-server",
+    "mtlsclient",
+    "mtlsserver",
+    "net",
+    "no-snat-test",
+    "no-snat-test-proxy",
+    "port-forward-tester",
+    "resource-consumer-controller",
+    "tcp-reset",
+];
+/// How long the subcommands wait for another server. Source: their `createHTTPClient`.
+const CLIENT_TIMEOUT: SimDuration = SimDuration::from_secs(5);
+
+pub fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
+    let argv = ctx.argv();
+    let flags = Flags(argv.get(2..).unwrap_or_default());
+    let dns = &ctx.kernel.sandbox.config.dns;
+    let output = match argv.get(1).map_or("", String::as_str) {
+        "connect" => return connect::start(flags, ctx),
+        "crd-conversion-webhook" => return Ok(Box::new(conversion::ConversionWebhook)),
+        "guestbook" => return Ok(Box::new(guestbook::Guestbook::new(flags, ctx.now()))),
+        "inclusterclient" => return api_clients::start_in_cluster_client(flags, ctx),
+        "logs-generator" => return logs_generator::start(flags, ctx),
+        "mounttest" => return mounttest::start(flags, ctx),
+        "netexec" => return netexec::start(flags, ctx),
+        "nettest" => return Ok(Box::new(servers::Nettest::default())),
+        "porter" => return servers::start_porter(flags, ctx),
+        "serve-hostname" => return servers::start_serve_hostname(flags, ctx),
+        "test-service-account-issuer-discovery" => {
+            return api_clients::start_issuer_discovery(flags, ctx);
+        }
+        "webhook" => return Ok(Box::new(webhook::Webhook::new(flags))),
+        "entrypoint-tester" => format!("[{}]", argv.join(" ")),
+        "dns-suffix" => dns.searches.join(","),
+        "dns-server-list" => {
+            dns.nameservers.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
+        }
+        "etc-hosts" => {
+            let hosts = ctx
+                .read("/etc/hosts")
+                .map_err(|error| fail(&open_error("/etc/hosts", error), ctx))?;
+            String::from_utf8_lossy(&hosts).into_owned()
+        }
+        name if NOT_MODELLED.contains(&name) => {
+            return Err(not_modelled(&format!("`agnhost {name}` is not modelled."), ctx));
+        }
+        name => {
+            return Err(fail(
+                &format!(
+                    "Error: unknown command \"{name}\" for \"app\"\nRun 'app --help' for usage."
+                ),
+                ctx,
+            ));
+        }
+    };
+    ctx.println(&output);
+    finished(0)
+}
+
+/// The arguments after the subcommand. As with pflag, the last value of a flag wins.
+#[derive(Clone, Copy)]
+struct Flags<'a>(&'a [String]);
+
+impl<'a> Flags<'a> {
+    fn text(self, name: &str) -> Option<&'a str> {
+        let value = self.0.iter().enumerate().rev().find_map(|(index, arg)| {
+            match arg.strip_prefix("--")?.strip_prefix(name)? {
+                "" => self.0.get(index + 1).map(String::as_str),
+                rest => rest.strip_prefix('='),
+            }
+        });
+        value.filter(|value| !value.is_empty())
+    }
+
+    fn number<T: std::str::FromStr>(self, name: &str) -> Option<T> {
+        self.text(name)?.parse().ok()
+    }
+
+    fn switch(self, name: &str) -> Option<bool> {
+        self.0.iter().rev().find_map(|arg| match arg.strip_prefix("--")?.strip_prefix(name)? {
+            "" => Some(true),
+            rest => rest.strip_prefix('=')?.parse().ok(),
+        })
+    }
+}
+
+/// Go's `*os.PathError`.
+fn open_error(path: &str, error: Errno) -> String {
+    format!("open {path}: {}", error.to_string().to_lowercase())
+}
+
+/// Go's `*net.OpError`.
+fn dial_error(server: &str, port: u16, failure: &Received) -> String {
+    match failure {
+        Received::UnknownHost => format!("dial tcp: lookup {server}: no such host"),
+        Received::TimedOut => format!("dial tcp {server}:{port}: i/o timeout"),
+        _ => {
+            format!("dial tcp {server}:{port}: connect: {}", failure.error_message().to_lowercase())
+        }
+    }
+}
+
+fn json_reply(value: &serde_json::Value) -> Reply {
+    Some((
+        HttpResponse::text(200, value.to_string()).with_header("Content-Type", "application/json"),
+        LATENCY,
+    ))
+}
+
+/// Makes a port speak TLS if the file holds a certificate.
+fn load_certificate(port: u16, file: &str, ctx: &mut GuestContext<'_, '_>) {
+    if let Some(certificate) =
+        ctx.read(file).ok().and_then(|pem| Certificate::parse_chain(&pem).into_iter().next())
+    {
+        ctx.kernel.sandbox.certificates.insert(port, certificate.into());
+    }
+}

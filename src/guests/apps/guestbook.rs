@@ -1,0 +1,85 @@
+//! The frontend of the guestbook tutorial: it writes to the Redis leader and reads from the
+//! followers.
+
+use podlab_engine::SimDuration;
+use podlab_guest_common::calls::Calls;
+use podlab_guest_common::server::{LATENCY, log_request, reply};
+use podlab_guest_redis::{PROTOCOL, resp};
+use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId};
+use podlab_machine::guest::{Guest, GuestContext, Reply};
+use podlab_machine::http::{parameter, split_target};
+use podlab_machine::kernel::run::Step;
+
+/// The defaults of its client library, Predis.
+const TIMEOUT: SimDuration = SimDuration::from_secs(5);
+const PORT: u16 = 6379;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Guestbook {
+    /// With the server that was asked.
+    calls: Calls<(SocketId, String)>,
+}
+
+impl Guest for Guestbook {
+    fn serve(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Reply {
+        let path = split_target(&request.path).0;
+        if path != "/guestbook.php" {
+            let page = ctx.read(&format!(".{}", if path == "/" { "/index.html" } else { path }));
+            let status = if page.is_ok() { 200 } else { 404 };
+            log_request(request, status, ctx);
+            return reply(status, &*page.unwrap_or_default());
+        }
+        log_request(request, 200, ctx);
+        let env = ctx.env();
+        let value = parameter(request, "value");
+        let mut bytes = Vec::new();
+        let (role, command): (_, &[&str]) = if parameter(request, "cmd") == "set" {
+            ("leader", &["SET", "guestbook", &value])
+        } else {
+            ("follower", &["GET", "guestbook"])
+        };
+        resp::write_command(command, &mut bytes);
+        let server = match env.get("GET_HOSTS_FROM").map(String::as_str) {
+            Some("env") => env
+                .get(&format!("REDIS_{}_SERVICE_HOST", role.to_uppercase()))
+                .cloned()
+                .unwrap_or_default(),
+            _ => format!("redis-{role}"),
+        };
+        self.calls.start(
+            &server,
+            HttpRequest::with_protocol(PORT, PROTOCOL, bytes),
+            TIMEOUT,
+            (socket, server.clone()),
+            ctx,
+        );
+        None
+    }
+
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        while let Some(((socket, server), result)) = self.calls.next_done(ctx) {
+            let fatal = |text: &str| {
+                format!("<b>Fatal error</b>:  Uncaught exception: {text} [tcp://{server}:{PORT}]\n")
+            };
+            let body = match result.map(|response| resp::Reader::new(&response.body).reply()) {
+                Ok(Some(resp::Reply::ReceivedStatus(_))) => r#"{"message": "Updated"}"#.to_owned(),
+                Ok(Some(resp::Reply::Text(text))) => {
+                    format!(
+                        r#"{{"data": {}}}"#,
+                        serde_json::Value::from(String::from_utf8_lossy(&text))
+                    )
+                }
+                Ok(Some(resp::Reply::Error(text))) => fatal(&text),
+                Ok(_) => r#"{"data": ""}"#.to_owned(),
+                Err(failure) => fatal(failure.error_message()),
+            };
+            ctx.kernel.respond(socket, HttpResponse::text(200, body), LATENCY);
+        }
+        Step::until(self.calls.deadline)
+    }
+}

@@ -1,0 +1,201 @@
+//! Turns the statements of a short script into instructions. `None` always means that something is
+//! not modelled.
+
+use std::collections::VecDeque;
+
+use super::expression::Expression;
+use super::lexer::Tokens;
+use podlab_machine::image::spec::BuiltinKind::{self, Node, Python, Ruby};
+
+/// Bounds the depth of blocks; podlab's own limit.
+const LINES_MAX: usize = 200;
+
+#[derive(Clone, Debug)]
+pub(super) enum Instruction {
+    Print(Vec<Expression>),
+    /// The amount and its unit.
+    Sleep(Expression, &'static str),
+    Exit(Expression),
+    Assign(String, Expression),
+    JumpUnless(Expression, usize),
+    Jump(usize),
+}
+
+struct Compiler<'a> {
+    language: BuiltinKind,
+    /// With their indentation.
+    lines: VecDeque<(usize, Tokens<'a>)>,
+    code: Vec<Instruction>,
+    /// Node's one timer: its delay and callback, which run after the script, and whether it
+    /// repeats.
+    timer: Option<(Vec<Instruction>, bool)>,
+}
+
+pub(super) fn compile(source: &str, language: BuiltinKind) -> Option<Vec<Instruction>> {
+    let lines =
+        source.lines().map(|line| Some((line.len() - line.trim_start().len(), Tokens::new(line)?)));
+    let mut lines =
+        lines.collect::<Option<VecDeque<_>>>().filter(|lines| lines.len() <= LINES_MAX)?;
+    lines.retain(|(_, tokens)| tokens.peek().is_some());
+    let mut compiler = Compiler { language, lines, code: Vec::new(), timer: None };
+    compiler.block(0)?;
+    if let Some((callback, repeats)) = compiler.timer {
+        let again = repeats.then_some(Instruction::Jump(compiler.code.len()));
+        compiler.code.extend(callback.into_iter().chain(again));
+    }
+    Some(compiler.code)
+}
+
+impl Compiler<'_> {
+    fn block(&mut self, least_indent: usize) -> Option<()> {
+        while self.lines.front().is_some_and(|(indent, _)| *indent >= least_indent) {
+            let (indent, mut tokens) = self.lines.pop_front()?;
+            if tokens.eat("if") {
+                self.conditional(indent, &mut tokens)?;
+            } else if tokens.eat("while") {
+                self.repeat(Expression::parse(&mut tokens)?, None, indent, &mut tokens)?;
+            } else if tokens.eat("for") {
+                self.range(indent, &mut tokens)?;
+            } else {
+                self.statements(&mut tokens).filter(|()| tokens.peek().is_none())?;
+            }
+        }
+        Some(())
+    }
+
+    /// What follows a colon, on the same line or indented.
+    fn suite(&mut self, indent: usize, tokens: &mut Tokens<'_>) -> Option<()> {
+        tokens.expect(&[":"])?;
+        self.statements(tokens).filter(|()| tokens.peek().is_none())?;
+        self.block(indent + 1)
+    }
+
+    /// The place of a jump whose target is not known yet.
+    fn reserve(&mut self) -> usize {
+        self.code.push(Instruction::Jump(0));
+        self.code.len() - 1
+    }
+
+    fn conditional(&mut self, indent: usize, tokens: &mut Tokens<'_>) -> Option<()> {
+        let condition = Expression::parse(tokens)?;
+        let test = self.reserve();
+        self.suite(indent, tokens)?;
+        let skip = self.reserve();
+        self.code[test] = Instruction::JumpUnless(condition, self.code.len());
+        if self.lines.front().is_some_and(|(own, next)| {
+            *own == indent && matches!(next.peek(), Some("elif" | "else"))
+        }) {
+            let (_, mut next) = self.lines.pop_front()?;
+            if next.take()? == "elif" {
+                self.conditional(indent, &mut next)
+            } else {
+                self.suite(indent, &mut next)
+            }?;
+        }
+        self.code[skip] = Instruction::Jump(self.code.len());
+        Some(())
+    }
+
+    fn range(&mut self, indent: usize, tokens: &mut Tokens<'_>) -> Option<()> {
+        let name = tokens.take()?;
+        tokens.expect(&["in", "range"])?;
+        let mut bounds = Expression::parse_arguments(tokens).filter(|bounds| bounds.len() <= 2)?;
+        // No variable of a script has a space in its name.
+        let [counter, end] = ["counter", "end"].map(|role| format!("{role} {}", self.code.len()));
+        self.code.push(Instruction::Assign(end.clone(), bounds.pop()?));
+        self.code.push(Instruction::Assign(
+            counter.clone(),
+            bounds.pop().unwrap_or(Expression::number(0)),
+        ));
+        let current = Expression::Variable(counter.clone());
+        let advance = [
+            Instruction::Assign(name.into(), current.clone()),
+            increase(&counter, Expression::number(1)),
+        ];
+        self.repeat(
+            Expression::binary(current, "<", Expression::Variable(end)),
+            advance,
+            indent,
+            tokens,
+        )
+    }
+
+    fn repeat(
+        &mut self,
+        condition: Expression,
+        advance: impl IntoIterator<Item = Instruction>,
+        indent: usize,
+        tokens: &mut Tokens<'_>,
+    ) -> Option<()> {
+        let test = self.reserve();
+        self.code.extend(advance);
+        self.suite(indent, tokens)?;
+        self.code.push(Instruction::Jump(test));
+        self.code[test] = Instruction::JumpUnless(condition, self.code.len());
+        Some(())
+    }
+
+    fn statements(&mut self, tokens: &mut Tokens<'_>) -> Option<()> {
+        while !matches!(tokens.peek(), None | Some("}")) {
+            self.statement(tokens)?;
+            if !tokens.eat(";") {
+                break;
+            }
+        }
+        Some(())
+    }
+
+    fn statement(&mut self, tokens: &mut Tokens<'_>) -> Option<()> {
+        let instruction = match (self.language, tokens.take()?) {
+            (Python, "pass") => return Some(()),
+            (Python, "import") => {
+                let is_known = |module: &Expression| matches!(module, Expression::Variable(name) if ["os", "sys", "time"].contains(&name.as_str()));
+                return Expression::parse_arguments(tokens)?.iter().all(is_known).then_some(());
+            }
+            (Node, "const" | "let" | "var") => return self.statement(tokens),
+            (Node, name @ ("setTimeout" | "setInterval")) => {
+                return self.set_timer(name == "setInterval", tokens);
+            }
+            (Python, "print") | (Node, "console.log") | (Ruby, "puts") => {
+                Instruction::Print(Expression::parse_arguments(tokens)?)
+            }
+            (Python, "time.sleep") | (Ruby, "sleep") => {
+                Instruction::Sleep(Expression::parse_arguments(tokens)?.pop()?, "s")
+            }
+            (Python, "sys.exit" | "exit" | "os._exit")
+            | (Node, "process.exit")
+            | (Ruby, "exit") => Instruction::Exit(
+                Expression::parse_arguments(tokens)?.pop().unwrap_or(Expression::number(0)),
+            ),
+            (_, name) if name.contains('.') => return None,
+            (_, name) if tokens.eat("=") => {
+                Instruction::Assign(name.into(), Expression::parse(tokens)?)
+            }
+            (_, name) if tokens.eat("+=") => increase(name, Expression::parse(tokens)?),
+            _ => return None,
+        };
+        self.code.push(instruction);
+        Some(())
+    }
+
+    fn set_timer(&mut self, repeats: bool, tokens: &mut Tokens<'_>) -> Option<()> {
+        tokens.expect(&["(", "(", ")", "=>"])?;
+        let start = self.reserve();
+        if tokens.eat("{") {
+            self.statements(tokens).filter(|()| tokens.eat("}"))
+        } else {
+            self.statement(tokens)
+        }?;
+        tokens.expect(&[","])?;
+        self.code[start] =
+            Instruction::Sleep(Expression::parse(tokens).filter(|_| tokens.eat(")"))?, "ms");
+        self.timer.replace((self.code.split_off(start), repeats)).is_none().then_some(())
+    }
+}
+
+fn increase(name: &str, amount: Expression) -> Instruction {
+    Instruction::Assign(
+        name.into(),
+        Expression::binary(Expression::Variable(name.into()), "+", amount),
+    )
+}

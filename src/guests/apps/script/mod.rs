@@ -1,0 +1,118 @@
+//! `python -c`, `node -e` and `ruby -e`, as far as examples of Jobs use them: printing, sleeping,
+//! exit codes, variables of the environment, whole numbers and strings, and in Python `if`, `while`
+//! and `for … in range`. Any other script says so and fails.
+
+mod compile;
+mod expression;
+mod lexer;
+
+use std::sync::Arc;
+
+use self::compile::Instruction;
+use self::expression::{Datum, Variables};
+use podlab_engine::{SimDuration, SimTime};
+use podlab_guest_common::server::{Started, fail, not_modelled};
+use podlab_machine::guest::{Guest, GuestContext};
+use podlab_machine::image::spec::{BuiltinKind, parse_duration};
+use podlab_machine::kernel::process::ExitStatus;
+use podlab_machine::kernel::run::Step;
+
+/// A script that never sleeps runs this many instructions in each [`SLICE`]; podlab's own limit, so
+/// that time passes.
+const SLICE_INSTRUCTIONS: usize = 1_000;
+const SLICE: SimDuration = SimDuration::from_millis(100);
+
+#[derive(Clone, Debug)]
+struct Script {
+    language: BuiltinKind,
+    instructions: Arc<[Instruction]>,
+    next: usize,
+    variables: Variables,
+    due: SimTime,
+}
+
+pub fn start(language: BuiltinKind, ctx: &mut GuestContext<'_, '_>) -> Started {
+    let argv = ctx.argv();
+    let source = argv.iter().skip_while(|arg| *arg != "-c" && *arg != "-e").nth(1);
+    let instructions = source
+        .and_then(|source| compile::compile(source, language))
+        .ok_or_else(|| unsupported(language, ctx))?;
+    Ok(Box::new(Script {
+        language,
+        instructions: instructions.into(),
+        next: 0,
+        variables: Variables::new(),
+        due: ctx.now(),
+    }))
+}
+
+fn unsupported(language: BuiltinKind, ctx: &mut GuestContext<'_, '_>) -> ExitStatus {
+    not_modelled(
+        &format!(
+            "this script needs more of {language:?} than is modelled: printing, sleeping, exiting, the environment, whole numbers and strings."
+        ),
+        ctx,
+    )
+}
+
+impl Guest for Script {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let instructions = Arc::clone(&self.instructions);
+        for _ in 0..SLICE_INSTRUCTIONS {
+            if ctx.now() < self.due {
+                return Step::until(Some(self.due));
+            }
+            let Some(instruction) = instructions.get(self.next) else { return Step::exit(0) };
+            self.next += 1;
+            match self.execute(instruction, ctx) {
+                Some(Step::Again) => {}
+                Some(step) => return step,
+                None => return Step::Exit(unsupported(self.language, ctx)),
+            }
+        }
+        self.due = self.due.max(ctx.now() + SLICE);
+        Step::until(Some(self.due))
+    }
+}
+
+impl Script {
+    /// `None` if a value cannot be computed; `Err` holds the exit code.
+    fn execute(
+        &mut self,
+        instruction: &Instruction,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Option<Step> {
+        let env = ctx.env();
+        let language = self.language;
+        let value = |expression: &expression::Expression| {
+            expression.evaluate(&self.variables, &env, language)
+        };
+        match instruction {
+            Instruction::Print(arguments) => {
+                let texts: Option<Vec<_>> =
+                    arguments.iter().map(|it| Some(value(it)?.show(language))).collect();
+                ctx.println(&texts?.join(if language == BuiltinKind::Ruby { "\n" } else { " " }));
+            }
+            Instruction::Sleep(amount, unit) => {
+                self.due = ctx.now() + parse_duration(&(value(amount)?.show(language) + unit))?
+            }
+            Instruction::Exit(code) => {
+                return Some(Step::exit(match value(code)? {
+                    Datum::Number(code) => (code & 0xff) as i32,
+                    Datum::Nothing => 0,
+                    Datum::Text(message) if language == BuiltinKind::Python => {
+                        fail(&message, ctx).code()
+                    }
+                    _ => return None,
+                }));
+            }
+            Instruction::Assign(name, expression) => {
+                let datum = value(expression)?;
+                self.variables.insert(name.clone(), datum);
+            }
+            Instruction::JumpUnless(condition, _) if value(condition)?.is_true() => {}
+            Instruction::JumpUnless(_, target) | Instruction::Jump(target) => self.next = *target,
+        }
+        Some(Step::Again)
+    }
+}

@@ -1,0 +1,175 @@
+//! The connection of a client: resolves the server's name, then sends requests and receives
+//! replies.
+
+use std::net::{IpAddr, SocketAddr};
+
+use super::resolve::{Resolution, Resolver, resolve_locally};
+use podlab_engine::{SimDuration, SimTime};
+use podlab_machine::cri::{
+    HttpRequest, HttpResponse, Outgoing, OutgoingId, OutgoingResult, resolved_address,
+};
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::{HostPid, WaitReason};
+use podlab_machine::kernel::run::Step;
+
+/// How long Linux tries to connect before it gives up (six SYNs, tcp_syn_retries).
+const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(127);
+
+/// The server's reply, or the reason why there is none.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Received {
+    Bytes(Vec<u8>),
+    UnknownHost,
+    Refused,
+    Closed,
+    NoRoute,
+    TimedOut,
+}
+
+/// `Ok(None)` if the server accepted the connection and sent nothing.
+pub type Outcome = Result<Option<HttpResponse>, Received>;
+
+impl Received {
+    /// The C library's message for the connection error.
+    pub fn error_message(&self) -> &'static str {
+        match self {
+            Self::UnknownHost => "Name or service not known",
+            Self::Refused => "Connection refused",
+            Self::NoRoute => "No route to host",
+            Self::TimedOut => "Connection timed out",
+            Self::Bytes(_) | Self::Closed => "Connection reset by peer",
+        }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct Connection {
+    pub name: String,
+    pub port: u16,
+    protocol: &'static str,
+    pub timeout: SimDuration,
+    address: Option<IpAddr>,
+    state: State,
+}
+
+#[derive(Clone, Debug)]
+enum State {
+    Idle,
+    Resolving(Box<Resolver>, Option<Box<HttpRequest>>),
+    AwaitingReply(OutgoingId, SimTime),
+}
+
+impl Connection {
+    pub fn new(name: &str, port: u16, protocol: &'static str) -> Self {
+        Self {
+            name: name.to_owned(),
+            port,
+            protocol,
+            timeout: CONNECT_TIMEOUT,
+            address: None,
+            state: State::Idle,
+        }
+    }
+
+    /// The resolved address, once known.
+    pub fn address(&self) -> Option<IpAddr> {
+        self.address
+    }
+
+    /// Resolves the name if necessary and sends bytes; [`Connection::receive`] returns the reply.
+    pub fn send(&mut self, bytes: Vec<u8>, host: HostPid, kernel: &mut Kernel<'_>) {
+        self.send_request(
+            Some(HttpRequest::with_protocol(self.port, self.protocol, bytes)),
+            host,
+            kernel,
+        );
+    }
+
+    /// Without a request it only connects.
+    pub fn send_request(
+        &mut self,
+        request: Option<HttpRequest>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
+        match self.address.or_else(|| resolve_locally(&self.name, kernel)) {
+            Some(address) => self.send_to(address, request, host, kernel),
+            None => {
+                self.state = State::Resolving(
+                    Box::new(Resolver::new(&self.name, host, kernel)),
+                    request.map(Box::new),
+                )
+            }
+        }
+    }
+
+    fn send_to(
+        &mut self,
+        address: IpAddr,
+        request: Option<HttpRequest>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
+        self.address = Some(address);
+        let to = SocketAddr::new(address, self.port);
+        let outgoing =
+            request.map_or(Outgoing::Tcp { to }, |request| Outgoing::Http { to, request });
+        self.state =
+            State::AwaitingReply(kernel.send_request(host, outgoing), kernel.now + self.timeout);
+    }
+
+    /// Polls for the reply.
+    ///
+    /// # Errors
+    /// The wait step to return while the reply is pending.
+    pub fn receive(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Received, Step> {
+        Ok(match self.receive_response(host, kernel)? {
+            Ok(Some(response)) => Received::Bytes(response.body.to_vec()),
+            Ok(None) => Received::Closed,
+            Err(failure) => failure,
+        })
+    }
+
+    /// Like [`Self::receive`], with status and headers.
+    pub fn receive_response(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<Outcome, Step> {
+        if let State::Resolving(resolver, unsent) = &mut self.state {
+            let resolution = resolver.step(host, kernel);
+            if let Resolution::Waiting(request, deadline) = resolution {
+                return Err(Step::Wait(WaitReason::Response(request), Some(deadline)));
+            }
+            let unsent = unsent.take().map(|request| *request);
+            let found = match &resolution {
+                Resolution::Records(name, records) => resolved_address(name, records),
+                _ => None,
+            };
+            let Some(address) = found else {
+                self.state = State::Idle;
+                return Ok(Err(Received::UnknownHost));
+            };
+            self.send_to(address, unsent, host, kernel);
+        }
+        let State::AwaitingReply(request, deadline) = self.state else {
+            return Ok(Err(Received::Closed));
+        };
+        let received = match kernel.take_response(request) {
+            Some(OutgoingResult::Http(response)) => Ok(Some(response)),
+            Some(OutgoingResult::Connected) => Ok(None),
+            Some(OutgoingResult::Refused) => Err(Received::Refused),
+            Some(OutgoingResult::NoRoute) => Err(Received::NoRoute),
+            Some(_) => Err(Received::Closed),
+            None if kernel.now < deadline => {
+                return Err(Step::Wait(WaitReason::Response(request), Some(deadline)));
+            }
+            None => {
+                kernel.cancel_request(request);
+                Err(Received::TimedOut)
+            }
+        };
+        self.state = State::Idle;
+        Ok(received)
+    }
+}

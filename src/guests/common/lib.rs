@@ -1,0 +1,16 @@
+//! What several guests need, as real programs share a C library: the resolver, connections, line input, patterns and formats.
+
+pub mod calls;
+pub mod clients;
+pub mod connection;
+pub mod escape;
+pub mod file_mode;
+pub mod format;
+pub mod glob;
+pub mod json;
+pub mod long_poll;
+pub mod pattern;
+pub mod resolve;
+pub mod server;
+pub mod stdio;
+pub mod users;

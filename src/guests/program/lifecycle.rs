@@ -1,0 +1,334 @@
+//! The lifecycle of a catalogue program: startup logs, opening ports, and `exec` of its arguments.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::dependency::DependencyCheck;
+use super::prometheus::Monitor;
+use super::shutdown::Shutdown;
+use super::template::Scope;
+use podlab_engine::{SimDuration, SimTime};
+use podlab_machine::fs::Errno;
+use podlab_machine::guest::{Guest, write_line};
+use podlab_machine::image::spec::{DataServerKind, LogSpec, ProgramSpec, Template, parse_duration};
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
+use podlab_machine::kernel::run::Step;
+use podlab_machine::signal::Signal;
+
+/// A running program of the catalogue.
+#[derive(Clone, Debug)]
+pub struct Program {
+    pub(super) spec: Arc<ProgramSpec>,
+    pub(super) started_at: SimTime,
+    pub(super) stage: Stage,
+    pub(super) lines_logged: usize,
+    pub(super) ports_opened: usize,
+    pub(super) signals: Vec<Signal>,
+    pub(super) shutdown: Option<Shutdown>,
+    pub(super) requests: u64,
+    pub(super) in_flight: u64,
+    /// CPU used by each in-flight request, estimated from the last request.
+    pub(super) millicores_per_request: u64,
+    /// With limited concurrency: when the last accepted request finishes.
+    pub(super) busy_until: SimTime,
+    pub(super) leaked_bytes: u64,
+    /// Memory held by the backing component or data server.
+    pub(super) held_bytes: u64,
+    pub(super) grown_until: Option<SimTime>,
+    pub(super) cpu_spent: SimDuration,
+    pub(super) is_ready: bool,
+    pub(super) responses_by_status: BTreeMap<u16, u64>,
+    pub(super) sighup_count: u32,
+    /// Set if the program is a Prometheus.
+    pub(super) monitor: Option<Arc<Monitor>>,
+    /// Set if the spec has `keeps`.
+    pub(super) data: Option<Box<dyn Guest>>,
+    /// Set once the code that the spec names in `builtin` has started.
+    pub(super) builtin: Option<Box<dyn Guest>>,
+    /// Set while connecting to the server in the spec's `needs`.
+    pub(super) dependency_check: Option<DependencyCheck>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Stage {
+    New,
+    Up,
+}
+
+impl Program {
+    /// The program that a command line selects: `spec`, or one of its subcommands.
+    #[must_use]
+    pub fn load(
+        spec: &Arc<ProgramSpec>,
+        argv: &[String],
+        now: SimTime,
+        data_server: fn(DataServerKind) -> Box<dyn Guest>,
+    ) -> Self {
+        let spec = match argv.iter().skip(1).find_map(|arg| spec.subcommands.get(arg)) {
+            Some(subcommand) => Arc::new(subcommand.clone()),
+            None => Arc::clone(spec),
+        };
+        Self { data: spec.keeps.map(data_server), ..Self::new(spec, now) }
+    }
+
+    /// A program without a data server.
+    #[must_use]
+    pub fn new(spec: Arc<ProgramSpec>, now: SimTime) -> Self {
+        Self {
+            data: None,
+            spec,
+            started_at: now,
+            stage: Stage::New,
+            lines_logged: 0,
+            ports_opened: 0,
+            signals: Vec::new(),
+            shutdown: None,
+            requests: 0,
+            in_flight: 0,
+            millicores_per_request: 0,
+            busy_until: SimTime::ZERO,
+            leaked_bytes: 0,
+            held_bytes: 0,
+            grown_until: None,
+            cpu_spent: SimDuration::ZERO,
+            is_ready: false,
+            responses_by_status: BTreeMap::new(),
+            sighup_count: 0,
+            monitor: None,
+            builtin: None,
+            dependency_check: None,
+        }
+    }
+
+    /// Whether it has a handler for `signal`.
+    #[must_use]
+    pub fn handles(&self, signal: Signal) -> bool {
+        self.spec.signals.contains_key(&signal)
+            || self.data.as_ref().is_some_and(|data| data.handles(signal).is_some())
+    }
+
+    /// Whether it reaps orphaned processes.
+    #[must_use]
+    pub fn reaps(&self) -> bool {
+        self.spec.reaps
+    }
+
+    pub fn handled_signals(&self) -> impl Iterator<Item = Signal> {
+        self.spec.signals.keys().copied()
+    }
+
+    /// The handler runs in the next step.
+    pub fn queue_signal(&mut self, signal: Signal) {
+        self.sighup_count += u32::from(signal == Signal::Hup);
+        self.signals.push(signal);
+    }
+
+    /// Runs until the program blocks or exits.
+    pub fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
+        if self.stage == Stage::New {
+            self.stage = Stage::Up;
+            if let Some(status) = self.missing_environment(host, kernel) {
+                return Step::Exit(status);
+            }
+            self.start_dependency_check(host, kernel);
+        }
+        if let Err(step) = self.poll_dependency_check(host, kernel) {
+            return step;
+        }
+        let mut next = None;
+        let mut wake_at = |at: Option<SimTime>| {
+            if let Some(at) = at {
+                next = Some(next.map_or(at, |next: SimTime| next.min(at)));
+            }
+        };
+        wake_at(self.write_due_lines(host, kernel));
+        if self.spec.tells.is_some() {
+            return Step::Exit(self.send_control_signal(host, kernel));
+        }
+        if self.spec.then_arguments && self.lines_logged == self.spec.log.len() {
+            return self.exec_arguments(host, kernel);
+        }
+        if self.data.is_some() {
+            return self.step_data_server(host, kernel);
+        }
+        match self.open_due_ports(host, kernel) {
+            Ok(at) => wake_at(at),
+            Err(status) => return Step::Exit(status),
+        }
+        for signal in std::mem::take(&mut self.signals) {
+            self.handle_signal(signal, host, kernel);
+            if let Some(builtin) = &mut self.builtin {
+                builtin.on_signal(signal);
+            }
+        }
+        match self.step_builtin(host, kernel) {
+            Step::Wait(_, at) => wake_at(at),
+            step => return step,
+        }
+        match self.update_memory(host, kernel) {
+            Ok(at) => wake_at(at),
+            Err(status) => return Step::Exit(status),
+        }
+        self.start_scheduled_exit(host, kernel);
+        match self.exit_due_at(kernel.now) {
+            Some(at) if at <= kernel.now => return Step::Exit(self.finish_shutdown(host, kernel)),
+            at => wake_at(at),
+        }
+        wake_at(self.scheduled_exit_at(host, kernel));
+        Step::Wait(WaitReason::Time, next)
+    }
+
+    fn missing_environment(&self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<ExitStatus> {
+        let process = kernel.sandbox.processes.get(&host)?;
+        // An entrypoint script checks its variables only when it is about to start its server.
+        let server = &self.spec.options_for;
+        if !server.is_empty()
+            && process.argv.get(1).is_some_and(|arg| arg != server && !arg.starts_with('-'))
+        {
+            return None;
+        }
+        let env = Arc::clone(&process.env);
+        let is_set = |name: &String| env.get(name).is_some_and(|value| !value.is_empty());
+        let missing =
+            self.spec.requires_env.iter().find(|required| !required.any_of.iter().any(is_set))?;
+        write_line(host, 2, &missing.message, kernel);
+        Some(ExitStatus::Code(missing.exit))
+    }
+
+    /// Returns when the next line is due.
+    fn write_due_lines(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<SimTime> {
+        let spec = Arc::clone(&self.spec);
+        while let Some(LogSpec { after, text, stderr }) = spec.log.get(self.lines_logged) {
+            let at = self.started_at + after.0;
+            if at > kernel.now {
+                return Some(at);
+            }
+            self.lines_logged += 1;
+            self.log(host, text, *stderr, kernel);
+        }
+        None
+    }
+
+    pub(super) fn log(&self, host: HostPid, text: &str, stderr: bool, kernel: &mut Kernel<'_>) {
+        let line = Scope::for_process(host, kernel).expand(text);
+        write_line(host, if stderr { 2 } else { 1 }, &line, kernel);
+    }
+
+    /// `exec "$@"`
+    fn exec_arguments(&self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
+        let Some(process) = kernel.sandbox.processes.get(&host) else {
+            return Step::Exit(ExitStatus::Code(1));
+        };
+        let mut argv = process.argv[1..].to_vec();
+        if !self.spec.options_for.is_empty() && argv.first().is_some_and(|arg| arg.starts_with('-'))
+        {
+            argv.insert(0, self.spec.options_for.clone());
+        }
+        if argv.is_empty() {
+            return Step::Exit(ExitStatus::Code(0));
+        }
+        match kernel.execv(host, &argv) {
+            Ok(()) => Step::Exec,
+            Err(error) => {
+                let script = &self.spec.path;
+                let (message, code) = match error {
+                    Errno::NotFound => ("not found".to_owned(), 127),
+                    error => (error.to_string(), 126),
+                };
+                write_line(host, 2, &format!("{script}: exec: {}: {message}", argv[0]), kernel);
+                Step::Exit(ExitStatus::Code(code))
+            }
+        }
+    }
+
+    /// Returns when the next port is due.
+    fn open_due_ports(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<Option<SimTime>, ExitStatus> {
+        if self.shutdown.is_some() {
+            return Ok(None);
+        }
+        let spec = Arc::clone(&self.spec);
+        while let Some(listen) = spec.listen.get(self.ports_opened) {
+            let at = self.started_at + self.resolve_duration(&listen.after, host, kernel);
+            if at > kernel.now {
+                return Ok(Some(at));
+            }
+            self.ports_opened += 1;
+            let Some(port) = self.resolve_port(&listen.port, host, kernel) else { continue };
+            if let Err(error) = kernel.listen(host, port) {
+                let text =
+                    format!("listen tcp :{port}: bind: {}", error.to_string().to_lowercase());
+                write_line(host, 2, &text, kernel);
+                return Err(ExitStatus::Code(1));
+            }
+            if Scope::for_process(host, kernel).expand(&listen.port.0).starts_with("127.") {
+                kernel.sandbox.loopback_ports.push(port);
+            }
+        }
+        Ok(None)
+    }
+
+    /// The cluster component that the program stands for, if any.
+    #[must_use]
+    pub fn component(&self) -> Option<&str> {
+        self.spec.component.as_deref()
+    }
+
+    #[must_use]
+    pub fn responses_by_status(&self) -> &BTreeMap<u16, u64> {
+        &self.responses_by_status
+    }
+
+    /// The number of reload requests (SIGHUP) received.
+    #[must_use]
+    pub fn sighup_count(&self) -> u32 {
+        self.sighup_count
+    }
+
+    /// The Prometheus state, if the program is one.
+    #[must_use]
+    pub fn monitor(&self) -> Option<&Monitor> {
+        self.monitor.as_deref()
+    }
+
+    pub fn monitor_mut(&mut self) -> &mut Monitor {
+        Arc::make_mut(self.monitor.get_or_insert_default())
+    }
+
+    /// Sets the readiness that routes with `whenReady` depend on.
+    pub fn set_ready(&mut self, is_ready: bool) {
+        self.is_ready = is_ready;
+    }
+
+    pub(super) fn resolve_duration(
+        &self,
+        template: &Template,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> SimDuration {
+        let Template(text) = template;
+        if text.is_empty() {
+            return SimDuration::ZERO;
+        }
+        let filled = if text.contains("${") {
+            Scope::for_process(host, kernel).expand(text)
+        } else {
+            text.clone()
+        };
+        parse_duration(&filled).unwrap_or_default()
+    }
+
+    pub(super) fn resolve_port(
+        &self,
+        template: &Template,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<u16> {
+        let filled = Scope::for_process(host, kernel).expand(&template.0);
+        filled.rsplit(':').next()?.trim().parse().ok()
+    }
+}

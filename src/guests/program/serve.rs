@@ -1,0 +1,220 @@
+//! A catalogue program as an HTTP server: routing, responses, latency and queueing.
+
+use std::sync::Arc;
+
+use super::Program;
+use super::template::Scope;
+use podlab_engine::{SimDuration, SimTime};
+use podlab_machine::cri::{HttpRequest, HttpResponse, RAW_TCP, SocketId};
+use podlab_machine::fs::path;
+use podlab_machine::guest::write_line;
+use podlab_machine::http;
+use podlab_machine::image::spec::{ListenSpec, RouteSpec, Template, parse_duration};
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
+const FILE_LATENCY: SimDuration = SimDuration::from_millis(1);
+
+impl Program {
+    /// Returns the response and its latency. `None` if the program responds later or never.
+    pub fn serve(
+        &mut self,
+        host: HostPid,
+        socket: SocketId,
+        request: &HttpRequest,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<(HttpResponse, SimDuration)> {
+        if self.data.is_some() {
+            return self.forward_to_data_server(host, socket, request, kernel);
+        }
+        if self.builtin.is_some() {
+            return self.forward_to_builtin(host, socket, request, kernel);
+        }
+        let spec = Arc::clone(&self.spec);
+        let port = |listen: &&ListenSpec| {
+            self.resolve_port(&listen.port, host, kernel) == Some(request.port)
+        };
+        let listen = spec.listen.iter().find(port)?;
+        let weight = self.count_request(request);
+        if *request.method == *RAW_TCP {
+            let is_web = !listen.routes.is_empty()
+                || listen.document_root.is_some()
+                || listen.admission.is_some();
+            return Some((
+                if is_web { http::bad_request() } else { HttpResponse::text(200, "") },
+                FILE_LATENCY,
+            ));
+        }
+        let scope = Scope::for_process(host, kernel).with_request(request, self.requests);
+        let path = request.path.split('?').next().unwrap_or_default();
+        let matches = |route: &&RouteSpec| {
+            let is_path = match route.path.strip_suffix('*') {
+                Some(prefix) => path.starts_with(prefix),
+                None => path == route.path,
+            };
+            is_path && route.method.as_ref().is_none_or(|method| **method == *request.method)
+        };
+        let api_response =
+            self.monitor().and_then(|monitor| monitor.handle_http(&request.path, kernel.now));
+        let (response, latency) = match (listen.routes.iter().find(matches), &listen.admission) {
+            _ if api_response.is_some() => {
+                let (status, body) = api_response.unwrap_or_default();
+                (HttpResponse::plain(status, Vec::new(), body.into_bytes().into()), FILE_LATENCY)
+            }
+            (Some(route), _) if self.hangs(route, &scope, kernel) => return None,
+            (Some(route), _) => self.route_response(route, &scope, kernel),
+            (None, Some(rules)) if *request.method == *"POST" => {
+                self.handle_admission_review(&scope.expand(rules), request, host, kernel)?
+            }
+            (None, _) => (serve_file(listen, &scope, host, path, kernel), FILE_LATENCY),
+        };
+        let number = |template: &Option<Template>| scope.expand(&template.as_ref()?.0).parse().ok();
+        let (response, latency) = match number(&listen.capacity).filter(|capacity| *capacity > 0) {
+            Some(capacity) => {
+                match self.enqueue(capacity, number(&listen.queue), latency, weight, kernel.now) {
+                    Some(latency) => (response, latency),
+                    None => (queue_full_response(), FILE_LATENCY),
+                }
+            }
+            None => (response, latency),
+        };
+        let mut response = response;
+        if number(&listen.keepalive_requests)
+            .is_some_and(|limit| closes_connection(self.requests, limit))
+        {
+            response.headers.push(("Connection".to_owned(), "close".to_owned()));
+        }
+        self.count_response(response.status, latency, weight);
+        if let Some(template) = &spec.request_log {
+            let line = scope.with_status(response.status).expand(template);
+            write_line(host, 1, &line, kernel);
+        }
+        kernel.sandbox.make_ready(host);
+        Some((response, latency))
+    }
+
+    /// Returns how many requests this one stands for.
+    pub(super) fn count_request(&mut self, request: &HttpRequest) -> u64 {
+        let weight = u64::from(request.weight.max(1));
+        self.requests += weight;
+        self.in_flight += 1;
+        self.cpu_spent += self.spec.cpu.per_request.0 * weight;
+        weight
+    }
+
+    pub(super) fn count_response(&mut self, status: u16, latency: SimDuration, weight: u64) {
+        *self.responses_by_status.entry(status).or_default() += weight;
+        // The request's CPU time is spread over its latency, most of which is waiting.
+        let cost = self.spec.cpu.per_request.0.as_micros() * weight;
+        self.millicores_per_request = cost * 1_000 / latency.as_micros().max(cost).max(1);
+    }
+
+    /// Returns the latency including the time in the queue, or `None` if the queue is full.
+    fn enqueue(
+        &mut self,
+        capacity: u64,
+        queue_limit: Option<u64>,
+        latency: SimDuration,
+        weight: u64,
+        now: SimTime,
+    ) -> Option<SimDuration> {
+        // With `capacity` workers, each busy for `latency`, one request completes per interval.
+        let service_interval = latency / capacity;
+        let start = self.busy_until.max(now);
+        let wait = start.since(now).saturating_sub(service_interval * (capacity - 1));
+        if queue_limit.is_some_and(|queue_limit| wait > service_interval * queue_limit) {
+            return None;
+        }
+        self.busy_until = start + service_interval * weight;
+        Some(wait + latency)
+    }
+
+    pub fn finish_request(&mut self) {
+        self.in_flight = self.in_flight.saturating_sub(1);
+    }
+
+    /// Whether the route's `hangsAfter` has passed.
+    fn hangs(&self, route: &RouteSpec, scope: &Scope, kernel: &Kernel<'_>) -> bool {
+        let after =
+            route.hangs_after.as_ref().and_then(|after| parse_duration(&scope.expand(&after.0)));
+        after.is_some_and(|after| kernel.now.since(self.started_at) >= after)
+    }
+
+    fn route_response(
+        &mut self,
+        route: &RouteSpec,
+        scope: &Scope,
+        kernel: &Kernel<'_>,
+    ) -> (HttpResponse, SimDuration) {
+        let age = kernel.now.since(self.started_at);
+        let duration = |text: &str| parse_duration(&scope.expand(text));
+        let is_early = duration(&route.ready_after.0).is_some_and(|after| age < after);
+        let is_unready = route.when_ready && !self.is_ready;
+        let is_broken = route
+            .fails_after
+            .as_ref()
+            .and_then(|after| duration(&after.0))
+            .is_some_and(|after| age >= after);
+        self.leaked_bytes += route.leaks.0;
+        let status = match (is_early, is_broken) {
+            (true, _) => 503,
+            (_, true) => 500,
+            _ if is_unready => 500,
+            _ => scope.expand(&route.status.0).parse().unwrap_or(200),
+        };
+        let body = match status {
+            503 if is_early => "not ready\n".to_owned(),
+            500 if is_unready => {
+                "[-]metric-storage-ready failed: reason withheld\nreadyz check failed\n".to_owned()
+            }
+            500 if is_broken => "broken\n".to_owned(),
+            _ => scope.expand(&route.body),
+        };
+        if let Some(code) = route.exit {
+            self.exit_after_response(code, kernel.now);
+        }
+        let headers =
+            route.headers.iter().map(|(name, value)| (name.clone(), scope.expand(value))).collect();
+        (
+            HttpResponse::plain(status, headers, body.into_bytes().into()),
+            duration(&route.latency.0).unwrap_or_default(),
+        )
+    }
+}
+
+/// Whether this response closes its keep-alive connection. Connections are not tracked: one
+/// response in `limit` closes, and the count is hashed so that round-robin clients do not always
+/// lose the same connection.
+fn closes_connection(requests: u64, limit: u64) -> bool {
+    let mixed = requests.wrapping_mul(0x9e37_79b9_7f4a_7c15);
+    limit > 0 && (mixed ^ mixed >> 32).is_multiple_of(limit)
+}
+
+fn queue_full_response() -> HttpResponse {
+    HttpResponse::plain(503, Vec::new(), b"the queue is full\n".as_slice().into())
+}
+
+/// A file below the document root, or 404.
+fn serve_file(
+    listen: &ListenSpec,
+    scope: &Scope,
+    host: HostPid,
+    file: &str,
+    kernel: &mut Kernel<'_>,
+) -> HttpResponse {
+    let missing = |text: &str| HttpResponse::plain(404, Vec::new(), text.as_bytes().into());
+    let Some(root) = &listen.document_root else { return missing("404 page not found\n") };
+    let page = "<html>\r\n<head><title>404 Not Found</title></head>\r\n<body>\r\n<center><h1>404 Not Found</h1></center>\r\n<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n";
+    let not_found = listen.not_found.as_deref().unwrap_or(page);
+    let Some(process) = kernel.sandbox.processes.get(&host) else { return missing(not_found) };
+    let (Some(container), user) = (process.container, process.user) else {
+        return missing(not_found);
+    };
+    let root = path::absolute(&process.cwd, &scope.expand(&root.0));
+    let Some(view) = kernel.view(container, user) else { return missing(not_found) };
+    let index = if file.ends_with('/') { "index.html" } else { "" };
+    match view.read(&format!("{root}/{file}{index}")) {
+        Ok(bytes) => HttpResponse::plain(200, Vec::new(), bytes.as_slice().into()),
+        Err(_) => missing(not_found),
+    }
+}

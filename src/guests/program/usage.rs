@@ -1,0 +1,86 @@
+//! A program's memory and CPU usage.
+
+use super::Program;
+use super::template::Scope;
+use podlab_engine::{SimDuration, SimTime};
+use podlab_machine::image::spec::{Template, parse_bytes, parse_cpu};
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::{ExitStatus, HostPid};
+
+/// How often growing memory is updated.
+const GROWTH_STEP: SimDuration = SimDuration::from_millis(250);
+
+impl Program {
+    /// Charges the current memory usage. Returns the next update time, or `Err` after an OOM kill.
+    pub(super) fn update_memory(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<Option<SimTime>, ExitStatus> {
+        let bytes = self.memory_usage(host, kernel);
+        if kernel.set_memory_usage(host, bytes) {
+            return Err(ExitStatus::OomKilled);
+        }
+        if self.grown_until.is_none() {
+            let over = self.resolve_duration(&self.spec.memory.over, host, kernel);
+            let after = self.resolve_duration(&self.spec.memory.after, host, kernel);
+            self.grown_until = Some(match self.spec.memory.grow_to {
+                Some(_) => self.started_at + after + over,
+                None => self.started_at,
+            });
+        }
+        Ok(self
+            .grown_until
+            .filter(|until| *until > kernel.now)
+            .map(|until| until.min(kernel.now + GROWTH_STEP)))
+    }
+
+    fn memory_usage(&self, host: HostPid, kernel: &mut Kernel<'_>) -> u64 {
+        let memory = &self.spec.memory;
+        let start = self.resolve_bytes(&memory.start, host, kernel);
+        let used = self.leaked_bytes + self.held_bytes + memory.per_request.0 * self.in_flight;
+        let Some(target) = &memory.grow_to else { return start + used };
+        let target = self.resolve_bytes(target, host, kernel);
+        let over = self.resolve_duration(&memory.over, host, kernel).as_micros().max(1);
+        let growth_start = self.started_at + self.resolve_duration(&memory.after, host, kernel);
+        let grown = kernel.now.since(growth_start).as_micros().min(over);
+        let gain = u128::from(target.saturating_sub(start)) * u128::from(grown) / u128::from(over);
+        start + u64::try_from(gain).unwrap_or(u64::MAX) + used
+    }
+
+    /// Current CPU usage in millicores.
+    #[must_use]
+    pub fn cpu_milli(&self, scope: &Scope) -> u64 {
+        let idle = parse_cpu(&scope.expand(&self.spec.cpu.idle.0)).unwrap_or(0);
+        idle + self.in_flight * self.millicores_per_request
+    }
+
+    /// CPU time demanded since the start, in microseconds: idle usage plus requests.
+    #[must_use]
+    pub fn cpu_spent(&self, now: SimTime, scope: &Scope) -> u64 {
+        let idle = parse_cpu(&scope.expand(&self.spec.cpu.idle.0)).unwrap_or(0);
+        let idle_micros =
+            u128::from(idle) * u128::from(now.since(self.started_at).as_micros()) / 1_000;
+        u64::try_from(idle_micros).unwrap_or(u64::MAX).saturating_add(self.cpu_spent.as_micros())
+    }
+
+    /// Sets the memory held by the backing component.
+    pub fn set_held_bytes(&mut self, bytes: u64) {
+        self.held_bytes = bytes;
+    }
+
+    /// Adds CPU time used by the backing component.
+    pub fn add_cpu_time(&mut self, duration: SimDuration) {
+        self.cpu_spent += duration;
+    }
+
+    fn resolve_bytes(&self, template: &Template, host: HostPid, kernel: &mut Kernel<'_>) -> u64 {
+        let Template(text) = template;
+        let filled = if text.contains("${") {
+            Scope::for_process(host, kernel).expand(text)
+        } else {
+            text.clone()
+        };
+        parse_bytes(&filled).unwrap_or(0)
+    }
+}

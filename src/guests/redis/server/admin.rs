@@ -1,0 +1,260 @@
+//! Redis server administration commands: configuration, persistence and shutdown.
+
+use super::Redis;
+use super::call::{Call, CommandResult, check_pattern, glob_matches, lower};
+use super::error::{RedisError, SYNTAX};
+use super::lifecycle::Stage;
+use super::resp::{Reply, Text};
+use podlab_machine::guest::GuestContext;
+
+/// Settings that are read once. Source: `IMMUTABLE_CONFIG` in `config.c`.
+const IMMUTABLE: &str = "databases daemonize pidfile supervised logfile tcp-backlog cluster-enabled appendfilename appenddirname \
+always-show-logo unixsocket io-threads";
+
+/// Settings that a client may not change. Source: `PROTECTED_CONFIG`.
+const PROTECTED: &str = "dir dbfilename";
+
+/// Network and replication settings, which podlab cannot change at run time.
+const STARTUP_ONLY: &str = "port bind tls-port replicaof slaveof";
+
+fn is_one_of(names: &str, name: &str) -> bool {
+    names.split(' ').any(|own| own == name)
+}
+
+fn to_string_lossy(arg: &Text) -> String {
+    String::from_utf8_lossy(arg).into_owned()
+}
+
+pub(super) fn dbsize(call: &mut Call<'_>) -> CommandResult {
+    Ok(Reply::count(call.db.len()))
+}
+
+/// `[ASYNC|SYNC]`
+fn check_flush(args: &[Text]) -> Result<(), RedisError> {
+    match args {
+        [_] => Ok(()),
+        [_, how] if ["async", "sync"].contains(&lower(how).as_str()) => Ok(()),
+        _ => Err(SYNTAX.into()),
+    }
+}
+
+pub(super) fn flushdb(call: &mut Call<'_>) -> CommandResult {
+    check_flush(call.args)?;
+    call.db.clear();
+    Ok(Reply::Status("OK"))
+}
+
+/// Also saves an empty snapshot if save points are configured.
+pub(super) fn flushall(
+    redis: &mut Redis,
+    args: &[Text],
+    ctx: &mut GuestContext<'_, '_>,
+) -> CommandResult {
+    check_flush(args)?;
+    redis.databases.values_mut().for_each(super::Database::clear);
+    redis.feed_aof(0, "flushall", args, &Reply::Status("OK"));
+    if !redis.settings.save_points().is_empty() {
+        redis.save(ctx);
+    }
+    Ok(Reply::Status("OK"))
+}
+
+pub(super) fn save(redis: &mut Redis, _: &[Text], ctx: &mut GuestContext<'_, '_>) -> CommandResult {
+    if redis.is_saving() {
+        return Err("ERR Background save already in progress".into());
+    }
+    if redis.save(ctx) { Ok(Reply::Status("OK")) } else { Err("ERR".into()) }
+}
+
+pub(super) fn bgsave(
+    redis: &mut Redis,
+    args: &[Text],
+    ctx: &mut GuestContext<'_, '_>,
+) -> CommandResult {
+    match args {
+        [_] => {}
+        [_, how] if lower(how) == "schedule" => {}
+        _ => return Err(SYNTAX.into()),
+    }
+
+    if redis.is_saving() {
+        return Err("ERR Background save already in progress".into());
+    }
+    redis.background_save(ctx);
+    Ok(Reply::Status("Background saving started"))
+}
+
+pub(super) fn bgrewriteaof(
+    redis: &mut Redis,
+    _: &[Text],
+    ctx: &mut GuestContext<'_, '_>,
+) -> CommandResult {
+    if !redis.is_aof_enabled() {
+        return Err(
+            "ERR podlab rewrites an append only file only where there is one (appendonly yes)"
+                .into(),
+        );
+    }
+    redis.rewrite_aof(ctx);
+    Ok(Reply::Status("Background append only file rewriting started"))
+}
+
+pub(super) fn lastsave(
+    redis: &mut Redis,
+    _: &[Text],
+    _: &mut GuestContext<'_, '_>,
+) -> CommandResult {
+    Ok(Reply::Integer(podlab_machine::guest::unix_millis(redis.saving.last_save_at) / 1_000))
+}
+
+/// `SHUTDOWN [NOSAVE|SAVE] [NOW] [FORCE]`
+pub(super) fn shutdown(
+    redis: &mut Redis,
+    args: &[Text],
+    ctx: &mut GuestContext<'_, '_>,
+) -> CommandResult {
+    let mut saves = None;
+    let mut is_forced = false;
+    for arg in &args[1..] {
+        match lower(arg).as_str() {
+            "nosave" => saves = Some(false),
+            "save" => saves = Some(true),
+            "now" => {}
+            "force" => is_forced = true,
+            _ => return Err(SYNTAX.into()),
+        }
+    }
+
+    if redis.prepare_shutdown(saves, ctx) || is_forced {
+        redis.stage = Stage::Exited;
+        return Ok(Reply::Nil);
+    }
+    Err("ERR Errors trying to SHUTDOWN. Check logs.".into())
+}
+
+pub(super) fn time(_: &mut Redis, _: &[Text], ctx: &mut GuestContext<'_, '_>) -> CommandResult {
+    let millis = ctx.unix_millis();
+    let micros = ctx.now().as_micros() % 1_000_000;
+    Ok(Reply::List(vec![
+        Reply::text((millis / 1_000).to_string()),
+        Reply::text(micros.to_string()),
+    ]))
+}
+
+pub(super) fn debug(_: &mut Redis, _: &[Text], _: &mut GuestContext<'_, '_>) -> CommandResult {
+    Err("ERR DEBUG command not allowed. If the enable-debug-command option is set to \"local\", you can run it from a local \
+connection, otherwise you need to set this option in the configuration file, and then restart the server."
+        .into())
+}
+
+/// `PUBLISH` and `WAIT`: there are no subscribers, and replicas do not acknowledge.
+pub(super) fn publish(_: &mut Redis, _: &[Text], _: &mut GuestContext<'_, '_>) -> CommandResult {
+    Ok(Reply::Integer(0))
+}
+
+pub(super) fn info(
+    redis: &mut Redis,
+    args: &[Text],
+    ctx: &mut GuestContext<'_, '_>,
+) -> CommandResult {
+    let sections: Vec<String> = args[1..].iter().map(|arg| lower(arg)).collect();
+    Ok(Reply::text(redis.info(&sections, ctx)))
+}
+
+pub(super) fn config(
+    redis: &mut Redis,
+    args: &[Text],
+    ctx: &mut GuestContext<'_, '_>,
+) -> CommandResult {
+    let arity_error = |name: &str| {
+        Err(RedisError(format!("ERR wrong number of arguments for 'config|{name}' command")))
+    };
+    match lower(&args[1]).as_str() {
+        "get" if args.len() < 3 => arity_error("get"),
+        "get" => {
+            args[2..].iter().try_for_each(|arg| check_pattern(arg).map(drop))?;
+            let is_match = |name: &str| {
+                args[2..].iter().any(|arg| glob_matches(lower(arg).as_bytes(), name.as_bytes()))
+            };
+            let found = redis.settings.iter().filter(|(name, _)| is_match(name));
+            Ok(Reply::List(
+                found.flat_map(|(name, value)| [Reply::text(name), Reply::text(value)]).collect(),
+            ))
+        }
+        "set" if args.len() < 4 || !args.len().is_multiple_of(2) => arity_error("set"),
+        "set" => {
+            let pairs = || {
+                args[2..].chunks_exact(2).map(|pair| (lower(&pair[0]), to_string_lossy(&pair[1])))
+            };
+
+            // Several settings are changed all together or not at all.
+            let before = redis.settings.clone();
+            for (name, value) in pairs() {
+                if let Err(error) = config_set(redis, &name, &value, ctx) {
+                    redis.settings = before;
+                    return Err(error);
+                }
+            }
+            Ok(Reply::Status("OK"))
+        }
+        "resetstat" => {
+            redis.stats = super::Stats::default();
+            Ok(Reply::Status("OK"))
+        }
+        "rewrite" if redis.settings.file.is_none() => {
+            Err("ERR The server is running without a config file".into())
+        }
+        "rewrite" | "help" => Err(RedisError(format!(
+            "ERR podlab does not model CONFIG {}",
+            to_string_lossy(&args[1]).to_uppercase()
+        ))),
+        _ => Err(RedisError(format!(
+            "ERR unknown subcommand '{}'. Try CONFIG HELP.",
+            to_string_lossy(&args[1])
+        ))),
+    }
+}
+
+fn config_set(
+    redis: &mut Redis,
+    name: &str,
+    value: &str,
+    ctx: &mut GuestContext<'_, '_>,
+) -> Result<(), RedisError> {
+    let reject = |reason: &str| {
+        RedisError(format!(
+            "ERR CONFIG SET failed (possibly related to argument '{name}') - {reason}"
+        ))
+    };
+
+    if !redis.settings.iter().any(|(own, _)| own == name) {
+        return Err(RedisError(format!(
+            "ERR Unknown option or number of arguments for CONFIG SET - '{name}'"
+        )));
+    }
+    if is_one_of(IMMUTABLE, name) {
+        return Err(reject("can't set immutable config"));
+    }
+    if is_one_of(PROTECTED, name) {
+        return Err(reject("can't set protected config"));
+    }
+    if is_one_of(STARTUP_ONLY, name) {
+        return Err(reject("podlab takes it only at the start"));
+    }
+
+    redis.settings.set(name, value).map_err(|reason| reject(&reason))?;
+    let limit = redis.settings.number("maxmemory");
+    let used = redis.used_memory();
+    if name == "maxmemory" && limit > 0 && limit < used {
+        let text = format!(
+            "# WARNING: the new maxmemory value set via CONFIG SET ({limit}) is smaller than the current memory usage ({used}). This will \
+result in key eviction and/or the inability to accept new write commands depending on the maxmemory-policy."
+        );
+        redis.log(ctx, &text);
+    }
+
+    if name == "appendonly" {
+        redis.set_aof_enabled(value == "yes", ctx).map_err(|error| reject(&error.to_string()))?;
+    }
+    Ok(())
+}

@@ -1,0 +1,372 @@
+//! Builtins for control flow and command lookup: `exit`, `return`, `break`, `continue`, `eval`,
+//! `.`, `command`, `type`, `hash`.
+
+use super::{Outcome, is_builtin};
+use crate::frame::{Frame, ScriptCursor, ScriptOrigin};
+use crate::start::read_script;
+use crate::{Shell, State, is_keyword};
+use podlab_machine::fs::Errno;
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
+impl Shell {
+    pub(super) fn builtin_exit(
+        &mut self,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        // In the action of a trap, a bare `exit` means the status before the trap.
+        let before_trap = self.frames.iter().rev().find_map(|frame| match frame {
+            Frame::Trap { status } => Some(*status),
+            _ => None,
+        });
+        let default = before_trap.unwrap_or(self.state.status);
+        if self.state.is_interactive && self.state.dialect == Dialect::Bash {
+            Self::write_stderr("exit\n", host, kernel);
+        }
+        match self.parse_exit_code("exit", arguments, default) {
+            Ok(code) => self.exit(code, host, kernel),
+            Err(Outcome::Done { err, .. }) => return Outcome::Fatal { status: 2, err },
+            Err(outcome) => return outcome,
+        }
+        Outcome::Unwound
+    }
+
+    /// Parses the argument of `exit` or `return`.
+    fn parse_exit_code(
+        &self,
+        builtin: &str,
+        arguments: &[String],
+        default: i32,
+    ) -> Result<i32, Outcome> {
+        let Some(arg) = arguments.first().filter(|arg| *arg != "--") else { return Ok(default) };
+        let code = arg
+            .parse::<i64>()
+            .ok()
+            .filter(|code| *code >= 0 || self.state.dialect == Dialect::Bash);
+        code.map(|code| i32::try_from(code & 0xff).unwrap_or(0)).ok_or_else(|| {
+            let message = format!("Illegal number: {arg}");
+            self.builtin_error(
+                builtin,
+                &message,
+                &format!("{arg}: numeric argument required"),
+                &message,
+            )
+        })
+    }
+
+    pub(super) fn builtin_return(
+        &mut self,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        let default = self.state.status;
+        let status = match self.parse_exit_code("return", arguments, default) {
+            Ok(status) => status,
+            Err(Outcome::Done { err, .. }) => {
+                Self::write_stderr(&err, host, kernel);
+                2
+            }
+            Err(outcome) => return outcome,
+        };
+        if self.leave_function(status, host, kernel) {
+            return Outcome::Unwound;
+        }
+        if self.state.dialect == Dialect::Bash {
+            let text = "can only `return' from a function or sourced script";
+            let err = self.state.format_builtin_error("return", text);
+            return Outcome::Done { status: 2, out: Vec::new(), err };
+        }
+        self.exit(status, host, kernel);
+        Outcome::Unwound
+    }
+
+    pub(super) fn builtin_break(
+        &mut self,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        let levels = match argv.get(1) {
+            None => 1,
+            Some(arg) => match arg.parse::<usize>() {
+                Ok(levels) if levels > 0 => levels,
+                _ => {
+                    let message = format!("Illegal number: {arg}");
+                    let outcome = self.builtin_error(
+                        &argv[0],
+                        &message,
+                        &format!("{arg}: loop count out of range"),
+                        &message,
+                    );
+                    let Outcome::Done { status, err, .. } = outcome else { return outcome };
+                    // bash leaves all loops then.
+                    Self::write_stderr(&err, host, kernel);
+                    self.leave_loop(usize::MAX, false, host, kernel);
+                    self.state.status = status;
+                    return Outcome::Unwound;
+                }
+            },
+        };
+        if self.state.dialect == Dialect::Bash && !self.in_loop() {
+            let err = self.state.format_builtin_error(
+                &argv[0],
+                "only meaningful in a `for', `while', or `until' loop",
+            );
+            return Outcome::Done { status: 0, out: Vec::new(), err };
+        }
+        self.leave_loop(levels, argv[0] == "continue", host, kernel);
+        Outcome::Unwound
+    }
+
+    fn in_loop(&self) -> bool {
+        self.frames.iter().any(|frame| matches!(frame, Frame::Loop { .. } | Frame::For { .. }))
+    }
+
+    pub(super) fn builtin_eval(&mut self, arguments: &[String]) -> Outcome {
+        let text = arguments.join(" ").into();
+        self.state.status = 0;
+        Outcome::Push(vec![Frame::Parse(ScriptCursor {
+            text,
+            at: 0,
+            line: 1,
+            origin: ScriptOrigin::Eval,
+        })])
+    }
+
+    /// `. file [argument…]`
+    pub(super) fn builtin_source(
+        &mut self,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        let Some(file) = argv.get(1) else {
+            return self.builtin_error(
+                &argv[0],
+                "filename argument required",
+                "filename argument required",
+                "filename argument required",
+            );
+        };
+        let found = if file.contains('/') {
+            Some(file.clone())
+        } else {
+            self.find_readable(file, host, kernel)
+        };
+        let Some(path) = found else {
+            let outcome = self.builtin_error(
+                ".",
+                &format!("{file}: not found"),
+                "",
+                &format!("{file}: not found"),
+            );
+            if self.state.dialect == Dialect::Bash {
+                let err = self.state.format_error(&format!("{file}: {}", Errno::NotFound));
+                return Outcome::Done { status: 1, out: Vec::new(), err };
+            }
+            return outcome;
+        };
+        match read_script(&path, host, kernel) {
+            Ok(text) => {
+                let State { dialect, source, line, positional, .. } = &mut self.state;
+                let takes_arguments = argv.len() > 2 && *dialect != Dialect::Dash;
+                let saved_positional =
+                    takes_arguments.then(|| std::mem::replace(positional, argv[2..].into()));
+                let before = Frame::Sourced {
+                    source: source.replace(file.as_str().into()),
+                    line: *line,
+                    positional: saved_positional,
+                };
+                self.state.status = 0;
+                let text = ScriptCursor {
+                    text: text.into(),
+                    at: 0,
+                    line: 1,
+                    origin: ScriptOrigin::Source,
+                };
+                Outcome::Push(vec![before, Frame::Parse(text)])
+            }
+            Err(error) if self.state.dialect == Dialect::Bash => {
+                let err = self.state.format_error(&format!("{file}: {error}"));
+                Outcome::Done { status: 1, out: Vec::new(), err }
+            }
+            Err(error) => {
+                let dash = if error == Errno::NotFound {
+                    "No such file".to_owned()
+                } else {
+                    error.to_string()
+                };
+                self.builtin_error(
+                    ".",
+                    &format!("cannot open {file}: {dash}"),
+                    "",
+                    &format!("can't open '{file}': {error}"),
+                )
+            }
+        }
+    }
+
+    /// Searches `$PATH` and, in bash, the working directory.
+    fn find_readable(&self, file: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Option<String> {
+        let search = self.state.value("PATH").unwrap_or_default();
+        let folders = search.split(':').map(|folder| format!("{folder}/{file}"));
+        let here = (self.state.dialect == Dialect::Bash).then(|| format!("./{file}"));
+        folders.chain(here).find(|path| read_script(path, host, kernel).is_ok())
+    }
+
+    /// `command -v name`, or `command name …` which skips functions.
+    pub(super) fn builtin_command(
+        &mut self,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        let arguments = match arguments.first().map(String::as_str) {
+            Some("-p" | "--") => &arguments[1..],
+            _ => arguments,
+        };
+        let Some(first) = arguments.first() else { return Outcome::status(0) };
+        if first == "-V" {
+            return self.builtin_type(&arguments[1..], host, kernel);
+        }
+        if first != "-v" {
+            return if is_builtin(first, self.state.dialect) {
+                match self.run_builtin(arguments, host, kernel) {
+                    // Under `command`, errors of special builtins are not fatal.
+                    Outcome::Fatal { status, err } if first != "exit" => {
+                        Outcome::Done { status, out: Vec::new(), err }
+                    }
+                    outcome => outcome,
+                }
+            } else {
+                Outcome::Run(arguments.to_vec())
+            };
+        }
+        let mut out = String::new();
+        let mut missing = false;
+        // dash and busybox look at the first name only.
+        let names = if self.state.dialect == Dialect::Bash {
+            &arguments[1..]
+        } else {
+            arguments.get(1..2).unwrap_or_default()
+        };
+        for name in names {
+            match self.describe_command(name, host, kernel) {
+                Some((plain, _)) => out += &format!("{plain}\n"),
+                None => missing = true,
+            }
+        }
+        let status =
+            if missing && out.is_empty() { self.state.status_by_dialect(127, 1) } else { 0 };
+        Outcome::Done { status, out: out.into_bytes(), err: String::new() }
+    }
+
+    pub(super) fn builtin_type(
+        &mut self,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        let mut out = String::new();
+        let mut err = String::new();
+        let mut status = 0;
+        let is_bash = self.state.dialect == Dialect::Bash;
+        let wants_kind = is_bash && arguments.first().is_some_and(|arg| arg == "-t");
+        let wants_file = self.state.dialect != Dialect::Dash
+            && arguments.first().is_some_and(|arg| arg == "-p" || arg == "-P");
+        for name in &arguments[usize::from(wants_kind || wants_file)..] {
+            match self.describe_command(name, host, kernel) {
+                Some((_, description)) if wants_kind => {
+                    let kind = ["function", "keyword", "builtin", "alias"]
+                        .into_iter()
+                        .find(|kind| description.contains(kind));
+                    out += &format!(
+                        "{}\n",
+                        kind.filter(|_| !description.starts_with('/')).unwrap_or("file")
+                    );
+                }
+                Some((plain, description)) if wants_file => {
+                    out += &if description.starts_with('/') {
+                        format!("{plain}\n")
+                    } else {
+                        String::new()
+                    }
+                }
+                Some((_, description)) => out += &format!("{name} is {description}\n"),
+                None => {
+                    status = self.state.status_by_dialect(127, 1);
+                    match self.state.dialect {
+                        _ if wants_kind || wants_file => {}
+                        Dialect::Bash => {
+                            err += &self
+                                .state
+                                .format_builtin_error("type", &format!("{name}: not found"))
+                        }
+                        _ => out += &format!("{name}: not found\n"),
+                    }
+                }
+            }
+        }
+        Outcome::Done { status, out: out.into_bytes(), err }
+    }
+
+    /// `hash [-r] [name…]`
+    pub(super) fn builtin_hash(
+        &mut self,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        let names = arguments.iter().filter(|arg| !arg.starts_with('-'));
+        for name in names {
+            if self.describe_command(name, host, kernel).is_none() {
+                let text = format!("{name}: not found");
+                let err = self.state.format_builtin_error("hash", &text);
+                return Outcome::Done { status: 1, out: Vec::new(), err };
+            }
+        }
+        Outcome::status(0)
+    }
+
+    /// The output for `command -v`, and the description for `type`.
+    fn describe_command(
+        &self,
+        name: &str,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<(String, String)> {
+        if let Some(value) = self.state.aliases.get(name) {
+            let description = self.state.by_dialect("an alias for", "aliased to", "an alias for");
+            let value = if self.state.dialect == Dialect::Bash {
+                format!("`{value}'")
+            } else {
+                value.clone()
+            };
+            return Some((format!("alias {name}='{value}'"), format!("{description} {value}")));
+        }
+        if is_keyword(name, self.state.dialect) {
+            return Some((name.to_owned(), "a shell keyword".to_owned()));
+        }
+        if self.state.functions.contains_key(name) {
+            return Some((
+                name.to_owned(),
+                self.state.by_dialect("a shell function", "a function", "a function").to_owned(),
+            ));
+        }
+        if is_builtin(name, self.state.dialect) {
+            let is_special =
+                super::is_special(name) && name != "local" && self.state.dialect != Dialect::Bash;
+            return Some((
+                name.to_owned(),
+                if is_special { "a special shell builtin" } else { "a shell builtin" }.to_owned(),
+            ));
+        }
+        let search = self.state.value("PATH");
+        let file = kernel.which(host, search.as_deref(), name)?;
+        Some((file.clone(), file))
+    }
+}

@@ -1,0 +1,102 @@
+//! The `getopts` builtin.
+
+use super::Outcome;
+use crate::Shell;
+use podlab_machine::image::Dialect;
+
+impl Shell {
+    /// `getopts optstring name [argument…]`
+    pub(super) fn builtin_getopts(&mut self, arguments: &[String]) -> Outcome {
+        let [optstring, name, explicit_args @ ..] = arguments else {
+            let outcome = self.builtin_error(
+                "getopts",
+                "Usage: getopts optstring var [arg...]",
+                "",
+                "usage: getopts optstring var [arg]",
+            );
+            return match outcome {
+                Outcome::Done { out, .. } if self.state.status_by_dialect(0, 1) == 1 => {
+                    let err = "getopts: usage: getopts optstring name [arg ...]\n".to_owned();
+                    Outcome::Done { status: 2, out, err }
+                }
+                outcome => outcome,
+            };
+        };
+        let args: Vec<String> = if explicit_args.is_empty() {
+            self.state.positional.to_vec()
+        } else {
+            explicit_args.to_vec()
+        };
+        let index = self
+            .state
+            .value("OPTIND")
+            .and_then(|value| value.parse::<usize>().ok())
+            .unwrap_or(1)
+            .max(1);
+        let letter_at = std::mem::take(&mut self.state.getopts_offset).max(1);
+        let arg = args.get(index - 1).filter(|arg| arg.len() > 1 && arg.starts_with('-'));
+        let Some(arg) = arg.filter(|arg| *arg != "--") else {
+            let next = if arg.is_some() { index + 1 } else { index };
+            self.state.set("OPTIND", &next.to_string());
+            self.state.set(name, "?");
+            self.state.restore("OPTARG", None);
+            return Outcome::status(1);
+        };
+        let mut rest = arg.chars().skip(letter_at);
+        let letter = rest.next().unwrap_or('?');
+        let rest: String = rest.collect();
+        let (quiet, known) =
+            optstring.strip_prefix(':').map_or((false, optstring.as_str()), |known| (true, known));
+        let at = known.find(letter).filter(|_| letter != ':');
+        let takes_value = at.is_some_and(|at| known[at + letter.len_utf8()..].starts_with(':'));
+        let mut next = index;
+        let mut value = None;
+        let mut err = String::new();
+        let mut given = letter.to_string();
+        if takes_value {
+            next += 1;
+            value = if rest.is_empty() {
+                next += 1;
+                args.get(index).cloned()
+            } else {
+                Some(rest.clone())
+            };
+            if value.is_none() {
+                next -= 1;
+                given = if quiet { ":" } else { "?" }.to_owned();
+                value = quiet.then(|| letter.to_string());
+                err =
+                    self.getopts_error(letter, quiet, "No arg for", "option requires an argument");
+            }
+        } else if rest.is_empty() {
+            next += 1;
+        }
+        if at.is_none() {
+            given = "?".to_owned();
+            value = quiet.then(|| letter.to_string());
+            err = self.getopts_error(letter, quiet, "Illegal option", "illegal option");
+        }
+        self.state.set("OPTIND", &next.to_string());
+        self.state.getopts_offset = if takes_value || rest.is_empty() { 0 } else { letter_at + 1 };
+        self.state.set(name, &given);
+        match value
+            .or_else(|| (self.state.dialect != Dialect::Bash && err.is_empty()).then(String::new))
+        {
+            Some(value) => drop(self.state.set("OPTARG", &value)),
+            None => self.state.restore("OPTARG", None),
+        }
+        Outcome::Done { status: 0, out: Vec::new(), err }
+    }
+
+    fn getopts_error(&self, letter: char, quiet: bool, others: &str, bash: &str) -> String {
+        if quiet {
+            return String::new();
+        }
+        let message = format!(
+            "{others} -{letter}{}\n",
+            if others.starts_with("No") { " option" } else { "" }
+        );
+        let bash = format!("{}: {bash} -- {letter}\n", self.state.name);
+        self.state.by_dialect(&message, &bash, &message).to_owned()
+    }
+}

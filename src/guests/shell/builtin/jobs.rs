@@ -1,0 +1,152 @@
+//! Job builtins: `wait`, `jobs`, `kill %1`.
+
+use super::Outcome;
+use crate::Shell;
+use crate::frame::Frame;
+use crate::state::Job;
+use crate::wait::strsignal;
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
+impl Shell {
+    pub(super) fn builtin_wait(&mut self, arguments: &[String]) -> Outcome {
+        if arguments.first().is_some_and(|arg| arg == "-n") {
+            if self.state.dialect == Dialect::Dash {
+                return self.builtin_error("wait", "Illegal option -n", "", "");
+            }
+            return Outcome::Push(vec![Frame::WaitAny]);
+        }
+        if arguments.is_empty() {
+            return Outcome::Push(vec![Frame::Wait { pids: None }]);
+        }
+        let mut pids = Vec::new();
+        for arg in arguments {
+            match (self.find_job(arg), arg.parse()) {
+                (Some(job), _) => pids.push(job.pid),
+                (None, Ok(pid)) => pids.push(pid),
+                (None, Err(_)) if arg.starts_with('%') => {
+                    let message = format!("No such job: {arg}");
+                    return self.builtin_error(
+                        "wait",
+                        &message,
+                        &format!("{arg}: no such job"),
+                        &message,
+                    );
+                }
+                (None, Err(_)) => {
+                    let message = format!("Illegal number: {arg}");
+                    return self.builtin_error(
+                        "wait",
+                        &message,
+                        &format!("`{arg}': not a pid or valid job spec"),
+                        &message,
+                    );
+                }
+            }
+        }
+        Outcome::Push(vec![Frame::Wait { pids: Some(pids) }])
+    }
+
+    /// The job that `%1`, `%%`, `%+`, `%-`, `%name` means.
+    fn find_job(&self, arg: &str) -> Option<&Job> {
+        let jobs = &self.state.jobs;
+        match arg.strip_prefix('%')? {
+            "" | "%" | "+" => jobs.iter().rfind(|job| !job.is_waited),
+            "-" => jobs.iter().rev().nth(1),
+            name => match name.parse::<usize>() {
+                Ok(number) => jobs.iter().find(|job| job.number == number && !job.is_waited),
+                Err(_) => jobs.iter().find(|job| job.command.starts_with(name)),
+            },
+        }
+    }
+
+    /// `kill`, with job specs replaced by PIDs.
+    pub(super) fn builtin_kill(
+        &mut self,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        let mut args = Vec::new();
+        for arg in argv {
+            match self.find_job(arg) {
+                // Without job control a job has no group of its own, which is what dash would kill.
+                Some(_) if self.state.dialect == Dialect::Dash => {
+                    args.push("4294967295".to_owned())
+                }
+                Some(job) => args.push(job.pid.to_string()),
+                None if arg.starts_with('%') => {
+                    let message = format!("No such job: {arg}");
+                    return self.builtin_error(
+                        "kill",
+                        &message,
+                        &format!("{arg}: no such job"),
+                        &message,
+                    );
+                }
+                None => args.push(arg.clone()),
+            }
+        }
+        self.run_tool_as_builtin(&args, host, kernel)
+    }
+
+    /// `jobs` and `disown`. `fg` and `bg` fail, since scripts have no job control.
+    pub(super) fn builtin_jobs(
+        &mut self,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        if argv[0] == "disown" {
+            self.state.jobs.pop();
+            return Outcome::status(0);
+        }
+        if argv[0] != "jobs" {
+            return self.builtin_error(
+                &argv[0],
+                "No current job",
+                "no job control",
+                "No current job",
+            );
+        }
+        self.reap_children(host, kernel);
+        self.state.jobs.retain(|job| !job.is_waited);
+        let shows_pids = argv.iter().any(|arg| arg == "-l");
+        let only_pids = argv.iter().any(|arg| arg == "-p");
+        let count = self.state.jobs.len();
+        let mut out = String::new();
+        for (index, job) in self.state.jobs.iter().enumerate() {
+            if only_pids {
+                out += &format!("{}\n", job.pid);
+                continue;
+            }
+            let mark = if index + 1 == count {
+                '+'
+            } else if index + 2 == count {
+                '-'
+            } else {
+                ' '
+            };
+            let state = match (job.status, job.signal) {
+                (None, _) => "Running".to_owned(),
+                (_, Some(signal)) => strsignal(signal).to_owned(),
+                (Some(0), _) => "Done".to_owned(),
+                (Some(code), _) if self.state.dialect == Dialect::Bash => format!("Exit {code}"),
+                (Some(code), _) => format!("Done({code})"),
+            };
+            let pid = if shows_pids { format!("{:>5} ", job.pid) } else { String::new() };
+            out += &match self.state.dialect {
+                Dialect::Bash => {
+                    let tail = if job.status.is_none() { " &" } else { "" };
+                    let gap = if shows_pids { "" } else { "  " };
+                    format!("[{}]{mark}{gap}{pid}{state:<23} {}{tail}\n", job.number, job.command)
+                }
+                Dialect::Dash => format!("[{}] {mark} {pid}{state:<26} \n", job.number),
+                Dialect::Ash => format!("[{}]{mark}  {pid}{state:<26} \n", job.number),
+            };
+        }
+        self.state.jobs.retain(|job| job.status.is_none());
+        Outcome::output(out)
+    }
+}

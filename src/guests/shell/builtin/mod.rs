@@ -1,0 +1,211 @@
+//! Builtins: commands that the shell runs itself, because they change the shell or because it is
+//! faster.
+
+mod declare;
+mod flow;
+mod getopts;
+mod jobs;
+mod limits;
+pub mod read;
+mod settings;
+mod traps;
+mod variables;
+
+use std::sync::Arc;
+
+use super::Shell;
+use super::frame::Frame;
+use podlab_machine::guest::{Context, INNER_NEWLINE, run_immediate};
+use podlab_machine::image::Dialect;
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
+/// The result of a builtin.
+#[derive(Debug)]
+pub enum Outcome {
+    Done {
+        status: i32,
+        out: Vec<u8>,
+        err: String,
+    },
+    /// A failure that exits the shell.
+    Fatal {
+        status: i32,
+        err: String,
+    },
+    /// Continue with these frames, under the builtin's redirections.
+    Push(Vec<Frame>),
+    /// `exec > file`
+    KeepRedirects,
+    /// `exec command`
+    Exec(Vec<String>),
+    /// Another program is run (`command ls`).
+    Run(Vec<String>),
+    /// The builtin has unwound the stack itself (`exit`, `break`, `return`).
+    Unwound,
+}
+
+impl Outcome {
+    /// Done, with no output.
+    #[must_use]
+    pub fn status(status: i32) -> Self {
+        Self::Done { status, out: Vec::new(), err: String::new() }
+    }
+
+    /// Success, with `out` on stdout.
+    #[must_use]
+    pub fn output(out: String) -> Self {
+        Self::Done { status: 0, out: out.into_bytes(), err: String::new() }
+    }
+}
+
+/// Builtins of every dialect.
+const BUILTINS: &[&str] = &[
+    ".", ":", "[", "alias", "bg", "break", "cd", "command", "continue", "echo", "eval", "exec",
+    "exit", "export", "false", "fg", "getopts", "hash", "jobs", "kill", "local", "printf", "pwd",
+    "read", "readonly", "return", "set", "shift", "test", "times", "trap", "true", "type",
+    "ulimit", "umask", "unalias", "unset", "wait",
+];
+
+/// Builtins of bash and busybox, but not dash.
+const BASHISMS: &[&str] = &["let", "source"];
+
+const BASH_ONLY: &[&str] =
+    &["builtin", "declare", "disown", "enable", "mapfile", "readarray", "shopt", "typeset"];
+
+/// POSIX special builtins. Except in bash, assignments before them persist and their errors exit
+/// the shell.
+const SPECIAL: &[&str] = &[
+    ".", ":", "break", "continue", "eval", "exec", "exit", "export", "local", "readonly", "return",
+    "set", "shift", "times", "trap", "unset",
+];
+
+#[must_use]
+pub fn is_builtin(name: &str, dialect: Dialect) -> bool {
+    BUILTINS.contains(&name)
+        || (dialect != Dialect::Dash && BASHISMS.contains(&name))
+        || (dialect == Dialect::Bash && BASH_ONLY.contains(&name))
+}
+
+#[must_use]
+pub fn is_special(name: &str) -> bool {
+    SPECIAL.contains(&name)
+}
+
+/// `builtin` and `command` run the rest of their line by recursion.
+const PREFIXES_MAX: usize = 100;
+
+impl Shell {
+    pub fn run_builtin(
+        &mut self,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        let is_prefix =
+            |word: &&String| matches!(word.as_str(), "builtin" | "command" | "-p" | "--");
+        if argv.iter().take_while(is_prefix).nth(PREFIXES_MAX).is_some() {
+            let err = self.state.format_builtin_error(&argv[0], "nested too deeply for podlab");
+            return Outcome::Done { status: 2, out: Vec::new(), err };
+        }
+
+        let arguments = &argv[1..];
+        match argv[0].as_str() {
+            ":" | "enable" | "shopt" => Outcome::status(0),
+            "alias" | "unalias" => self.builtin_alias(argv),
+            "bg" | "fg" | "disown" | "jobs" => self.builtin_jobs(argv, host, kernel),
+            "break" | "continue" => self.builtin_break(argv, host, kernel),
+            "builtin" if !arguments.is_empty() => self.run_builtin(arguments, host, kernel),
+            "cd" => self.builtin_cd(arguments, host, kernel),
+            "command" => self.builtin_command(arguments, host, kernel),
+            "declare" | "typeset" => self.builtin_declare(argv),
+            "eval" => self.builtin_eval(arguments),
+            "exec" => {
+                let argv: Vec<String> =
+                    arguments.iter().skip_while(|arg| *arg == "--").cloned().collect();
+                if argv.is_empty() { Outcome::KeepRedirects } else { Outcome::Exec(argv) }
+            }
+            "exit" => self.builtin_exit(arguments, host, kernel),
+            "export" | "readonly" => self.builtin_export(argv),
+            "getopts" => self.builtin_getopts(arguments),
+            "hash" => self.builtin_hash(arguments, host, kernel),
+            "kill" => self.builtin_kill(argv, host, kernel),
+            "let" => self.builtin_let(arguments),
+            "local" => self.builtin_local(arguments),
+            "mapfile" | "readarray" => self.builtin_mapfile(arguments),
+            "read" => self.builtin_read(arguments, kernel.now),
+            "return" => self.builtin_return(arguments, host, kernel),
+            "set" => self.builtin_set(arguments),
+            "shift" => self.builtin_shift(arguments),
+            "." | "source" => self.builtin_source(argv, host, kernel),
+            "times" => Outcome::output("0m0.000000s 0m0.000000s\n0m0.000000s 0m0.000000s\n".into()),
+            "trap" => self.builtin_trap(arguments, host, kernel),
+            "type" => self.builtin_type(arguments, host, kernel),
+            "ulimit" => self.builtin_ulimit(arguments),
+            "umask" => self.builtin_umask(arguments, host, kernel),
+            "unset" => self.builtin_unset(arguments),
+            "wait" => self.builtin_wait(arguments),
+            _ => self.run_tool_as_builtin(argv, host, kernel),
+        }
+    }
+
+    /// Builtins that exist as programs too: `echo`, `printf`, `test`, `pwd`, `kill`, `true`,
+    /// `false`.
+    fn run_tool_as_builtin(
+        &mut self,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        let flavour =
+            if self.state.dialect == Dialect::Ash { Flavour::Busybox } else { Flavour::Gnu };
+        let env = Arc::default();
+        let mut context =
+            Context::new(kernel, host, argv, flavour, env).in_shell(self.state.dialect);
+        let status = run_immediate(&mut context).unwrap_or(127);
+        let out = std::mem::take(&mut context.out);
+        let err = std::mem::take(&mut context.err);
+        let target = context.variable.take();
+        let err = String::from_utf8_lossy(&err).into_owned();
+        let format_line = |line: &str| match self.state.dialect {
+            Dialect::Bash if line.starts_with("usage: ") => format!("{}: {line}\n", argv[0]),
+            Dialect::Ash => self.state.format_error(line),
+            _ => self.state.format_builtin_error(&argv[0], line),
+        };
+        let err = err
+            .split_inclusive('\n')
+            .map(|line| format_line(line.trim_end_matches('\n')).replace(INNER_NEWLINE, "\n"))
+            .collect();
+        if let Some(name) = target {
+            // `printf -v name`
+            self.state.set(&name, &String::from_utf8_lossy(&out));
+            return Outcome::Done { status, out: Vec::new(), err };
+        }
+        Outcome::Done { status, out, err }
+    }
+
+    /// Fails with the dialect's message. Fatal for special builtins, except in bash.
+    fn builtin_error(&self, builtin: &str, dash: &str, bash: &str, ash: &str) -> Outcome {
+        let err = self.state.format_builtin_error(builtin, self.state.by_dialect(dash, bash, ash));
+        if self.state.dialect != Dialect::Bash && is_special(builtin) {
+            return Outcome::Fatal { status: 2, err };
+        }
+        Outcome::Done { status: self.state.status_by_dialect(2, 1), out: Vec::new(), err }
+    }
+
+    fn read_only_error(&self, builtin: &str, name: &str) -> Outcome {
+        let message = format!("{name}: is read only");
+        let outcome =
+            self.builtin_error(builtin, &message, &format!("{name}: readonly variable"), &message);
+        match outcome {
+            Outcome::Done { out, .. }
+                if self.state.dialect == Dialect::Bash && builtin != "local" =>
+            {
+                let err = self.state.format_error(&format!("{name}: readonly variable"));
+                Outcome::Done { status: 1, out, err }
+            }
+            outcome => outcome,
+        }
+    }
+}

@@ -1,0 +1,206 @@
+//! The `set`, `cd` and `alias` builtins.
+
+use std::sync::Arc;
+
+use super::Outcome;
+use crate::Shell;
+use crate::state::OPTIONS;
+use podlab_guest_common::escape::{quote, quote_always};
+use podlab_machine::fs::path;
+use podlab_machine::fs::view::NodeRef;
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
+impl Shell {
+    pub(super) fn builtin_set(&mut self, arguments: &[String]) -> Outcome {
+        if arguments.is_empty() {
+            let show = if self.state.dialect == Dialect::Bash { quote } else { quote_always };
+            let line = |(name, variable): (&String, &crate::state::Variable)| {
+                Some(format!("{name}={}\n", show(variable.text()?)))
+            };
+            return Outcome::output(self.state.variables.iter().filter_map(line).collect());
+        }
+        let dialect = self.state.dialect;
+        self.state.bytes_written += arguments.iter().map(String::len).sum::<usize>();
+        let mut rest = arguments.iter();
+        while let Some(arg) = rest.as_slice().first() {
+            let on = arg.starts_with('-');
+            if arg == "--" {
+                rest.next();
+                self.state.positional = rest.as_slice().into();
+                return Outcome::status(0);
+            }
+            if arg == "-" && rest.len() > 1 {
+                self.state.positional = rest.as_slice()[1..].into();
+                return Outcome::status(0);
+            }
+            if arg.len() < 2 || !(on || arg.starts_with('+')) {
+                self.state.positional = rest.as_slice().into();
+                return Outcome::status(0);
+            }
+            rest.next();
+            for letter in arg.chars().skip(1) {
+                if letter == 'o' {
+                    let Some(name) = rest.next() else {
+                        return Outcome::output(self.list_options(on));
+                    };
+                    if name.len() < 2 || !self.state.options.set_option(name, on, dialect) {
+                        return self.set_option_error(name, &format!("-o {name}"), "name");
+                    }
+                } else if !self.state.options.set_option(&letter.to_string(), on, dialect) {
+                    return self.set_option_error(&format!("-{letter}"), &format!("-{letter}"), "");
+                }
+            }
+        }
+        Outcome::status(0)
+    }
+
+    fn set_option_error(&self, bash: &str, others: &str, kind: &str) -> Outcome {
+        let gap = if kind.is_empty() { "" } else { " " };
+        let mut outcome = self.builtin_error(
+            "set",
+            &format!("Illegal option {others}"),
+            &format!("{bash}: invalid option{gap}{kind}"),
+            &format!("illegal option {others}"),
+        );
+        if let Outcome::Done { status, err, .. } = &mut outcome {
+            *status = 2;
+            if kind.is_empty() {
+                err.push_str(
+                    "set: usage: set [-abefhkmnptuvxBCEHPT] [-o option-name] [--] [-] [arg ...]\n",
+                );
+            }
+        }
+        match outcome {
+            // In busybox an invalid `-o name` is not fatal.
+            Outcome::Fatal { err, .. }
+                if self.state.dialect == Dialect::Ash && !kind.is_empty() =>
+            {
+                Outcome::Done { status: 1, out: Vec::new(), err }
+            }
+            outcome => outcome,
+        }
+    }
+
+    /// `set -o`, `set +o`
+    fn list_options(&self, is_human_readable: bool) -> String {
+        let mut options = self.state.options;
+        let mut names: Vec<&str> = OPTIONS.iter().map(|(_, name)| *name).collect();
+        if self.state.dialect != Dialect::Dash {
+            names.push("pipefail");
+        }
+        if self.state.dialect == Dialect::Bash {
+            names.sort_unstable();
+        }
+        let mut out = if is_human_readable && self.state.dialect == Dialect::Dash {
+            "Current option settings\n"
+        } else {
+            ""
+        }
+        .to_owned();
+        for name in names {
+            let is_on = options.option(name).is_some_and(|option| *option);
+            out += &match (is_human_readable, self.state.dialect) {
+                (false, _) => format!("set {}o {name}\n", if is_on { '-' } else { '+' }),
+                (true, Dialect::Bash) => {
+                    format!("{name:<15}\t{}\n", if is_on { "on" } else { "off" })
+                }
+                (true, _) => format!("{name:<15} {}\n", if is_on { "on" } else { "off" }),
+            };
+        }
+        out
+    }
+
+    pub(super) fn builtin_cd(
+        &mut self,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        let operands: Vec<&String> =
+            arguments.iter().filter(|arg| *arg == "-" || !arg.starts_with('-')).collect();
+        if operands.len() > 1 && self.state.dialect == Dialect::Bash {
+            return self.builtin_error("cd", "", "too many arguments", "");
+        }
+        let (target, is_back) = match operands.first().map(|arg| arg.as_str()) {
+            Some("-") => match self.state.value("OLDPWD") {
+                Some(before) => (before.to_string(), true),
+                None if self.state.dialect == Dialect::Bash => {
+                    return self.builtin_error("cd", "", "OLDPWD not set", "");
+                }
+                None => return Outcome::status(0),
+            },
+            Some(folder) => (folder.to_owned(), false),
+            None => match self.state.value("HOME") {
+                Some(home) => (home.to_string(), false),
+                None if self.state.dialect == Dialect::Bash => {
+                    return self.builtin_error("cd", "", "HOME not set", "");
+                }
+                None => return Outcome::status(0),
+            },
+        };
+        let Some(process) = kernel.sandbox.processes.get(&host) else { return Outcome::status(1) };
+        let cwd = process.cwd.clone();
+        let next = path::absolute(&cwd, &target);
+        let Ok(view) = kernel.view_for(host, &[&next]) else {
+            return Outcome::status(1);
+        };
+        let failure = match view.find(&next) {
+            Ok(NodeRef::Directory(folder)) if view.has_permission(folder.meta, 1) => None,
+            Ok(NodeRef::Directory(_)) => Some(podlab_machine::fs::Errno::Denied),
+            Ok(_) => Some(podlab_machine::fs::Errno::NotDirectory),
+            Err(error) => Some(error),
+        };
+        if let Some(error) = failure {
+            let message = format!("can't cd to {target}");
+            return self.builtin_error(
+                "cd",
+                &message,
+                &format!("{target}: {error}"),
+                &format!("{message}: {error}"),
+            );
+        }
+        if let Some(process) = kernel.sandbox.processes.get_mut(&host) {
+            process.cwd = next.as_str().into();
+        }
+        self.state.set("OLDPWD", &cwd);
+        self.state.set("PWD", &next);
+        if is_back { Outcome::output(format!("{next}\n")) } else { Outcome::status(0) }
+    }
+
+    /// `alias [name[=value]…]`, `unalias name…`. Aliases are stored and listed, but never expanded.
+    pub(super) fn builtin_alias(&mut self, argv: &[String]) -> Outcome {
+        let mut out = String::new();
+        let mut err = String::new();
+        let mut status = 0;
+        let prefix = self.state.by_dialect("", "alias ", "");
+        let line = |(name, value): (&String, &String)| format!("{prefix}{name}='{value}'\n");
+        if argv.len() == 1 {
+            return Outcome::output(self.state.aliases.iter().map(line).collect());
+        }
+        for arg in &argv[1..] {
+            if argv[0] == "alias"
+                && let Some((name, value)) = arg.split_once('=')
+            {
+                Arc::make_mut(&mut self.state.aliases).insert(name.to_owned(), value.to_owned());
+                continue;
+            }
+            let found = self.state.aliases.get_key_value(arg);
+            match found {
+                Some(found) if argv[0] == "alias" => out += &line(found),
+                Some(_) => drop(Arc::make_mut(&mut self.state.aliases).remove(arg)),
+                None => {
+                    status = 1;
+                    err += &match self.state.dialect {
+                        Dialect::Bash => {
+                            self.state.format_builtin_error(&argv[0], &format!("{arg}: not found"))
+                        }
+                        _ => format!("{}: {arg} not found\n", argv[0]),
+                    };
+                }
+            }
+        }
+        Outcome::Done { status, out: out.into_bytes(), err }
+    }
+}

@@ -1,0 +1,109 @@
+//! The `trap` builtin.
+
+use super::Outcome;
+use crate::Shell;
+use crate::state::TrapCondition;
+use podlab_guest_common::escape::quote_always;
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+use podlab_machine::signal::Signal;
+
+impl Shell {
+    pub(super) fn builtin_trap(
+        &mut self,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        let arguments: Vec<&str> =
+            arguments.iter().map(String::as_str).skip_while(|word| *word == "--").collect();
+        let Some((first, rest)) = arguments.split_first() else {
+            return Outcome::output(self.list_traps());
+        };
+        // `trap TERM` and `trap - TERM` both give the default back.
+        let (action, names) = match *first {
+            "-p" if self.state.dialect == Dialect::Bash => {
+                return Outcome::output(self.list_traps());
+            }
+            "-l" if self.state.dialect != Dialect::Dash => {
+                return self.builtin_kill(&["kill".into(), "-l".into()], host, kernel);
+            }
+            "-" => (None, rest),
+            _ if rest.is_empty() || first.parse::<u8>().is_ok() => (None, &arguments[..]),
+            action => (Some(action), rest),
+        };
+        for name in names {
+            let Some(condition) = self.parse_trap_condition(name) else {
+                let err = match self.state.dialect {
+                    Dialect::Dash => format!("trap: {name}: bad trap\n"),
+                    _ => self.state.format_builtin_error(
+                        "trap",
+                        &format!("{name}: invalid signal specification"),
+                    ),
+                };
+                return Outcome::Done { status: 1, out: Vec::new(), err };
+            };
+            self.set_trap(condition, action, host, kernel);
+        }
+        Outcome::status(0)
+    }
+
+    fn parse_trap_condition(&self, name: &str) -> Option<TrapCondition> {
+        let dialect = self.state.dialect;
+        match name {
+            "EXIT" | "exit" | "0" => Some(TrapCondition::Exit),
+            "ERR" | "err" if dialect != Dialect::Dash => Some(TrapCondition::Err),
+            // dash does not accept the `SIG` prefix.
+            name if dialect == Dialect::Dash && name.to_ascii_uppercase().starts_with("SIG") => {
+                None
+            }
+            name => name.parse().ok().map(TrapCondition::Signal),
+        }
+    }
+
+    fn set_trap(
+        &mut self,
+        condition: TrapCondition,
+        action: Option<&str>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
+        match action {
+            Some(action) => drop(self.state.traps.insert(condition, action.into())),
+            None => drop(self.state.traps.remove(&condition)),
+        }
+        if let TrapCondition::Signal(signal) = condition
+            && let Some(process) = kernel.sandbox.processes.get_mut(&host)
+        {
+            let is_ignored = action == Some("") && !matches!(signal, Signal::Kill | Signal::Stop);
+            process.ignored = if is_ignored {
+                process.ignored.with(signal)
+            } else {
+                process.ignored.without(signal)
+            };
+        }
+    }
+
+    fn list_traps(&self) -> String {
+        let is_bash = self.state.dialect == Dialect::Bash;
+        let line = |(condition, action): (&TrapCondition, &std::sync::Arc<str>)| {
+            let name = match condition {
+                TrapCondition::Exit => "EXIT".to_owned(),
+                TrapCondition::Err => "ERR".to_owned(),
+                TrapCondition::Signal(signal) => {
+                    format!("{}{}", if is_bash { "SIG" } else { "" }, signal.short_name())
+                }
+            };
+            let action = if is_bash {
+                format!("'{}'", action.replace('\'', "'\\''"))
+            } else {
+                quote_always(action)
+            };
+            format!("trap -- {action} {name}\n")
+        };
+        let (err, rest): (Vec<_>, Vec<_>) =
+            self.state.traps.iter().partition(|(condition, _)| **condition == TrapCondition::Err);
+        rest.into_iter().chain(err).map(line).collect()
+    }
+}

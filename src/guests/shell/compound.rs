@@ -1,0 +1,453 @@
+//! Execution of compound commands (`if`, `while`, `for`, `case`), and `break`, `continue` and
+//! `return`.
+
+use std::sync::Arc;
+
+use super::assign::{ExpandedAssignment, Value};
+use super::ast::{CaseTerminator, Command, Compound, Function, Redirect, Test, Word};
+use super::expand::{Expander, Memo, Pause};
+use super::frame::Frame;
+use super::state::State;
+use super::step::Flow;
+use super::{Shell, parse};
+use crate::utility::test;
+use podlab_guest_common::escape::quote;
+use podlab_guest_common::pattern;
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::cpu::BUILTIN_COST;
+use podlab_machine::kernel::process::HostPid;
+
+impl Shell {
+    pub fn push_command(
+        &mut self,
+        command: &Command,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        match command {
+            Command::Simple(command) => {
+                self.frames.push(Frame::Simple {
+                    command: Arc::clone(command),
+                    memo: Memo::new(),
+                    substituted: None,
+                });
+                Flow::Continue
+            }
+            Command::Compound(node, redirects) if redirects.is_empty() => {
+                self.push_compound(node, host, kernel)
+            }
+            Command::Compound(node, redirects) => {
+                let node = Arc::clone(node);
+                let redirects = Arc::clone(redirects);
+                self.frames.push(Frame::Redirecting { node, redirects, memo: Memo::new() });
+                Flow::Continue
+            }
+            Command::Function(function) => {
+                let here = if self.state.is_command {
+                    "environment".into()
+                } else {
+                    Arc::clone(&self.state.name)
+                };
+                let source = Some(self.state.source.clone().unwrap_or(here));
+                let function = Function { source, ..(**function).clone() };
+                Arc::make_mut(&mut self.state.functions)
+                    .insert(Arc::clone(&function.name), Arc::new(function));
+                self.state.status = 0;
+                Flow::Continue
+            }
+        }
+    }
+
+    pub fn push_compound(
+        &mut self,
+        node: &Arc<Compound>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        match &**node {
+            Compound::Group(items) => {
+                self.frames.push(Frame::List { items: Arc::clone(items), next: 0 })
+            }
+            Compound::Subshell(items) => return self.subshell(Arc::clone(items), host, kernel),
+            Compound::If(arms, _) => {
+                self.frames.push(Frame::If { node: Arc::clone(node), arm: 0 });
+                self.frames.extend(
+                    arms.first()
+                        .map(|(items, _)| Frame::List { items: Arc::clone(items), next: 0 }),
+                );
+            }
+            Compound::Loop { condition, .. } => {
+                self.frames.push(Frame::Loop {
+                    node: Arc::clone(node),
+                    in_condition: true,
+                    status: 0,
+                });
+                self.frames.push(Frame::List { items: Arc::clone(condition), next: 0 });
+            }
+            Compound::For { .. } => {
+                let node = Arc::clone(node);
+                self.frames.push(Frame::For { node, values: None, next: 0, memo: Memo::new() });
+            }
+            Compound::Case { .. } | Compound::Arithmetic(_) | Compound::Test(_) => {
+                self.frames.push(Frame::Expanding { node: Arc::clone(node), memo: Memo::new() });
+            }
+        }
+        Flow::Continue
+    }
+
+    /// Continues an `if` after a condition has run.
+    pub fn step_if(&mut self, node: &Arc<Compound>, arm: usize) {
+        let Compound::If(arms, otherwise) = &**node else { return };
+        if self.state.status == 0 {
+            self.frames.push(Frame::List { items: Arc::clone(&arms[arm].1), next: 0 });
+        } else if let Some((condition, _)) = arms.get(arm + 1) {
+            let items = Arc::clone(condition);
+            self.frames.push(Frame::If { node: Arc::clone(node), arm: arm + 1 });
+            self.frames.push(Frame::List { items, next: 0 });
+        } else {
+            self.state.status = 0;
+            self.frames.extend(
+                otherwise.as_ref().map(|items| Frame::List { items: Arc::clone(items), next: 0 }),
+            );
+        }
+    }
+
+    /// Continues a loop after its condition or body has run.
+    pub fn step_loop(&mut self, node: Arc<Compound>, in_condition: bool, status: i32) {
+        let Compound::Loop { is_until, condition, body, step } = &*node else { return };
+        let condition = Arc::clone(condition);
+        let body = Arc::clone(body);
+        let step = step.clone();
+        self.cpu_micros += BUILTIN_COST / 4;
+        if !in_condition {
+            let status = self.state.status;
+            self.frames.push(Frame::Loop { node, in_condition: true, status });
+            self.frames.push(Frame::List { items: condition, next: 0 });
+            self.frames.extend(step.map(|items| Frame::List { items, next: 0 }));
+        } else if (self.state.status == 0) != *is_until {
+            self.frames.push(Frame::Loop { node, in_condition: false, status });
+            self.frames.push(Frame::List { items: body, next: 0 });
+        } else {
+            self.state.status = status;
+        }
+    }
+
+    /// Starts the next iteration of a `for`.
+    pub fn step_for(
+        &mut self,
+        node: Arc<Compound>,
+        values: Option<Vec<String>>,
+        next: usize,
+        mut memo: Memo,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        let Compound::For { name, line, words, body } = &*node else { return Flow::Continue };
+        self.cpu_micros += BUILTIN_COST / 4;
+        let values = match (values, words) {
+            (Some(values), _) => values,
+            (None, None) => self.state.positional.to_vec(),
+            (None, Some(words)) => {
+                let found = self.expander(&mut memo, host, kernel).arguments(words);
+                match found {
+                    Ok(values) => {
+                        self.state.status = 0;
+                        values
+                    }
+                    Err(pause) => {
+                        let frame =
+                            Frame::For { node: Arc::clone(&node), values: None, next: 0, memo };
+                        return self.handle_pause(pause, frame, host, kernel);
+                    }
+                }
+            }
+        };
+        if let Some(value) = values.get(next) {
+            if parse::name_length(name) != name.len() {
+                self.report_error(&format!("`{name}': not a valid identifier"), host, kernel);
+                self.state.status = 1;
+                return Flow::Continue;
+            }
+            if self.state.options.xtrace && words.is_some() {
+                self.state.line = *line;
+                let words: Vec<String> = values.iter().map(|word| quote(word)).collect();
+                self.trace_compound(&format!("for {name} in {}", words.join(" ")), host, kernel);
+            }
+            if !self.state.set(name, value) {
+                self.exit_read_only(name, host, kernel);
+                return Flow::Continue;
+            }
+            let items = Arc::clone(body);
+            self.frames.push(Frame::For { node, values: Some(values), next: next + 1, memo });
+            self.frames.push(Frame::List { items, next: 0 });
+        }
+        Flow::Continue
+    }
+
+    pub fn expander<'a, 'm>(
+        &'a mut self,
+        memo: &'a mut Memo,
+        host: HostPid,
+        kernel: &'a mut Kernel<'m>,
+    ) -> Expander<'a, 'm> {
+        Expander {
+            state: &mut self.state,
+            frames: &self.frames,
+            memo,
+            host,
+            kernel,
+            memo_cursor: 0,
+            is_text: false,
+        }
+    }
+
+    /// Handles an interrupted expansion: starts the substitution that it needs, or exits with its
+    /// error.
+    pub fn handle_pause(
+        &mut self,
+        pause: Pause,
+        frame: Frame,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        match pause {
+            Pause::Substitute(items) => {
+                self.frames.push(frame);
+                self.start_command_substitution(items, host, kernel)
+            }
+            Pause::ProcessSubstitute(items, is_input) => {
+                self.frames.push(frame);
+                self.start_process_substitution(items, is_input, host, kernel)
+            }
+            Pause::Fail(text, code) => {
+                self.unwind_frame(frame, host, kernel);
+                self.report_error(&text, host, kernel);
+                self.close_process_substitutions(host, kernel);
+                // A bash subshell exits with 1 instead.
+                let is_bash_subshell =
+                    self.state.subshell_depth > 0 && self.state.dialect == Dialect::Bash;
+                self.exit(if is_bash_subshell { 1 } else { code }, host, kernel);
+                Flow::Continue
+            }
+        }
+    }
+
+    /// `case`, `((…))` and `[[…]]`.
+    pub fn step_expanding(
+        &mut self,
+        node: Arc<Compound>,
+        mut memo: Memo,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        self.cpu_micros += BUILTIN_COST;
+        let mut trace = String::new();
+        let mut expander = self.expander(&mut memo, host, kernel);
+        let outcome = match &*node {
+            Compound::Case { .. } => select_case_bodies(&mut expander, &node, &mut trace),
+            Compound::Arithmetic(word) => {
+                eval_arithmetic(&mut expander, word, &mut trace).map(|status| (status, Vec::new()))
+            }
+            Compound::Test(test) => {
+                eval_test(&mut expander, test).map(|holds| (i32::from(!holds), Vec::new()))
+            }
+            _ => Ok((0, Vec::new())),
+        };
+        if !trace.is_empty() && outcome.is_ok() {
+            self.trace_compound(&trace, host, kernel);
+        }
+        match outcome {
+            // An invalid expression fails the command without exiting the shell.
+            Err(Pause::Fail(text, _)) if matches!(&*node, Compound::Arithmetic(_)) => {
+                self.report_error(&format!("((: {text}"), host, kernel);
+                self.state.status = 1;
+                Flow::Continue
+            }
+            Ok((status, bodies)) => {
+                self.state.status = status;
+                self.frames
+                    .extend(bodies.into_iter().rev().map(|items| Frame::List { items, next: 0 }));
+                Flow::Continue
+            }
+            Err(pause) => self.handle_pause(pause, Frame::Expanding { node, memo }, host, kernel),
+        }
+    }
+
+    /// Applies a compound command's redirections, to be restored after it.
+    pub fn step_redirecting(
+        &mut self,
+        node: Arc<Compound>,
+        redirects: Arc<[Redirect]>,
+        mut memo: Memo,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        let targets = self.expander(&mut memo, host, kernel).expand_redirects(&redirects);
+        match targets {
+            Err(pause) => {
+                self.handle_pause(pause, Frame::Redirecting { node, redirects, memo }, host, kernel)
+            }
+            Ok(targets) => match self.redirect(&targets, host, kernel) {
+                Ok(saved) => {
+                    self.close_process_substitutions(host, kernel);
+                    self.frames.push(Frame::Restore(saved));
+                    self.push_compound(&node, host, kernel)
+                }
+                Err(text) => {
+                    self.report_error(&text, host, kernel);
+                    self.state.status = self.redirect_failure_status();
+                    Flow::Continue
+                }
+            },
+        }
+    }
+
+    /// `break` and `continue`: leaves `levels` loops, or goes on with the last of them.
+    pub fn leave_loop(
+        &mut self,
+        levels: usize,
+        is_continue: bool,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
+        self.state.status = 0;
+        let is_loop = |frame: &&Frame| matches!(frame, Frame::Loop { .. } | Frame::For { .. });
+        let is_boundary =
+            |frame: &&Frame| matches!(frame, Frame::Function { .. } | Frame::Trap { .. });
+        let depth = self
+            .frames
+            .iter()
+            .rev()
+            .take_while(|frame| !is_boundary(frame))
+            .filter(is_loop)
+            .count();
+        let mut left = levels.min(depth);
+        while left > 0 {
+            let Some(frame) = self.frames.pop() else { return };
+            if !is_loop(&&frame) {
+                self.unwind_frame(frame, host, kernel);
+                continue;
+            }
+            left -= 1;
+            if left == 0 && is_continue {
+                self.frames.push(match frame {
+                    Frame::Loop { node, status, .. } => {
+                        Frame::Loop { node, in_condition: false, status }
+                    }
+                    other => other,
+                });
+            }
+        }
+    }
+
+    /// `return`: `false` when there is nothing to return from.
+    pub fn leave_function(&mut self, status: i32, host: HostPid, kernel: &mut Kernel<'_>) -> bool {
+        let is_end =
+            |frame: &Frame| matches!(frame, Frame::Function { .. } | Frame::Sourced { .. });
+        if !self.frames.iter().any(is_end) {
+            return false;
+        }
+        while let Some(frame) = self.frames.pop() {
+            let found = is_end(&frame);
+            self.unwind_frame(frame, host, kernel);
+            if found {
+                break;
+            }
+        }
+        self.state.status = status;
+        true
+    }
+}
+
+/// The bodies of a `case` that are to be run.
+fn select_case_bodies(
+    expander: &mut Expander<'_, '_>,
+    node: &Compound,
+    trace: &mut String,
+) -> Result<(i32, Vec<super::ast::List>), Pause> {
+    let Compound::Case { word, branches } = node else { return Ok((0, Vec::new())) };
+    let subject = expander.text(word)?;
+    *trace = format!("case {} in", quote(&subject));
+    let mut bodies = Vec::new();
+    let mut falls_through = false;
+    for branch in branches {
+        let mut is_match = falls_through;
+        for pattern in &branch.patterns {
+            is_match = is_match || pattern::matches(&expander.pattern(pattern)?, &subject);
+        }
+        if is_match {
+            bodies.extend(branch.body.clone());
+            falls_through = branch.next == CaseTerminator::FallThrough;
+            if branch.next == CaseTerminator::End {
+                break;
+            }
+        }
+    }
+    Ok((0, bodies))
+}
+
+fn eval_arithmetic(
+    expander: &mut Expander<'_, '_>,
+    word: &Word,
+    trace: &mut String,
+) -> Result<i32, Pause> {
+    let text = expander.text(word)?;
+    *trace = format!("(( {} ))", text.trim());
+    Ok(i32::from(expander.eval_arithmetic(&text)? == 0))
+}
+
+/// `[[ … ]]`
+fn eval_test(expander: &mut Expander<'_, '_>, test: &Test) -> Result<bool, Pause> {
+    Ok(match test {
+        Test::All(tests) | Test::Any(tests) => {
+            let ends = matches!(test, Test::Any(_));
+            for test in tests {
+                if eval_test(expander, test)? == ends {
+                    return Ok(ends);
+                }
+            }
+            !ends
+        }
+        Test::Not(inner) => !eval_test(expander, inner)?,
+        Test::Unary(operator, operand) => {
+            let operand = expander.text(operand)?;
+            test::unary(operator, &operand, expander.host, expander.kernel).unwrap_or(false)
+        }
+        Test::Binary(operator, left, right) => {
+            let left = expander.text(left)?;
+            match operator.as_str() {
+                "==" | "=" => pattern::matches(&expander.pattern(right)?, &left),
+                "!=" => !pattern::matches(&expander.pattern(right)?, &left),
+                "=~" => {
+                    let right = expander.text(right)?;
+                    return Ok(matches_regex(expander.state, &left, &right));
+                }
+                operator => {
+                    let right = expander.text(right)?;
+                    test::binary(&left, operator, &right).unwrap_or(false)
+                }
+            }
+        }
+    })
+}
+
+/// `=~`: the groups are `BASH_REMATCH` afterwards.
+fn matches_regex(state: &mut State, text: &str, pattern: &str) -> bool {
+    // The regex is compiled each time, as in bash.
+    state.effort += text.len() + (1 + pattern.len()) * 64;
+    let Ok(regex) = regex::Regex::new(pattern) else { return false };
+    let groups = regex.captures(text);
+    let group = |group: Option<regex::Match<'_>>| {
+        (None, group.map_or(String::new(), |group| group.as_str().to_owned()))
+    };
+    let list = groups.iter().flat_map(|groups| groups.iter().map(group)).collect();
+    let name = "BASH_REMATCH".to_owned();
+    state.apply(&ExpandedAssignment {
+        name,
+        subscript: None,
+        value: Value::List(list),
+        is_append: false,
+    });
+    groups.is_some()
+}

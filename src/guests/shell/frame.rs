@@ -1,0 +1,185 @@
+//! The frames of the shell's execution stack.
+
+use std::sync::Arc;
+
+use super::ast::{AndOrList, Compound, List, Redirect, Simple};
+use super::builtin::read::ReadRequest;
+use super::expand::Memo;
+use super::interactive::InputBuffer;
+use super::positional::Positional;
+use super::state::Variable;
+use podlab_machine::kernel::descriptor::OpenId;
+use podlab_machine::kernel::process::HostPid;
+
+/// Descriptors as they were before a redirection.
+pub type SavedDescriptors = Vec<(i32, Option<OpenId>)>;
+
+/// Variables as they were before being shadowed.
+pub type Shadowed = Vec<(String, Option<Variable>)>;
+
+#[derive(Clone, Debug)]
+pub enum Frame {
+    /// A list; `next` is the item to be run.
+    List { items: List, next: usize },
+    /// A chain; `next` is the pipeline to be run or skipped.
+    Chain { chain: Arc<AndOrList>, next: usize },
+    /// `!`: negates the status of the frames above.
+    Not,
+    /// Processes joined by pipes, with the statuses known so far.
+    Pipeline {
+        /// The processes, each with its status once it has ended.
+        members: Vec<(HostPid, Option<i32>)>,
+        is_negated: bool,
+        /// The source text.
+        command: Arc<str>,
+    },
+    /// An `if` whose condition is running.
+    If {
+        node: Arc<Compound>,
+        /// Which condition.
+        arm: usize,
+    },
+    /// A `while` or `until` whose condition or body is running.
+    Loop {
+        node: Arc<Compound>,
+        /// Whether the condition runs, not the body.
+        in_condition: bool,
+        /// The status of the last run of the body.
+        status: i32,
+    },
+    /// A `for`, with the values once they are known.
+    For { node: Arc<Compound>, values: Option<Vec<String>>, next: usize, memo: Memo },
+    /// A `case`, `((…))` or `[[…]]` that is being expanded.
+    Expanding { node: Arc<Compound>, memo: Memo },
+    /// A simple command that is being expanded.
+    Simple {
+        command: Arc<Simple>,
+        memo: Memo,
+        /// The status of the last command substitution.
+        substituted: Option<i32>,
+    },
+    /// A compound command whose redirections are being expanded.
+    Redirecting { node: Arc<Compound>, redirects: Arc<[Redirect]>, memo: Memo },
+    /// Descriptors to put back.
+    Restore(SavedDescriptors),
+    /// Variables to put back.
+    Unshadow(Shadowed),
+    /// A function call, with the caller's state to restore.
+    Function {
+        name: Arc<str>,
+        /// The positional parameters of the caller.
+        positional: Positional,
+        /// Variables that `local` has hidden.
+        locals: Shadowed,
+        /// The caller's source file.
+        source: Option<Arc<str>>,
+    },
+    /// A file run by `.`, with the caller's state to restore.
+    Sourced {
+        source: Option<Arc<str>>,
+        line: usize,
+        /// Saved only if the file was given arguments.
+        positional: Option<Positional>,
+    },
+    /// A command in the foreground.
+    Child {
+        process: HostPid,
+        /// The source text.
+        command: Arc<str>,
+    },
+    /// `$(…)`: its output so far.
+    Substitution { process: HostPid, pipe: OpenId, output: Vec<u8>, is_eof: bool },
+    /// A running trap action, with the `$?` to restore.
+    Trap { status: i32 },
+    /// `wait` for these PIDs, or for all jobs.
+    Wait { pids: Option<Vec<u32>> },
+    /// `wait -n`: for whichever ends first.
+    WaitAny,
+    /// `read` into variables.
+    Read(Box<ReadRequest>),
+    /// A builtin's output that is blocked on a full pipe, and the status to set afterwards.
+    Write { open: OpenId, bytes: Vec<u8>, status: i32 },
+    /// The initial frame, which loads the script.
+    Start {
+        /// The text, for `-c`.
+        text: Option<String>,
+        file: Option<String>,
+    },
+    /// A script whose next line is to be parsed.
+    Parse(ScriptCursor),
+    /// A script that is read from standard input.
+    Stdin(InputBuffer),
+}
+
+/// A script and the parser's position in it.
+#[derive(Clone, Debug)]
+pub struct ScriptCursor {
+    pub text: Arc<str>,
+    /// Where the next line begins.
+    pub at: usize,
+    /// The number of that line.
+    pub line: usize,
+    pub origin: ScriptOrigin,
+}
+
+/// Where a script comes from; determines how syntax errors are reported.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ScriptOrigin {
+    /// The main script, in which a syntax error is fatal.
+    Main,
+    /// `eval`
+    Eval,
+    /// `.`
+    Source,
+    /// The action of a trap for a signal.
+    Trap,
+    ExitTrap,
+}
+
+impl Frame {
+    pub fn memo(&mut self) -> Option<&mut Memo> {
+        match self {
+            Self::For { memo, .. }
+            | Self::Expanding { memo, .. }
+            | Self::Simple { memo, .. }
+            | Self::Redirecting { memo, .. } => Some(memo),
+            _ => None,
+        }
+    }
+
+    /// Whether this frame tests the status of the frames above, so that `set -e` does not apply.
+    #[must_use]
+    pub fn suppresses_errexit(&self) -> bool {
+        match self {
+            Self::If { .. } | Self::Not => true,
+            Self::Loop { in_condition, .. } => *in_condition,
+            Self::Chain { chain, next } => *next <= chain.rest.len(),
+            _ => false,
+        }
+    }
+
+    /// The command in the foreground that a trap has to wait for.
+    #[must_use]
+    pub fn foreground(&self) -> Option<Arc<str>> {
+        match self {
+            Self::Child { command, .. } | Self::Pipeline { command, .. } => {
+                Some(Arc::clone(command))
+            }
+            Self::Substitution { .. } => Some("$(…)".into()),
+            Self::Write { .. } => Some("write".into()),
+            _ => None,
+        }
+    }
+
+    /// Whether this frame waits for `process` to end.
+    #[must_use]
+    pub fn waits_for(&self, process: HostPid) -> bool {
+        match self {
+            Self::Child { process: own, .. } | Self::Substitution { process: own, .. } => {
+                *own == process
+            }
+            Self::Pipeline { members, .. } => members.iter().any(|(own, _)| *own == process),
+            _ => false,
+        }
+    }
+}

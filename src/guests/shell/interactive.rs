@@ -1,0 +1,268 @@
+//! Reads commands from standard input: a piped script, or an interactive session with prompts and
+//! Ctrl-C.
+//!
+//! Models `cmdloop` of dash and busybox ash and `reader_loop` of bash. Prompts are those of the
+//! images: busybox's `FEATURE_EDITING` default `\w \$ `, dash's `# `, and Debian's
+//! `/etc/bash.bashrc` for bash.
+
+use super::frame::{Frame, ScriptOrigin};
+use super::state::Variable;
+use super::step::Flow;
+use super::{Shell, parse};
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::descriptor::{OpenId, PipeId, ReadOutcome};
+use podlab_machine::kernel::process::{HostPid, WaitReason};
+use podlab_machine::signal::Signal;
+
+/// What has been read of the next command.
+#[derive(Clone, Debug, Default)]
+pub struct InputBuffer {
+    /// Lines so far.
+    text: Vec<u8>,
+    /// How many lines came before them.
+    lines_before: usize,
+    /// The prompt for the next line has been printed.
+    is_prompted: bool,
+}
+
+impl Shell {
+    /// Reads the next command from standard input and runs it, or waits for more of it.
+    pub fn step_stdin(
+        &mut self,
+        mut input: InputBuffer,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        let open = kernel
+            .sandbox
+            .processes
+            .get(&host)
+            .and_then(|process| process.descriptors.get(&0))
+            .copied();
+        let Some(open) = open else { return Flow::Continue };
+        let terminal = kernel.terminal_of(open);
+        if terminal.is_some() && !self.state.is_interactive {
+            self.become_interactive(host, kernel);
+        }
+        loop {
+            if self.state.is_interactive && !input.is_prompted {
+                self.prompt(!input.text.is_empty(), terminal, host, kernel);
+                input.is_prompted = true;
+            }
+            match read_line(open, &mut input.text, kernel) {
+                LineRead::Complete => {
+                    input.is_prompted = false;
+                    if let Some(frames) = self.parse_buffered(&mut input, false, host, kernel) {
+                        self.frames.push(Frame::Stdin(input));
+                        self.frames.extend(frames);
+                        return Flow::Continue;
+                    }
+                }
+                LineRead::Eof => {
+                    if let Some(frames) = self.parse_buffered(&mut input, true, host, kernel) {
+                        self.frames.extend(frames);
+                        return Flow::Continue;
+                    }
+                    self.print_eof_message(host, kernel);
+                    return Flow::Continue;
+                }
+                LineRead::WouldBlock(pipe) => {
+                    self.frames.push(Frame::Stdin(input));
+                    return Flow::Block(WaitReason::Pipe(pipe));
+                }
+            }
+        }
+    }
+
+    /// Parses the buffered lines if they form a complete command, and reports syntax errors.
+    fn parse_buffered(
+        &mut self,
+        input: &mut InputBuffer,
+        is_end: bool,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<Vec<Frame>> {
+        let text = String::from_utf8_lossy(&input.text).into_owned();
+        let is_continued = text.ends_with("\\\n") && !text.ends_with("\\\\\n");
+        if text.trim().is_empty() || (is_continued && !is_end) {
+            if !is_continued {
+                input.consume();
+            }
+            return None;
+        }
+        // Pad with empty lines, so that errors have the right line number.
+        let padded = "\n".repeat(input.lines_before) + &text;
+        let read = if is_end { parse::parse } else { parse::parse_partial };
+        match read(&padded, self.state.dialect) {
+            Ok(items) => {
+                input.consume();
+                (!items.is_empty()).then(|| vec![Frame::List { items, next: 0 }])
+            }
+            Err(error) if error.is_incomplete() && !is_end => None,
+            Err(error) => {
+                input.consume();
+                self.report_syntax_error(&error, ScriptOrigin::Main, host, kernel);
+                self.state.status = 2;
+                if self.state.is_interactive {
+                    return None;
+                }
+                self.exit(2, host, kernel);
+                Some(Vec::new())
+            }
+        }
+    }
+
+    fn become_interactive(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
+        self.state.is_interactive = true;
+        let is_root = kernel.sandbox.processes.get(&host).is_none_or(|process| process.user == 0);
+        let default_prompt = match self.state.dialect {
+            Dialect::Ash => "\\w \\$ ",
+            Dialect::Bash => "\\u@\\h:\\w\\$ ",
+            Dialect::Dash if is_root => "# ",
+            Dialect::Dash => "$ ",
+        };
+        for (name, value) in [("PS1", default_prompt), ("PS2", "> "), ("PS4", "+ ")] {
+            if self.state.value(name).is_none() {
+                let variable = Variable { value: Some(value.into()), ..Variable::default() };
+                self.state.restore(name, Some(variable));
+            }
+        }
+    }
+
+    fn prompt(
+        &mut self,
+        is_continued: bool,
+        terminal: Option<PipeId>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
+        let prompt = self.state.value(if is_continued { "PS2" } else { "PS1" }).unwrap_or_default();
+        let text = self.expand_prompt(&prompt, host, kernel);
+        Self::write_stderr(&text, host, kernel);
+        if let Some(terminal) = terminal.filter(|_| self.state.dialect != Dialect::Dash) {
+            kernel.start_line_editing(terminal);
+        }
+    }
+
+    /// Expands `\w`, `\$`, `\u`, `\h` and `$NAME`.
+    fn expand_prompt(&self, prompt: &str, host: HostPid, kernel: &Kernel<'_>) -> String {
+        let process = kernel.sandbox.processes.get(&host);
+        let cwd = process.map_or("/", |process| &process.cwd);
+        let is_root = process.is_none_or(|process| process.user == 0);
+        let home = self.state.value("HOME").unwrap_or_default();
+        let mut out = String::new();
+        let mut rest = prompt.chars().peekable();
+        while let Some(c) = rest.next() {
+            match c {
+                '\\' if self.state.dialect != Dialect::Dash => match rest.next() {
+                    Some('w') => {
+                        match cwd
+                            .strip_prefix(&*home)
+                            .filter(|below| home.len() > 1 && is_at_path_boundary(below))
+                        {
+                            Some(below) => out += &format!("~{below}"),
+                            None => out += cwd,
+                        }
+                    }
+                    Some('W') => {
+                        out += cwd.rsplit('/').next().filter(|name| !name.is_empty()).unwrap_or("/")
+                    }
+                    Some('$') => out.push(if is_root { '#' } else { '$' }),
+                    Some('u') => out += if is_root { "root" } else { "I have no name!" },
+                    Some('h' | 'H') => out += &kernel.sandbox.config.hostname,
+                    Some('s') => out += &self.state.name,
+                    Some('n') => out.push('\n'),
+                    Some('e') => out.push('\u{1b}'),
+                    Some('[' | ']') => {}
+                    Some(other) => out.push(other),
+                    None => out.push('\\'),
+                },
+                '$' => {
+                    let is_braced = rest.next_if_eq(&'{').is_some();
+                    let mut name = String::new();
+                    while let Some(letter) =
+                        rest.next_if(|c| c.is_ascii_alphanumeric() || *c == '_')
+                    {
+                        name.push(letter);
+                    }
+                    if is_braced {
+                        rest.next_if_eq(&'}');
+                    }
+                    match name.is_empty() {
+                        true => out.push('$'),
+                        false if name == "PWD" => out += cwd,
+                        false => out += &self.state.value(&name).unwrap_or_default(),
+                    }
+                }
+                c => out.push(c),
+            }
+        }
+        out
+    }
+
+    fn print_eof_message(&self, host: HostPid, kernel: &mut Kernel<'_>) {
+        if self.state.is_interactive {
+            let text = if self.state.dialect == Dialect::Bash { "exit\n" } else { "\n" };
+            Self::write_stderr(text, host, kernel);
+        }
+    }
+
+    /// Interactive shells survive `SIGINT`, `SIGQUIT` and `SIGTERM` without a trap.
+    #[must_use]
+    pub fn survives(&self, signal: Signal) -> bool {
+        self.state.is_interactive && matches!(signal, Signal::Int | Signal::Quit | Signal::Term)
+    }
+
+    /// Ctrl-C: unwinds the stack to the prompt.
+    pub(super) fn back_to_prompt(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
+        while let Some(frame) = self.frames.pop() {
+            if let Frame::Stdin(input) = frame {
+                let mut input = input;
+                input.consume();
+                input.is_prompted = false;
+                self.frames.push(Frame::Stdin(input));
+                break;
+            }
+            self.unwind_frame(frame, host, kernel);
+        }
+        self.state.status = Signal::Int.exit_code();
+        Self::write_stderr("\n", host, kernel);
+    }
+}
+
+impl InputBuffer {
+    fn consume(&mut self) {
+        self.lines_before += self.text.iter().filter(|byte| **byte == b'\n').count();
+        self.text.clear();
+    }
+}
+
+/// Whether `rest`, left after stripping `$HOME`, starts at a path component.
+fn is_at_path_boundary(rest: &str) -> bool {
+    rest.is_empty() || rest.starts_with('/')
+}
+
+enum LineRead {
+    Complete,
+    Eof,
+    WouldBlock(PipeId),
+}
+
+/// Reads up to the end of a line; what comes after it stays for the commands that the line runs.
+fn read_line(open: OpenId, text: &mut Vec<u8>, kernel: &mut Kernel<'_>) -> LineRead {
+    loop {
+        match kernel.read(open, 4096) {
+            Ok(ReadOutcome::Bytes(bytes)) => match bytes.iter().position(|byte| *byte == b'\n') {
+                Some(end) => {
+                    text.extend_from_slice(&bytes[..=end]);
+                    kernel.unread(open, &bytes[end + 1..]);
+                    return LineRead::Complete;
+                }
+                None => text.extend(bytes),
+            },
+            Ok(ReadOutcome::WouldBlock(pipe)) => return LineRead::WouldBlock(pipe),
+            Ok(ReadOutcome::Eof | ReadOutcome::Zeros) | Err(_) => return LineRead::Eof,
+        }
+    }
+}

@@ -1,0 +1,99 @@
+//! A POSIX shell interpreter that runs scripts step by step in virtual time.
+//!
+//! A shell is a value: its execution state is a stack of [`Frame`]s, so it can be suspended at any
+//! command, cloned and resumed. It never blocks; it returns to the kernel what it waits for. The
+//! behaviour is that of dash 0.5.12, bash 5.2 and busybox ash 1.35, as measured; where they differ,
+//! [`Dialect`] decides.
+//!
+//! **Not modelled.** Job control, aliases in scripts, `coproc`, `select`, extended patterns such as
+//! `@(a|b)`. These are either reported or taken literally.
+//!
+//! Reading order: [`ast`], [`parse`], [`expand`], [`frame`], [`step`], [`simple`], [`builtin`],
+//! [`interactive`].
+
+pub mod arithmetic;
+pub mod assign;
+pub mod ast;
+pub mod builtin;
+pub mod compound;
+pub mod expand;
+pub mod fork;
+pub mod frame;
+pub mod interactive;
+pub mod parameter;
+pub mod parse;
+pub mod positional;
+pub mod redirect;
+pub mod simple;
+mod split;
+pub mod start;
+pub mod state;
+pub mod step;
+pub mod string_ops;
+pub mod trace;
+pub mod utility;
+pub mod wait;
+
+pub use frame::Frame;
+pub use state::State;
+pub use utility::COMMANDS;
+
+use podlab_machine::cri::SignalOutcome;
+use podlab_machine::guest::{Guest, GuestContext};
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::process::{ExitStatus, HostPid};
+use podlab_machine::kernel::run::Step;
+use podlab_machine::signal::Signal;
+
+/// A running shell.
+#[derive(Clone, Debug)]
+pub struct Shell {
+    pub state: State,
+    /// The execution stack, innermost last.
+    pub frames: Vec<Frame>,
+    /// Signals with a trap that has not run yet.
+    pub pending_traps: Vec<Signal>,
+    /// Children that have ended and that a frame waits for.
+    pub exited_children: Vec<(HostPid, ExitStatus)>,
+    /// Whether `set -e` is suppressed because a parent shell tests the result.
+    pub errexit_ignored: bool,
+    /// Whether the last command may be run by `exec`, without a fork.
+    pub may_exec: bool,
+    /// Set once the shell is exiting.
+    pub exit_status: Option<i32>,
+    /// CPU time not yet charged to the kernel.
+    pub cpu_micros: u64,
+    /// Unknown commands that were already reported as not modelled.
+    pub reported_unknown: Vec<String>,
+    /// Descriptors that `<(…)` has opened for the command under way.
+    pub process_substitutions: Vec<i32>,
+}
+
+impl Guest for Shell {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        Shell::step(self, ctx.host, ctx.kernel)
+    }
+
+    fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
+        Shell::handles(self, signal)
+    }
+
+    fn on_signal(&mut self, signal: Signal) {
+        self.queue_signal(signal);
+    }
+
+    fn held_bytes(&self) -> u64 {
+        self.data_bytes() as u64
+    }
+}
+
+/// Whether `word` is a reserved word in this dialect.
+#[must_use]
+pub fn is_keyword(word: &str, dialect: Dialect) -> bool {
+    let extra: &[&str] = match dialect {
+        Dialect::Dash => &[],
+        Dialect::Bash => &["[[", "]]", "coproc", "function", "select", "time"],
+        Dialect::Ash => &["function"],
+    };
+    parse::KEYWORDS.contains(&word) || extra.contains(&word)
+}

@@ -1,0 +1,360 @@
+//! Parameter expansion (`$x`, `${…}`) and dynamic variables such as `$RANDOM`.
+
+use super::ast::{Colon, Name, Operation, Parameter, Quotes, Word};
+use super::expand::{Expander, Pause, Piece, PieceKind};
+use super::frame::Frame;
+use super::state::{State, Subscript};
+use super::string_ops::{Replacement, substring, trim_prefix, trim_suffix};
+use podlab_machine::image::Dialect;
+use podlab_model::time::EPOCH_UNIX_SECONDS;
+
+impl Expander<'_, '_> {
+    /// Expands a parameter; `$@` and arrays give several pieces.
+    pub fn parameter(
+        &mut self,
+        parameter: &Parameter,
+        quotes: Quotes,
+    ) -> Result<Vec<Piece>, Pause> {
+        let Parameter { name, operation } = parameter;
+        if self.is_multi_valued(name, operation, quotes) {
+            return self.expand_multi_valued(name, operation, quotes);
+        }
+        if *operation == Operation::Length {
+            return self
+                .length(name)
+                .map(|length| vec![Piece::expanded(length.to_string(), quotes)]);
+        }
+        if *operation == Operation::Indirect {
+            return self.indirect(name, quotes);
+        }
+        let value = self.value_of(name)?;
+        let is_missing = |colon: &Colon| match colon {
+            Colon::With => value.as_ref().is_none_or(String::is_empty),
+            Colon::Without => value.is_none(),
+        };
+        match operation {
+            Operation::Default(colon, word) if is_missing(colon) => {
+                return self.operand(word, quotes);
+            }
+            Operation::Assign(colon, word) if is_missing(colon) => {
+                let text = self.text(word)?;
+                // Set again on a second attempt, to the same text.
+                if let Name::Variable(name) = name
+                    && !self.state.set(name, &text)
+                {
+                    return Err(self.read_only_error(name));
+                }
+                return Ok(vec![Piece::expanded(text, quotes)]);
+            }
+            Operation::ErrorIfUnset(colon, word) if is_missing(colon) => {
+                return Err(self.unset_error(name, *colon, word.as_ref())?);
+            }
+            Operation::Alternative(colon, _) if is_missing(colon) => {
+                return Ok(vec![Piece::expanded("", quotes)]);
+            }
+            Operation::Alternative(_, word) => return self.operand(word, quotes),
+            Operation::Default(..) | Operation::Assign(..) | Operation::ErrorIfUnset(..) => {}
+            _ if value.is_none()
+                && !matches!(name, Name::Each | Name::Joined | Name::Elements(..)) =>
+            {
+                self.check_unset(name)?;
+            }
+            _ => {}
+        }
+        let value = self.apply_operation(value.unwrap_or_default(), operation)?;
+        Ok(vec![Piece::expanded(value, quotes)])
+    }
+
+    fn is_multi_valued(&self, name: &Name, operation: &Operation, quotes: Quotes) -> bool {
+        let is_each = match name {
+            Name::Each | Name::Elements(_, false) => true,
+            Name::Joined | Name::Elements(_, true) => quotes == Quotes::Outside && !self.is_text,
+            _ => false,
+        };
+        let has_own_rule = matches!(
+            operation,
+            Operation::Length
+                | Operation::Default(..)
+                | Operation::Assign(..)
+                | Operation::ErrorIfUnset(..)
+                | Operation::Alternative(..)
+                | Operation::Indirect
+        );
+        (is_each || *operation == Operation::Keys) && !has_own_rule
+    }
+
+    fn expand_multi_valued(
+        &mut self,
+        name: &Name,
+        operation: &Operation,
+        quotes: Quotes,
+    ) -> Result<Vec<Piece>, Pause> {
+        let mut values = match (operation, name) {
+            (Operation::Keys, Name::Elements(name, _)) => {
+                let key = |(subscript, _)| match subscript {
+                    Subscript::Index(index) => i64::to_string(&index),
+                    Subscript::Name(name) => name.to_string(),
+                };
+                self.state.elements(name).into_iter().map(key).collect()
+            }
+            _ => self.list_values(name)?,
+        };
+        if let Operation::Substring(offset, length) = operation {
+            let offset = self.number(offset)?;
+            let length = length.as_ref().map(|length| self.number(length)).transpose()?;
+            // `${@:0}` begins with the name of the shell.
+            let is_positional = matches!(name, Name::Each | Name::Joined);
+            if is_positional {
+                values.insert(0, self.state.name.to_string());
+            }
+            let count = i64::try_from(values.len()).unwrap_or(i64::MAX);
+            let start = if offset < 0 { count + offset } else { offset };
+            let length = length.unwrap_or(i64::MAX).max(0);
+            let index = |at: i64| usize::try_from(at).unwrap_or(0);
+            values = if start < 0 {
+                Vec::new()
+            } else {
+                values.into_iter().skip(index(start)).take(index(length)).collect()
+            };
+        } else if !matches!(operation, Operation::Value | Operation::Keys) {
+            values = values
+                .into_iter()
+                .map(|value| self.apply_operation(value, operation))
+                .collect::<Result<_, _>>()?;
+        }
+        let piece = |(index, value): (usize, String)| Piece {
+            starts_field: index > 0,
+            ..Piece::expanded(value, quotes)
+        };
+        let pieces = values.into_iter().enumerate().map(piece);
+        // Outside quotes, empty values vanish.
+        Ok(pieces.filter(|piece| quotes == Quotes::Inside || !piece.text.is_empty()).collect())
+    }
+
+    fn length(&mut self, name: &Name) -> Result<usize, Pause> {
+        if matches!(name, Name::Each | Name::Joined | Name::Elements(..)) {
+            return self.list_values(name).map(|values| values.len());
+        }
+        let value = self.value_of(name)?;
+        if value.is_none() {
+            self.check_unset(name)?;
+        }
+        Ok(value.map_or(0, |value| value.chars().count()))
+    }
+
+    /// `set -u`
+    fn check_unset(&self, name: &Name) -> Result<(), Pause> {
+        if !self.state.options.nounset {
+            return Ok(());
+        }
+        let text =
+            self.state.by_dialect("parameter not set", "unbound variable", "parameter not set");
+        let sign = if matches!(name, Name::Positional(_)) && self.state.dialect == Dialect::Bash {
+            "$"
+        } else {
+            ""
+        };
+        Err(Pause::Fail(
+            format!("{sign}{}: {text}", display_name(name)),
+            self.state.status_by_dialect(2, 127),
+        ))
+    }
+
+    fn indirect(&mut self, name: &Name, quotes: Quotes) -> Result<Vec<Piece>, Pause> {
+        let target = self.value_of(name)?.unwrap_or_default();
+        if target.is_empty() {
+            return Err(Pause::Fail(
+                format!("{}: invalid indirect expansion", display_name(name)),
+                1,
+            ));
+        }
+        let target = match target.parse::<usize>() {
+            Ok(number) if number > 0 => Name::Positional(number),
+            _ => Name::Variable(target),
+        };
+        Ok(vec![Piece::expanded(self.value_of(&target)?.unwrap_or_default(), quotes)])
+    }
+
+    fn unset_error(
+        &mut self,
+        name: &Name,
+        colon: Colon,
+        word: Option<&Word>,
+    ) -> Result<Pause, Pause> {
+        let text = match word {
+            Some(word) => self.text(word)?,
+            None if colon == Colon::With && self.state.dialect == Dialect::Bash => {
+                "parameter null or not set".into()
+            }
+            None if colon == Colon::With => "parameter not set or null".into(),
+            None => "parameter not set".into(),
+        };
+        Ok(Pause::Fail(
+            format!("{}: {text}", display_name(name)),
+            self.state.status_by_dialect(2, 127),
+        ))
+    }
+
+    pub(super) fn read_only_error(&self, name: &str) -> Pause {
+        let text = self.state.by_dialect("is read only", "readonly variable", "is read only");
+        Pause::Fail(format!("{name}: {text}"), self.state.status_by_dialect(2, 1))
+    }
+
+    fn apply_operation(&mut self, value: String, operation: &Operation) -> Result<String, Pause> {
+        self.state.effort += value.len();
+        Ok(match operation {
+            Operation::TrimPrefix(extent, word) => {
+                let pattern = self.pattern(word)?;
+                trim_prefix(&value, &pattern, *extent, &mut self.state.effort).to_owned()
+            }
+            Operation::TrimSuffix(extent, word) => {
+                let pattern = self.pattern(word)?;
+                trim_suffix(&value, &pattern, *extent, &mut self.state.effort).to_owned()
+            }
+            Operation::Substring(offset, length) => {
+                let offset = self.number(offset)?;
+                let length = length.as_ref().map(|length| self.number(length)).transpose()?;
+                substring(&value, offset, length)
+            }
+            Operation::Replace { pattern, replacement, is_everywhere, anchor } => {
+                let pattern = self.pattern(pattern)?;
+                let replacement = self.text(replacement)?;
+                let change = Replacement {
+                    pattern: &pattern,
+                    text: &replacement,
+                    is_everywhere: *is_everywhere,
+                };
+                change.apply(&value, *anchor, &mut self.state.effort)
+            }
+            Operation::Upper(false) => value.to_uppercase(),
+            Operation::Lower(false) => value.to_lowercase(),
+            Operation::Upper(true) => {
+                map_first_char(&value, |first| first.to_uppercase().collect())
+            }
+            Operation::Lower(true) => {
+                map_first_char(&value, |first| first.to_lowercase().collect())
+            }
+            Operation::Quoted => format!("'{}'", value.replace('\'', "'\\''")),
+            _ => value,
+        })
+    }
+
+    fn number(&mut self, word: &Word) -> Result<i64, Pause> {
+        let text = self.text(word)?;
+        self.eval_arithmetic(&text)
+    }
+
+    /// Expands the word after `:-` or `:+`. Outside quotes, its unquoted parts are split.
+    fn operand(&mut self, word: &Word, quotes: Quotes) -> Result<Vec<Piece>, Pause> {
+        let mut pieces = self.pieces(word)?;
+        for piece in &mut pieces {
+            piece.kind = match piece.kind {
+                _ if quotes == Quotes::Inside => PieceKind::Quoted,
+                PieceKind::Literal => PieceKind::Expanded,
+                kind => kind,
+            };
+        }
+        if pieces.is_empty() {
+            pieces.push(Piece::expanded("", quotes));
+        }
+        Ok(pieces)
+    }
+
+    /// Variables computed on access.
+    pub(super) fn dynamic_variable(&mut self, name: &str) -> Option<String> {
+        let dialect = self.state.dialect;
+        let is_bash = dialect == Dialect::Bash;
+        let process = self.kernel.sandbox.processes.get(&self.host);
+        Some(match name {
+            "PPID" => {
+                let parent =
+                    process?.parent.and_then(|parent| self.kernel.sandbox.processes.get(&parent));
+                parent.map_or(0, |parent| parent.pid).to_string()
+            }
+            // Debian's dash is built without it.
+            "LINENO" if dialect != Dialect::Dash => self.state.line.to_string(),
+            "RANDOM" if dialect != Dialect::Dash => self.state.next_random().to_string(),
+            "HOSTNAME" if dialect != Dialect::Dash => {
+                self.kernel.sandbox.config.hostname.to_string()
+            }
+            "EPOCHSECONDS" if dialect != Dialect::Dash => (EPOCH_UNIX_SECONDS
+                + i64::try_from(self.kernel.now.as_secs()).unwrap_or(0))
+            .to_string(),
+            "SECONDS" if is_bash => {
+                self.kernel.now.since(self.state.started_at).as_secs().to_string()
+            }
+            "UID" | "EUID" if is_bash => process?.user.to_string(),
+            "BASHPID" if is_bash => process?.pid.to_string(),
+            "BASH_VERSION" if is_bash => "5.2.15(1)-release".into(),
+            "BASH" if is_bash => "/bin/bash".into(),
+            "SHLVL" if is_bash => "1".into(),
+            "BASH_SUBSHELL" if is_bash => self.state.subshell_depth.to_string(),
+            _ if is_bash => return self.dynamic_array(name).into_iter().next(),
+            _ => return None,
+        })
+    }
+
+    /// bash's arrays that are computed on access.
+    pub(super) fn dynamic_array(&mut self, name: &str) -> Vec<String> {
+        if self.state.dialect != Dialect::Bash {
+            return Vec::new();
+        }
+        match name {
+            "PIPESTATUS" => self.state.pipe_status.iter().map(i32::to_string).collect(),
+            "FUNCNAME" => {
+                let called = |frame: &Frame| match frame {
+                    Frame::Function { name, .. } => Some(name.to_string()),
+                    _ => None,
+                };
+                self.frames.iter().rev().filter_map(called).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+}
+
+impl State {
+    /// `$RANDOM`: the same numbers in every run.
+    fn next_random(&mut self) -> u32 {
+        self.random = self.random.wrapping_mul(1_103_515_245).wrapping_add(12_345);
+        (self.random >> 16) & 0x7fff
+    }
+
+    /// `others` is for dash and busybox.
+    #[must_use]
+    pub fn status_by_dialect(&self, others: i32, bash: i32) -> i32 {
+        if self.dialect == Dialect::Bash { bash } else { others }
+    }
+}
+
+fn map_first_char(value: &str, change: impl Fn(char) -> String) -> String {
+    let mut rest = value.chars();
+    rest.next().map_or(String::new(), |first| change(first) + rest.as_str())
+}
+
+fn display_name(name: &Name) -> String {
+    match name {
+        Name::Variable(name) | Name::Elements(name, _) => name.clone(),
+        Name::Element(name, subscript) => format!("{name}[{}]", source_text(subscript)),
+        Name::Positional(number) => number.to_string(),
+        Name::LastBackground => "!".into(),
+        Name::Each => "@".into(),
+        Name::Joined => "*".into(),
+        Name::Count => "#".into(),
+        Name::Status => "?".into(),
+        Name::Flags => "-".into(),
+        Name::Pid => "$".into(),
+        Name::Shell => "0".into(),
+    }
+}
+
+/// An approximation of a word's source text, for error messages.
+pub(super) fn source_text(word: &Word) -> String {
+    use super::ast::Part;
+    let text = |part: &Part| match part {
+        Part::Text(text) | Part::Quoted(text) => text.clone(),
+        Part::Parameter(parameter, _) => format!("${}", display_name(&parameter.name)),
+        _ => String::new(),
+    };
+    word.parts.iter().map(text).collect()
+}

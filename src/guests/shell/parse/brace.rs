@@ -1,0 +1,241 @@
+//! bash's brace expansion: `{a,b}` and `{1..3}`.
+
+use super::{ParseResult, Parser, SyntaxErrorKind};
+use crate::ast::{Part, Word};
+use podlab_model::limits::SHELL_TEXT_BYTES;
+
+/// The most braces in a word that is expanded; each is a level of recursion.
+const BRACES_MAX: usize = 64;
+
+/// An expansion is beyond podlab's limits; bash has none.
+struct TooLarge;
+
+/// Words under construction.
+#[derive(Default)]
+struct Words {
+    all: Vec<Vec<Part>>,
+    bytes: usize,
+}
+
+impl Words {
+    fn push(&mut self, parts: Vec<Part>) -> Result<(), TooLarge> {
+        // Other parts are large, and every word has its own copy.
+        let size = |part: &Part| match part {
+            Part::Text(text) => text.len(),
+            Part::Quoted(text) => 16 + text.len(),
+            _ => 32,
+        };
+        self.bytes += parts.iter().map(size).sum::<usize>();
+        if self.bytes > 2 * SHELL_TEXT_BYTES {
+            return Err(TooLarge);
+        }
+        self.all.push(parts);
+        Ok(())
+    }
+}
+
+/// What stands between a pair of braces.
+enum Choices {
+    List(Vec<Vec<Unit>>),
+    Sequence(Sequence),
+}
+
+struct Sequence {
+    first: i64,
+    step: i64,
+    /// How often the step is taken.
+    steps: u64,
+    /// For numbers, the width to pad to with zeros; `None` for letters.
+    width: Option<usize>,
+}
+
+impl Sequence {
+    fn item(&self, index: u64) -> String {
+        let value = i128::from(self.first) + i128::from(self.step) * i128::from(index);
+        match self.width {
+            Some(width) => format!("{value:0width$}"),
+            None => {
+                u8::try_from(value).map_or(String::new(), |letter| char::from(letter).to_string())
+            }
+        }
+    }
+}
+
+/// An unquoted character, or an opaque part of the word.
+#[derive(Clone, Debug)]
+enum Unit {
+    Char(char),
+    Part(Part),
+}
+
+impl Parser<'_> {
+    /// The words that a word stands for; itself when there is nothing to expand.
+    pub(super) fn expand_braces(&mut self, word: Word) -> ParseResult<Vec<Word>> {
+        let what = "a brace expansion of more than 1000000 words, 16 MiB or 64 braces";
+        expand(word, &mut self.brace_words_left)
+            .map_err(|TooLarge| self.error(SyntaxErrorKind::NotModelled(what)))
+    }
+}
+
+fn expand(word: Word, words_left: &mut usize) -> Result<Vec<Word>, TooLarge> {
+    let count = |pattern: &str| -> usize {
+        let in_part = |part: &Part| {
+            if let Part::Text(text) = part { text.matches(pattern).count() } else { 0 }
+        };
+        word.parts.iter().map(in_part).sum()
+    };
+
+    let braces = count("{");
+    if braces == 0 || count(",") + count("..") == 0 {
+        return Ok(vec![word]);
+    }
+    if braces > BRACES_MAX {
+        return Err(TooLarge);
+    }
+
+    let mut units = Vec::new();
+    for part in word.parts {
+        match part {
+            Part::Text(text) => units.extend(text.chars().map(Unit::Char)),
+            part => units.push(Unit::Part(part)),
+        }
+    }
+
+    let count = usize::try_from(count_words(&units)).map_err(|_| TooLarge)?;
+    *words_left = words_left.checked_sub(count).ok_or(TooLarge)?;
+    Ok(expand_units(&units)?.into_iter().map(Word::new).collect())
+}
+
+/// Where the first valid pair of braces opens and closes, and what it holds.
+fn first_pair(units: &[Unit]) -> Option<(usize, usize, Choices)> {
+    let mut openings = (0..units.len()).filter(|start| is_char(&units[*start], '{'));
+    openings.find_map(|start| choices(units, start).map(|(end, choices)| (start, end, choices)))
+}
+
+fn count_words(units: &[Unit]) -> u64 {
+    let Some((_, end, choices)) = first_pair(units) else { return 1 };
+    let middles = match choices {
+        Choices::List(choices) => {
+            choices.iter().map(|choice| count_words(choice)).fold(0, u64::saturating_add)
+        }
+        Choices::Sequence(sequence) => sequence.steps.saturating_add(1),
+    };
+    middles.saturating_mul(count_words(&units[end + 1..]))
+}
+
+/// Expands the first valid pair of braces, then recurses into its alternatives and the rest.
+fn expand_units(units: &[Unit]) -> Result<Vec<Vec<Part>>, TooLarge> {
+    let Some((start, end, choices)) = first_pair(units) else {
+        return Ok(vec![into_parts(units.to_vec())]);
+    };
+
+    let head = into_parts(units[..start].to_vec());
+    let tails = expand_units(&units[end + 1..])?;
+    let mut words = Words::default();
+    let mut add =
+        |middle: &[Part]| tails.iter().try_for_each(|tail| words.push(join([&head, middle, tail])));
+
+    match choices {
+        Choices::List(choices) => {
+            for choice in choices {
+                expand_units(&choice)?.iter().try_for_each(|middle| add(middle))?;
+            }
+        }
+        Choices::Sequence(sequence) => {
+            (0..=sequence.steps).try_for_each(|index| add(&[Part::Text(sequence.item(index))]))?;
+        }
+    }
+    Ok(words.all)
+}
+
+fn join(pieces: [&[Part]; 3]) -> Vec<Part> {
+    let mut parts: Vec<Part> = Vec::with_capacity(1);
+    for part in pieces.into_iter().flatten() {
+        match (part, parts.last_mut()) {
+            (Part::Text(more), Some(Part::Text(text))) => text.push_str(more),
+            _ => parts.push(part.clone()),
+        }
+    }
+    parts
+}
+
+fn is_char(unit: &Unit, letter: char) -> bool {
+    matches!(unit, Unit::Char(found) if *found == letter)
+}
+
+/// Where the braces that open at `start` close, and what stands between their commas.
+fn choices(units: &[Unit], start: usize) -> Option<(usize, Choices)> {
+    let mut depth = 0;
+    let mut from = start + 1;
+    let mut choices = Vec::new();
+    for (at, unit) in units.iter().enumerate().skip(start) {
+        match unit {
+            Unit::Char('{') => depth += 1,
+            Unit::Char('}') => {
+                depth -= 1;
+                if depth == 0 {
+                    if choices.is_empty() {
+                        return sequence(&units[start + 1..at])
+                            .map(|sequence| (at, Choices::Sequence(sequence)));
+                    }
+                    choices.push(units[from..at].to_vec());
+                    return Some((at, Choices::List(choices)));
+                }
+            }
+            Unit::Char(',') if depth == 1 => {
+                choices.push(units[from..at].to_vec());
+                from = at + 1;
+            }
+            _ => {}
+        }
+    }
+    None
+}
+
+/// `1..3`, `3..1`, `a..e`, `0..10..5`, `01..10`.
+fn sequence(units: &[Unit]) -> Option<Sequence> {
+    let text: Option<String> = units
+        .iter()
+        .map(|unit| match unit {
+            Unit::Char(letter) => Some(*letter),
+            Unit::Part(_) => None,
+        })
+        .collect();
+    let text = text?;
+    let pieces: Vec<&str> = text.split("..").collect();
+    let (first, last, step) = match pieces.as_slice() {
+        [first, last] => (*first, *last, 1),
+        [first, last, step] => (*first, *last, step.parse::<i64>().ok()?.saturating_abs().max(1)),
+        _ => return None,
+    };
+
+    let numbers = first.parse::<i64>().ok().zip(last.parse::<i64>().ok());
+    let letters = |text: &str| {
+        text.chars().next().filter(|c| text.len() == 1 && c.is_ascii_alphabetic()).map(|c| c as i64)
+    };
+    let (from, to) = numbers.or_else(|| letters(first).zip(letters(last)))?;
+
+    let is_padded = |text: &str| {
+        text.trim_start_matches('-').len() > 1 && text.trim_start_matches('-').starts_with('0')
+    };
+    let width = if is_padded(first) || is_padded(last) { first.len().max(last.len()) } else { 0 };
+
+    Some(Sequence {
+        first: from,
+        step: if to < from { -step } else { step },
+        steps: to.abs_diff(from) / step.unsigned_abs(),
+        width: numbers.map(|_| width.min(u16::MAX.into())),
+    })
+}
+
+fn into_parts(units: Vec<Unit>) -> Vec<Part> {
+    let mut parts: Vec<Part> = Vec::new();
+    for unit in units {
+        match (unit, parts.last_mut()) {
+            (Unit::Char(letter), Some(Part::Text(text))) => text.push(letter),
+            (Unit::Char(letter), _) => parts.push(Part::Text(letter.into())),
+            (Unit::Part(part), _) => parts.push(part),
+        }
+    }
+    parts
+}

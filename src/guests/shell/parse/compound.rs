@@ -1,0 +1,312 @@
+//! Parsing of compound commands (`if`, `while`, `for`, `case`, groups) and function definitions.
+
+use std::sync::Arc;
+
+use super::error::SyntaxErrorKind;
+use super::lexer::{KEYWORDS, Token};
+use super::parameter::name_length;
+use super::word::{Until, closes_together};
+use super::{ParseResult, Parser};
+use crate::ast::*;
+use podlab_machine::image::Dialect;
+
+impl Parser<'_> {
+    /// One command of a pipeline.
+    pub(super) fn command(&mut self) -> ParseResult<Command> {
+        self.nested(Self::read_command)
+    }
+
+    fn read_command(&mut self) -> ParseResult<Command> {
+        let compound = match self.peek()? {
+            Token::Operator("(") => Some(self.parenthesis()?),
+            Token::Word(word) => match word.plain.clone() {
+                Some(plain) => self.keyword_command(&plain)?,
+                None => None,
+            },
+            _ => None,
+        };
+
+        match compound {
+            Some(Command::Compound(node, _)) => Ok(Command::Compound(node, self.redirects()?)),
+            Some(other) => Ok(other),
+            None => self.simple(),
+        }
+    }
+
+    fn keyword_command(&mut self, keyword: &str) -> ParseResult<Option<Command>> {
+        let compound = match keyword {
+            "if" => self.if_clause()?,
+            "while" | "until" => {
+                self.take()?;
+                let condition = self.list(false)?;
+                Compound::Loop {
+                    is_until: keyword == "until",
+                    condition,
+                    body: self.body()?,
+                    step: None,
+                }
+            }
+            "for" => self.for_clause()?,
+            "case" => self.case_clause()?,
+            "{" => {
+                self.take()?;
+                let items = self.list(false)?;
+                self.expect("}")?;
+                Compound::Group(items)
+            }
+            "[[" if self.has_bashisms() => {
+                self.take()?;
+                Compound::Test(self.test()?)
+            }
+            "function" if self.has_bashisms() => {
+                self.take()?;
+                let Token::Word(name) = self.take()? else { return self.unexpected(None) };
+                if self.take_operator("(")? && !self.take_operator(")")? {
+                    return self.unexpected(Some(")"));
+                }
+                return self.function(&self.text[name.start..name.end]).map(Some);
+            }
+            "select" if self.is_bash() => {
+                return Err(self.error(SyntaxErrorKind::NotModelled("select")));
+            }
+            "coproc" if self.is_bash() => {
+                return Err(self.error(SyntaxErrorKind::NotModelled("coproc")));
+            }
+            keyword if KEYWORDS.contains(&keyword) && keyword != "in" => {
+                return self.unexpected(None);
+            }
+            _ => return Ok(None),
+        };
+        Ok(Some(Command::Compound(Arc::new(compound), Arc::new([]))))
+    }
+
+    pub(super) fn expect(&mut self, keyword: &'static str) -> ParseResult<()> {
+        if self.take_keyword(keyword)? { Ok(()) } else { self.unexpected(Some(keyword)) }
+    }
+
+    /// `do …; done`
+    fn body(&mut self) -> ParseResult<List> {
+        self.expect("do")?;
+        let body = self.list(false)?;
+        self.expect("done")?;
+        Ok(body)
+    }
+
+    /// `( … )`, or `(( … ))` in bash.
+    fn parenthesis(&mut self) -> ParseResult<Command> {
+        self.take()?;
+        if self.is_bash() && self.rest().starts_with('(') && closes_together(&self.rest()[1..]) {
+            self.at += 1;
+            let inner = self.parts(Until::Parentheses)?;
+            if !self.rest().starts_with("))") {
+                return Err(self.unclosed(')'));
+            }
+            self.at += 2;
+            return Ok(Command::Compound(
+                Arc::new(Compound::Arithmetic(Word::new(inner))),
+                Arc::new([]),
+            ));
+        }
+
+        let items = self.list(false)?;
+        if !self.take_operator(")")? {
+            return self.unexpected(Some(")"));
+        }
+        Ok(Command::Compound(Arc::new(Compound::Subshell(items)), Arc::new([])))
+    }
+
+    fn if_clause(&mut self) -> ParseResult<Compound> {
+        let mut arms = Vec::new();
+        loop {
+            // `if`, later `elif`.
+            self.take()?;
+            let condition = self.list(false)?;
+            self.expect("then")?;
+            arms.push((condition, self.list(false)?));
+            if self.peek_plain()? != Some("elif") {
+                break;
+            }
+        }
+
+        let otherwise = if self.take_keyword("else")? { Some(self.list(false)?) } else { None };
+        self.expect("fi")?;
+        Ok(Compound::If(arms, otherwise))
+    }
+
+    fn for_clause(&mut self) -> ParseResult<Compound> {
+        let line = self.line;
+        self.take()?;
+        if self.is_bash()
+            && matches!(self.peek()?, Token::Operator("("))
+            && self.rest().starts_with('(')
+        {
+            return self.arithmetic_for();
+        }
+
+        let Token::Word(name) = self.peek()?.clone() else {
+            return if self.is_bash() {
+                self.unexpected(None)
+            } else {
+                Err(self.error(SyntaxErrorKind::BadLoopVariable))
+            };
+        };
+        let name = self.text[name.start..name.end].to_owned();
+        if !self.is_bash() && name_length(&name) != name.len() {
+            return Err(self.error(SyntaxErrorKind::BadLoopVariable));
+        }
+
+        self.take()?;
+        self.skip_newlines()?;
+        let mut words = None;
+        if self.take_keyword("in")? {
+            let mut found = Vec::new();
+            while let Token::Word(_) = self.peek()? {
+                let Token::Word(word) = self.take()? else { break };
+                if self.is_bash() {
+                    found.extend(self.expand_braces(word.word)?);
+                } else {
+                    found.push(word.word);
+                }
+            }
+            if !self.take_operator(";")? && !matches!(self.peek()?, Token::Newline) {
+                return self.unexpected(None);
+            }
+            words = Some(found);
+        } else {
+            self.take_operator(";")?;
+        }
+
+        self.skip_newlines()?;
+        let body = if self.is_bash() && self.take_keyword("{")? {
+            let body = self.list(false)?;
+            self.expect("}")?;
+            body
+        } else {
+            self.body()?
+        };
+        Ok(Compound::For { name: name.into(), line, words, body })
+    }
+
+    /// `for ((a; b; c))` is `a; while b; do …; c; done`, where `continue` does not skip `c`.
+    fn arithmetic_for(&mut self) -> ParseResult<Compound> {
+        self.take()?;
+        self.at += 1;
+        let start = self.at;
+        self.parts(Until::Parentheses)?;
+        let inside = &self.text[start..self.at];
+        if !self.rest().starts_with("))") {
+            return self.unexpected(None);
+        }
+        self.at += 2;
+
+        let pieces: Vec<&str> = inside.split(';').collect();
+        let [first, condition, step] = pieces.as_slice() else {
+            return Err(self.error(SyntaxErrorKind::NotModelled("such a for ((…))")));
+        };
+        // An empty condition is true.
+        let first = self.arithmetic_command(first, "0")?;
+        let step = self.arithmetic_command(step, "0")?;
+        let condition = self.arithmetic_command(condition, "1")?;
+
+        self.take_operator(";")?;
+        self.skip_newlines()?;
+        let body = self.body()?;
+
+        let run = Compound::Loop { is_until: false, condition, body, step: Some(step) };
+        let items: Vec<Item> = first
+            .iter()
+            .cloned()
+            .chain([item(Command::Compound(Arc::new(run), Arc::new([])))])
+            .collect();
+        Ok(Compound::Group(items.into()))
+    }
+
+    fn arithmetic_command(&mut self, text: &str, empty: &str) -> ParseResult<List> {
+        let text = if text.trim().is_empty() { empty } else { text };
+        let mut parser = Parser::new(text, 0, self.line, self.dialect);
+        parser.depth = self.depth;
+        let word = Word::new(parser.parts(Until::End)?);
+        Ok(Arc::new([item(Command::Compound(Arc::new(Compound::Arithmetic(word)), Arc::new([])))]))
+    }
+
+    fn case_clause(&mut self) -> ParseResult<Compound> {
+        self.take()?;
+        let Token::Word(subject) = self.peek()?.clone() else { return self.unexpected(None) };
+        self.take()?;
+        self.skip_newlines()?;
+        self.expect("in")?;
+
+        let mut branches = Vec::new();
+        loop {
+            self.skip_newlines()?;
+            if self.take_keyword("esac")? {
+                return Ok(Compound::Case { word: subject.word, branches });
+            }
+            branches.push(self.branch()?);
+        }
+    }
+
+    fn branch(&mut self) -> ParseResult<CaseBranch> {
+        self.take_operator("(")?;
+        let mut patterns = Vec::new();
+        loop {
+            let Token::Word(_) = self.peek()? else {
+                let expecting = if matches!(self.peek()?, Token::Eof) { Some(")") } else { None };
+                return self.unexpected(expecting);
+            };
+            if let Token::Word(pattern) = self.take()? {
+                patterns.push(pattern.word);
+            }
+            if !self.take_operator("|")? {
+                break;
+            }
+        }
+
+        if !self.take_operator(")")? {
+            return self.unexpected(Some(")"));
+        }
+
+        self.skip_newlines()?;
+        let is_empty = matches!(self.peek()?, Token::Operator(";;" | ";&" | ";;&"))
+            || self.peek_plain()? == Some("esac");
+        let body = if is_empty { None } else { Some(self.list(false)?) };
+
+        if self.peek_plain()? == Some("esac") {
+            return Ok(CaseBranch { patterns, body, next: CaseTerminator::End });
+        }
+        let next = match self.peek()? {
+            Token::Operator(";;") => CaseTerminator::End,
+            Token::Operator(";&") => CaseTerminator::FallThrough,
+            Token::Operator(";;&") => CaseTerminator::ContinueMatching,
+            _ => return self.unexpected(Some(";;")),
+        };
+        self.take()?;
+        Ok(CaseBranch { patterns, body, next })
+    }
+
+    /// The body of a function.
+    pub(super) fn function(&mut self, name: &str) -> ParseResult<Command> {
+        self.skip_newlines()?;
+        let (body, redirects) = match self.command()? {
+            Command::Compound(body, redirects) => (body, redirects),
+            // bash requires a compound command; the others accept any.
+            command if self.dialect != Dialect::Bash => (
+                Arc::new(Compound::Group(Arc::new([item(command)]))),
+                Arc::new([]) as Arc<[Redirect]>,
+            ),
+            _ => return self.unexpected(None),
+        };
+        Ok(Command::Function(Arc::new(Function {
+            name: name.into(),
+            body,
+            redirects,
+            source: None,
+        })))
+    }
+}
+
+/// Wraps a single command as a list item.
+fn item(command: Command) -> Item {
+    let first = Pipeline { is_negated: false, commands: vec![command] };
+    Item { chain: Arc::new(AndOrList { first, rest: Vec::new() }), is_background: false }
+}

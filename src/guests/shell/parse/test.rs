@@ -1,0 +1,110 @@
+//! Parsing of `[[ … ]]` conditional expressions.
+
+use super::error::SyntaxErrorKind;
+use super::word::Until;
+use super::{ParseResult, Parser};
+use crate::ast::{Part, Test, Word};
+
+const BINARY: [&str; 15] = [
+    "==", "=~", "=", "!=", "<", ">", "-eq", "-ne", "-lt", "-le", "-gt", "-ge", "-nt", "-ot", "-ef",
+];
+
+impl Parser<'_> {
+    /// Parses up to and including `]]`.
+    pub(super) fn test(&mut self) -> ParseResult<Test> {
+        let test = self.nested(Self::test_or)?;
+        self.skip_lines();
+        if !self.take_text("]]") {
+            if !self.rest().is_empty() {
+                return self.unexpected(None);
+            }
+            return Err(self.error(SyntaxErrorKind::Unclosed(']')));
+        }
+        Ok(test)
+    }
+
+    /// Blanks, comments and ends of lines.
+    pub(super) fn skip_lines(&mut self) {
+        loop {
+            self.skip_blanks();
+            if !self.rest().starts_with('\n') {
+                return;
+            }
+            self.at += 1;
+            self.line += 1;
+        }
+    }
+
+    fn take_text(&mut self, text: &str) -> bool {
+        self.skip_lines();
+        let found = self.rest().starts_with(text);
+        self.at += if found { text.len() } else { 0 };
+        found
+    }
+
+    fn test_or(&mut self) -> ParseResult<Test> {
+        let mut tests = vec![self.test_and()?];
+        while self.take_text("||") {
+            tests.push(self.test_and()?);
+        }
+        Ok(Test::Any(tests))
+    }
+
+    fn test_and(&mut self) -> ParseResult<Test> {
+        let mut tests = vec![self.test_one()?];
+        while self.take_text("&&") {
+            tests.push(self.test_one()?);
+        }
+        Ok(Test::All(tests))
+    }
+
+    fn test_one(&mut self) -> ParseResult<Test> {
+        if self.take_text("! ") {
+            return Ok(Test::Not(Box::new(self.nested(Self::test_one)?)));
+        }
+        if self.take_text("(") {
+            let inner = self.nested(Self::test_or)?;
+            if !self.take_text(")") {
+                return self.unexpected(Some(")"));
+            }
+            return Ok(inner);
+        }
+
+        let first = self.test_word(Until::Blank)?;
+        if let [Part::Text(operator)] = first.parts.as_slice()
+            && operator.len() == 2
+            && operator.starts_with('-')
+            && !self.rest().trim_start().starts_with("]]")
+        {
+            let operator = operator.clone();
+            return Ok(Test::Unary(operator, self.test_word(Until::Blank)?));
+        }
+
+        self.skip_lines();
+        let rest = self.rest();
+        let is_whole = |operator: &&&str| {
+            rest.starts_with(**operator) && rest[operator.len()..].starts_with([' ', '\t', '\n'])
+        };
+        let Some(operator) = BINARY.iter().find(is_whole) else {
+            // A word alone is true if it is not empty.
+            return Ok(Test::Unary("-n".into(), first));
+        };
+
+        self.at += operator.len();
+        let right = self.test_word(if *operator == "=~" && self.is_bash() {
+            Until::Regex
+        } else {
+            Until::Blank
+        })?;
+        Ok(Test::Binary((*operator).into(), first, right))
+    }
+
+    fn test_word(&mut self, until: Until) -> ParseResult<Word> {
+        self.skip_lines();
+        let parts = self.parts(until)?;
+        if parts.is_empty() {
+            return self.unexpected(None);
+        }
+        Ok(Word::new(parts))
+    }
+}

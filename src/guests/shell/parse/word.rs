@@ -1,0 +1,418 @@
+//! Parsing of words: quotes, backslashes, `$` and backquotes.
+
+use std::sync::Arc;
+
+use super::error::SyntaxErrorKind;
+use super::lexer::Token;
+use super::{ParseResult, Parser};
+use crate::ast::{Command, List, Part, Quotes, Redirect, RedirectAction, Word};
+use podlab_guest_common::escape;
+use podlab_machine::image::Dialect;
+
+/// Where the parts of a word end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Until {
+    /// At a blank or an operator.
+    Blank,
+    /// At a blank, parentheses and bars being ordinary: the right side of `=~`.
+    Regex,
+    /// At `"`.
+    Quote,
+    /// At `}`, outside quotes.
+    Brace,
+    /// At `}`, inside double quotes.
+    QuotedBrace,
+    /// At `/` or `}`: the pattern of `${x/pattern/text}`.
+    Slash,
+    /// At `]`.
+    Bracket,
+    /// At `))`.
+    Parentheses,
+    /// At `:` or `}`, colons of `?:` being counted: `${x:1:2}`.
+    Colon,
+    /// At the end: a here-document.
+    End,
+}
+
+impl Until {
+    /// Whether text in this context counts as quoted.
+    fn quotes(self) -> Quotes {
+        match self {
+            Self::Blank | Self::Regex | Self::Brace | Self::Slash => Quotes::Outside,
+            _ => Quotes::Inside,
+        }
+    }
+
+    fn is_end(self, rest: &str, open: usize) -> bool {
+        match self {
+            Self::Blank => rest.starts_with([' ', '\t', '\n', ';', '&', '|', '<', '>', '(', ')']),
+            Self::Regex => {
+                rest.starts_with([' ', '\t', '\n']) || (open == 0 && rest.starts_with(')'))
+            }
+            Self::Quote => rest.starts_with('"'),
+            Self::Brace | Self::QuotedBrace => rest.starts_with('}'),
+            Self::Slash => rest.starts_with(['/', '}']),
+            Self::Colon => open == 0 && rest.starts_with([':', '}']),
+            Self::Bracket => open == 0 && rest.starts_with(']'),
+            Self::Parentheses => open == 0 && rest.starts_with(')'),
+            Self::End => false,
+        }
+    }
+
+    /// The bracket pair that nests in this context.
+    fn pair(self) -> Option<(char, char)> {
+        match self {
+            Self::Regex | Self::Parentheses | Self::Colon => Some(('(', ')')),
+            Self::Bracket => Some(('[', ']')),
+            _ => None,
+        }
+    }
+}
+
+/// Collects parts, merging adjacent text with the same quoting.
+#[derive(Default)]
+struct PartsBuilder {
+    done: Vec<Part>,
+    text: String,
+    quotes: Option<Quotes>,
+}
+
+impl PartsBuilder {
+    fn add(&mut self, text: &str, quotes: Quotes) {
+        if self.quotes != Some(quotes) {
+            self.finish();
+            self.quotes = Some(quotes);
+        }
+        self.text.push_str(text);
+    }
+
+    fn finish(&mut self) {
+        if let Some(quotes) = self.quotes.take() {
+            let text = std::mem::take(&mut self.text);
+            self.done.push(if quotes == Quotes::Inside {
+                Part::Quoted(text)
+            } else {
+                Part::Text(text)
+            });
+        }
+    }
+
+    fn push(&mut self, part: Part) {
+        self.finish();
+        self.done.push(part);
+    }
+}
+
+impl Parser<'_> {
+    /// Parses a word up to its terminator, which is not consumed.
+    pub(super) fn parts(&mut self, until: Until) -> ParseResult<Vec<Part>> {
+        self.nested(|this| this.read_parts(until))
+    }
+
+    fn read_parts(&mut self, until: Until) -> ParseResult<Vec<Part>> {
+        let quotes = until.quotes();
+        let start = self.at;
+        let mut parts = PartsBuilder::default();
+        let mut open = 0;
+
+        if until == Until::Blank {
+            self.process_substitution(&mut parts)?;
+        }
+        if matches!(until, Until::Blank | Until::Brace | Until::Regex) {
+            self.tilde(&mut parts);
+        }
+
+        loop {
+            let rest = self.rest();
+            let Some(c) = rest.chars().next() else { break };
+            if until.is_end(rest, open) {
+                break;
+            }
+            if let Some((opening, closing)) = until.pair() {
+                open += usize::from(c == opening);
+                open -= usize::from(c == closing && open > 0);
+            }
+
+            match c {
+                '\\' => self.backslash(until, &mut parts),
+                '\'' if quotes == Quotes::Outside => {
+                    let text = self.single_quoted()?;
+                    parts.add(text, Quotes::Inside);
+                }
+                '"' if until != Until::End => {
+                    self.at += 1;
+                    let inner =
+                        if quotes == Quotes::Outside { self.double_quoted()? } else { Vec::new() };
+                    if quotes == Quotes::Outside {
+                        // An empty pair of quotes still makes a word.
+                        parts.add("", Quotes::Inside);
+                        inner.into_iter().for_each(|part| match part {
+                            Part::Quoted(text) => parts.add(&text, Quotes::Inside),
+                            part => parts.push(part),
+                        });
+                    }
+                }
+                '$' => self.dollar(quotes, &mut parts)?,
+                '`' => {
+                    let part = self.backquoted(quotes, until)?;
+                    parts.push(part);
+                }
+                c => {
+                    self.at += c.len_utf8();
+                    self.line += usize::from(c == '\n');
+                    parts.add(c.encode_utf8(&mut [0; 4]), quotes);
+                    // `PATH=~/a:~/b`.
+                    if until == Until::Blank && c == ':' && follows_assignment(&self.text[..start])
+                    {
+                        self.tilde(&mut parts);
+                    }
+                }
+            }
+        }
+
+        parts.finish();
+        Ok(parts.done)
+    }
+
+    fn backslash(&mut self, until: Until, parts: &mut PartsBuilder) {
+        let rest = self.rest();
+        self.at += 1;
+        let Some(next) = rest[1..].chars().next() else { return parts.add("\\", Quotes::Inside) };
+        // A line continuation disappears.
+        if next == '\n' {
+            self.at += 1;
+            self.line += 1;
+            return;
+        }
+
+        let is_special = match until {
+            _ if until.quotes() == Quotes::Outside => true,
+            Until::End => matches!(next, '$' | '`' | '\\'),
+            Until::QuotedBrace => matches!(next, '$' | '`' | '\\' | '"' | '}'),
+            _ => matches!(next, '$' | '`' | '\\' | '"'),
+        };
+        if !is_special {
+            return parts.add("\\", Quotes::Inside);
+        }
+        self.at += next.len_utf8();
+        parts.add(next.encode_utf8(&mut [0; 4]), Quotes::Inside);
+    }
+
+    fn single_quoted(&mut self) -> ParseResult<&str> {
+        let inside = &self.rest()[1..];
+        let Some(end) = inside.find('\'') else { return Err(self.unclosed('\'')) };
+        self.at += end + 2;
+        self.line += inside[..end].matches('\n').count();
+        Ok(&inside[..end])
+    }
+
+    fn double_quoted(&mut self) -> ParseResult<Vec<Part>> {
+        let line = self.line;
+        let inner = self.parts(Until::Quote)?;
+        if !self.rest().starts_with('"') {
+            let mut error = self.unclosed('"');
+            error.line = if self.is_bash() { line } else { error.line };
+            return Err(error);
+        }
+        self.at += 1;
+        Ok(inner)
+    }
+
+    /// The error for an unterminated quote or bracket.
+    pub(super) fn unclosed(&self, quote: char) -> super::SyntaxError {
+        let mut error = self.error(SyntaxErrorKind::Unclosed(quote));
+        if !self.is_bash() {
+            // dash has read all the lines by then.
+            error.line += self.rest().matches('\n').count();
+        }
+        error
+    }
+
+    /// `~`, `~/x`, `~name`.
+    fn tilde(&mut self, parts: &mut PartsBuilder) {
+        let Some(after) = self.rest().strip_prefix('~') else { return };
+        let length = after
+            .find(|c: char| !c.is_ascii_alphanumeric() && c != '_' && c != '-')
+            .unwrap_or(after.len());
+        let is_whole = after[length..].is_empty()
+            || after[length..].starts_with(['/', ':', ' ', '\t', '\n', ';', '&', '|', ')', '}']);
+        if is_whole {
+            self.at += 1 + length;
+            parts.push(Part::Tilde(after[..length].to_owned()));
+        }
+    }
+
+    /// `<(…)`, `>(…)`.
+    fn process_substitution(&mut self, parts: &mut PartsBuilder) -> ParseResult<()> {
+        let is_input = self.rest().starts_with("<(");
+        if !self.has_bashisms() || !(is_input || self.rest().starts_with(">(")) {
+            return Ok(());
+        }
+
+        self.at += 2;
+        let list = self.inner_list()?;
+        parts.push(Part::Process(list, is_input));
+        Ok(())
+    }
+
+    fn dollar(&mut self, quotes: Quotes, parts: &mut PartsBuilder) -> ParseResult<()> {
+        let after = &self.rest()[1..];
+        let Some(next) = after.chars().next() else {
+            self.at += 1;
+            parts.add("$", quotes);
+            return Ok(());
+        };
+        match next {
+            // bash falls back to a command substitution that begins with a subshell.
+            '(' if after.starts_with("((") => {
+                if let Some(part) = self.arithmetic(quotes)? {
+                    parts.push(part);
+                    return Ok(());
+                }
+                self.at += 2;
+                let list = self.inner_list()?;
+                parts.push(Part::Substitution(list, quotes));
+            }
+            '(' => {
+                self.at += 2;
+                let list = self.inner_list()?;
+                let list = file_content(&list).filter(|_| self.is_bash()).unwrap_or(list);
+                parts.push(Part::Substitution(list, quotes));
+            }
+            '\'' if quotes == Quotes::Outside && self.dialect != Dialect::Dash => {
+                self.at += 1;
+                let inside = &self.rest()[1..];
+                let Some(end) = end_of_ansi(inside) else { return Err(self.unclosed('\'')) };
+                self.at += end + 2;
+                parts.add(&escape::ansi_c(&inside[..end]), Quotes::Inside);
+            }
+            // `$"…"` is locale translation, which is a no-op here.
+            '"' if quotes == Quotes::Outside && self.is_bash() => self.at += 1,
+            _ => {
+                self.at += 1;
+                match self.parameter(quotes)? {
+                    Some(part) => parts.push(part),
+                    None => parts.add("$", quotes),
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// `$((…))`; `None` when it turns out to be `$( (…) )`.
+    fn arithmetic(&mut self, quotes: Quotes) -> ParseResult<Option<Part>> {
+        if self.is_bash() && !closes_together(&self.rest()[3..]) {
+            return Ok(None);
+        }
+
+        self.at += 3;
+        let line = self.line;
+        let inner = self.parts(Until::Parentheses)?;
+        if !self.rest().starts_with("))") {
+            let error = self.unclosed(')');
+            return Err(if self.is_bash() { super::SyntaxError { line, ..error } } else { error });
+        }
+        self.at += 2;
+        Ok(Some(Part::Arithmetic(Word::new(inner), quotes)))
+    }
+
+    /// Parses commands up to and including a closing parenthesis.
+    pub(super) fn inner_list(&mut self) -> ParseResult<List> {
+        // Here-documents and the peeked token of the outer line wait until the substitution ends.
+        let outer = (std::mem::take(&mut self.pending_heredocs), self.peeked.take());
+        let list = self.nested(|this| {
+            let list = this.list(true)?;
+            if !this.take_operator(")")? {
+                return this.unexpected(Some(")"));
+            }
+            Ok(list)
+        });
+
+        let list = list.map_err(|mut error| {
+            if self.is_bash() && matches!(error.kind, SyntaxErrorKind::UnexpectedEof(_)) {
+                error.kind = SyntaxErrorKind::Unclosed(')');
+            }
+            error
+        })?;
+        (self.pending_heredocs, self.peeked) = outer;
+        Ok(list)
+    }
+
+    fn backquoted(&mut self, quotes: Quotes, until: Until) -> ParseResult<Part> {
+        let inside = &self.rest()[1..];
+        let mut is_escaped = false;
+        let end = inside.find(|c: char| {
+            let is_end = c == '`' && !is_escaped;
+            is_escaped = c == '\\' && !is_escaped;
+            is_end
+        });
+        let Some(end) = end else { return Err(self.unclosed('`')) };
+
+        let text = escape::unescape_backquoted(
+            &inside[..end],
+            quotes == Quotes::Inside && until != Until::End,
+        );
+
+        let mut parser = Parser::new(&text, 0, self.line, self.dialect);
+        parser.depth = self.depth;
+        let list = parser.nested(|parser| parser.list(true))?;
+        if !matches!(parser.peek()?, Token::Eof) {
+            return parser.unexpected(None);
+        }
+
+        self.at += end + 2;
+        self.line += inside[..end].matches('\n').count();
+        Ok(Part::Substitution(list, quotes))
+    }
+}
+
+/// In bash `$(<file)` means `$(cat <file)`.
+fn file_content(list: &List) -> Option<List> {
+    let [item] = &list[..] else { return None };
+    let ([Command::Simple(simple)], []) = (&item.chain.first.commands[..], &item.chain.rest[..])
+    else {
+        return None;
+    };
+    let ([], [Redirect { action: RedirectAction::Read(_), .. }]) =
+        (&simple.words[..], &simple.redirects[..])
+    else {
+        return None;
+    };
+
+    let mut item = item.clone();
+    let mut simple = Arc::clone(simple);
+    Arc::make_mut(&mut simple).words.push(Word::new(vec![Part::Text("/bin/cat".into())]));
+    Arc::make_mut(&mut item.chain).first.commands[0] = Command::Simple(simple);
+    Some([item].into())
+}
+
+/// Whether what comes next is the value of an assignment.
+fn follows_assignment(before: &str) -> bool {
+    before.ends_with('=')
+}
+
+/// Whether the `((` just read is closed by `))`, rather than by two separate parentheses.
+pub(super) fn closes_together(text: &str) -> bool {
+    let mut depth = 1;
+    let end = text.find(|c: char| {
+        depth += i32::from(c == '(') - i32::from(c == ')');
+        depth == 0
+    });
+    end.is_none_or(|end| text[end..].starts_with("))"))
+}
+
+/// Whether it can be the name of a variable.
+pub(super) fn is_name(text: &str) -> bool {
+    text.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')
+        && text.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
+}
+
+/// Where `$'…'` ends: a quote behind a backslash does not count.
+fn end_of_ansi(text: &str) -> Option<usize> {
+    let mut is_escaped = false;
+    text.find(|c: char| {
+        let is_end = c == '\'' && !is_escaped;
+        is_escaped = c == '\\' && !is_escaped;
+        is_end
+    })
+}

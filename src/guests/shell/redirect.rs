@@ -1,0 +1,230 @@
+//! Redirections: opening files, here-documents, duplicating descriptors, and putting everything
+//! back.
+
+use super::Shell;
+use super::ast::{Redirect, RedirectAction, Word};
+use super::expand::{Expander, Pause};
+use super::frame::SavedDescriptors;
+use super::parameter::source_text;
+use podlab_machine::fs::{Errno, path};
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::descriptor::{OpenId, OpenKind, OpenMode};
+use podlab_machine::kernel::process::HostPid;
+
+/// A redirection whose words have been expanded.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Target {
+    /// Open a file.
+    File(i32, String, OpenMode),
+    /// Both output and error into a file.
+    Both(String, OpenMode),
+    /// A file name that expanded to no field or to several.
+    Ambiguous(String),
+    /// Make one descriptor the same as another.
+    Duplicate(i32, String),
+    /// Read this text.
+    Text(i32, String),
+}
+
+impl Expander<'_, '_> {
+    pub fn expand_redirects(&mut self, redirects: &[Redirect]) -> Result<Vec<Target>, Pause> {
+        let mut targets = Vec::new();
+        for Redirect { descriptor, action } in redirects {
+            let input = descriptor.unwrap_or(0);
+            let output = descriptor.unwrap_or(1);
+            let new =
+                if self.state.options.noclobber { OpenMode::NoClobber } else { OpenMode::Write };
+            targets.push(match action {
+                RedirectAction::Read(word) => self.file(input, word, OpenMode::Read)?,
+                RedirectAction::Write(word) => self.file(output, word, new)?,
+                RedirectAction::Clobber(word) => self.file(output, word, OpenMode::Write)?,
+                RedirectAction::Append(word) => self.file(output, word, OpenMode::Append)?,
+                RedirectAction::ReadWrite(word) => self.file(input, word, OpenMode::ReadWrite)?,
+                RedirectAction::Duplicate { is_input, target } => {
+                    Target::Duplicate(if *is_input { input } else { output }, self.text(target)?)
+                }
+                RedirectAction::HereString(word) => Target::Text(input, self.text(word)?),
+                RedirectAction::HereDocument(document) => {
+                    let text = document.get().map(|word| self.text(word)).transpose()?;
+                    Target::Text(input, text.unwrap_or_default())
+                }
+                RedirectAction::Both(word, appends) => Target::Both(
+                    self.text(word)?,
+                    if *appends { OpenMode::Append } else { OpenMode::Write },
+                ),
+            });
+        }
+        Ok(targets)
+    }
+
+    /// bash splits the file name and requires exactly one field.
+    fn file(&mut self, descriptor: i32, word: &Word, mode: OpenMode) -> Result<Target, Pause> {
+        if self.state.dialect != Dialect::Bash {
+            return Ok(Target::File(descriptor, self.text(word)?, mode));
+        }
+        let mut names = self.arguments(std::slice::from_ref(word))?;
+        Ok(match names.pop() {
+            Some(name) if names.is_empty() => Target::File(descriptor, name, mode),
+            _ => Target::Ambiguous(source_text(word)),
+        })
+    }
+}
+
+impl Shell {
+    /// Applies redirections to the shell's process and returns the previous descriptors.
+    ///
+    /// # Errors
+    /// The message for the first that fails; earlier ones are undone.
+    pub fn redirect(
+        &mut self,
+        targets: &[Target],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<SavedDescriptors, String> {
+        let mut saved = SavedDescriptors::new();
+        for target in targets {
+            if let Err(error) = self.redirect_one(target, &mut saved, host, kernel) {
+                Self::restore_descriptors(saved, host, kernel);
+                return Err(error);
+            }
+        }
+        Ok(saved)
+    }
+
+    fn redirect_one(
+        &self,
+        target: &Target,
+        saved: &mut SavedDescriptors,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<(), String> {
+        match target {
+            Target::File(descriptor, file, mode) => {
+                let open = self.open(file, *mode, host, kernel)?;
+                replace_descriptor(*descriptor, Some(open), saved, host, kernel);
+            }
+            Target::Both(file, mode) => {
+                let open = self.open(file, *mode, host, kernel)?;
+                kernel.retain(open);
+                replace_descriptor(1, Some(open), saved, host, kernel);
+                replace_descriptor(2, Some(open), saved, host, kernel);
+            }
+            Target::Ambiguous(written) => return Err(format!("{written}: ambiguous redirect")),
+            Target::Text(descriptor, text) => {
+                let open = kernel.open_kind(OpenKind::Text(text.as_bytes().into(), 0));
+                replace_descriptor(*descriptor, Some(open), saved, host, kernel);
+            }
+            Target::Duplicate(descriptor, source) if source == "-" => {
+                replace_descriptor(*descriptor, None, saved, host, kernel);
+            }
+            Target::Duplicate(descriptor, source) => {
+                let process = kernel.sandbox.processes.get(&host);
+                // `3>&1-` moves it.
+                let is_moved = source.ends_with('-');
+                let number = source.trim_end_matches('-').parse::<i32>().ok();
+                if number.is_none() {
+                    let text = format!("{source}: ambiguous redirect");
+                    return Err(self
+                        .state
+                        .by_dialect("Bad fd number", &text, "redir error")
+                        .to_owned());
+                }
+                let open = number.and_then(|number| process?.descriptors.get(&number).copied());
+                let open = open.ok_or_else(|| format!("{source}: {}", Errno::BadDescriptor))?;
+                kernel.retain(open);
+                replace_descriptor(*descriptor, Some(open), saved, host, kernel);
+                if let Some(number) = number.filter(|number| is_moved && number != descriptor) {
+                    replace_descriptor(number, None, saved, host, kernel);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn open(
+        &self,
+        file: &str,
+        mode: OpenMode,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<OpenId, String> {
+        if file.is_empty() {
+            return Err(self.open_error_message(file, mode, Errno::NotFound));
+        }
+        let cwd = kernel
+            .sandbox
+            .processes
+            .get(&host)
+            .map_or_else(|| "/".into(), |process| process.cwd.clone());
+        let result = kernel.open_path(host, &path::absolute(&cwd, file), mode);
+        result.map_err(|error| self.open_error_message(file, mode, error))
+    }
+
+    /// Each dialect's message for a file that cannot be opened (measured).
+    fn open_error_message(&self, file: &str, mode: OpenMode, error: Errno) -> String {
+        let is_read = mode == OpenMode::Read;
+        match (self.state.dialect, error) {
+            (Dialect::Bash, Errno::Exists) => format!("{file}: cannot overwrite existing file"),
+            (Dialect::Bash, error) => format!("{file}: {error}"),
+            (Dialect::Dash, Errno::NotFound) if is_read => {
+                format!("cannot open {file}: No such file")
+            }
+            (Dialect::Dash, Errno::NotFound) => {
+                format!("cannot create {file}: Directory nonexistent")
+            }
+            (Dialect::Dash, error) if is_read => format!("cannot open {file}: {error}"),
+            (Dialect::Dash, error) => format!("cannot create {file}: {error}"),
+            (Dialect::Ash, Errno::NotFound) if is_read => {
+                format!("can't open {file}: no such file")
+            }
+            (Dialect::Ash, Errno::NotFound) => {
+                format!("can't create {file}: nonexistent directory")
+            }
+            (Dialect::Ash, error) if is_read => format!("can't open {file}: {error}"),
+            (Dialect::Ash, error) => format!("can't create {file}: {error}"),
+        }
+    }
+
+    /// The exit status of a command whose redirection failed (measured).
+    #[must_use]
+    pub fn redirect_failure_status(&self) -> i32 {
+        if self.state.dialect == Dialect::Dash { 2 } else { 1 }
+    }
+
+    /// Puts descriptors back, the last change first.
+    pub fn restore_descriptors(saved: SavedDescriptors, host: HostPid, kernel: &mut Kernel<'_>) {
+        for (descriptor, before) in saved.into_iter().rev() {
+            let Some(process) = kernel.sandbox.processes.get_mut(&host) else { return };
+            let now = match before {
+                Some(open) => process.descriptors.insert(descriptor, open),
+                None => process.descriptors.remove(&descriptor),
+            };
+            if let Some(open) = now {
+                kernel.release(open);
+            }
+        }
+    }
+
+    /// For `exec > file`: releases the saved descriptors.
+    pub fn make_permanent(saved: SavedDescriptors, kernel: &mut Kernel<'_>) {
+        for open in saved.into_iter().filter_map(|(_, before)| before) {
+            kernel.release(open);
+        }
+    }
+}
+
+fn replace_descriptor(
+    descriptor: i32,
+    open: Option<OpenId>,
+    saved: &mut SavedDescriptors,
+    host: HostPid,
+    kernel: &mut Kernel<'_>,
+) {
+    let Some(process) = kernel.sandbox.processes.get_mut(&host) else { return };
+    let before = match open {
+        Some(open) => process.descriptors.insert(descriptor, open),
+        None => process.descriptors.remove(&descriptor),
+    };
+    saved.push((descriptor, before));
+}

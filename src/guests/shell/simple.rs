@@ -1,0 +1,399 @@
+//! Simple commands: expand, redirect, then a function, a builtin, or another program.
+
+use std::sync::Arc;
+
+use super::Shell;
+use super::assign::{ExpandedAssignment, Value};
+use super::ast::{Function, Simple};
+use super::builtin::{self, Outcome};
+use super::expand::{Memo, Pause};
+use super::frame::{Frame, SavedDescriptors, Shadowed};
+use super::redirect::Target;
+use super::step::Flow;
+use podlab_machine::cri::MachineEventKind;
+use podlab_machine::fs::{Errno, path};
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::cpu::{BUILTIN_COST, FORK_COST};
+use podlab_machine::kernel::process::HostPid;
+
+struct ExpandedCommand {
+    argv: Vec<String>,
+    targets: Vec<Target>,
+    assignments: Vec<ExpandedAssignment>,
+    /// Array assignments in a declaration.
+    lists: Vec<ExpandedAssignment>,
+}
+
+impl Shell {
+    pub fn step_simple(
+        &mut self,
+        command: Arc<Simple>,
+        mut memo: Memo,
+        substituted: Option<i32>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        self.state.line = command.line;
+        let expanded = match self.expand(&command, &mut memo, host, kernel) {
+            Ok(expanded) => expanded,
+            Err(pause) => {
+                return self.handle_pause(
+                    pause,
+                    Frame::Simple { command, memo, substituted },
+                    host,
+                    kernel,
+                );
+            }
+        };
+        self.cpu_micros += BUILTIN_COST;
+        self.trace(&expanded.argv, &expanded.assignments, host, kernel);
+        let name = expanded.argv.first().cloned();
+        let saved = match self.redirect(&expanded.targets, host, kernel) {
+            Ok(saved) => saved,
+            Err(text) => return self.redirect_failed(&text, name.as_deref(), host, kernel),
+        };
+        let Some(name) = name else {
+            Self::restore_descriptors(saved, host, kernel);
+            self.close_process_substitutions(host, kernel);
+            self.state.status = substituted.unwrap_or(0);
+            return Flow::Continue;
+        };
+        let function = self.state.functions.get(name.as_str()).cloned();
+        if function.is_none() && builtin::is_builtin(&name, self.state.dialect) {
+            return self.dispatch_builtin(expanded, saved, host, kernel);
+        }
+        let mut saved = saved;
+        let Some(shadowed) = self.shadow_or_exit(&expanded.assignments, &mut saved, host, kernel)
+        else {
+            return Flow::Continue;
+        };
+        if let Some(function) = function {
+            self.frames.push(Frame::Restore(saved));
+            self.frames.push(Frame::Unshadow(shadowed));
+            return self.call_function(&function, &expanded.argv, host, kernel);
+        }
+        // An external command: forked, or run by `exec` if nothing follows.
+        let flow = self.run_external(&command.text, &expanded.argv, host, kernel);
+        if flow == Flow::Replaced {
+            Self::make_permanent(saved, kernel);
+            return flow;
+        }
+        self.after_command(saved, shadowed, host, kernel);
+        flow
+    }
+
+    fn expand(
+        &mut self,
+        command: &Simple,
+        memo: &mut Memo,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<ExpandedCommand, Pause> {
+        let status = self.state.status;
+        let mut expander = self.expander(memo, host, kernel);
+        let argv = expander.arguments(&command.words)?;
+        let targets = expander.expand_redirects(&command.redirects)?;
+        let assignments = expander.expand_assignments(&command.assignments, argv.is_empty())?;
+        let lists = expander.expand_assignments(&command.lists, false)?;
+        expander.state.status = status;
+        Ok(ExpandedCommand { argv, targets, assignments, lists })
+    }
+
+    /// A failed redirection of a special builtin exits the shell, except in bash.
+    fn redirect_failed(
+        &mut self,
+        text: &str,
+        name: Option<&str>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        self.report_error(text, host, kernel);
+        self.close_process_substitutions(host, kernel);
+        self.state.status = self.redirect_failure_status();
+        if self.state.dialect != Dialect::Bash && name.is_some_and(builtin::is_special) {
+            let status = self.state.status;
+            self.exit(status, host, kernel);
+        }
+        Flow::Continue
+    }
+
+    /// Reports an assignment to a read-only variable and exits.
+    pub fn exit_read_only(&mut self, name: &str, host: HostPid, kernel: &mut Kernel<'_>) {
+        let text = format!(
+            "{name}: {}",
+            self.state.by_dialect("is read only", "readonly variable", "is read only")
+        );
+        self.report_error(&text, host, kernel);
+        let status = self.state.status_by_dialect(2, 1);
+        self.exit(status, host, kernel);
+    }
+
+    /// Sets variables for one command only. The error is the name of a read-only one.
+    fn shadow(&mut self, assignments: &[ExpandedAssignment]) -> Result<Shadowed, String> {
+        let mut shadowed = Shadowed::new();
+        for ExpandedAssignment { name, value, .. } in assignments {
+            let Value::Text(value) = value else { continue };
+            if self.state.is_readonly(name) {
+                self.unshadow(shadowed);
+                return Err(name.clone());
+            }
+            shadowed.push((name.clone(), self.state.variables.get(name).cloned()));
+            self.state.set(name, value);
+            self.state.variable_mut(name).is_exported = true;
+        }
+        Ok(shadowed)
+    }
+
+    /// Like [`Self::shadow`], but reports failure: dash and busybox exit, bash still runs the
+    /// command.
+    fn shadow_or_exit(
+        &mut self,
+        assignments: &[ExpandedAssignment],
+        saved: &mut SavedDescriptors,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<Shadowed> {
+        match self.shadow(assignments) {
+            Ok(shadowed) => Some(shadowed),
+            Err(name) if self.state.dialect == Dialect::Bash => {
+                let text = format!("{name}: readonly variable");
+                self.report_error(&text, host, kernel);
+                Some(Shadowed::new())
+            }
+            Err(name) => {
+                Self::restore_descriptors(std::mem::take(saved), host, kernel);
+                self.exit_read_only(&name, host, kernel);
+                None
+            }
+        }
+    }
+
+    fn call_function(
+        &mut self,
+        function: &Function,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        self.state.bytes_written += argv.iter().map(String::len).sum::<usize>();
+        let arguments = argv[1..].into();
+        let positional = std::mem::replace(&mut self.state.positional, arguments);
+        let name = Arc::clone(&function.name);
+        let source = self.state.source.clone();
+        if self.state.dialect == Dialect::Bash {
+            self.state.source = function.source.clone();
+        }
+        self.frames.push(Frame::Function { name, positional, locals: Shadowed::new(), source });
+        if !function.redirects.is_empty() {
+            let node = Arc::clone(&function.body);
+            let redirects = Arc::clone(&function.redirects);
+            self.frames.push(Frame::Redirecting { node, redirects, memo: Memo::new() });
+            return Flow::Continue;
+        }
+        self.push_compound(&function.body, host, kernel)
+    }
+
+    fn dispatch_builtin(
+        &mut self,
+        expanded: ExpandedCommand,
+        mut saved: SavedDescriptors,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        let is_special =
+            builtin::is_special(&expanded.argv[0]) && self.state.dialect != Dialect::Bash;
+        let shadowed = if is_special {
+            if let Some(assignment) =
+                expanded.assignments.iter().find(|assignment| !self.state.apply(assignment))
+            {
+                Self::restore_descriptors(saved, host, kernel);
+                self.exit_read_only(&assignment.name.clone(), host, kernel);
+                return Flow::Continue;
+            }
+            if expanded.argv[0] == "exec" {
+                // Assignments before `exec` are exported to the new program.
+                for assignment in &expanded.assignments {
+                    if let Some(variable) = self.state.writable(&assignment.name) {
+                        variable.is_exported = true;
+                    }
+                }
+            }
+            Shadowed::new()
+        } else {
+            match self.shadow_or_exit(&expanded.assignments, &mut saved, host, kernel) {
+                Some(shadowed) => shadowed,
+                None => return Flow::Continue,
+            }
+        };
+        let outcome = self.run_builtin(&expanded.argv, host, kernel);
+        for list in &expanded.lists {
+            let _is_writable = self.state.apply(list);
+        }
+        let flow = match outcome {
+            Outcome::Done { status, out, err } => {
+                Self::write_stderr(&err, host, kernel);
+                self.write_output(1, out, status, host, kernel)
+            }
+            Outcome::Fatal { status, err } => {
+                Self::write_stderr(&err, host, kernel);
+                Self::restore_descriptors(saved, host, kernel);
+                self.exit(status, host, kernel);
+                return Flow::Continue;
+            }
+            Outcome::Push(frames) => {
+                // The pushed frames still need the redirections.
+                self.frames.push(Frame::Restore(saved));
+                self.frames.push(Frame::Unshadow(shadowed));
+                self.frames.extend(frames);
+                return Flow::Continue;
+            }
+            Outcome::KeepRedirects => {
+                Self::make_permanent(saved, kernel);
+                self.state.status = 0;
+                return Flow::Continue;
+            }
+            Outcome::Exec(argv) => return self.exec_command(&argv, saved, host, kernel),
+            Outcome::Run(argv) => {
+                let text = argv.join(" ");
+                let flow = self.run_external(&text, &argv, host, kernel);
+                if flow == Flow::Replaced {
+                    Self::make_permanent(saved, kernel);
+                    return flow;
+                }
+                flow
+            }
+            Outcome::Unwound => Flow::Continue,
+        };
+        self.after_command(saved, shadowed, host, kernel);
+        flow
+    }
+
+    /// Undoes a command's redirections and assignments. Children and pending writes hold their own
+    /// references.
+    fn after_command(
+        &mut self,
+        saved: SavedDescriptors,
+        shadowed: Shadowed,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
+        Self::restore_descriptors(saved, host, kernel);
+        self.unshadow(shadowed);
+        self.close_process_substitutions(host, kernel);
+    }
+
+    fn run_external(
+        &mut self,
+        text: &str,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        let env = self.state.environment();
+        let is_last = self.can_exec_in_place();
+        let result = if is_last {
+            kernel.execve(host, argv, env).map(|()| None)
+        } else {
+            kernel.charge_cpu(host, FORK_COST);
+            kernel.spawn_command(host, argv, env).map(Some)
+        };
+        match result {
+            Ok(None) => Flow::Replaced,
+            Ok(Some(process)) => {
+                self.push_child(process, text);
+                Flow::Continue
+            }
+            Err(Errno::Again) => {
+                self.fork_failed(host, kernel);
+                Flow::Continue
+            }
+            // A text without `#!` is a script for this shell.
+            Err(Errno::ExecFormat) if argv[0] != "sh" && argv[0] != "bash" => {
+                let shell = self.state.by_dialect("sh", "bash", "sh").to_owned();
+                let argv: Vec<String> = [shell].into_iter().chain(argv.iter().cloned()).collect();
+                self.run_external(text, &argv, host, kernel)
+            }
+            Err(error) => self.cannot_run("", &argv[0], error, host, kernel),
+        }
+    }
+
+    /// `exec command`
+    fn exec_command(
+        &mut self,
+        argv: &[String],
+        saved: SavedDescriptors,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        let env = self.state.environment();
+        let Err(error) = kernel.execve(host, argv, env) else {
+            Self::make_permanent(saved, kernel);
+            return Flow::Replaced;
+        };
+        if self.state.dialect == Dialect::Bash && error == Errno::Denied {
+            let cwd = kernel
+                .sandbox
+                .processes
+                .get(&host)
+                .map_or_else(|| "/".into(), |process| Arc::clone(&process.cwd));
+            let file = path::absolute(&cwd, &argv[0]);
+            self.report_error(&format!("{file}: {error}"), host, kernel);
+            self.report_error(&format!("exec: {file}: cannot execute: {error}"), host, kernel);
+            self.state.status = 126;
+        } else {
+            let prefix =
+                if self.state.dialect == Dialect::Ash { "exec: line 0: " } else { "exec: " };
+            self.cannot_run(prefix, &argv[0], error, host, kernel);
+        }
+        Self::restore_descriptors(saved, host, kernel);
+        let status = self.state.status;
+        self.exit(status, host, kernel);
+        Flow::Continue
+    }
+
+    /// A command that cannot be run: 127 when it is not there, 126 when it may not be run.
+    fn cannot_run(
+        &mut self,
+        prefix: &str,
+        name: &str,
+        error: Errno,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        let (text, status) = match (error, self.state.dialect) {
+            (_, Dialect::Dash | Dialect::Ash) if name.is_empty() => {
+                (Errno::Denied.to_string(), 127)
+            }
+            (Errno::NotFound, Dialect::Bash) if prefix.is_empty() && !name.contains('/') => {
+                ("command not found".to_owned(), 127)
+            }
+            (Errno::NotFound, Dialect::Bash) if name.contains('/') => {
+                (Errno::NotFound.to_string(), 127)
+            }
+            (Errno::NotFound, _) => ("not found".to_owned(), 127),
+            (Errno::IsDirectory, Dialect::Dash | Dialect::Ash) => (Errno::Denied.to_string(), 126),
+            (error, _) => (error.to_string(), 126),
+        };
+        self.report_error(&format!("{prefix}{name}: {text}"), host, kernel);
+        self.state.status = status;
+        if status == 127 && !name.contains('/') && !name.is_empty() {
+            self.report_unknown(name, host, kernel);
+        }
+        Flow::Continue
+    }
+
+    /// Emits a `NotModelled` event, once per name: the real image may have the command.
+    fn report_unknown(&mut self, name: &str, host: HostPid, kernel: &mut Kernel<'_>) {
+        if self.reported_unknown.iter().any(|known| known == name) {
+            return;
+        }
+        self.reported_unknown.push(name.to_owned());
+        let Some(process) = kernel.sandbox.processes.get(&host) else { return };
+        let (cause, Some(container)) = (process.cause, process.container) else { return };
+        let note = format!(
+            "The image has no command `{name}` in podlab; a real image of this name may have it."
+        );
+        kernel.emit(cause, MachineEventKind::NotModelled { container, note: note.into() });
+    }
+}

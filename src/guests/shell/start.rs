@@ -1,0 +1,298 @@
+//! Shell startup: options, and loading the script from `-c`, a file or standard input.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::Shell;
+use super::frame::{Frame, ScriptCursor, ScriptOrigin};
+use super::interactive::InputBuffer;
+use super::parse::{Parser, SyntaxError};
+use super::state::{Options, State, Variable};
+use podlab_engine::SimTime;
+use podlab_machine::fs::path;
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::environment::Variables;
+use podlab_machine::kernel::process::HostPid;
+
+/// A shell's parsed command line.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+struct Invocation {
+    command: Option<String>,
+    options: Options,
+    operands: Vec<String>,
+    reads_stdin: bool,
+}
+
+fn parse_args(arguments: &[String], dialect: Dialect) -> Invocation {
+    let mut invocation = Invocation::default();
+    let mut wants_command = false;
+    let mut rest = arguments.iter();
+    while let Some(argument) = rest.as_slice().first() {
+        if argument == "--" {
+            rest.next();
+            break;
+        }
+        let is_option =
+            argument.len() > 1 && (argument.starts_with('-') || argument.starts_with('+'));
+        if !is_option {
+            break;
+        }
+        rest.next();
+        if argument.starts_with("--") {
+            continue;
+        }
+        let on = argument.starts_with('-');
+        for letter in argument.chars().skip(1) {
+            match letter {
+                'c' => wants_command = true,
+                's' => invocation.reads_stdin = true,
+                'o' => {
+                    let name = rest.next().map_or("", String::as_str);
+                    invocation.options.set_option(name, on, dialect);
+                }
+                // `-l` and `-i` change nothing without profiles and a terminal.
+                letter => drop(invocation.options.set_option(
+                    letter.encode_utf8(&mut [0; 4]),
+                    on,
+                    dialect,
+                )),
+            }
+        }
+    }
+    invocation.operands = rest.cloned().collect();
+    if wants_command && !invocation.operands.is_empty() {
+        invocation.command = Some(invocation.operands.remove(0));
+    }
+    invocation
+}
+
+impl Shell {
+    /// A shell with this command line; its first step reads the script.
+    #[must_use]
+    pub fn new(dialect: Dialect, argv: &[String], env: &Variables, pid: u32, now: SimTime) -> Self {
+        let invocation = parse_args(&argv[1..], dialect);
+        let called = argv.first().map_or("sh", String::as_str).to_owned();
+        let exported = |value: &String| Variable {
+            value: Some(value.as_str().into()),
+            is_exported: true,
+            ..Variable::default()
+        };
+        let mut variables: BTreeMap<String, Variable> =
+            env.iter().map(|(name, value)| (name.to_owned(), exported(value))).collect();
+        let unexported =
+            |value: &str| Variable { value: Some(value.into()), ..Variable::default() };
+        variables.insert("IFS".into(), unexported(" \t\n"));
+        variables.insert("OPTIND".into(), unexported("1"));
+        let mut operands = invocation.operands;
+        let mut script = None;
+        let name = match (&invocation.command, operands.is_empty() || invocation.reads_stdin) {
+            (_, true) => called,
+            (Some(_), false) => operands.remove(0),
+            (None, false) => {
+                script = Some(operands.remove(0));
+                script.clone().unwrap_or_default()
+            }
+        };
+        let state = State {
+            dialect,
+            name: name.into(),
+            pid,
+            positional: operands.into(),
+            status: 0,
+            last_background: None,
+            options: invocation.options,
+            variables: Arc::new(variables),
+            cached_env: None,
+            functions: Arc::default(),
+            traps: BTreeMap::new(),
+            jobs: Vec::new(),
+            line: 1,
+            is_interactive: false,
+            source: None,
+            is_command: invocation.command.is_some(),
+            subshell_depth: 0,
+            substitution_depth: 0,
+            random: u32::try_from(now.as_micros() % 1_000_003).unwrap_or(0) ^ pid,
+            started_at: now,
+            pipe_status: Arc::new([0]),
+            aliases: Arc::default(),
+            getopts_offset: 0,
+            limits: Arc::default(),
+            bytes_written: 0,
+            effort: 0,
+        };
+        let first = match (invocation.command, script) {
+            (Some(text), _) => Frame::Start { text: Some(text), file: None },
+            (None, Some(file)) => Frame::Start { text: None, file: Some(file) },
+            (None, None) => Frame::Stdin(InputBuffer::default()),
+        };
+        // Measured: bash and busybox replace themselves by the last command of `-c`, dash on Debian
+        // does not.
+        let may_replace =
+            matches!(&first, Frame::Start { text: Some(_), .. }) && dialect != Dialect::Dash;
+        Self {
+            state,
+            frames: vec![first],
+            pending_traps: Vec::new(),
+            exited_children: Vec::new(),
+            errexit_ignored: false,
+            may_exec: may_replace,
+            exit_status: None,
+            cpu_micros: 0,
+            reported_unknown: Vec::new(),
+            process_substitutions: Vec::new(),
+        }
+    }
+
+    pub fn load_script(
+        &mut self,
+        text: Option<String>,
+        file: Option<String>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
+        if let Some(text) = text {
+            return self.run_text(&text, host, kernel);
+        }
+        let Some(file) = file else { return };
+        match read_script(&file, host, kernel) {
+            Ok(text) => self.run_text(&text, host, kernel),
+            Err(error) => {
+                let text = match self.state.dialect {
+                    Dialect::Bash => format!("{}: {file}: {error}\n", self.state.name),
+                    Dialect::Dash => {
+                        format!("{}: 0: cannot open {file}: No such file\n", self.state.name)
+                    }
+                    Dialect::Ash => format!("{}: can't open '{file}': {error}\n", self.state.name),
+                };
+                Self::write_stderr(&text, host, kernel);
+                let status = if self.state.dialect == Dialect::Bash { 127 } else { 2 };
+                self.exit(status, host, kernel);
+            }
+        }
+    }
+
+    /// Puts a text on the stack, to be read line by line.
+    pub fn run_text(&mut self, text: &str, _host: HostPid, _kernel: &mut Kernel<'_>) {
+        self.frames.push(Frame::Parse(ScriptCursor {
+            text: text.into(),
+            at: 0,
+            line: 1,
+            origin: ScriptOrigin::Main,
+        }));
+    }
+
+    /// Reads the next line of a text and puts its commands on the stack.
+    pub fn step_parse(&mut self, text: ScriptCursor, host: HostPid, kernel: &mut Kernel<'_>) {
+        let ScriptCursor { text, at, line, origin } = text;
+        let before = at;
+        let mut parser = Parser::new(&text, at, line, self.state.dialect);
+        let found = parser.next_line();
+        for (line, warning) in std::mem::take(&mut parser.warnings) {
+            if self.state.dialect == Dialect::Bash {
+                Self::write_stderr(
+                    &format!("{}: line {line}: {warning}\n", self.state.name),
+                    host,
+                    kernel,
+                );
+            }
+        }
+        match found {
+            Ok(None) => {}
+            Ok(Some(items)) => {
+                let (at, line) = parser.position();
+                self.state.effort += 4 * (at - before);
+                // After a trailing newline, busybox has not yet seen EOF.
+                let is_done = at == text.len()
+                    && (self.state.dialect != Dialect::Ash || !text.ends_with('\n'));
+                if self.state.options.verbose {
+                    Self::write_stderr(&format!("{}\n", text[before..at].trim_end()), host, kernel);
+                }
+                if !is_done {
+                    self.frames.push(Frame::Parse(ScriptCursor { text, at, line, origin }));
+                }
+                if !self.state.options.noexec {
+                    self.frames.push(Frame::List { items, next: 0 });
+                }
+            }
+            Err(error) => {
+                self.report_syntax_error(&error, origin, host, kernel);
+                let is_fatal = self.state.dialect != Dialect::Bash || origin == ScriptOrigin::Main;
+                self.state.status = match origin {
+                    ScriptOrigin::Main => 2,
+                    _ => self.state.status_by_dialect(2, 1),
+                };
+                if is_fatal {
+                    self.exit(2, host, kernel);
+                }
+            }
+        }
+    }
+
+    pub fn report_syntax_error(
+        &mut self,
+        error: &SyntaxError,
+        origin: ScriptOrigin,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
+        self.state.line = error.line;
+        let State { dialect, name, source, .. } = &self.state;
+        let line = error.line;
+        let prefix = match (dialect, origin, source) {
+            (Dialect::Bash, ScriptOrigin::Eval, _) => format!("{name}: eval: line {line}: "),
+            (Dialect::Bash, ScriptOrigin::Trap, _) => format!("{name}: trap: line {line}: "),
+            (Dialect::Bash, ScriptOrigin::ExitTrap, _) => {
+                format!("{name}: exit trap: line {line}: ")
+            }
+            (Dialect::Bash, ScriptOrigin::Source, Some(file)) => format!("{file}: line {line}: "),
+            (Dialect::Bash, ..) if self.state.is_command => format!("{name}: -c: line {line}: "),
+            (Dialect::Bash, ..) => format!("{name}: line {line}: "),
+            (Dialect::Dash, ScriptOrigin::Eval, _) => format!("{name}: {line}: eval: "),
+            (Dialect::Dash, _, Some(file)) => format!("{name}: {line}: {file}: "),
+            (Dialect::Dash, ..) => format!("{name}: {line}: "),
+            (Dialect::Ash, ScriptOrigin::Eval, _) => format!("{name}: eval: line 0: "),
+            (Dialect::Ash, _, Some(file)) => format!("{name}: {file}: line {line}: "),
+            (Dialect::Ash, ..) if self.state.is_command => format!("{name}: "),
+            (Dialect::Ash, ..) => format!("{name}: line {line}: "),
+        };
+        let text: String =
+            error.message_lines(*dialect).iter().map(|text| format!("{prefix}{text}\n")).collect();
+        Self::write_stderr(&text, host, kernel);
+    }
+}
+
+/// The text of a script file, as the process sees it.
+pub fn read_script(
+    file: &str,
+    host: HostPid,
+    kernel: &mut Kernel<'_>,
+) -> Result<String, podlab_machine::fs::Errno> {
+    use podlab_machine::fs::Errno;
+    let process = kernel.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
+    let container = process.container.ok_or(Errno::NotFound)?;
+    let user = process.user;
+    let cwd = Arc::clone(&process.cwd);
+    let view = kernel.view(container, user).ok_or(Errno::NotFound)?;
+    let bytes = view.read(&path::absolute(&cwd, file))?;
+    Ok(String::from_utf8_lossy(&bytes).into_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn short_options_can_be_combined() {
+        let words = |text: &str| text.split(' ').map(str::to_owned).collect::<Vec<_>>();
+        let invocation = parse_args(&words("-ec hello name one"), Dialect::Dash);
+        assert_eq!(
+            (invocation.command.as_deref(), invocation.options.errexit),
+            (Some("hello"), true)
+        );
+        assert_eq!(invocation.operands, ["name", "one"]);
+        let invocation = parse_args(&words("-o pipefail script.sh"), Dialect::Bash);
+        assert!(invocation.options.pipefail && invocation.operands == ["script.sh"]);
+    }
+}

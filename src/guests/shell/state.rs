@@ -1,0 +1,404 @@
+//! Shell state: variables, functions, options, traps and jobs.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::arithmetic::Variables;
+use super::ast::Function;
+use super::positional::Positional;
+use podlab_engine::SimTime;
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::container::Environment;
+use podlab_machine::kernel::environment;
+use podlab_machine::kernel::process::HostPid;
+use podlab_machine::signal::Signal;
+
+/// An array subscript.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Subscript {
+    /// `a[3]`
+    Index(i64),
+    /// `a[name]`, after `declare -A a`.
+    Name(Arc<str>),
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Variable {
+    /// Its value; `None` when it was only declared.
+    pub value: Option<Arc<str>>,
+    /// Set for arrays.
+    pub elements: Option<Arc<BTreeMap<Subscript, Arc<str>>>>,
+    pub is_associative: bool,
+    pub is_exported: bool,
+    pub is_readonly: bool,
+}
+
+/// The options of `set`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Options {
+    /// `-e`
+    pub errexit: bool,
+    /// `-u`
+    pub nounset: bool,
+    /// `-x`
+    pub xtrace: bool,
+    /// `-f`
+    pub noglob: bool,
+    /// `-a`
+    pub allexport: bool,
+    /// `-v`
+    pub verbose: bool,
+    /// `-n`
+    pub noexec: bool,
+    /// `-C`
+    pub noclobber: bool,
+    /// `-m`
+    pub monitor: bool,
+    /// `-b`
+    pub notify: bool,
+    /// `-o pipefail`
+    pub pipefail: bool,
+}
+
+/// Options by letter and name, in the order in which dash and busybox list them.
+pub const OPTIONS: [(char, &str); 10] = [
+    ('e', "errexit"),
+    ('f', "noglob"),
+    ('m', "monitor"),
+    ('n', "noexec"),
+    ('x', "xtrace"),
+    ('v', "verbose"),
+    ('C', "noclobber"),
+    ('a', "allexport"),
+    ('b', "notify"),
+    ('u', "nounset"),
+];
+
+impl Options {
+    /// `$-`. Order and extra letters depend on the dialect.
+    #[must_use]
+    pub fn flags(self, dialect: Dialect, is_command: bool) -> String {
+        let order = if dialect == Dialect::Bash { "abefmnuvxC" } else { "ubaCvxnmfe" };
+        let on = order.chars().filter(|letter| {
+            self.clone().option(&letter.to_string()).is_some_and(|option| *option)
+        });
+        let mut flags: String = on.collect();
+        match dialect {
+            Dialect::Dash => {}
+            Dialect::Ash if is_command => {
+                let at = flags.find(['x', 'n', 'm', 'f', 'e']).unwrap_or(flags.len());
+                flags.insert(at, 'c');
+            }
+            Dialect::Ash => {}
+            Dialect::Bash => {
+                let hashes = flags.find(|c| c > 'h').unwrap_or(flags.len());
+                let hashes = flags.find('C').map_or(hashes, |capital| hashes.min(capital));
+                flags.insert(hashes, 'h');
+                let capital = flags.find('C').unwrap_or(flags.len());
+                flags.insert(capital, 'B');
+                flags.push_str(if is_command { "c" } else { "" });
+            }
+        }
+        flags
+    }
+
+    /// Looks an option up by letter or name.
+    pub fn option(&mut self, name: &str) -> Option<&mut bool> {
+        Some(match name {
+            "e" | "errexit" => &mut self.errexit,
+            "u" | "nounset" => &mut self.nounset,
+            "x" | "xtrace" => &mut self.xtrace,
+            "f" | "noglob" => &mut self.noglob,
+            "a" | "allexport" => &mut self.allexport,
+            "v" | "verbose" => &mut self.verbose,
+            "n" | "noexec" => &mut self.noexec,
+            "C" | "noclobber" => &mut self.noclobber,
+            "m" | "monitor" => &mut self.monitor,
+            "b" | "notify" => &mut self.notify,
+            "pipefail" => &mut self.pipefail,
+            _ => return None,
+        })
+    }
+
+    /// Returns `false` if the dialect has no such option.
+    pub fn set_option(&mut self, name: &str, on: bool, dialect: Dialect) -> bool {
+        // Options that are accepted but have no effect.
+        let is_no_op = match dialect {
+            Dialect::Bash => matches!(
+                name,
+                "h" | "B"
+                    | "E"
+                    | "T"
+                    | "H"
+                    | "P"
+                    | "p"
+                    | "k"
+                    | "t"
+                    | "errtrace"
+                    | "functrace"
+                    | "hashall"
+                    | "posix"
+                    | "history"
+                    | "braceexpand"
+                    | "physical"
+                    | "emacs"
+                    | "vi"
+                    | "ignoreeof"
+            ),
+            Dialect::Dash | Dialect::Ash => {
+                matches!(
+                    name,
+                    "I" | "i" | "l" | "V" | "E" | "ignoreeof" | "emacs" | "vi" | "nolog" | "debug"
+                )
+            }
+        };
+        match self.option(name) {
+            // dash 0.5.12 has no pipefail.
+            Some(_) if name == "pipefail" && dialect == Dialect::Dash => false,
+            Some(option) => {
+                *option = on;
+                true
+            }
+            None => is_no_op,
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum TrapCondition {
+    Exit,
+    /// A command that fails.
+    Err,
+    Signal(Signal),
+}
+
+/// A command in the background.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Job {
+    pub host: HostPid,
+    /// As in `$!`.
+    pub pid: u32,
+    /// Its exit status, once it has ended and the shell knows.
+    pub status: Option<i32>,
+    /// The signal that ended it.
+    pub signal: Option<Signal>,
+    /// What it runs, as written.
+    pub command: Arc<str>,
+    /// Its number, as `%1` names it.
+    pub number: usize,
+    /// Whether `wait` has returned its status.
+    pub is_waited: bool,
+}
+
+#[derive(Clone, Debug)]
+pub struct State {
+    pub dialect: Dialect,
+    /// `$0`
+    pub name: Arc<str>,
+    /// `$$`: the PID of the top-level shell, in subshells too.
+    pub pid: u32,
+    /// `$1`…
+    pub positional: Positional,
+    /// `$?`
+    pub status: i32,
+    /// `$!`
+    pub last_background: Option<u32>,
+    pub options: Options,
+    /// Change exported variables through [`State::variable_mut`], which invalidates `cached_env`.
+    pub variables: Arc<BTreeMap<String, Variable>>,
+    /// The cached result of [`State::environment`].
+    pub(super) cached_env: Option<Environment>,
+    pub functions: Arc<BTreeMap<Arc<str>, Arc<Function>>>,
+    /// Actions by condition; an empty action ignores.
+    pub traps: BTreeMap<TrapCondition, Arc<str>>,
+    pub jobs: Vec<Job>,
+    /// Whether it prints prompts and returns to them on Ctrl-C.
+    pub is_interactive: bool,
+    /// Line of the command under way, for messages.
+    pub line: usize,
+    /// The file that `.` is reading.
+    pub source: Option<Arc<str>>,
+    /// Whether the script came with `-c`.
+    pub is_command: bool,
+    pub subshell_depth: usize,
+    /// Nesting of command substitutions, which bash's `set -x` shows.
+    pub substitution_depth: usize,
+    /// The state of `$RANDOM`.
+    pub random: u32,
+    /// When it began, for `$SECONDS`.
+    pub started_at: SimTime,
+    /// The exit statuses of the last pipeline.
+    pub pipe_status: Arc<[i32]>,
+    pub aliases: Arc<BTreeMap<String, String>>,
+    /// The position of `getopts` within an argument such as `-abc`.
+    pub getopts_offset: usize,
+    /// Bytes assigned to variables since the last memory check.
+    pub bytes_written: usize,
+    /// Bytes processed by expansions and not yet charged as CPU time.
+    pub effort: usize,
+    /// What `ulimit` has set, by letter.
+    pub limits: Arc<BTreeMap<char, String>>,
+}
+
+impl Variable {
+    #[must_use]
+    pub fn text(&self) -> Option<&Arc<str>> {
+        self.value.as_ref()
+    }
+}
+
+impl Variables for State {
+    fn get(&self, name: &str) -> String {
+        self.value(name).map(|value| value.to_string()).unwrap_or_default()
+    }
+
+    fn set(&mut self, name: &str, value: i64) {
+        Self::set(self, name, &value.to_string());
+    }
+}
+
+impl State {
+    /// The value of a variable; that of a list is its first element.
+    #[must_use]
+    pub fn value(&self, name: &str) -> Option<Arc<str>> {
+        let variable = self.variables.get(name)?;
+        match &variable.elements {
+            Some(elements) => elements.get(&Subscript::Index(0)).cloned(),
+            None => variable.value.clone(),
+        }
+    }
+
+    #[must_use]
+    pub fn is_readonly(&self, name: &str) -> bool {
+        self.variables.get(name).is_some_and(|variable| variable.is_readonly)
+    }
+
+    /// Creates the variable if it is missing. Ignores the read-only flag.
+    pub fn variable_mut(&mut self, name: &str) -> &mut Variable {
+        self.cached_env = None;
+        self.entry(name)
+    }
+
+    fn entry(&mut self, name: &str) -> &mut Variable {
+        Arc::make_mut(&mut self.variables).entry(name.to_owned()).or_default()
+    }
+
+    /// Like [`Self::variable_mut`], but `None` for a read-only variable.
+    pub fn writable(&mut self, name: &str) -> Option<&mut Variable> {
+        let exports = self.options.allexport;
+        let variable = self.variable_mut(name);
+        variable.is_exported |= exports;
+        (!variable.is_readonly).then_some(variable)
+    }
+
+    /// Gives a variable a value; `false` when it is read-only.
+    pub fn set(&mut self, name: &str, value: &str) -> bool {
+        self.bytes_written += value.len();
+        if name == "OPTIND" {
+            self.getopts_offset = 0;
+        }
+        let is_inherited =
+            self.options.allexport || self.variables.get(name).is_some_and(|it| it.is_exported);
+        let variable = if is_inherited { self.writable(name) } else { Some(self.entry(name)) };
+        let Some(variable) = variable.filter(|variable| !variable.is_readonly) else {
+            return false;
+        };
+        match &mut variable.elements {
+            Some(elements) => {
+                drop(Arc::make_mut(elements).insert(Subscript::Index(0), value.into()))
+            }
+            None => variable.value = Some(value.into()),
+        }
+        true
+    }
+
+    /// Bytes in all variables and parameters.
+    #[must_use]
+    pub fn bytes(&self) -> usize {
+        let elements = |variable: &Variable| {
+            variable.elements.iter().flat_map(|it| it.values()).map(|it| it.len()).sum::<usize>()
+        };
+        let values = self
+            .variables
+            .values()
+            .map(|it| it.value.as_ref().map_or(0, |value| value.len()) + elements(it));
+        values.sum::<usize>() + self.positional.iter().map(|word| word.len() + 24).sum::<usize>()
+    }
+
+    /// An array's elements with their subscripts; a scalar counts as one element.
+    #[must_use]
+    pub fn elements(&self, name: &str) -> Vec<(Subscript, Arc<str>)> {
+        let Some(variable) = self.variables.get(name) else { return Vec::new() };
+        match &variable.elements {
+            Some(elements) => elements
+                .iter()
+                .map(|(subscript, value)| (subscript.clone(), Arc::clone(value)))
+                .collect(),
+            None => variable
+                .value
+                .iter()
+                .map(|value| (Subscript::Index(0), Arc::clone(value)))
+                .collect(),
+        }
+    }
+
+    /// Puts a variable back as it was.
+    pub fn restore(&mut self, name: &str, variable: Option<Variable>) {
+        self.cached_env = None;
+        let variables = Arc::make_mut(&mut self.variables);
+        match variable {
+            Some(variable) => drop(variables.insert(name.to_owned(), variable)),
+            None => drop(variables.remove(name)),
+        }
+    }
+
+    /// The variables that commands inherit.
+    #[must_use]
+    pub fn environment(&mut self) -> Environment {
+        let exported = self.variables.iter().filter(|(_, variable)| variable.is_exported);
+        let text = |(name, variable): (&String, &Variable)| {
+            Some((name.clone(), variable.value.as_ref()?.to_string()))
+        };
+        Arc::clone(self.cached_env.get_or_insert_with(|| {
+            Arc::new(environment::Variables::Own(exported.filter_map(text).collect()))
+        }))
+    }
+
+    /// Adds the dialect's prefix: `sh: 1: …`, `bash: line 1: …`, `sh: …`.
+    #[must_use]
+    pub fn format_error(&self, text: &str) -> String {
+        let name = &self.name;
+        let line = self.line;
+        match (self.dialect, &self.source) {
+            (Dialect::Dash, Some(file)) => format!("{name}: {line}: {file}: {text}\n"),
+            (Dialect::Dash, None) => format!("{name}: {line}: {text}\n"),
+            (Dialect::Bash, None) if self.is_interactive => format!("{name}: {text}\n"),
+            (Dialect::Bash, Some(file)) => format!("{file}: line {line}: {text}\n"),
+            (Dialect::Bash, None) => format!("{name}: line {line}: {text}\n"),
+            (Dialect::Ash, Some(file)) => format!("{name}: {file}: line {line}: {text}\n"),
+            (Dialect::Ash, None) => format!("{name}: {text}\n"),
+        }
+    }
+
+    /// For builtins busybox adds a line number, which is always 0 with `-c`.
+    #[must_use]
+    pub fn format_builtin_error(&self, builtin: &str, text: &str) -> String {
+        match (self.dialect, &self.source) {
+            (Dialect::Dash, _) => format!("{}: {}: {builtin}: {text}\n", self.name, self.line),
+            (Dialect::Ash, _) => {
+                let line = if self.is_command { 0 } else { self.line };
+                format!("{}: {builtin}: line {line}: {text}\n", self.name)
+            }
+            (Dialect::Bash, _) => self.format_error(&format!("{builtin}: {text}")),
+        }
+    }
+
+    #[must_use]
+    pub fn by_dialect<'w>(&self, dash: &'w str, bash: &'w str, ash: &'w str) -> &'w str {
+        match self.dialect {
+            Dialect::Dash => dash,
+            Dialect::Bash => bash,
+            Dialect::Ash => ash,
+        }
+    }
+}

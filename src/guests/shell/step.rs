@@ -1,0 +1,459 @@
+//! The interpreter's main loop, which steps the innermost frame; also traps, `set -e` and exit.
+
+use std::sync::Arc;
+
+use super::Shell;
+use super::ast::{self, Connector};
+use super::frame::{Frame, ScriptCursor, ScriptOrigin};
+use super::state::TrapCondition;
+use podlab_engine::SimTime;
+use podlab_machine::cri::SignalOutcome;
+use podlab_machine::fs::Errno;
+use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::cpu::KIB_COST;
+use podlab_machine::kernel::descriptor::WriteOutcome;
+use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
+use podlab_machine::kernel::run::Step;
+use podlab_machine::signal::Signal;
+
+/// Limits the nesting of `eval`, `.`, traps and functions.
+const FRAMES_MAX: usize = 4_000;
+/// Memory usage is recomputed after this many bytes were assigned to variables.
+const MEMORY_CHECK_BYTES: usize = 1 << 20;
+/// A shell that holds more is OOM-killed, as a real one eventually would be.
+pub const HEAP_MAX: usize = podlab_model::limits::VARIABLE_BYTES;
+/// A word or a variable in the host's memory, without its text.
+const WORD_BYTES: usize = 128;
+
+/// The result of stepping a frame.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Flow {
+    Continue,
+    /// Wait; the frame has been put back.
+    Block(WaitReason),
+    /// `Block` with an optional deadline.
+    BlockUntil(WaitReason, Option<SimTime>),
+    /// The shell has become another program.
+    Replaced,
+    /// The shell is killed: by `SIGPIPE`, or for its memory.
+    Die(ExitStatus),
+}
+
+impl Shell {
+    /// Runs until the shell blocks or exits.
+    pub fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
+        self.reap_children(host, kernel);
+        if !self.state.variables.contains_key("PWD")
+            && let Some(process) = kernel.sandbox.processes.get(&host)
+        {
+            self.state.set("PWD", &process.cwd);
+        }
+        loop {
+            let effort = std::mem::take(&mut self.state.effort) as u64 * KIB_COST / 1_024;
+            let used = std::mem::take(&mut self.cpu_micros) + effort;
+            if let Some(until) = kernel.charge_cpu(host, used) {
+                return Step::Wait(WaitReason::Time, Some(until));
+            }
+            if let Some(exit) = self.handle_self_signals(host, kernel) {
+                return Step::Exit(exit);
+            }
+            if self.state.bytes_written > MEMORY_CHECK_BYTES && self.exceeds_memory(host, kernel) {
+                return Step::Exit(ExitStatus::OomKilled);
+            }
+            self.start_pending_trap(host, kernel);
+            if self.frames.len() > FRAMES_MAX {
+                // A real shell would overflow its stack.
+                return Step::Exit(ExitStatus::Signal(Signal::Segv));
+            }
+            let Some(frame) = self.frames.pop() else {
+                match self.finish() {
+                    Some(code) => return Step::Exit(ExitStatus::Code(code)),
+                    None => continue,
+                }
+            };
+            match self.step_frame(frame, host, kernel) {
+                Flow::Continue => {}
+                Flow::Block(_) | Flow::BlockUntil(..) if self.is_interrupted() => {}
+                Flow::Block(waiting) => return Step::Wait(waiting, None),
+                Flow::BlockUntil(waiting, until) => return Step::Wait(waiting, until),
+                Flow::Replaced => return Step::Exec,
+                Flow::Die(exit) => return Step::Exit(exit),
+            }
+        }
+    }
+
+    /// Charges the variables' memory; returns whether the shell was OOM-killed.
+    fn exceeds_memory(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> bool {
+        self.state.bytes_written = 0;
+        let bytes = self.state.bytes();
+        kernel.set_memory_usage(host, bytes as u64)
+            || (bytes > HEAP_MAX && kernel.kill_for_variables(host))
+    }
+
+    /// What it takes of the host's memory.
+    pub(super) fn data_bytes(&self) -> usize {
+        let words = |words: &[String]| words.iter().map(|word| word.len() + WORD_BYTES).sum();
+        let frames = self.frames.iter().map(|frame| match frame {
+            Frame::For { values: Some(values), .. } => words(values),
+            Frame::Substitution { output: bytes, .. } | Frame::Write { bytes, .. } => bytes.len(),
+            Frame::Function { locals: hidden, .. } | Frame::Unshadow(hidden) => hidden
+                .iter()
+                .filter_map(|(_, variable)| Some(variable.as_ref()?.value.as_ref()?.len()))
+                .sum(),
+            _ => 0,
+        });
+
+        let values = self
+            .state
+            .variables
+            .values()
+            .map(|it| 1 + it.elements.as_ref().map_or(0, |all| all.len()));
+        self.state.bytes() + values.sum::<usize>() * WORD_BYTES + frames.sum::<usize>()
+    }
+
+    fn handle_self_signals(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<ExitStatus> {
+        for (signal, sender, cause) in kernel.take_self_signals(host) {
+            let handled = self.handles(signal);
+            match kernel.resolve_signal(host, signal, sender, handled, cause) {
+                SignalOutcome::Handled | SignalOutcome::WaitsForCommand { .. } => {
+                    self.queue_signal(signal)
+                }
+                SignalOutcome::Terminated => return Some(ExitStatus::Signal(signal)),
+                SignalOutcome::IgnoredByPidOne
+                | SignalOutcome::Ignored
+                | SignalOutcome::NoEffect => {}
+            }
+        }
+        None
+    }
+
+    /// Whether a pending trap interrupts the current wait.
+    fn is_interrupted(&self) -> bool {
+        !self.pending_traps.is_empty()
+            && self.frames.last().is_some_and(|frame| frame.foreground().is_none())
+    }
+
+    /// Called on an empty stack. Returns the exit code, or `None` if the `EXIT` trap must run
+    /// first.
+    fn finish(&mut self) -> Option<i32> {
+        if let Some(code) = self.exit_status {
+            return Some(code);
+        }
+        self.exit_status = Some(self.state.status);
+        if let Some(action) =
+            self.state.traps.remove(&TrapCondition::Exit).filter(|action| !action.is_empty())
+        {
+            self.push_trap(&action, ScriptOrigin::ExitTrap);
+            return None;
+        }
+        self.exit_status
+    }
+
+    /// `exit`: unwinds all frames.
+    pub fn exit(&mut self, code: i32, host: HostPid, kernel: &mut Kernel<'_>) {
+        while let Some(frame) = self.frames.pop() {
+            self.unwind_frame(frame, host, kernel);
+        }
+        self.state.status = code & 0xff;
+        if self.exit_status.is_some() {
+            self.exit_status = Some(self.state.status);
+        }
+    }
+
+    /// Puts back what a frame has changed.
+    pub fn unwind_frame(&mut self, frame: Frame, host: HostPid, kernel: &mut Kernel<'_>) {
+        match frame {
+            Frame::Restore(saved) => Self::restore_descriptors(saved, host, kernel),
+            Frame::Unshadow(variables) => self.unshadow(variables),
+            Frame::Function { positional, locals, source, .. } => {
+                self.state.positional = positional;
+                self.state.source = source;
+                self.unshadow(locals);
+            }
+            Frame::Sourced { source, line, positional } => {
+                self.state.source = source;
+                self.state.line = line;
+                self.state.positional = positional.unwrap_or_else(|| self.state.positional.clone());
+            }
+            Frame::Substitution { pipe, .. } => kernel.release(pipe),
+            Frame::Write { open, .. } => kernel.release(open),
+            _ => {}
+        }
+    }
+
+    /// Puts variables back, the last change first.
+    pub fn unshadow(&mut self, variables: super::frame::Shadowed) {
+        for (name, variable) in variables.into_iter().rev() {
+            self.state.restore(&name, variable);
+        }
+    }
+
+    /// What the shell does with a signal; `None` when it has no trap for it.
+    #[must_use]
+    pub fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
+        let trap = self
+            .state
+            .traps
+            .get(&TrapCondition::Signal(signal))
+            .filter(|action| !action.is_empty());
+        if trap.is_none() && !self.survives(signal) {
+            return None;
+        }
+        Some(match self.frames.last().and_then(Frame::foreground) {
+            Some(command) => SignalOutcome::WaitsForCommand { command },
+            None => SignalOutcome::Handled,
+        })
+    }
+
+    /// Queues a signal for its trap.
+    pub fn queue_signal(&mut self, signal: Signal) {
+        if !self.pending_traps.contains(&signal) {
+            self.pending_traps.push(signal);
+        }
+    }
+
+    /// Traps are deferred while a foreground command runs, but interrupt `wait`.
+    fn start_pending_trap(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
+        let Some(signal) = self.pending_traps.first().copied() else { return };
+        if self.frames.last().is_some_and(|frame| frame.foreground().is_some()) {
+            return;
+        }
+        self.pending_traps.remove(0);
+        if let Some(Frame::Wait { .. } | Frame::WaitAny) = self.frames.last() {
+            self.frames.pop();
+            self.state.status = signal.exit_code();
+        }
+        match self.state.traps.get(&TrapCondition::Signal(signal)).cloned() {
+            Some(action) => self.push_trap(&action, ScriptOrigin::Trap),
+            None if signal == Signal::Int => self.back_to_prompt(host, kernel),
+            None => {}
+        }
+    }
+
+    fn push_trap(&mut self, action: &str, origin: ScriptOrigin) {
+        self.frames.push(Frame::Trap { status: self.state.status });
+        self.frames.push(Frame::Parse(ScriptCursor {
+            text: action.into(),
+            at: 0,
+            line: 1,
+            origin,
+        }));
+    }
+
+    /// One step of one frame, which has been taken off the stack.
+    fn step_frame(&mut self, frame: Frame, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+        match frame {
+            Frame::List { items, next } => self.step_list(items, next, host, kernel),
+            Frame::Chain { chain, next } => return self.step_chain(chain, next, host, kernel),
+            Frame::Not => self.state.status = i32::from(self.state.status == 0),
+            Frame::Pipeline { members, is_negated, command } => {
+                return self.step_pipeline(members, is_negated, command, host, kernel);
+            }
+            Frame::If { node, arm } => self.step_if(&node, arm),
+            Frame::Loop { node, in_condition, status } => {
+                self.step_loop(node, in_condition, status)
+            }
+            Frame::For { node, values, next, memo } => {
+                return self.step_for(node, values, next, memo, host, kernel);
+            }
+            Frame::Expanding { node, memo } => {
+                return self.step_expanding(node, memo, host, kernel);
+            }
+            Frame::Simple { command, memo, substituted } => {
+                return self.step_simple(command, memo, substituted, host, kernel);
+            }
+            Frame::Redirecting { node, redirects, memo } => {
+                return self.step_redirecting(node, redirects, memo, host, kernel);
+            }
+            Frame::Child { process, command } => {
+                return self.step_child(process, command, host, kernel);
+            }
+            Frame::Substitution { process, pipe, output, is_eof } => {
+                return self.step_substitution(process, pipe, output, is_eof, host, kernel);
+            }
+            Frame::Trap { status } => self.state.status = status,
+            Frame::Wait { pids } => return self.step_wait(pids, host, kernel),
+            Frame::WaitAny => return self.step_wait_any(host, kernel),
+            Frame::Read(request) => return self.step_read(request, host, kernel),
+            Frame::Write { open, bytes, status } => {
+                return self.step_write(open, bytes, status, host, kernel);
+            }
+            Frame::Start { text, file } => self.load_script(text, file, host, kernel),
+            Frame::Parse(text) => self.step_parse(text, host, kernel),
+            Frame::Stdin(reading) => return self.step_stdin(reading, host, kernel),
+            other @ (Frame::Restore(_)
+            | Frame::Unshadow(_)
+            | Frame::Function { .. }
+            | Frame::Sourced { .. }) => {
+                self.unwind_frame(other, host, kernel);
+            }
+        }
+        Flow::Continue
+    }
+
+    fn step_list(&mut self, items: ast::List, next: usize, host: HostPid, kernel: &mut Kernel<'_>) {
+        let Some(item) = items.get(next).cloned().filter(|_| !self.state.options.noexec) else {
+            return;
+        };
+        if next + 1 < items.len() {
+            self.frames.push(Frame::List { items, next: next + 1 });
+        }
+        if item.is_background {
+            self.background(item.chain, host, kernel);
+        } else {
+            self.frames.push(Frame::Chain { chain: item.chain, next: 0 });
+        }
+    }
+
+    fn step_chain(
+        &mut self,
+        chain: Arc<ast::AndOrList>,
+        next: usize,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        if next > chain.rest.len() {
+            self.check_errexit(&chain, host, kernel);
+            return Flow::Continue;
+        }
+        let pipeline = match next.checked_sub(1).map(|index| &chain.rest[index]) {
+            None => &chain.first,
+            Some((connector, pipeline)) => {
+                let runs = match connector {
+                    Connector::And => self.state.status == 0,
+                    Connector::Or => self.state.status != 0,
+                };
+                if !runs {
+                    // A skipped last pipeline does not trigger `set -e`.
+                    if next < chain.rest.len() {
+                        self.frames.push(Frame::Chain { chain, next: next + 1 });
+                    }
+                    return Flow::Continue;
+                }
+                pipeline
+            }
+        };
+        let pipeline = pipeline.clone();
+        self.frames.push(Frame::Chain { chain, next: next + 1 });
+        self.pipeline(&pipeline, host, kernel)
+    }
+
+    /// On an untested failure, runs the `ERR` trap and, with `set -e`, exits.
+    fn check_errexit(&mut self, chain: &ast::AndOrList, host: HostPid, kernel: &mut Kernel<'_>) {
+        if self.state.status == 0 {
+            return;
+        }
+        let last = chain.rest.last().map_or(&chain.first, |(_, pipeline)| pipeline);
+        let triggers_errexit = match last.commands.as_slice() {
+            [ast::Command::Compound(node, _)] => {
+                matches!(
+                    **node,
+                    ast::Compound::Subshell(_)
+                        | ast::Compound::Arithmetic(_)
+                        | ast::Compound::Test(_)
+                )
+            }
+            _ => true,
+        };
+        let is_tested = self.errexit_ignored || self.frames.iter().any(Frame::suppresses_errexit);
+        if !triggers_errexit || last.is_negated || is_tested {
+            return;
+        }
+        let status = self.state.status;
+        let in_function = self
+            .frames
+            .iter()
+            .any(|frame| matches!(frame, Frame::Function { .. } | Frame::Trap { .. }));
+        let action = self.state.traps.get(&TrapCondition::Err).filter(|_| !in_function).cloned();
+        if self.state.options.errexit {
+            self.exit(status, host, kernel);
+        }
+        if let Some(action) = action {
+            self.push_trap(&action, ScriptOrigin::Trap);
+        }
+    }
+
+    /// Writes pending output, blocking while the pipe is full.
+    fn step_write(
+        &mut self,
+        open: podlab_machine::kernel::descriptor::OpenId,
+        mut bytes: Vec<u8>,
+        status: i32,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        while !bytes.is_empty() {
+            match kernel.write(open, &bytes) {
+                Ok(WriteOutcome::Bytes(count)) => drop(bytes.drain(..count)),
+                Ok(WriteOutcome::WouldBlock(pipe)) => {
+                    self.frames.push(Frame::Write { open, bytes, status });
+                    return Flow::Block(WaitReason::Pipe(pipe));
+                }
+                Err(error) => {
+                    kernel.release(open);
+                    return self.write_failed(error, host, kernel);
+                }
+            }
+        }
+        kernel.release(open);
+        self.state.status = status;
+        Flow::Continue
+    }
+
+    /// Handles a builtin's write error: `SIGPIPE` for a broken pipe, else a message.
+    fn write_failed(&mut self, error: Errno, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+        let process = kernel.sandbox.processes.get(&host);
+        let is_protected = process
+            .is_some_and(|process| process.pid == 1 || process.ignored.contains(Signal::Pipe));
+        if error == Errno::BrokenPipe && !is_protected {
+            return Flow::Die(ExitStatus::Signal(Signal::Pipe));
+        }
+        let text = match self.state.dialect {
+            Dialect::Bash => format!("echo: write error: {error}"),
+            Dialect::Dash => "echo: I/O error".to_owned(),
+            Dialect::Ash => format!("write error: {error}"),
+        };
+        self.report_error(&text, host, kernel);
+        self.state.status = 1;
+        Flow::Continue
+    }
+
+    /// Writes to one of the shell's descriptors; what does not fit is written later.
+    pub fn write_output(
+        &mut self,
+        descriptor: i32,
+        bytes: Vec<u8>,
+        status: i32,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Flow {
+        self.state.status = status;
+        if bytes.is_empty() {
+            return Flow::Continue;
+        }
+        let process = kernel.sandbox.processes.get(&host);
+        let open = process.and_then(|process| process.descriptors.get(&descriptor)).copied();
+        let Some(open) = open else { return self.write_failed(Errno::BadDescriptor, host, kernel) };
+        kernel.retain(open);
+        self.step_write(open, bytes, status, host, kernel)
+    }
+
+    /// Prints an error with the dialect's prefix.
+    pub fn report_error(&mut self, text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
+        let text = self.state.format_error(text);
+        Self::write_stderr(&text, host, kernel);
+    }
+
+    /// Write errors are ignored.
+    pub fn write_stderr(text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
+        let process = kernel.sandbox.processes.get(&host);
+        if let Some(open) = process.and_then(|process| process.descriptors.get(&2)).copied() {
+            let _unwritten = kernel.write(open, text.as_bytes());
+        }
+    }
+}

@@ -1,0 +1,140 @@
+//! String operators of parameter expansion: `${x#…}`, `${x%…}`, `${x:…}` and `${x/…}`.
+
+use super::ast::Extent;
+use podlab_guest_common::pattern::{self, Pattern};
+
+/// The most characters examined for one replacement.
+const EFFORT_MAX: usize = 4_000_000;
+
+/// `${x#pattern}`; `effort` counts the characters examined.
+#[must_use]
+pub fn trim_prefix<'v>(
+    value: &'v str,
+    pattern: &str,
+    extent: Extent,
+    effort: &mut usize,
+) -> &'v str {
+    let end = Pattern::new(pattern).match_prefix(value.chars(), extent, effort);
+    end.map_or(value, |count| skip_chars(value, count))
+}
+
+/// `${x%pattern}`; `effort` counts the characters examined.
+#[must_use]
+pub fn trim_suffix<'v>(
+    value: &'v str,
+    pattern: &str,
+    extent: Extent,
+    effort: &mut usize,
+) -> &'v str {
+    let end = Pattern::new(pattern).reversed().match_prefix(value.chars().rev(), extent, effort);
+    end.map_or(value, |count| match count {
+        0 => value,
+        count => value.char_indices().rev().nth(count - 1).map_or("", |(at, _)| &value[..at]),
+    })
+}
+
+fn skip_chars(value: &str, count: usize) -> &str {
+    value.char_indices().nth(count).map_or("", |(at, _)| &value[at..])
+}
+
+/// `${x:offset:length}`
+#[must_use]
+pub fn substring(value: &str, offset: i64, length: Option<i64>) -> String {
+    let chars: Vec<char> = value.chars().collect();
+    let count = i64::try_from(chars.len()).unwrap_or(i64::MAX);
+    let start = if offset < 0 { count.saturating_add(offset).max(0) } else { offset.min(count) };
+    let end = match length {
+        None => count,
+        Some(length) if length < 0 => count.saturating_add(length).max(start),
+        Some(length) => start.saturating_add(length).min(count),
+    };
+    let index = |at: i64| usize::try_from(at).unwrap_or(0);
+    chars[index(start)..index(end)].iter().collect()
+}
+
+/// `${x/pattern/replacement}`, `${x/#…}`, `${x/%…}`.
+#[derive(Clone, Copy, Debug)]
+pub struct Replacement<'t> {
+    pub pattern: &'t str,
+    pub text: &'t str,
+    /// Replace all matches, not only the first.
+    pub is_everywhere: bool,
+}
+
+impl Replacement<'_> {
+    /// The anchor `#` or `%` restricts the match to the start or end. `effort` counts the
+    /// characters examined.
+    #[must_use]
+    pub fn apply(self, value: &str, anchor: Option<char>, effort: &mut usize) -> String {
+        let Self { pattern, text, is_everywhere } = self;
+        let matched = |kept: &str| kept.len() < value.len() || pattern.is_empty();
+        match anchor {
+            Some('%') => {
+                let kept = trim_suffix(value, pattern, Extent::Longest, effort);
+                return if matched(kept) { format!("{kept}{text}") } else { value.to_owned() };
+            }
+            Some(_) => {
+                let kept = trim_prefix(value, pattern, Extent::Longest, effort);
+                return if matched(kept) { format!("{text}{kept}") } else { value.to_owned() };
+            }
+            None => {}
+        }
+        let plain = (!pattern::is_pattern(pattern)).then(|| pattern.replace('\\', ""));
+        match plain.filter(|plain| !plain.is_empty()) {
+            Some(plain) if is_everywhere => value.replace(&plain, text),
+            Some(plain) => value.replacen(&plain, text, 1),
+            None => self.by_pattern(value, effort),
+        }
+    }
+
+    fn by_pattern(self, value: &str, effort: &mut usize) -> String {
+        let pattern = Pattern::new(self.pattern);
+        let mut out = String::new();
+        let mut rest = value;
+        let limit = *effort + EFFORT_MAX;
+        while !rest.is_empty() && *effort < limit {
+            match pattern
+                .match_prefix(rest.chars(), Extent::Longest, effort)
+                .filter(|count| *count > 0)
+            {
+                Some(count) => {
+                    out.push_str(self.text);
+                    rest = skip_chars(rest, count);
+                    if !self.is_everywhere {
+                        break;
+                    }
+                }
+                // A pattern with a leading `*` that fails here fails at every later position too.
+                None if self.pattern.starts_with('*') => break,
+                None => {
+                    let step = rest.chars().next().map_or(1, char::len_utf8);
+                    out.push_str(&rest[..step]);
+                    rest = &rest[step..];
+                }
+            }
+        }
+        out + rest
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn replaced(value: &str, pattern: &str, text: &str) -> String {
+        Replacement { pattern, text, is_everywhere: true }.apply(value, None, &mut 0)
+    }
+
+    #[test]
+    fn long_values_take_linear_time() {
+        let value = "ab".repeat(100_000);
+        let mut effort = 0;
+        assert_eq!(trim_suffix(&value, "b*", Extent::Longest, &mut effort), "a");
+        assert_eq!(trim_prefix(&value, "*x", Extent::Longest, &mut effort), value);
+        assert_eq!(trim_prefix(&value, &value, Extent::Longest, &mut effort), "");
+        assert_eq!(replaced(&value, "a", "").len(), 100_000);
+        assert_eq!(replaced(&value, "[a]", "").len(), 100_000, "no place is left out");
+        assert_eq!(replaced("abcabc", "b?", "-"), "a-a-");
+        assert!(effort < 2_000_000, "{effort}");
+    }
+}

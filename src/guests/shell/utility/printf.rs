@@ -1,0 +1,328 @@
+//! `printf`.
+
+use podlab_guest_common::escape::{quote, unescape_with};
+use podlab_guest_common::format::{
+    Spec, format_float, pad_to_width, sign_prefix, too_wide, zero_pad,
+};
+use podlab_machine::guest::Context;
+use podlab_machine::image::Dialect;
+use podlab_machine::image::executable::Flavour;
+use podlab_model::limits::OUTPUT_BYTES;
+use podlab_model::time::EPOCH_UNIX_SECONDS;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Implementation {
+    Dash,
+    Bash,
+    Busybox,
+}
+
+/// The state of one `printf` invocation.
+struct Printf<'a> {
+    kind: Implementation,
+    rest: &'a [String],
+    out: String,
+    err: Vec<String>,
+    status: i32,
+    /// Set by `\c` or by an invalid directive.
+    is_done: bool,
+    now: i64,
+}
+
+/// `printf [-v name] format [argument…]`: the format is used again until the arguments are used up.
+pub fn printf(context: &mut Context<'_, '_>) -> i32 {
+    let kind = match (context.shell, context.flavour) {
+        (Some(Dialect::Dash), _) => Implementation::Dash,
+        (Some(Dialect::Ash), _) | (None, Flavour::Busybox) => Implementation::Busybox,
+        _ => Implementation::Bash,
+    };
+    let mut args = &context.argv[1..];
+    if kind == Implementation::Bash && args.len() > 1 && args[0] == "-v" {
+        context.variable = Some(args[1].clone());
+        args = &args[2..];
+    }
+    if let Some(word) = args.first().filter(|word| {
+        kind == Implementation::Dash && word.len() > 1 && word.starts_with('-') && *word != "--"
+    }) {
+        context
+            .print_error(&format!("Illegal option -{}", word[1..].chars().next().unwrap_or('-')));
+        return 2;
+    }
+    if args.first().is_some_and(|word| word == "--") {
+        args = &args[1..];
+    }
+    let Some((format, rest)) = args.split_first() else {
+        context.print_error(match kind {
+            Implementation::Dash => "usage: printf format [arg ...]",
+            Implementation::Bash => "usage: printf [-v var] format [arguments]",
+            Implementation::Busybox => "usage: printf FORMAT [ARGUMENT...]",
+        });
+        return 2;
+    };
+    let now = EPOCH_UNIX_SECONDS + i64::try_from(context.kernel.now.as_secs()).unwrap_or(0);
+    let mut formatter =
+        Printf { kind, rest, out: String::new(), err: Vec::new(), status: 0, is_done: false, now };
+    loop {
+        let before = formatter.rest.len();
+        formatter.format_once(format);
+        if formatter.is_done || formatter.rest.is_empty() || formatter.rest.len() == before {
+            break;
+        }
+    }
+    let Printf { out, err, status, .. } = formatter;
+    err.iter().for_each(|text| context.print_error(text));
+    context.print(&out);
+    status
+}
+
+impl Printf<'_> {
+    fn format_once(&mut self, format: &str) {
+        let mut rest = format;
+        while let Some(at) = rest.find('%') {
+            self.push_literal(&rest[..at]);
+            if self.is_done {
+                return;
+            }
+            rest = &rest[at + 1..];
+            if let Some(after) = rest.strip_prefix('%') {
+                self.out.push('%');
+                rest = after;
+                continue;
+            }
+            let (spec, after) = self.parse_spec(rest);
+            if spec.is_too_wide() {
+                return self.stop_at_limit(too_wide());
+            }
+            if self.out.len() > OUTPUT_BYTES {
+                return self.stop_at_limit(format!(
+                    "podlab prints at most {} MiB at once",
+                    OUTPUT_BYTES >> 20
+                ));
+            }
+            // `%ld` is `%d`.
+            let sizes: &[char] = if self.kind == Implementation::Dash {
+                &[]
+            } else {
+                &['l', 'h', 'j', 'z', 't', 'L']
+            };
+            let after = after.trim_start_matches(sizes);
+            let Some(letter) = after.chars().next() else {
+                self.reject_directive(&format!("%{rest}"), "");
+                return;
+            };
+            rest = &after[letter.len_utf8()..];
+            if letter == '(' && self.kind == Implementation::Bash {
+                let Some((format, after)) = rest.split_once(")T") else {
+                    return self.reject_directive("(", "(");
+                };
+                rest = after;
+                let text = self.format_time(format);
+                self.out += &pad_to_width(&text, &spec);
+                continue;
+            }
+            if !self.convert(letter, &spec) {
+                return self.reject_directive(&format!("%{after}"), &letter.to_string());
+            }
+            if self.is_done {
+                return;
+            }
+        }
+        self.push_literal(rest);
+    }
+
+    fn push_literal(&mut self, text: &str) {
+        let (text, is_cut) = unescape_with(text, false, self.kind != Implementation::Dash);
+        self.out += &text;
+        self.is_done |= is_cut;
+    }
+
+    fn reject_directive(&mut self, whole: &str, letter: &str) {
+        self.err.push(match self.kind {
+            Implementation::Dash => format!("%{letter}: invalid directive"),
+            Implementation::Bash => format!("`{letter}': invalid format character"),
+            Implementation::Busybox => format!("{whole}: invalid format"),
+        });
+        self.status = if self.kind == Implementation::Dash { 2 } else { 1 };
+        self.is_done = true;
+    }
+
+    fn stop_at_limit(&mut self, message: String) {
+        self.err.push(message);
+        self.status = 1;
+        self.is_done = true;
+    }
+
+    fn next_arg(&mut self) -> Option<String> {
+        let (first, others) = self.rest.split_first()?;
+        self.rest = others;
+        Some(first.clone())
+    }
+
+    fn parse_spec<'f>(&mut self, text: &'f str) -> (Spec, &'f str) {
+        let flags = text.find(|c: char| !"-+ 0#".contains(c)).unwrap_or(text.len());
+        let mut spec = Spec { flags: text[..flags].to_owned(), ..Spec::default() };
+        let (width, mut rest) = self.parse_count(&text[flags..]);
+        if let Some(width) = width {
+            spec.width = usize::try_from(width.unsigned_abs()).unwrap_or(usize::MAX);
+            spec.flags.push_str(if width < 0 { "-" } else { "" });
+        }
+        if let Some(after) = rest.strip_prefix('.') {
+            let (precision, after) = self.parse_count(after);
+            spec.precision =
+                Some(usize::try_from(precision.unwrap_or(0).max(0)).unwrap_or(usize::MAX));
+            rest = after;
+        }
+        (spec, rest)
+    }
+
+    /// A number in the format, or `*` for the next argument.
+    fn parse_count<'f>(&mut self, text: &'f str) -> (Option<i64>, &'f str) {
+        if let Some(after) = text.strip_prefix('*') {
+            return (self.next_arg().and_then(|word| word.parse().ok()), after);
+        }
+        let digits = text.bytes().take_while(u8::is_ascii_digit).count();
+        (text[..digits].parse().ok(), &text[digits..])
+    }
+
+    /// Returns `false` for an unknown conversion.
+    fn convert(&mut self, letter: char, spec: &Spec) -> bool {
+        let text = match letter {
+            'd' | 'i' => {
+                let number = self.next_integer();
+                zero_pad(sign_prefix(number < 0, spec), &number.unsigned_abs().to_string(), spec)
+            }
+            'u' => self.next_integer().to_string(),
+            'x' => format!(
+                "{}{:x}",
+                if spec.flags.contains('#') { "0x" } else { "" },
+                self.next_integer()
+            ),
+            'X' => format!(
+                "{}{:X}",
+                if spec.flags.contains('#') { "0X" } else { "" },
+                self.next_integer()
+            ),
+            'o' => format!("{:o}", self.next_integer()),
+            'e' | 'E' | 'f' | 'F' | 'g' | 'G' => {
+                let number = self.next_float();
+                let digits = format_float(number.abs(), letter, spec.precision);
+                zero_pad(
+                    sign_prefix(number.is_sign_negative(), spec),
+                    &digits,
+                    &spec.without_precision(),
+                )
+            }
+            'c' => self.next_arg().unwrap_or_default().chars().take(1).collect(),
+            's' => self
+                .next_arg()
+                .unwrap_or_default()
+                .chars()
+                .take(spec.precision.unwrap_or(usize::MAX))
+                .collect(),
+            'b' => {
+                let (text, is_cut) = unescape_with(
+                    &self.next_arg().unwrap_or_default(),
+                    true,
+                    self.kind != Implementation::Dash,
+                );
+                self.is_done = is_cut;
+                text
+            }
+            'q' if self.kind == Implementation::Bash => {
+                let word = self.next_arg().unwrap_or_default();
+                let is_plain = quote(&word) == word;
+                if is_plain {
+                    word
+                } else if word.is_empty() {
+                    "''".into()
+                } else {
+                    shell_escape(&word)
+                }
+            }
+            _ => return false,
+        };
+        self.out += &pad_to_width(&text, spec);
+        true
+    }
+
+    fn next_integer(&mut self) -> i64 {
+        let Some(word) = self.next_arg() else {
+            if self.kind == Implementation::Busybox {
+                self.report_invalid_number("", false);
+                self.status = 0;
+            }
+            return 0;
+        };
+        if let Some(letter) = word.strip_prefix(['\'', '"']) {
+            return letter.chars().next().map_or(0, |letter| i64::from(u32::from(letter)));
+        }
+        let text = word.trim_start();
+        let (sign, digits) = text
+            .strip_prefix('-')
+            .map_or((1, text.strip_prefix('+').unwrap_or(text)), |digits| (-1, digits));
+        let (radix, digits) = match digits.strip_prefix("0x").or_else(|| digits.strip_prefix("0X"))
+        {
+            Some(hex) => (16, hex),
+            None if digits.len() > 1 && digits.starts_with('0') => (8, &digits[1..]),
+            None => (10, digits),
+        };
+        let length = digits.chars().take_while(|c| c.is_digit(radix)).count();
+        let value = i64::from_str_radix(&digits[..length], radix).unwrap_or(if length > 0 {
+            i64::MAX
+        } else {
+            0
+        });
+        if length < digits.len() || length == 0 {
+            self.report_invalid_number(&word, length > 0);
+        }
+        if self.kind == Implementation::Busybox && length < digits.len() {
+            0
+        } else {
+            value.wrapping_mul(sign)
+        }
+    }
+
+    fn next_float(&mut self) -> f64 {
+        let Some(word) = self.next_arg() else { return 0.0 };
+        word.trim().parse().unwrap_or_else(|_| {
+            self.report_invalid_number(&word, false);
+            0.0
+        })
+    }
+
+    fn report_invalid_number(&mut self, word: &str, has_numeric_prefix: bool) {
+        if word.is_empty() && self.kind == Implementation::Bash {
+            return;
+        }
+        self.status = 1;
+        self.err.push(match self.kind {
+            Implementation::Dash if has_numeric_prefix => {
+                format!("{word}: not completely converted")
+            }
+            Implementation::Dash => format!("{word}: expected numeric value"),
+            Implementation::Bash => format!("{word}: invalid number"),
+            Implementation::Busybox => format!("invalid number '{word}'"),
+        });
+    }
+
+    /// `%(…)T`
+    fn format_time(&mut self, format: &str) -> String {
+        let requested = self
+            .next_arg()
+            .and_then(|word| word.parse::<i64>().ok())
+            .filter(|seconds| *seconds >= 0);
+        let time = jiff::Timestamp::from_second(requested.unwrap_or(self.now))
+            .map(|time| time.to_zoned(jiff::tz::TimeZone::UTC));
+        time.ok()
+            .and_then(|time| jiff::fmt::strtime::format(format, &time).ok())
+            .unwrap_or_default()
+    }
+}
+
+/// A backslash before everything special: `%q`.
+fn shell_escape(word: &str) -> String {
+    let is_plain = |c: char| c.is_alphanumeric() || "_-./:=+@%,".contains(c);
+    word.chars().fold(String::new(), |out, c| {
+        if is_plain(c) { out + &c.to_string() } else { out + "\\" + &c.to_string() }
+    })
+}

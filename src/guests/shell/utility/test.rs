@@ -1,0 +1,293 @@
+//! `test` and `[`.
+
+use podlab_machine::fs::path;
+use podlab_machine::fs::view::NodeRef;
+use podlab_machine::guest::Context;
+use podlab_machine::image::Dialect;
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
+/// `test expression`, `[ expression ]`: exits with 0 if true, 1 if false, 2 on an error.
+pub fn test(context: &mut Context<'_, '_>) -> i32 {
+    let kind = match (context.shell, context.flavour) {
+        (Some(dialect), _) => dialect,
+        (None, Flavour::Busybox) => Dialect::Ash,
+        (None, Flavour::Gnu) => Dialect::Bash,
+    };
+    let mut args: Vec<&str> = context.argv[1..].iter().map(String::as_str).collect();
+    if context.name() == "[" && args.pop() != Some("]") {
+        context.print_error(if kind == Dialect::Bash { "missing `]'" } else { "missing ]" });
+        return 2;
+    }
+    let mut reader =
+        Parser { args: &args, at: 0, kind, depth: 0, host: context.host, kernel: context.kernel };
+    match reader.evaluate() {
+        Ok(holds) => i32::from(!holds),
+        Err(error) => {
+            context.print_error(&error);
+            2
+        }
+    }
+}
+
+/// The maximum nesting depth of parentheses.
+const DEPTH_MAX: usize = 50;
+
+struct Parser<'r, 'm> {
+    args: &'r [&'r str],
+    at: usize,
+    kind: Dialect,
+    depth: usize,
+    host: HostPid,
+    kernel: &'r mut Kernel<'m>,
+}
+
+type EvalResult = Result<bool, String>;
+
+impl Parser<'_, '_> {
+    fn peek(&self, ahead: usize) -> Option<&str> {
+        self.args.get(self.at + ahead).copied()
+    }
+
+    /// Up to three arguments are interpreted by their count, as POSIX specifies, even if they look
+    /// like operators.
+    fn evaluate(&mut self) -> EvalResult {
+        match self.args {
+            [] => return Ok(false),
+            [word] => return Ok(!word.is_empty()),
+            ["!", word] => return Ok(word.is_empty()),
+            [operator, operand] if self.kind == Dialect::Bash => {
+                let found = unary(operator, operand, self.host, self.kernel);
+                return found.ok_or_else(|| format!("{operator}: unary operator expected"));
+            }
+            [left, operator, right] if is_binary(operator) => {
+                return self.compare(left, operator, right);
+            }
+            [left, "-a", right] => return Ok(!left.is_empty() && !right.is_empty()),
+            [left, "-o", right] => return Ok(!left.is_empty() || !right.is_empty()),
+            [first, operator, _]
+                if self.kind == Dialect::Bash && *first != "!" && *first != "(" =>
+            {
+                return Err(format!("{operator}: binary operator expected"));
+            }
+            _ => {}
+        }
+        let value = self.or()?;
+        let Some(next) = self.peek(0) else { return Ok(value) };
+        Err(match self.kind {
+            Dialect::Dash => {
+                format!("{}: unexpected operator", self.args[self.at.saturating_sub(1)])
+            }
+            Dialect::Bash => "too many arguments".to_owned(),
+            Dialect::Ash => format!("{next}: unknown operand"),
+        })
+    }
+
+    fn compare(&mut self, left: &str, operator: &str, right: &str) -> EvalResult {
+        if let "-nt" | "-ot" | "-ef" = operator {
+            return Ok(self.compare_files(left, operator, right));
+        }
+        binary(left, operator, right).map_err(|word| match self.kind {
+            Dialect::Dash => format!("Illegal number: {word}"),
+            Dialect::Bash => format!("{word}: integer expression expected"),
+            Dialect::Ash if word.is_empty() => "bad number".to_owned(),
+            Dialect::Ash => format!("{word}: bad number"),
+        })
+    }
+
+    /// `-nt` and `-ot` compare modification times; `-ef` compares identity.
+    fn compare_files(&mut self, left: &str, operator: &str, right: &str) -> bool {
+        let Some(process) = self.kernel.sandbox.processes.get(&self.host) else { return false };
+        let (Some(container), user, cwd) = (process.container, process.user, process.cwd.clone())
+        else {
+            return false;
+        };
+        let Some(view) = self.kernel.view(container, user) else { return false };
+        let mtime = |file: &str| match view.find(&path::absolute(&cwd, file)).ok()? {
+            NodeRef::File(file) => Some(file.meta.modified),
+            NodeRef::Directory(folder) => Some(folder.meta.modified),
+            NodeRef::Link(_) => None,
+        };
+        // Only bash treats a missing file as older than any other.
+        if self.kind != Dialect::Bash && (mtime(left).is_none() || mtime(right).is_none()) {
+            return false;
+        }
+        match operator {
+            "-nt" => mtime(left) > mtime(right),
+            "-ot" => mtime(left) < mtime(right),
+            _ => {
+                view.resolve(&path::absolute(&cwd, left))
+                    == view.resolve(&path::absolute(&cwd, right))
+            }
+        }
+    }
+
+    fn or(&mut self) -> EvalResult {
+        let mut value = self.and()?;
+        while self.peek(0) == Some("-o") {
+            self.at += 1;
+            value |= self.and()?;
+        }
+        Ok(value)
+    }
+
+    fn and(&mut self) -> EvalResult {
+        let mut value = self.not()?;
+        while self.peek(0) == Some("-a") {
+            self.at += 1;
+            value &= self.not()?;
+        }
+        Ok(value)
+    }
+
+    fn not(&mut self) -> EvalResult {
+        let mut is_negated = false;
+        while self.peek(0) == Some("!")
+            && self.peek(1).is_some()
+            && !self.peek(1).is_some_and(is_binary)
+        {
+            self.at += 1;
+            is_negated = !is_negated;
+        }
+        self.primary().map(|value| value != is_negated)
+    }
+
+    fn primary(&mut self) -> EvalResult {
+        let Some(first) = self.peek(0).map(str::to_owned) else {
+            return Err(match self.kind {
+                Dialect::Bash => "argument expected".to_owned(),
+                _ => "argument expected".to_owned(),
+            });
+        };
+        if let (Some(operator), Some(right)) = (self.peek(1), self.peek(2))
+            && is_binary(operator)
+        {
+            let operator = operator.to_owned();
+            let right = right.to_owned();
+            self.at += 3;
+            return self.compare(&first, &operator, &right);
+        }
+        if first == "(" && self.peek(1).is_some() && self.depth < DEPTH_MAX {
+            self.at += 1;
+            self.depth += 1;
+            let value = self.or()?;
+            self.depth -= 1;
+            if self.peek(0) != Some(")") {
+                return Err(if self.kind == Dialect::Bash {
+                    "`)' expected"
+                } else {
+                    "closing paren expected"
+                }
+                .to_owned());
+            }
+            self.at += 1;
+            return Ok(value);
+        }
+        if let Some(operand) = self.peek(1).map(str::to_owned)
+            && let Some(value) = unary(&first, &operand, self.host, self.kernel)
+        {
+            self.at += 2;
+            return Ok(value);
+        }
+        self.at += 1;
+        Ok(!first.is_empty())
+    }
+}
+
+fn is_binary(operator: &str) -> bool {
+    matches!(
+        operator,
+        "=" | "=="
+            | "!="
+            | "<"
+            | ">"
+            | "-eq"
+            | "-ne"
+            | "-lt"
+            | "-le"
+            | "-gt"
+            | "-ge"
+            | "-nt"
+            | "-ot"
+            | "-ef"
+    )
+}
+
+/// Compares two strings or integers.
+///
+/// # Errors
+/// The operand that is not an integer.
+pub fn binary(left: &str, operator: &str, right: &str) -> Result<bool, String> {
+    let number = |word: &str| word.trim().parse::<i64>().map_err(|_| word.to_owned());
+    Ok(match operator {
+        "=" | "==" => left == right,
+        "!=" => left != right,
+        "<" => left < right,
+        ">" => left > right,
+        "-eq" => number(left)? == number(right)?,
+        "-ne" => number(left)? != number(right)?,
+        "-lt" => number(left)? < number(right)?,
+        "-le" => number(left)? <= number(right)?,
+        "-gt" => number(left)? > number(right)?,
+        "-ge" => number(left)? >= number(right)?,
+        _ => false,
+    })
+}
+
+/// Evaluates a unary string or file test; `None` if the operator is unknown.
+pub fn unary(
+    operator: &str,
+    operand: &str,
+    host: HostPid,
+    kernel: &mut Kernel<'_>,
+) -> Option<bool> {
+    match operator {
+        "-n" => return Some(!operand.is_empty()),
+        "-z" => return Some(operand.is_empty()),
+        // `-t` is always false.
+        "-t" => return Some(false),
+        _ => {}
+    }
+    let process = kernel.sandbox.processes.get(&host)?;
+    let file = path::absolute(&process.cwd, operand);
+    // Testing `/proc/PID` is the usual way to wait for a process that is not a child.
+    if let Some(pid) =
+        file.strip_prefix("/proc/").filter(|pid| !pid.contains('/') && !pid.is_empty())
+        && pid.bytes().all(|byte| byte.is_ascii_digit())
+    {
+        return Some(
+            matches!(operator, "-e" | "-d" | "-r" | "-x")
+                && kernel.proc_process(host, pid).is_some(),
+        );
+    }
+    let view = kernel.view_for(host, &[&file]).ok()?;
+    if operator == "-L" || operator == "-h" {
+        let place = view.resolve_link(&file).ok();
+        return Some(
+            place.is_some_and(|place| matches!(view.node_at(&place), Some(NodeRef::Link(_)))),
+        );
+    }
+    let found = view.find(&file).ok();
+    let meta = match found {
+        Some(NodeRef::File(file)) => Some(file.meta),
+        Some(NodeRef::Directory(directory)) => Some(directory.meta),
+        _ => None,
+    };
+    let may = |bit| meta.is_some_and(|meta| view.has_permission(meta, bit));
+    Some(match operator {
+        "-e" => found.is_some(),
+        "-f" => matches!(found, Some(NodeRef::File(file)) if !file.meta.is_device()),
+        "-c" => meta.is_some_and(|meta| meta.is_device()),
+        "-d" => matches!(found, Some(NodeRef::Directory(_))),
+        "-s" => match found {
+            Some(NodeRef::File(file)) => !file.is_empty(),
+            found => found.is_some(),
+        },
+        "-r" => may(4),
+        "-w" => may(2) && view.check_writable(&file) != Err(podlab_machine::fs::Errno::ReadOnly),
+        "-x" => may(1),
+        "-b" | "-p" | "-S" => false,
+        _ => return None,
+    })
+}

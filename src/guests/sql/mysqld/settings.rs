@@ -1,0 +1,102 @@
+//! The system variables of MySQL: defaults, option files and the command line. Unknown options are
+//! accepted.
+
+use std::collections::BTreeMap;
+
+use podlab_guest_common::glob::expand_path;
+use podlab_machine::guest::GuestContext;
+
+/// What the images read or include.
+const FILES: [&str; 4] =
+    ["/etc/my*.cnf", "/etc/mysql/my*.cnf", "/etc/mysql/conf.d/*.cnf", "/etc/mysql/*.conf.d/*.cnf"];
+/// Source: the reference of server system variables.
+const DEFAULTS: &str = "autocommit=ON bind_address=* character_set_server=utf8mb4 datadir=/var/lib/mysql/ gtid_mode=OFF \
+    innodb_buffer_pool_size=134217728 max_allowed_packet=67108864 max_connections=151 port=3306 read_only=OFF server_id=1 \
+    super_read_only=OFF time_zone=SYSTEM wait_timeout=28800";
+
+#[derive(Clone, Debug)]
+pub(super) struct Settings(pub(super) BTreeMap<String, String>);
+
+impl Settings {
+    pub(super) fn read(ctx: &mut GuestContext<'_, '_>) -> Result<Self, String> {
+        let mut settings = Self(BTreeMap::new());
+        let env = ctx.env();
+        DEFAULTS.split(' ').for_each(|option| settings.set(option));
+        let version = env
+            .get("MARIADB_VERSION")
+            .map(|number| format!("{number}-MariaDB"))
+            .or(env.get("MYSQL_VERSION").cloned());
+        settings.0.extend([
+            ("version".to_owned(), version.unwrap_or_default()),
+            ("hostname".to_owned(), ctx.hostname().to_owned()),
+        ]);
+        settings.set(if settings.is_mariadb() || settings.is_version_5() {
+            "skip-log-bin"
+        } else {
+            "log-bin"
+        });
+        let view = ctx.view().map_err(|error| error.to_string())?;
+        for file in FILES.map(|pattern| expand_path(&view, "/", pattern)).concat() {
+            settings.read_file(&file, &ctx.read_text(&file).unwrap_or_default())?;
+        }
+        ctx.argv()
+            .iter()
+            .filter_map(|arg| arg.strip_prefix("--"))
+            .filter(|option| *option != "version")
+            .for_each(|option| settings.set(option));
+        Ok(settings)
+    }
+
+    fn read_file(&mut self, file: &str, text: &str) -> Result<(), String> {
+        let mut group = None;
+        for (line, number) in
+            text.lines().filter_map(|line| line.split('#').next()).map(str::trim).zip(1..)
+        {
+            match (line.chars().next(), group) {
+                (None | Some(';' | '!'), _) => {}
+                (Some('['), _) => group = Some(line),
+                (_, None) => {
+                    return Err(format!(
+                        "mysqld: [ERROR] Found option without preceding group in config file {file} at line {number}."
+                    ));
+                }
+                (_, Some("[mysqld]" | "[server]" | "[mariadb]" | "[mariadbd]")) => self.set(line),
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+
+    /// `name=value`, or the name of a switch.
+    pub(super) fn set(&mut self, option: &str) {
+        let (name, value) = option.split_once('=').unwrap_or((option, "ON"));
+        let name = name.trim().replace('-', "_");
+        let value = value.trim().trim_matches(['"', '\'']);
+        let is_on = ["on", "1", "true"].contains(&value.to_lowercase().as_str());
+        let (names, value): (&[&str], _) = match (name.as_str(), is_on) {
+            ("skip_log_bin" | "disable_log_bin", _) => (&["log_bin"], "OFF"),
+            ("super_read_only", true) => (&["read_only", "super_read_only"], "ON"),
+            ("read_only", false) => (&["read_only", "super_read_only"], "OFF"),
+            ("log_bin", _) | ("read_only", true) => (&[&name], "ON"),
+            ("super_read_only", false) => (&[&name], "OFF"),
+            _ => (&[&name], value),
+        };
+        self.0.extend(names.iter().map(|name| ((*name).to_owned(), value.to_owned())));
+    }
+
+    pub(super) fn text(&self, name: &str) -> &str {
+        self.0.get(name).map_or("", String::as_str)
+    }
+
+    pub(super) fn is_on(&self, name: &str) -> bool {
+        self.text(name) == "ON"
+    }
+
+    pub(super) fn is_mariadb(&self) -> bool {
+        self.text("version").ends_with("MariaDB")
+    }
+
+    pub(super) fn is_version_5(&self) -> bool {
+        self.text("version").starts_with("5.")
+    }
+}

@@ -1,0 +1,237 @@
+//! The options of `psql`, from the command line, `PG*` variables and connection strings.
+
+use super::table::{OutputFormat, Style};
+use podlab_machine::guest::{CommandError, Context};
+
+/// What `psql` is to do.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Task {
+    /// `-c`
+    Command(String),
+    /// `-f`
+    File(String),
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Options {
+    /// `None` is the Unix socket in the container.
+    pub(super) host: Option<String>,
+    pub(super) port: u16,
+    pub(super) user: String,
+    pub(super) database: String,
+    pub(super) password: Option<String>,
+    /// `-w`: never prompt for a password.
+    pub(super) never_prompts: bool,
+    pub(super) is_quiet: bool,
+    /// `ON_ERROR_STOP`
+    pub(super) stops_on_error: bool,
+    pub(super) style: Style,
+    pub(super) tasks: Vec<Task>,
+}
+
+/// Long options and their short equivalents.
+const LONG_OPTIONS: &[(&str, char)] = &[
+    ("host", 'h'),
+    ("port", 'p'),
+    ("username", 'U'),
+    ("dbname", 'd'),
+    ("command", 'c'),
+    ("file", 'f'),
+    ("no-password", 'w'),
+    ("password", 'W'),
+    ("quiet", 'q'),
+    ("tuples-only", 't'),
+    ("no-align", 'A'),
+    ("expanded", 'x'),
+    ("field-separator", 'F'),
+    ("set", 'v'),
+    ("variable", 'v'),
+    ("list", 'l'),
+    ("no-psqlrc", 'X'),
+    ("single-transaction", '1'),
+    ("version", 'V'),
+    ("pset", 'P'),
+];
+
+const OPTIONS_WITH_VALUE: &str = "hpUdcfFvPRTLo";
+
+impl Options {
+    pub(super) fn parse(
+        context: &Context<'_, '_>,
+        os_user: &str,
+        version: &str,
+    ) -> Result<Self, CommandError> {
+        let env = |name: &str| context.env.get(name).filter(|value| !value.is_empty()).cloned();
+        let mut options = Self {
+            host: env("PGHOST").filter(|host| !host.starts_with('/')),
+            port: env("PGPORT").and_then(|port| port.parse().ok()).unwrap_or(5_432),
+            user: env("PGUSER").unwrap_or_default(),
+            database: env("PGDATABASE").unwrap_or_default(),
+            password: env("PGPASSWORD"),
+            never_prompts: false,
+            is_quiet: false,
+            stops_on_error: false,
+            style: Style::default(),
+            tasks: Vec::new(),
+        };
+
+        let mut operands = Vec::new();
+        let mut args = context.argv[1..].iter();
+        while let Some(word) = args.next() {
+            let mut letters: Vec<(char, Option<String>)> = Vec::new();
+            if word == "--csv" {
+                options.style.format = OutputFormat::Csv;
+            } else if let Some(long) = word.strip_prefix("--") {
+                let (name, value) = long
+                    .split_once('=')
+                    .map_or((long, None), |(name, value)| (name, Some(value.to_owned())));
+                let message = || {
+                    format!(
+                        "psql: unrecognized option '{word}'\npsql: hint: Try \"psql --help\" for more information."
+                    )
+                };
+                let (_, letter) = LONG_OPTIONS
+                    .iter()
+                    .find(|(own, _)| *own == name)
+                    .ok_or_else(|| (1, message()))?;
+                letters.push((*letter, value));
+            } else if let Some(short) = word.strip_prefix('-').filter(|short| !short.is_empty()) {
+                for (at, letter) in short.char_indices() {
+                    let rest = &short[at + letter.len_utf8()..];
+                    let takes_value = OPTIONS_WITH_VALUE.contains(letter);
+                    letters.push((
+                        letter,
+                        Some(rest.to_owned()).filter(|rest| takes_value && !rest.is_empty()),
+                    ));
+                    if takes_value {
+                        break;
+                    }
+                }
+            } else {
+                operands.push(word.clone());
+            }
+
+            for (letter, value) in letters {
+                let value = match value {
+                    None if OPTIONS_WITH_VALUE.contains(letter) => {
+                        let message = format!(
+                            "psql: option requires an argument -- '{letter}'\npsql: hint: Try \"psql --help\" for more information."
+                        );
+                        Some(args.next().cloned().ok_or((1, message))?)
+                    }
+                    value => value,
+                };
+                options.apply_option(letter, value.unwrap_or_default(), version)?;
+            }
+        }
+
+        // The operands are the database and the user.
+        let mut operands = operands.into_iter();
+        if let Some(database) = operands.next() {
+            options.apply_connection_string(&database);
+        }
+        if let Some(user) = operands.next() {
+            options.user = user;
+        }
+
+        // The user defaults to the system's user, and the database to the user's name.
+        if options.user.is_empty() {
+            options.user = os_user.to_owned();
+        }
+        if options.database.is_empty() {
+            options.database.clone_from(&options.user);
+        }
+        Ok(options)
+    }
+
+    fn apply_option(
+        &mut self,
+        letter: char,
+        value: String,
+        version: &str,
+    ) -> Result<(), CommandError> {
+        match letter {
+            'h' => {
+                self.host = Some(value).filter(|host| !host.is_empty() && !host.starts_with('/'))
+            }
+            'p' => {
+                let message = format!(
+                    "psql: error: invalid integer value \"{value}\" for connection option \"port\""
+                );
+                self.port = value.parse().map_err(|_| (2, message))?;
+            }
+            'U' => self.user = value,
+            'd' => self.apply_connection_string(&value),
+            'c' => self.tasks.push(Task::Command(value)),
+            'f' => self.tasks.push(Task::File(value)),
+            'l' => {
+                self.tasks.push(Task::Command("\\l".into()));
+                self.database = "postgres".into();
+            }
+            'w' => self.never_prompts = true,
+            'q' => self.is_quiet = true,
+            't' => self.style.is_tuples_only = true,
+            'A' => self.style.format = OutputFormat::Unaligned,
+            'x' => self.style.is_expanded = true,
+            'F' => self.style.separator = value,
+            'v' => {
+                self.stops_on_error |= matches!(
+                    value.as_str(),
+                    "ON_ERROR_STOP=1" | "ON_ERROR_STOP=on" | "ON_ERROR_STOP=true"
+                )
+            }
+            'P' => match value.split_once('=') {
+                Some(("null", text)) => self.style.null = text.to_owned(),
+                Some(("tuples_only", _)) | None if value.starts_with("tuples_only") => {
+                    self.style.is_tuples_only = true
+                }
+                _ => {}
+            },
+            'W' | 'X' | 'n' | 'b' => {}
+            'V' => return Err((0, format!("psql (PostgreSQL) {version}"))),
+            other => {
+                return Err((1, format!("podlab does not model psql -{other}")));
+            }
+        }
+        Ok(())
+    }
+
+    /// A database, an address such as `postgresql://user:password@host:port/database`, or
+    /// `host=… user=…`.
+    pub(super) fn apply_connection_string(&mut self, target: &str) {
+        let address =
+            target.strip_prefix("postgresql://").or_else(|| target.strip_prefix("postgres://"));
+        if let Some(address) = address {
+            let address = address.split('?').next().unwrap_or_default();
+            let (authority, database) = address.split_once('/').unwrap_or((address, ""));
+            let (login, authority) = authority
+                .rsplit_once('@')
+                .map_or(("", authority), |(login, authority)| (login, authority));
+            let (user, password) =
+                login.split_once(':').map_or((login, None), |(user, own)| (user, Some(own)));
+            let (host, port) = authority.split_once(':').unwrap_or((authority, ""));
+
+            for (own, given) in [(&mut self.user, user), (&mut self.database, database)] {
+                if !given.is_empty() {
+                    *own = given.to_owned();
+                }
+            }
+            self.password = password.map(str::to_owned).or(self.password.take());
+            self.host = Some(host.to_owned()).filter(|host| !host.is_empty()).or(self.host.take());
+            self.port = port.parse().unwrap_or(self.port);
+        } else if target.contains('=') {
+            for (name, value) in target.split_whitespace().filter_map(|pair| pair.split_once('=')) {
+                match name {
+                    "host" => self.host = Some(value.to_owned()),
+                    "port" => self.port = value.parse().unwrap_or(self.port),
+                    "user" => self.user = value.to_owned(),
+                    "password" => self.password = Some(value.to_owned()),
+                    "dbname" => self.database = value.to_owned(),
+                    _ => {}
+                }
+            }
+        } else {
+            self.database = target.to_owned();
+        }
+    }
+}

@@ -1,0 +1,13 @@
+//! Tests of the guests on a machine, through the calls of the container runtime.
+
+mod bench;
+mod data_servers;
+mod images;
+mod jobs;
+mod postgres;
+mod redis;
+mod registry;
+mod runtime;
+mod sessions;
+mod shell;
+mod tools;

@@ -1,0 +1,163 @@
+//! The awk lexer.
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Token {
+    Number(f64),
+    Text(String),
+    /// `/…/`
+    Regex(String),
+    /// A variable or a function.
+    Name(String),
+    /// Punctuation, a keyword, or a built-in function.
+    Symbol(&'static str),
+    Newline,
+    End,
+}
+
+/// A token with its line number, and whether `(` follows immediately, as in a call.
+#[derive(Clone, Debug)]
+pub(super) struct Lexeme {
+    pub(super) token: Token,
+    pub(super) line: usize,
+    pub(super) precedes_paren: bool,
+}
+
+const KEYWORDS: &[&str] = &[
+    "BEGIN", "END", "function", "func", "if", "else", "while", "for", "do", "in", "break",
+    "continue", "next", "nextfile", "exit", "return", "delete", "getline", "print", "printf",
+];
+
+pub(super) const BUILTINS: &[&str] = &[
+    "length", "substr", "index", "split", "sub", "gsub", "match", "sprintf", "sin", "cos", "atan2",
+    "exp", "log", "sqrt", "int", "rand", "srand", "tolower", "toupper", "system", "close",
+    "fflush", "strftime", "systime",
+];
+
+/// Longest first.
+const PUNCTUATION: &[&str] = &[
+    "&&", "||", "==", "!=", "<=", ">=", "++", "--", "+=", "-=", "*=", "/=", "%=", "^=", ">>", "!~",
+    "{", "}", "(", ")", "[", "]", ";", ",", "+", "-", "*", "/", "%", "^", "!", "<", ">", "|", "?",
+    ":", "~", "$", "=",
+];
+
+/// # Errors
+/// The line number and text of an invalid token.
+pub(super) fn tokenize(text: &str) -> Result<Vec<Lexeme>, (usize, String)> {
+    let mut lexer = Lexer { text, at: 0, line: 1, lexemes: Vec::new() };
+    while lexer.scan_token()? {}
+    lexer.push(Token::End);
+    Ok(lexer.lexemes)
+}
+
+struct Lexer<'t> {
+    text: &'t str,
+    at: usize,
+    line: usize,
+    lexemes: Vec<Lexeme>,
+}
+
+impl Lexer<'_> {
+    fn push(&mut self, token: Token) {
+        let precedes_paren = self.text[self.at..].starts_with('(');
+        self.lexemes.push(Lexeme { token, line: self.line, precedes_paren });
+    }
+
+    fn scan_token(&mut self) -> Result<bool, (usize, String)> {
+        let rest = &self.text[self.at..];
+        let Some(first) = rest.chars().next() else { return Ok(false) };
+
+        match first {
+            '\n' => {
+                self.at += 1;
+                self.push(Token::Newline);
+                self.line += 1;
+            }
+            '\\' if rest.starts_with("\\\n") => {
+                self.at += 2;
+                self.line += 1;
+            }
+            c if c.is_whitespace() => self.at += c.len_utf8(),
+            '#' => self.at += rest.find('\n').unwrap_or(rest.len()),
+            '"' => {
+                let text = self.scan_delimited('"')?;
+                self.push(Token::Text(unescape(&text)));
+            }
+            '/' if self.wants_operand() => {
+                let pattern = self.scan_delimited('/')?;
+                self.push(Token::Regex(pattern));
+            }
+            c if c.is_ascii_digit()
+                || (c == '.' && rest[1..].starts_with(|c: char| c.is_ascii_digit())) =>
+            {
+                let (number, length, _) = super::value::leading_number(rest);
+                self.at += length.max(1);
+                self.push(Token::Number(number));
+            }
+            c if c.is_ascii_alphabetic() || c == '_' => {
+                let end = rest
+                    .find(|c: char| !c.is_ascii_alphanumeric() && c != '_')
+                    .unwrap_or(rest.len());
+                let name = &rest[..end];
+                self.at += end;
+                let known = KEYWORDS.iter().chain(BUILTINS).find(|known| **known == name);
+                self.push(
+                    known
+                        .map_or_else(|| Token::Name(name.to_owned()), |known| Token::Symbol(known)),
+                );
+            }
+            other => {
+                let symbol = PUNCTUATION
+                    .iter()
+                    .find(|symbol| rest.starts_with(**symbol))
+                    .ok_or((self.line, other.to_string()))?;
+                self.at += symbol.len();
+                self.push(Token::Symbol(symbol));
+            }
+        }
+        Ok(true)
+    }
+
+    /// Whether a slash here starts a regex rather than a division.
+    fn wants_operand(&self) -> bool {
+        !matches!(
+            self.lexemes.last().map(|lexeme| &lexeme.token),
+            Some(
+                Token::Number(_)
+                    | Token::Text(_)
+                    | Token::Regex(_)
+                    | Token::Name(_)
+                    | Token::Symbol(")" | "]" | "++" | "--")
+            )
+        )
+    }
+
+    /// Reads up to the next unescaped `end`, keeping backslashes.
+    fn scan_delimited(&mut self, end: char) -> Result<String, (usize, String)> {
+        let body = &self.text[self.at + 1..];
+        let mut is_escaped = false;
+        let mut is_in_brackets = false;
+
+        for (index, c) in body.char_indices() {
+            match c {
+                _ if is_escaped => is_escaped = false,
+                '\\' => is_escaped = true,
+                '\n' => break,
+                '[' if end == '/' => is_in_brackets = true,
+                ']' if end == '/' => is_in_brackets = false,
+                c if c == end && !is_in_brackets => {
+                    self.at += index + 2;
+                    return Ok(body[..index].to_owned());
+                }
+                _ => {}
+            }
+        }
+        Err((self.line, body.lines().next().unwrap_or_default().to_owned()))
+    }
+}
+
+/// Interprets the escapes of a string literal, including `\/` and `\"`. Unknown escapes keep their
+/// backslash.
+pub(super) fn unescape(text: &str) -> String {
+    let text = text.replace("\\\"", "\"").replace("\\/", "/").replace("\\\n", "");
+    podlab_guest_common::escape::unescape_with(&text, false, false).0
+}

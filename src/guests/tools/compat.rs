@@ -1,0 +1,41 @@
+//! Methods of earlier releases, which the trait [`Guest`] has replaced.
+
+use crate::ToolProcess;
+use crate::net::NetTool;
+use podlab_machine::Signal;
+use podlab_machine::guest::{Guest, GuestContext, Output, Step};
+use podlab_machine::kernel::process::ExitStatus;
+use podlab_machine::kernel::{HostPid, Kernel};
+
+impl ToolProcess {
+    #[deprecated(note = "use `Guest::handles`")]
+    #[must_use]
+    pub fn handles_signal(&self, signal: Signal) -> bool {
+        self.handles(signal).is_some()
+    }
+
+    #[deprecated(note = "use `Guest::on_signal`")]
+    pub fn on_signal(&mut self, signal: Signal) {
+        Guest::on_signal(self, signal);
+    }
+}
+
+impl NetTool {
+    #[deprecated(note = "use `Guest::step`")]
+    pub fn step(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Result<i32, Step> {
+        let [stdout, stderr] = std::mem::take(out);
+        let mut ctx = GuestContext { host, kernel, out: Output { stdout, stderr } };
+        let step = Guest::step(self, &mut ctx);
+        *out = [ctx.out.stdout, ctx.out.stderr];
+
+        match step {
+            Step::Exit(ExitStatus::Code(code)) => Ok(code),
+            step => Err(step),
+        }
+    }
+}

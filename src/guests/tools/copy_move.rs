@@ -1,0 +1,119 @@
+//! `cp` and `mv`.
+
+use super::files::destination;
+use podlab_machine::fs::view::NodeRef;
+use podlab_machine::fs::{Errno, Node, View, path};
+use podlab_machine::guest::Context;
+use podlab_machine::image::executable::Flavour;
+
+/// `cp [-r] source… target`
+pub fn cp(context: &mut Context<'_, '_>) -> i32 {
+    transfer_all(context, false)
+}
+
+/// `mv source… target`
+pub fn mv(context: &mut Context<'_, '_>) -> i32 {
+    transfer_all(context, true)
+}
+
+fn transfer_all(context: &mut Context<'_, '_>, is_move: bool) -> i32 {
+    let (letters, operands) = context.options();
+    let Some((target, sources)) = operands.split_last().filter(|(_, sources)| !sources.is_empty())
+    else {
+        context.print_error("missing file operand");
+        return 1;
+    };
+    let is_recursive = is_move || letters.contains(['r', 'R', 'a']);
+    let mut status = 0;
+    for source in sources {
+        match transfer(context, source, target, is_move, is_recursive) {
+            Ok(name) if letters.contains('v') => {
+                let verb = if is_move && context.flavour == Flavour::Gnu { "renamed " } else { "" };
+                context.print_line(&format!("{verb}'{source}' -> '{name}'"));
+            }
+            Ok(_) => {}
+            Err(message) => {
+                context.print_error(&message);
+                status = 1;
+            }
+        }
+    }
+    status
+}
+
+/// Copies or moves one source and returns its new name. The error is the message to print.
+fn transfer(
+    context: &mut Context<'_, '_>,
+    source: &str,
+    target: &str,
+    is_move: bool,
+    is_recursive: bool,
+) -> Result<String, String> {
+    let is_gnu = context.flavour == Flavour::Gnu;
+    let from = context.path(source);
+    let found = if source.is_empty() { Err(Errno::NotFound) } else { node_at(context, &from) };
+    let node = found.map_err(|error| match (is_gnu, is_move) {
+        (true, _) => format!("cannot stat '{source}': {error}"),
+        (false, true) => format!("can't rename '{source}': {error}"),
+        (false, false) => format!("can't stat '{source}': {error}"),
+    })?;
+    let is_directory = matches!(node, Node::Directory(_));
+    if is_directory && !is_recursive {
+        let why = if is_gnu { "-r not specified; " } else { "" };
+        return Err(format!("{why}omitting directory '{source}'"));
+    }
+    let to = destination(context, source, target);
+    let is_inside = to != context.path(target);
+    let name = if is_inside {
+        format!("{}/{}", target.trim_end_matches('/'), path::base_name(source))
+    } else {
+        target.into()
+    };
+    if from == to {
+        // rename(2) onto itself succeeds, and busybox's mv makes no check of its own.
+        return if is_move && !is_gnu {
+            Ok(name)
+        } else {
+            Err(format!("'{source}' and '{name}' are the same file"))
+        };
+    }
+    if is_directory && to.starts_with(&format!("{from}/")) {
+        return Err(match (is_gnu, is_move) {
+            (true, true) => format!("cannot move '{source}' to a subdirectory of itself, '{name}'"),
+            (true, false) => format!("cannot copy a directory, '{source}', into itself, '{name}'"),
+            (false, true) => format!("can't rename '{source}': Invalid argument"),
+            (false, false) => format!("recursion detected, omitting directory '{source}'"),
+        });
+    }
+    let placed = context.view().and_then(|mut view| {
+        if is_move { view.put_node(&to, node) } else { copy(&mut view, &to, node) }
+    });
+    let moved = placed
+        .and_then(|()| if is_move { context.view()?.remove(&from).map(drop) } else { Ok(()) });
+    moved.map(|()| name.clone()).map_err(|error| match (is_gnu, is_move) {
+        (true, true) => format!("cannot move '{source}' to '{name}': {error}"),
+        (true, false) => format!("cannot create regular file '{name}': {error}"),
+        (false, _) => format!("can't create '{name}': {error}"),
+    })
+}
+
+/// Merges into the target directory if it already exists.
+fn copy(view: &mut View<'_>, to: &str, node: Node) -> Result<(), Errno> {
+    match node {
+        Node::Directory(directory) if matches!(view.find(to), Ok(NodeRef::Directory(_))) => {
+            directory
+                .iter()
+                .try_for_each(|(name, node)| copy(view, &path::absolute(to, name), node.clone()))
+        }
+        node => view.put_node(to, node),
+    }
+}
+
+fn node_at(context: &mut Context<'_, '_>, file: &str) -> Result<Node, Errno> {
+    let view = context.view()?;
+    Ok(match view.find(file)? {
+        NodeRef::File(file) => Node::File(file.clone()),
+        NodeRef::Directory(directory) => Node::Directory(directory.clone()),
+        NodeRef::Link(target) => Node::Link(target.into()),
+    })
+}

@@ -1,0 +1,97 @@
+//! `du`: disk usage of files and directories.
+
+use super::ls::{FileInfo, lstat};
+use super::memory::human_size;
+use podlab_machine::fs::{Errno, View};
+use podlab_machine::guest::Context;
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::options::Arguments;
+
+struct Entry {
+    name: String,
+    depth: usize,
+    is_directory: bool,
+    bytes: u64,
+}
+
+/// `du [-a] [-b] [-c] [-d depth] [-h] [-m] [-s] path…`
+pub fn du(context: &mut Context<'_, '_>) -> i32 {
+    let arguments = Arguments::parse(&context.argv[1..], "d");
+    let has = |letter: char| arguments.letters.contains(letter);
+    let is_gnu = context.flavour == Flavour::Gnu;
+    let max_depth = if has('s') { 0 } else { arguments.number('d').unwrap_or(usize::MAX) };
+    let size = |bytes: u64| match () {
+        () if has('h') => human_size(bytes, is_gnu),
+        () if has('b') => bytes.to_string(),
+        () if has('m') => bytes.div_ceil(1 << 20).to_string(),
+        () => (bytes / 1_024).to_string(),
+    };
+    let here = [".".to_owned()];
+    let operands = if arguments.operands.is_empty() { &here[..] } else { &arguments.operands };
+    let mut status = 0;
+    let mut total = 0;
+    for operand in operands {
+        let file = context.path(operand);
+        let size_of_file: fn(&FileInfo) -> u64 =
+            if has('b') { |row| row.size } else { FileInfo::disk_usage };
+        match context.view().and_then(|view| walk(&view, &file, operand, size_of_file)) {
+            Ok(entries) => {
+                total += entries.last().map_or(0, |entry| entry.bytes);
+                let is_shown = |entry: &&Entry| {
+                    entry.depth == 0
+                        || (entry.depth <= max_depth && (entry.is_directory || has('a')))
+                };
+                for entry in entries.iter().filter(is_shown) {
+                    context.print_line(&format!("{}\t{}", size(entry.bytes), entry.name));
+                }
+            }
+            Err(error) => {
+                let text =
+                    if is_gnu { format!("cannot access '{operand}'") } else { operand.clone() };
+                context.print_error(&format!("{text}: {error}"));
+                status = 1;
+            }
+        }
+    }
+    if has('c') {
+        context.print_line(&format!("{}\ttotal", size(total)));
+    }
+    status
+}
+
+/// Lists a tree in post-order. The size of a directory includes its contents.
+fn walk(
+    view: &View<'_>,
+    file: &str,
+    name: &str,
+    size_of_file: fn(&FileInfo) -> u64,
+) -> Result<Vec<Entry>, Errno> {
+    let mut pending = vec![(file.to_owned(), name.to_owned(), 0)];
+    let mut found = Vec::new();
+    while let Some((file, name, depth)) = pending.pop() {
+        let row = match lstat(view, &file, &name) {
+            Ok(row) => row,
+            Err(error) if depth == 0 => return Err(error),
+            // The path exists only because something is mounted below it.
+            Err(_) => continue,
+        };
+        let is_directory = row.kind == 'd';
+        if is_directory {
+            let below = |of: &str, inner: &str| format!("{}/{inner}", of.trim_end_matches('/'));
+            let inner = view.list(&file).unwrap_or_default();
+            pending.extend(
+                inner.iter().map(|inner| (below(&file, inner), below(&name, inner), depth + 1)),
+            );
+        }
+        found.push(Entry { bytes: size_of_file(&row), name, depth, is_directory });
+    }
+    // Reversing puts each directory after its contents.
+    found.reverse();
+    let mut sums: Vec<u64> = Vec::new();
+    for entry in &mut found {
+        sums.resize(sums.len().max(entry.depth + 2), 0);
+        entry.bytes += std::mem::take(&mut sums[entry.depth + 1]);
+        sums[entry.depth] += entry.bytes;
+    }
+    Ok(found)
+}

@@ -1,0 +1,326 @@
+//! Executes a `sed` script, line by line.
+
+use std::sync::Arc;
+
+use super::command::{Action, Address, Command, RangeEnd};
+use super::replace::substitute;
+use super::script::parse_script;
+use podlab_machine::image::executable::Flavour;
+
+/// Execution yields after this many commands, because a script may loop forever.
+const COMMANDS_PER_SLICE: usize = 2_000;
+/// The limit for the pattern and hold spaces together, in bytes.
+pub(super) const SPACE_MAX: usize = 8 << 20;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum RangeState {
+    Outside,
+    Inside,
+    /// Up to this line.
+    To(usize),
+}
+
+/// GNU's `0,/…/` starts out active, so that the first line can end it.
+fn initial_range_state(command: &Command, flavour: Flavour) -> RangeState {
+    match (&command.first, &command.until) {
+        (Some(Address::Line(0)), Some(RangeEnd::Address(Address::Match(_))))
+            if flavour == Flavour::Gnu =>
+        {
+            RangeState::Inside
+        }
+        _ => RangeState::Outside,
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct Sed {
+    script: Arc<Vec<Command>>,
+    ranges: Vec<RangeState>,
+    is_quiet: bool,
+    /// The script uses the address `$`, so each line is held back until the next arrives.
+    looks_ahead: bool,
+    lookahead: Option<String>,
+    line_number: usize,
+    is_last: bool,
+    pattern_space: String,
+    hold_space: String,
+    /// Text queued by `a` for the end of the cycle.
+    appended: String,
+    has_replaced: bool,
+    /// The index of the next command of a suspended cycle.
+    resume_at: Option<usize>,
+    /// `n` and `N` wait for the next line.
+    wants_line: Option<(usize, bool)>,
+    quit_code: Option<i32>,
+}
+
+impl Sed {
+    pub fn new(
+        script: &str,
+        is_extended: bool,
+        is_quiet: bool,
+        flavour: Flavour,
+    ) -> Result<Self, String> {
+        let script = parse_script(script, is_extended, flavour)?;
+        let is_last = |address: &Address| matches!(address, Address::Last);
+        let looks_ahead = script.iter().any(|command| {
+            command.first.as_ref().is_some_and(is_last)
+                || matches!(&command.until, Some(RangeEnd::Address(address)) if is_last(address))
+        });
+
+        Ok(Self {
+            ranges: script.iter().map(|command| initial_range_state(command, flavour)).collect(),
+            script: Arc::new(script),
+            is_quiet,
+            looks_ahead,
+            lookahead: None,
+            line_number: 0,
+            is_last: false,
+            pattern_space: String::new(),
+            hold_space: String::new(),
+            appended: String::new(),
+            has_replaced: false,
+            resume_at: None,
+            wants_line: None,
+            quit_code: None,
+        })
+    }
+
+    /// Whether a cycle is suspended.
+    #[must_use]
+    pub fn is_busy(&self) -> bool {
+        self.resume_at.is_some()
+    }
+
+    #[must_use]
+    pub fn is_out_of_memory(&self) -> bool {
+        self.pattern_space.len() + self.hold_space.len() + self.appended.len() > SPACE_MAX
+    }
+
+    /// Returns `false` if no more input is needed.
+    pub fn feed_line(&mut self, line: String, out: &mut Vec<u8>) -> bool {
+        if self.quit_code.is_some() {
+            return false;
+        }
+
+        let line = if self.looks_ahead { self.lookahead.replace(line) } else { Some(line) };
+        if let Some(line) = line {
+            self.process_line(line, out);
+        }
+        self.quit_code.is_none()
+    }
+
+    /// Handles the end of the input and returns the exit code.
+    pub fn finish(&mut self, out: &mut Vec<u8>) -> i32 {
+        if self.quit_code.is_none() {
+            if let Some(line) = self.lookahead.take() {
+                self.is_last = true;
+                self.process_line(line, out);
+            }
+            // `N` without a next line prints the pattern space and stops.
+            if !self.is_busy() && self.wants_line.take().is_some_and(|(_, is_appended)| is_appended)
+            {
+                self.end_cycle(out);
+            }
+        }
+        self.quit_code.unwrap_or(0)
+    }
+
+    fn process_line(&mut self, line: String, out: &mut Vec<u8>) {
+        self.line_number += 1;
+        let from = match self.wants_line.take() {
+            Some((from, true)) => {
+                self.pattern_space.push('\n');
+                self.pattern_space += &line;
+                from
+            }
+            Some((from, false)) => {
+                self.pattern_space = line;
+                from
+            }
+            None => {
+                self.pattern_space = line;
+                self.has_replaced = false;
+                0
+            }
+        };
+
+        self.resume_at = Some(from);
+        self.resume(out);
+    }
+
+    /// Runs the current cycle for at most one slice.
+    pub fn resume(&mut self, out: &mut Vec<u8>) {
+        let script = Arc::clone(&self.script);
+        let Some(mut at) = self.resume_at.take() else { return };
+        let printed_before = out.len();
+
+        for _ in 0..COMMANDS_PER_SLICE {
+            let Some(command) = script.get(at) else { return self.end_cycle(out) };
+            let applies = self.applies(command, at) != command.is_negated;
+            at += 1;
+            match (&command.action, applies) {
+                (Action::Group(group_end), false) => at = *group_end,
+                (_, false) => {}
+                (action, true) => match self.execute(action, at, out) {
+                    Some(next) => at = next,
+                    None => return,
+                },
+            }
+
+            if self.is_out_of_memory() {
+                return;
+            }
+            // The reader has to take what a loop prints before it prints more.
+            if out.len() - printed_before > SPACE_MAX {
+                break;
+            }
+        }
+
+        // The slice is used up; the cycle goes on at the next `resume`.
+        self.resume_at = Some(at);
+    }
+
+    fn matches(&self, address: &Address) -> bool {
+        match address {
+            Address::Line(line) => *line == self.line_number,
+            Address::Last => self.is_last,
+            Address::Match(regex) => regex.is_match(&self.pattern_space),
+            Address::Step(first, 0) => *first == self.line_number,
+            Address::Step(first, step) => {
+                self.line_number >= *first && (self.line_number - first).is_multiple_of(*step)
+            }
+        }
+    }
+
+    fn applies(&mut self, command: &Command, at: usize) -> bool {
+        let Some(first) = &command.first else { return true };
+        let Some(until) = &command.until else { return self.matches(first) };
+
+        match self.ranges[at] {
+            RangeState::Outside => {
+                if !self.matches(first) {
+                    return false;
+                }
+                self.ranges[at] = match until {
+                    RangeEnd::Count(count) => {
+                        RangeState::To(self.line_number.saturating_add(*count))
+                    }
+                    // An end line that has already passed makes a one-line range.
+                    RangeEnd::Address(Address::Line(line)) => {
+                        RangeState::To((*line).max(self.line_number))
+                    }
+                    // A pattern that ends the range is not tested on the line that began it.
+                    RangeEnd::Address(_) => RangeState::Inside,
+                };
+            }
+            RangeState::Inside => {
+                if matches!(until, RangeEnd::Address(address) if self.matches(address)) {
+                    self.ranges[at] = RangeState::Outside;
+                }
+            }
+            RangeState::To(_) => {}
+        }
+
+        if let RangeState::To(line) = self.ranges[at]
+            && self.line_number >= line
+        {
+            self.ranges[at] = RangeState::Outside;
+        }
+        true
+    }
+
+    fn print_line(&self, text: &str, out: &mut Vec<u8>) {
+        out.extend_from_slice(text.as_bytes());
+        out.push(b'\n');
+    }
+
+    fn end_cycle(&mut self, out: &mut Vec<u8>) {
+        if !self.is_quiet {
+            self.print_line(&self.pattern_space, out);
+        }
+        self.print_appended(out);
+    }
+
+    fn print_appended(&mut self, out: &mut Vec<u8>) {
+        out.extend_from_slice(std::mem::take(&mut self.appended).as_bytes());
+    }
+
+    /// Returns the index of the next command, or `None` if this line is finished.
+    fn execute(&mut self, action: &Action, next: usize, out: &mut Vec<u8>) -> Option<usize> {
+        match action {
+            Action::Group(_) | Action::EndGroup | Action::Label => {}
+            Action::Substitute { regex, replacement, occurrence: number, is_global, prints } => {
+                if let Some(text) =
+                    substitute(&self.pattern_space, regex, replacement, *number, *is_global)
+                {
+                    self.pattern_space = text;
+                    self.has_replaced = true;
+                    if *prints {
+                        self.print_line(&self.pattern_space, out);
+                    }
+                }
+            }
+            Action::Translate(pairs) => {
+                let other = |c| pairs.iter().find(|(from, _)| *from == c).map_or(c, |(_, to)| *to);
+                self.pattern_space = self.pattern_space.chars().map(other).collect();
+            }
+            Action::Delete => {
+                self.print_appended(out);
+                return None;
+            }
+            Action::DeleteFirst => {
+                self.print_appended(out);
+                // Restart the cycle on the remainder, without reading a line.
+                self.pattern_space = self.pattern_space.split_once('\n')?.1.to_owned();
+                return Some(0);
+            }
+            Action::Print => self.print_line(&self.pattern_space, out),
+            Action::PrintFirst => {
+                self.print_line(self.pattern_space.split('\n').next().unwrap_or_default(), out)
+            }
+            Action::Quit { code, prints } => {
+                if *prints {
+                    self.end_cycle(out);
+                }
+                self.quit_code = Some(*code);
+                return None;
+            }
+            Action::Append(text) => self.appended.extend([text, "\n"]),
+            Action::Insert(text) => self.print_line(text, out),
+            Action::Change(text) => {
+                // For a range, the text is printed once, at its last line.
+                if self.ranges[next - 1] == RangeState::Outside {
+                    self.print_line(text, out);
+                }
+                return None;
+            }
+            Action::PrintLineNumber => self.print_line(&self.line_number.to_string(), out),
+            Action::Next => {
+                self.end_cycle(out);
+                self.wants_line = Some((next, false));
+                return None;
+            }
+            Action::NextAppend => {
+                self.wants_line = Some((next, true));
+                return None;
+            }
+            Action::Hold => self.hold_space.clone_from(&self.pattern_space),
+            Action::HoldAppend => {
+                self.hold_space = format!("{}\n{}", self.hold_space, self.pattern_space)
+            }
+            Action::Get => self.pattern_space.clone_from(&self.hold_space),
+            Action::GetAppend => {
+                self.pattern_space = format!("{}\n{}", self.pattern_space, self.hold_space)
+            }
+            Action::Exchange => std::mem::swap(&mut self.hold_space, &mut self.pattern_space),
+            Action::Branch(to) => return Some(to.unwrap_or(self.script.len())),
+            Action::BranchIfSubstituted(to) => {
+                if std::mem::take(&mut self.has_replaced) {
+                    return Some(to.unwrap_or(self.script.len()));
+                }
+            }
+        }
+        Some(next)
+    }
+}

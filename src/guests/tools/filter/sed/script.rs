@@ -1,0 +1,383 @@
+//! The parser of `sed` scripts.
+
+use std::collections::BTreeMap;
+
+use regex::Regex;
+
+use super::command::{Action, Address, Command, RangeEnd};
+use crate::posix_regex::{Syntax, translate_regex};
+use podlab_machine::image::executable::Flavour;
+
+struct Parser<'t> {
+    rest: &'t str,
+    length: usize,
+    syntax: Syntax,
+    flavour: Flavour,
+    last_regex: Option<Regex>,
+    commands: Vec<Command>,
+    open_groups: Vec<usize>,
+    labels: BTreeMap<String, usize>,
+    jumps: Vec<(usize, String)>,
+}
+
+type ParseResult<T> = Result<T, String>;
+
+pub(super) fn parse_script(
+    text: &str,
+    is_extended: bool,
+    flavour: Flavour,
+) -> ParseResult<Vec<Command>> {
+    let syntax = if is_extended { Syntax::Extended } else { Syntax::Basic };
+    let mut parser = Parser {
+        rest: text,
+        length: text.len(),
+        syntax,
+        flavour,
+        last_regex: None,
+        commands: Vec::new(),
+        open_groups: Vec::new(),
+        labels: BTreeMap::new(),
+        jumps: Vec::new(),
+    };
+    while parser.skip(|c| c.is_whitespace() || c == ';') {
+        parser.command()?;
+    }
+    parser.finish()
+}
+
+impl<'t> Parser<'t> {
+    /// Skips characters and returns whether any input is left.
+    fn skip(&mut self, is_skipped: fn(char) -> bool) -> bool {
+        self.rest = self.rest.trim_start_matches(is_skipped);
+        !self.rest.is_empty()
+    }
+
+    fn eat(&mut self, expected: char) -> bool {
+        let found = self.rest.strip_prefix(expected);
+        self.rest = found.unwrap_or(self.rest);
+        found.is_some()
+    }
+
+    fn error<T>(&self, gnu: &str, busybox: &str) -> ParseResult<T> {
+        self.error_at_offset(0, gnu, busybox)
+    }
+
+    /// An error located `bytes` after the current position.
+    fn error_at_offset<T>(&self, bytes: usize, gnu: &str, busybox: &str) -> ParseResult<T> {
+        Err(match self.flavour {
+            Flavour::Gnu => {
+                format!("-e expression #1, char {}: {gnu}", self.length - self.rest.len() + bytes)
+            }
+            Flavour::Busybox => busybox.to_owned(),
+        })
+    }
+
+    fn number(&mut self) -> Option<usize> {
+        let digits = self.rest.bytes().take_while(u8::is_ascii_digit).count();
+        let number = self.rest[..digits].parse().ok();
+        self.rest = &self.rest[digits..];
+        number
+    }
+
+    fn address(&mut self) -> ParseResult<Option<Address>> {
+        if let Some(first) = self.number() {
+            if self.eat('~') {
+                return Ok(Some(Address::Step(first, self.number().unwrap_or(0))));
+            }
+            return Ok(Some(Address::Line(first)));
+        }
+        if self.eat('$') {
+            return Ok(Some(Address::Last));
+        }
+
+        let mut delimiter = '/';
+        if !self.eat(delimiter) {
+            if !self.eat('\\') {
+                return Ok(None);
+            }
+            // A backslash at the end of the script is reported below as an unterminated regex.
+            delimiter = self.rest.chars().next().unwrap_or(delimiter);
+            self.eat(delimiter);
+        }
+
+        let pattern = self.read_delimited(delimiter)?;
+        let ignores_case = self.eat('I');
+        self.regex(&pattern, ignores_case).map(|regex| Some(Address::Match(regex)))
+    }
+
+    /// Reads up to the next unescaped delimiter.
+    fn read_delimited(&mut self, delimiter: char) -> ParseResult<String> {
+        let mut text = String::new();
+        let mut is_escaped = false;
+        let mut is_in_brackets = false;
+        for (at, c) in self.rest.char_indices() {
+            if is_escaped {
+                if c == 'n' {
+                    text.push_str("\\n");
+                } else if c != delimiter {
+                    text.push('\\');
+                    text.push(c);
+                } else {
+                    text.push(c);
+                }
+                is_escaped = false;
+                continue;
+            }
+            match c {
+                '\\' => is_escaped = true,
+                c if c == delimiter && !is_in_brackets => {
+                    self.rest = &self.rest[at + c.len_utf8()..];
+                    return Ok(text);
+                }
+                c => {
+                    is_in_brackets = c == '[' || (is_in_brackets && c != ']');
+                    text.push(c);
+                }
+            }
+        }
+
+        self.rest = "";
+        self.error("unterminated address regex", &format!("unmatched '{delimiter}'"))
+    }
+
+    fn regex(&mut self, pattern: &str, ignores_case: bool) -> ParseResult<Regex> {
+        // An empty regex stands for the previous one.
+        if pattern.is_empty() {
+            return match &self.last_regex {
+                Some(last_regex) => Ok(last_regex.clone()),
+                None => self.error("no previous regular expression", "no previous regexp"),
+            };
+        }
+
+        let case = if ignores_case { "(?i)" } else { "" };
+        let Ok(regex) = Regex::new(&format!("{case}{}", translate_regex(pattern, self.syntax)))
+        else {
+            return self.error("Invalid regular expression", &format!("bad regex '{pattern}'"));
+        };
+        self.last_regex = Some(regex.clone());
+        Ok(regex)
+    }
+
+    fn command(&mut self) -> ParseResult<()> {
+        let first = self.address()?;
+        self.skip(|c| c == ' ');
+
+        let mut until = None;
+        if first.is_some() && self.eat(',') {
+            self.skip(|c| c == ' ');
+            until = if self.eat('+') {
+                Some(RangeEnd::Count(self.number().unwrap_or(0)))
+            } else {
+                self.address()?.map(RangeEnd::Address)
+            };
+            if until.is_none() {
+                return self.error("unexpected `,'", "no address after comma");
+            }
+        }
+
+        self.skip(|c| c == ' ');
+        let is_negated = self.eat('!');
+        self.skip(|c| c == ' ' || c == '!');
+
+        let Some(letter) = self.rest.chars().next() else {
+            return self.error("missing command", "missing command");
+        };
+        self.rest = &self.rest[letter.len_utf8()..];
+        let action = self.action(letter)?;
+        self.commands.push(Command { first, until, is_negated, action });
+        Ok(())
+    }
+
+    fn action(&mut self, letter: char) -> ParseResult<Action> {
+        Ok(match letter {
+            '{' => {
+                self.open_groups.push(self.commands.len());
+                Action::Group(0)
+            }
+            '}' => {
+                let Some(start) = self.open_groups.pop() else {
+                    return self.error("unexpected `}'", "unexpected '}'");
+                };
+                self.commands[start].action = Action::Group(self.commands.len());
+                Action::EndGroup
+            }
+            's' => return self.substitute(),
+            'y' => return self.translate(),
+            'd' => Action::Delete,
+            'D' => Action::DeleteFirst,
+            'p' => Action::Print,
+            'P' => Action::PrintFirst,
+            'q' | 'Q' => {
+                self.skip(|c| c == ' ');
+                let code = self.number().and_then(|code| i32::try_from(code).ok()).unwrap_or(0);
+                Action::Quit { code, prints: letter == 'q' }
+            }
+            'a' => Action::Append(self.text()),
+            'i' => Action::Insert(self.text()),
+            'c' => Action::Change(self.text()),
+            '=' => Action::PrintLineNumber,
+            'n' => Action::Next,
+            'N' => Action::NextAppend,
+            'h' => Action::Hold,
+            'H' => Action::HoldAppend,
+            'g' => Action::Get,
+            'G' => Action::GetAppend,
+            'x' => Action::Exchange,
+            ':' => {
+                let label = self.label();
+                self.labels.insert(label, self.commands.len());
+                Action::Label
+            }
+            'b' | 't' => {
+                let label = self.label();
+                if !label.is_empty() {
+                    self.jumps.push((self.commands.len(), label));
+                }
+                if letter == 'b' { Action::Branch(None) } else { Action::BranchIfSubstituted(None) }
+            }
+            '#' => {
+                self.rest = self.rest.split_once('\n').map_or("", |(_, rest)| rest);
+                Action::Label
+            }
+            other => {
+                return self.error(
+                    &format!("unknown command: `{other}'"),
+                    &format!("unsupported command {other}"),
+                );
+            }
+        })
+    }
+
+    fn label(&mut self) -> String {
+        self.skip(|c| c == ' ');
+        let end = self.rest.find([';', '\n', '}']).unwrap_or(self.rest.len());
+        let label = self.rest[..end].trim_end().to_owned();
+        self.rest = &self.rest[end..];
+        label
+    }
+
+    /// The text after `a`, `i` and `c`: the rest of the line, or the next line after a backslash.
+    fn text(&mut self) -> String {
+        self.skip(|c| c == ' ' || c == '\t');
+        if let Some(rest) = self.rest.strip_prefix('\\') {
+            self.rest = rest.strip_prefix('\n').unwrap_or(rest);
+        }
+        let mut text = String::new();
+        while let Some(c) = self.rest.chars().next() {
+            self.rest = &self.rest[c.len_utf8()..];
+            match c {
+                '\n' => break,
+                '\\' => {
+                    let next = self.rest.chars().next();
+                    text.extend(next);
+                    self.rest = &self.rest[next.map_or(0, char::len_utf8)..];
+                }
+                c => text.push(c),
+            }
+        }
+        text
+    }
+
+    fn delimiter(&mut self, command: char) -> ParseResult<char> {
+        match self.rest.chars().next() {
+            Some(delimiter) if delimiter != '\n' && delimiter != '\\' => {
+                self.rest = &self.rest[delimiter.len_utf8()..];
+                Ok(delimiter)
+            }
+            _ => self.error(
+                &format!("unterminated `{command}' command"),
+                &format!("bad format in {command} command"),
+            ),
+        }
+    }
+
+    fn substitute(&mut self) -> ParseResult<Action> {
+        let delimiter = self.delimiter('s')?;
+        let unterminated = |this: &Self| {
+            this.error("unterminated `s' command", &format!("unmatched '{delimiter}'"))
+        };
+        let Ok(pattern) = self.read_delimited(delimiter) else { return unterminated(self) };
+
+        let Some(end) = super::replace::find_end(self.rest, delimiter) else {
+            self.rest = "";
+            return unterminated(self);
+        };
+        let replacement = super::replace::parse(&self.rest[..end], delimiter);
+        self.rest = &self.rest[end + delimiter.len_utf8()..];
+
+        let mut number = 1;
+        let mut is_global = false;
+        let mut prints = false;
+        let mut ignores_case = false;
+        loop {
+            if let Some(given) = self.number() {
+                number = given;
+            } else if self.eat('g') {
+                is_global = true;
+            } else if self.eat('p') {
+                prints = true;
+            } else if self.eat('i') || self.eat('I') {
+                ignores_case = true;
+            } else {
+                break;
+            }
+        }
+
+        if self.rest.starts_with(|c: char| !c.is_whitespace() && !";}#".contains(c)) {
+            return self.error_at_offset(
+                1,
+                "unknown option to `s'",
+                "bad option in substitution expression",
+            );
+        }
+
+        let regex = self.regex(&pattern, ignores_case)?;
+        Ok(Action::Substitute { regex, replacement, occurrence: number, is_global, prints })
+    }
+
+    fn translate(&mut self) -> ParseResult<Action> {
+        let delimiter = self.delimiter('y')?;
+        let from = self.read_delimited(delimiter)?;
+        let to = self.read_delimited(delimiter)?;
+        let characters = |text: &str| {
+            podlab_guest_common::escape::unescape(text, false).0.chars().collect::<Vec<_>>()
+        };
+        let from = characters(&from);
+        let to = characters(&to);
+
+        if from.len() != to.len() {
+            return self.error(
+                "strings for `y' command are different lengths",
+                "y command strings have different lengths",
+            );
+        }
+        Ok(Action::Translate(from.into_iter().zip(to).collect()))
+    }
+
+    fn finish(mut self) -> ParseResult<Vec<Command>> {
+        if !self.open_groups.is_empty() {
+            return self.error("unmatched `{'", "unmatched '{'");
+        }
+
+        // Labels are resolved last, since a jump may go forward.
+        for (at, label) in std::mem::take(&mut self.jumps) {
+            let Some(to) = self.labels.get(&label).copied() else {
+                return Err(match self.flavour {
+                    Flavour::Gnu => {
+                        format!(
+                            "-e expression #1, char {}: can't find label for jump to `{label}'",
+                            self.length
+                        )
+                    }
+                    Flavour::Busybox => format!("can't find label for jump to '{label}'"),
+                });
+            };
+            if let Action::Branch(target) | Action::BranchIfSubstituted(target) =
+                &mut self.commands[at].action
+            {
+                *target = Some(to);
+            }
+        }
+        Ok(self.commands)
+    }
+}

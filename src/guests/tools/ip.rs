@@ -1,0 +1,114 @@
+//! `ip`: the addresses and routes of the Pod or the machine.
+//!
+//! Shows what the CNI bridge plugin sets up: `eth0` in a /24 whose first address is the default
+//! gateway.
+
+use super::interface::{Interface, in_subnet, interfaces};
+use podlab_machine::guest::Context;
+use podlab_machine::image::executable::Flavour;
+
+/// `ip [-4] [-br] addr|link|route`
+pub fn ip(context: &mut Context<'_, '_>) -> i32 {
+    let (letters, operands) = context.options();
+    let object = operands.first().copied().unwrap_or("help");
+    if let Some(&("add" | "del" | "delete" | "set" | "replace" | "flush")) = operands.get(1) {
+        if context.kernel.is_capable(context.host, "NET_ADMIN") {
+            context
+                .print_error("podlab does not model changes to the network; nothing was changed");
+            return 0;
+        }
+        let prefix = if context.flavour == Flavour::Gnu { "" } else { "ip: " };
+        context.err.extend_from_slice(
+            format!("{prefix}RTNETLINK answers: Operation not permitted\n").as_bytes(),
+        );
+        return 2;
+    }
+    if !object.is_empty() && "address".starts_with(object) {
+        return if letters.contains("br") {
+            print_brief(context)
+        } else {
+            print_links(context, true)
+        };
+    }
+    match object {
+        "l" | "link" => print_links(context, false),
+        "r" | "ro" | "route" => print_routes(context),
+        other => {
+            context.err.extend_from_slice(
+                format!("Object \"{other}\" is unknown, try \"ip help\".\n").as_bytes(),
+            );
+            1
+        }
+    }
+}
+
+fn print_links(context: &mut Context<'_, '_>, with_addresses: bool) -> i32 {
+    let is_gnu = context.flavour == Flavour::Gnu;
+    let (lo, eth, group) = if is_gnu {
+        (
+            "state UNKNOWN group default qlen 1000",
+            "state UP group default qlen 1000",
+            " link-netnsid 0",
+        )
+    } else {
+        ("qlen 1000", "qlen 1000", "")
+    };
+    let mut text = format!(
+        "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue {lo}\n    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00\n"
+    );
+    let forever = "       valid_lft forever preferred_lft forever\n";
+    if with_addresses {
+        text += &format!("    inet 127.0.0.1/8 scope host lo\n{forever}");
+    }
+    for interface in interfaces(context.kernel) {
+        let label = interface.label();
+        let Interface { index, name, peer, master, mtu, mac, address } = interface;
+        let master = if master.is_empty() { String::new() } else { format!("master {master} ") };
+        let flags = if is_gnu || peer.is_none() { "" } else { ",M-DOWN" };
+        let group = if peer.is_some() { group } else { "" };
+        text += &format!(
+            "{index}: {label}: <BROADCAST,MULTICAST,UP,LOWER_UP{flags}> mtu {mtu} qdisc noqueue {master}{eth}\n"
+        );
+        text += &format!("    link/ether {mac} brd ff:ff:ff:ff:ff:ff{group}\n");
+        if let Some(ip) = address.filter(|_| with_addresses) {
+            text += &format!(
+                "    inet {ip}/24 brd {} scope global {name}\n{forever}",
+                in_subnet(ip, 255)
+            );
+        }
+    }
+    context.print(&text);
+    0
+}
+
+fn print_brief(context: &mut Context<'_, '_>) -> i32 {
+    context.print("lo               UNKNOWN        127.0.0.1/8 \n");
+    for interface in interfaces(context.kernel) {
+        let address = interface.address.map(|ip| format!("{ip}/24 ")).unwrap_or_default();
+        context.print_line(&format!("{:<16} UP             {address}", interface.label()));
+    }
+    0
+}
+
+/// `ip route`, `netstat -r`
+pub(super) fn print_routes(context: &mut Context<'_, '_>) -> i32 {
+    let kernel = if context.flavour == Flavour::Gnu { "proto kernel " } else { "" };
+    // Machines are numbered from 1, so their router has the last address.
+    let gateway = if context.kernel.sandbox.config.host_network { 254 } else { 1 };
+    for Interface { name, address, .. } in interfaces(context.kernel) {
+        let Some(ip) = address else { continue };
+        if name == "eth0" {
+            context.print_line(&format!("default via {} dev eth0 ", in_subnet(ip, gateway)));
+        }
+        context.print_line(&format!(
+            "{}/24 dev {name} {kernel}scope link  src {ip} ",
+            in_subnet(ip, 0)
+        ));
+    }
+    if context.kernel.shared.system.bridge.is_empty() {
+        for veth in context.kernel.veths() {
+            context.print_line(&format!("{} dev {} scope link ", veth.pod, veth.name));
+        }
+    }
+    0
+}

@@ -1,0 +1,400 @@
+//! `find`: walks directory trees and evaluates tests and actions for each file.
+//!
+//! Directories are walked in name order; the real tool uses the order on disk.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use super::find_expression::{Comparison, Expression, Options, parse_options};
+use podlab_engine::SimTime;
+use podlab_guest_common::pattern::matches;
+use podlab_machine::fs::view::NodeRef;
+use podlab_machine::fs::{Errno, Meta, View, path};
+use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Output};
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
+use podlab_machine::kernel::run::Step;
+use podlab_machine::ready;
+
+/// CPU time is charged after each slice.
+const FILES_PER_SLICE: usize = 50;
+const FILE_COST_MICROS: u64 = 5;
+
+#[derive(Clone, Debug)]
+struct Entry {
+    /// The path as printed, beginning with the starting point as given.
+    display_path: String,
+    path: String,
+    depth: usize,
+    kind: char,
+    meta: Meta,
+    size: u64,
+    is_empty: bool,
+    /// With `-depth`: the directory's children have already been queued.
+    is_expanded: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Find {
+    options: Arc<Options>,
+    flavour: Flavour,
+    /// Files still to visit, the next one first.
+    pending: VecDeque<Entry>,
+    roots: VecDeque<String>,
+    /// Results of the actions already run for the current file, replayed after a wait.
+    action_results: Vec<bool>,
+    child: Option<HostPid>,
+    /// Files for `-exec … +`.
+    batches: Vec<Vec<String>>,
+    is_done: bool,
+    status: i32,
+}
+
+/// The evaluation of the expression for one file.
+struct Evaluation<'l, 'm> {
+    find: &'l mut Find,
+    entry: &'l Entry,
+    host: HostPid,
+    kernel: &'l mut Kernel<'m>,
+    out: &'l mut Output,
+    actions_seen: usize,
+    prunes: bool,
+}
+
+impl Find {
+    pub(crate) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
+        let options =
+            parse_options(&context.argv[1..], context.flavour).map_err(|text| (1, text))?;
+        Ok(Self {
+            flavour: context.flavour,
+            pending: VecDeque::new(),
+            roots: options.roots.clone().into(),
+            action_results: Vec::new(),
+            child: None,
+            batches: vec![Vec::new(); options.batch_count],
+            is_done: false,
+            status: 0,
+            options: Arc::new(options),
+        })
+    }
+
+    fn start_next_root(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut Output) {
+        let Some(root) = self.roots.pop_front() else {
+            self.is_done = true;
+            return;
+        };
+        let Some(process) = kernel.sandbox.processes.get(&host) else { return };
+        let container = process.container;
+        let user = process.user;
+        let file = path::absolute(&process.cwd, &root);
+        let view = container.and_then(|container| kernel.view(container, user));
+        match view.ok_or(Errno::NotFound).and_then(|view| read_entry(&view, file, root.clone(), 0))
+        {
+            Ok(entry) => self.pending.push_front(entry),
+            Err(error) => {
+                let root = if self.flavour == Flavour::Gnu { format!("'{root}'") } else { root };
+                out.eprint(&format!("find: {root}: {error}\n"));
+                self.status = 1;
+            }
+        }
+    }
+
+    fn visit(
+        &mut self,
+        entry: &Entry,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut Output,
+    ) -> Result<(), Step> {
+        let options = Arc::clone(&self.options);
+        let is_directory = entry.kind == 'd' && entry.depth < options.max_depth;
+        if options.is_depth_first && is_directory && !entry.is_expanded {
+            self.pending.push_front(Entry { is_expanded: true, ..entry.clone() });
+            self.queue_children(entry, host, kernel, out);
+            return Ok(());
+        }
+        let mut prunes = false;
+        if entry.depth >= options.min_depth {
+            let mut evaluation =
+                Evaluation { find: self, entry, host, kernel, out, actions_seen: 0, prunes: false };
+            evaluation.evaluate(&options.expression)?;
+            prunes = evaluation.prunes;
+        }
+        self.action_results.clear();
+        if is_directory && !entry.is_expanded && !prunes && !self.is_done {
+            self.queue_children(entry, host, kernel, out);
+        }
+        Ok(())
+    }
+
+    fn queue_children(
+        &mut self,
+        directory: &Entry,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut Output,
+    ) {
+        let Some(process) = kernel.sandbox.processes.get(&host) else { return };
+        let (Some(container), user) = (process.container, process.user) else { return };
+        let Some(view) = kernel.view(container, user) else { return };
+        match view.list(&directory.path) {
+            Ok(names) => {
+                for name in names.iter().rev() {
+                    let shown = format!("{}/{name}", directory.display_path.trim_end_matches('/'));
+                    let file = format!("{}/{name}", directory.path.trim_end_matches('/'));
+                    if let Ok(entry) = read_entry(&view, file, shown, directory.depth + 1) {
+                        self.pending.push_front(entry);
+                    }
+                }
+            }
+            Err(error) => {
+                let shown = &directory.display_path;
+                let shown =
+                    if self.flavour == Flavour::Gnu { format!("'{shown}'") } else { shown.clone() };
+                out.eprint(&format!("find: {shown}: {error}\n"));
+                self.status = 1;
+            }
+        }
+    }
+
+    /// `-exec … +`: all at once, when the walk is over.
+    fn run_batches(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut Output,
+    ) -> Result<(), Step> {
+        let options = Arc::clone(&self.options);
+        let mut commands = Vec::new();
+        collect_batch_commands(&options.expression, &mut commands);
+        for (number, argv) in commands {
+            if self.batches[number].is_empty() {
+                continue;
+            }
+            let files = self.batches[number].clone();
+            let argv: Vec<String> = argv
+                .iter()
+                .flat_map(|arg| if arg == "{}" { files.clone() } else { vec![arg.clone()] })
+                .collect();
+            let exit_status = self.run(&argv, host, kernel, out)?;
+            self.batches[number].clear();
+            if exit_status != ExitStatus::Code(0) {
+                self.status = 1;
+            }
+        }
+        Ok(())
+    }
+
+    /// Runs a command and waits for it.
+    fn run(
+        &mut self,
+        argv: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut Output,
+    ) -> Result<ExitStatus, Step> {
+        if let Some(child) = self.child {
+            let exit_status = kernel.try_wait(child).ok_or(Step::Wait(WaitReason::Child, None))?;
+            self.child = None;
+            return Ok(exit_status);
+        }
+        if !out.is_empty() {
+            // Pending output must be written before the command's own.
+            return Err(Step::Again);
+        }
+        let Some(env) = kernel.sandbox.processes.get(&host).map(|process| Arc::clone(&process.env))
+        else {
+            return Ok(ExitStatus::Code(1));
+        };
+        match kernel.start_child(host, argv, env, &[]) {
+            Ok(child) => {
+                self.child = Some(child);
+                Err(Step::Wait(WaitReason::Child, None))
+            }
+            Err(error) => {
+                let name = if self.flavour == Flavour::Gnu {
+                    format!("'{}'", argv[0])
+                } else {
+                    argv[0].clone()
+                };
+                out.eprint(&format!("find: {name}: {error}\n"));
+                Ok(ExitStatus::Code(1))
+            }
+        }
+    }
+}
+
+impl Guest for Find {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        loop {
+            for _ in 0..FILES_PER_SLICE {
+                if self.is_done {
+                    ready!(self.run_batches(host, kernel, out));
+                    return Step::exit(self.status);
+                }
+                let Some(entry) = self.pending.pop_front() else {
+                    self.start_next_root(host, kernel, out);
+                    continue;
+                };
+                if let Err(step) = self.visit(&entry, host, kernel, out) {
+                    self.pending.push_front(entry);
+                    return step;
+                }
+            }
+            if let Some(until) = kernel.charge_cpu(host, FILES_PER_SLICE as u64 * FILE_COST_MICROS)
+            {
+                return Step::Wait(WaitReason::Time, Some(until));
+            }
+        }
+    }
+}
+
+fn collect_batch_commands<'c>(expression: &'c Expression, found: &mut Vec<(usize, &'c [String])>) {
+    match expression {
+        Expression::And(all) | Expression::Or(all) => {
+            all.iter().for_each(|one| collect_batch_commands(one, found))
+        }
+        Expression::Not(inner) => collect_batch_commands(inner, found),
+        Expression::ExecBatch(number, argv) => found.push((*number, argv)),
+        _ => {}
+    }
+}
+
+fn read_entry(view: &View<'_>, path: String, shown: String, depth: usize) -> Result<Entry, Errno> {
+    let place = view.resolve_link(&path)?;
+    let found = view.node_at(&place).map_or_else(|| view.find(&path), Ok)?;
+    let (kind, meta, size, is_empty) = match found {
+        NodeRef::File(file) => ('f', file.meta, file.len(), file.is_empty()),
+        NodeRef::Directory(directory) => {
+            ('d', directory.meta, 4_096, view.list(&path).is_ok_and(|names| names.is_empty()))
+        }
+        NodeRef::Link(target) => ('l', Meta::root(0o777), target.len() as u64, false),
+    };
+    Ok(Entry { display_path: shown, path, depth, kind, meta, size, is_empty, is_expanded: false })
+}
+
+impl Evaluation<'_, '_> {
+    /// Actions that have already run for this file are not repeated.
+    fn evaluate(&mut self, expression: &Expression) -> Result<bool, Step> {
+        let entry = self.entry;
+        Ok(match expression {
+            Expression::And(all) => {
+                for one in all {
+                    if !self.evaluate(one)? {
+                        return Ok(false);
+                    }
+                }
+                true
+            }
+            Expression::Or(all) => {
+                for one in all {
+                    if self.evaluate(one)? {
+                        return Ok(true);
+                    }
+                }
+                false
+            }
+            Expression::Not(inner) => !self.evaluate(inner)?,
+            Expression::True => true,
+            Expression::Name(pattern) => matches(pattern, path::base_name(&entry.display_path)),
+            Expression::Path(pattern) => matches(pattern, &entry.display_path),
+            Expression::IgnoreCase(inner) => match &**inner {
+                Expression::Path(pattern) => matches(pattern, &entry.display_path.to_lowercase()),
+                Expression::Name(pattern) => {
+                    matches(pattern, &path::base_name(&entry.display_path).to_lowercase())
+                }
+                _ => false,
+            },
+            Expression::Regex(pattern) => pattern.is_match(&entry.display_path),
+            Expression::Kind(kind) => entry.kind == *kind,
+            Expression::Empty => entry.is_empty,
+            // busybox compares bytes; GNU rounds up to whole units.
+            Expression::Size(comparison, wanted, unit) if self.find.flavour == Flavour::Busybox => {
+                comparison.holds(entry.size, wanted.saturating_mul(*unit))
+            }
+            Expression::Size(comparison, wanted, unit) => {
+                comparison.holds(entry.size.div_ceil(*unit), *wanted)
+            }
+            Expression::Permissions(Comparison::Equal, bits) => entry.meta.mode & 0o7777 == *bits,
+            Expression::Permissions(Comparison::Greater, bits) => entry.meta.mode & bits == *bits,
+            Expression::Permissions(Comparison::Less, bits) => entry.meta.mode & bits != 0,
+            Expression::Owner(owner) => entry.meta.owner == *owner,
+            Expression::Group(group) => entry.meta.group == *group,
+            Expression::Age(comparison, wanted, unit) => {
+                let age = self.kernel.now.since(entry.meta.modified).as_micros() / unit.as_micros();
+                comparison.holds(age, *wanted)
+            }
+            Expression::Newer(file) => self.mtime(file) < entry.meta.modified,
+            Expression::Prune => {
+                self.prunes = true;
+                true
+            }
+            action => return self.run_action(action),
+        })
+    }
+
+    fn mtime(&mut self, file: &str) -> SimTime {
+        let Some(process) = self.kernel.sandbox.processes.get(&self.host) else {
+            return SimTime::ZERO;
+        };
+        let container = process.container;
+        let user = process.user;
+        let file = path::absolute(&process.cwd, file);
+        let view = container.and_then(|container| self.kernel.view(container, user));
+        view.and_then(|view| read_entry(&view, file.clone(), file, 0).ok())
+            .map_or(SimTime::ZERO, |entry| entry.meta.modified)
+    }
+
+    fn run_action(&mut self, action: &Expression) -> Result<bool, Step> {
+        self.actions_seen += 1;
+        if let Some(result) = self.find.action_results.get(self.actions_seen - 1) {
+            return Ok(*result);
+        }
+        let shown = &self.entry.display_path;
+        let result = match action {
+            Expression::Print(end) => {
+                self.out.print(&format!("{shown}{end}"));
+                true
+            }
+            Expression::Quit => {
+                self.find.is_done = true;
+                true
+            }
+            Expression::Delete => self.delete(),
+            Expression::ExecBatch(number, _) => {
+                self.find.batches[*number].push(shown.clone());
+                true
+            }
+            Expression::Exec(argv) => {
+                let argv: Vec<String> = argv.iter().map(|arg| arg.replace("{}", shown)).collect();
+                self.find.run(&argv, self.host, self.kernel, self.out)? == ExitStatus::Code(0)
+            }
+            _ => true,
+        };
+        self.find.action_results.push(result);
+        Ok(result)
+    }
+
+    fn delete(&mut self) -> bool {
+        let Some(process) = self.kernel.sandbox.processes.get(&self.host) else { return false };
+        let (Some(container), user) = (process.container, process.user) else { return false };
+        let Some(mut view) = self.kernel.view(container, user) else { return false };
+        let has_children = self.entry.kind == 'd'
+            && view.list(&self.entry.path).is_ok_and(|names| !names.is_empty());
+        let result = if has_children {
+            Err(Errno::NotEmpty)
+        } else {
+            view.remove(&self.entry.path).map(drop)
+        };
+        if let Err(error) = result {
+            self.out
+                .eprint(&format!("find: cannot delete '{}': {error}\n", self.entry.display_path));
+            self.find.status = 1;
+            return false;
+        }
+        true
+    }
+}

@@ -1,0 +1,295 @@
+//! `xargs`: runs commands with arguments read from stdin.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use podlab_machine::fs::Errno;
+use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Output};
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::descriptor::{OpenKind, ReadOutcome};
+use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
+use podlab_machine::kernel::run::Step;
+use podlab_machine::options::Arguments;
+use podlab_machine::ready;
+
+/// Arguments per command without `-n`; the real limit is 128 KiB.
+const DEFAULT_MAX_ARGS: usize = 5_000;
+
+/// The cap on `-P`; a Pod cannot have many more processes.
+const PARALLELISM_MAX: usize = 64;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum SplitMode {
+    /// By white space, with quotes.
+    Words,
+    /// `-I`, `-L`: line by line.
+    Lines,
+    /// `-0`, `-d`: by one byte.
+    Byte(u8),
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Xargs {
+    flavour: Flavour,
+    split_mode: SplitMode,
+    /// `-n`, `-L`
+    max_args: usize,
+    /// `-I`
+    placeholder: Option<String>,
+    is_verbose: bool,
+    /// `-r`
+    no_run_if_empty: bool,
+    /// `-P`
+    max_procs: usize,
+    command: Vec<String>,
+    bytes: Vec<u8>,
+    is_eof: bool,
+    items: VecDeque<String>,
+    running: Vec<HostPid>,
+    has_run: bool,
+    status: i32,
+    is_stopped: bool,
+}
+
+impl Xargs {
+    pub(crate) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
+        // Its own options end where the command begins.
+        let with_value = "nILPds";
+        let option_count = count_option_args(&context.argv[1..], with_value);
+        let words = context.argv[1..=option_count]
+            .iter()
+            .map(|word| if word == "-0" { "--null".to_owned() } else { word.clone() });
+        let arguments = Arguments::parse(&words.collect::<Vec<_>>(), with_value);
+        let command = context.argv[1 + option_count..].to_vec();
+        let placeholder = arguments
+            .value('I')
+            .or_else(|| arguments.letters.contains('i').then(|| "{}".to_owned()));
+        let lines = arguments.number('L');
+        let split_mode = if arguments.letters.contains('0') {
+            SplitMode::Byte(0)
+        } else if let Some(delimiter) = arguments.value('d') {
+            SplitMode::Byte(
+                podlab_guest_common::escape::unescape(&delimiter, false)
+                    .0
+                    .bytes()
+                    .next()
+                    .unwrap_or(b'\n'),
+            )
+        } else if placeholder.is_some() || lines.is_some() {
+            SplitMode::Lines
+        } else {
+            SplitMode::Words
+        };
+        let max_args = if placeholder.is_some() {
+            1
+        } else {
+            arguments.number('n').or(lines).unwrap_or(DEFAULT_MAX_ARGS)
+        };
+        Ok(Self {
+            flavour: context.flavour,
+            split_mode,
+            max_args: max_args.max(1),
+            placeholder,
+            is_verbose: arguments.letters.contains('t'),
+            no_run_if_empty: arguments.letters.contains('r'),
+            // 0 means as many as possible.
+            max_procs: arguments.number('P').map_or(1, |count| {
+                if count == 0 { PARALLELISM_MAX } else { count.min(PARALLELISM_MAX) }
+            }),
+            command: if command.is_empty() { vec!["echo".to_owned()] } else { command },
+            bytes: Vec::new(),
+            is_eof: false,
+            items: VecDeque::new(),
+            running: Vec::new(),
+            has_run: false,
+            status: 0,
+            is_stopped: false,
+        })
+    }
+
+    fn read_input(
+        &mut self,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut Output,
+    ) -> Result<(), Step> {
+        let input = kernel
+            .sandbox
+            .processes
+            .get(&host)
+            .and_then(|process| process.descriptors.get(&0))
+            .copied();
+        let read = input.map_or(Ok(ReadOutcome::Eof), |input| kernel.read(input, usize::MAX));
+        match read {
+            Ok(ReadOutcome::Bytes(bytes)) => self.bytes.extend(bytes),
+            Ok(ReadOutcome::WouldBlock(pipe)) => {
+                return Err(Step::Wait(WaitReason::Pipe(pipe), None));
+            }
+            Ok(ReadOutcome::Eof | ReadOutcome::Zeros) | Err(_) => self.is_eof = true,
+        }
+        // Only complete lines are split, because an item may continue in the next read.
+        let end = match self.split_mode {
+            _ if self.is_eof => self.bytes.len(),
+            SplitMode::Byte(delimiter) => {
+                self.bytes.iter().rposition(|byte| *byte == delimiter).map_or(0, |at| at + 1)
+            }
+            _ => self.bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |at| at + 1),
+        };
+        let piece: Vec<u8> = self.bytes.drain(..end).collect();
+        let text = String::from_utf8_lossy(&piece);
+        match self.split_mode {
+            SplitMode::Words => match split_words(&text) {
+                Ok(words) => self.items.extend(words),
+                Err(kind) => {
+                    let rest = match self.flavour {
+                        Flavour::Gnu => {
+                            "; by default quotes are special to xargs unless you use the -0 option"
+                        }
+                        Flavour::Busybox => "",
+                    };
+                    out.eprint(&format!("xargs: unmatched {kind} quote{rest}\n"));
+                    (self.is_stopped, self.status) = (true, 1);
+                }
+            },
+            SplitMode::Lines => {
+                let lines = text.lines().map(str::trim_start).filter(|line| !line.is_empty());
+                self.items.extend(lines.map(str::to_owned));
+            }
+            SplitMode::Byte(delimiter) if !text.is_empty() => {
+                let delimiter = char::from(delimiter);
+                let text = text.strip_suffix(delimiter).unwrap_or(&text);
+                self.items.extend(text.split(delimiter).map(str::to_owned));
+            }
+            SplitMode::Byte(_) => {}
+        }
+        Ok(())
+    }
+
+    fn spawn_command(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut Output) {
+        self.has_run = true;
+        let count = self.max_args.min(self.items.len());
+        let items: Vec<String> = self.items.drain(..count).collect();
+        let argv: Vec<String> = match &self.placeholder {
+            Some(placeholder) => {
+                self.command.iter().map(|word| word.replace(placeholder, &items[0])).collect()
+            }
+            None => self.command.iter().cloned().chain(items).collect(),
+        };
+        if self.is_verbose {
+            out.eprint(&format!("{}\n", argv.join(" ")));
+        }
+        let Some(env) = kernel.sandbox.processes.get(&host).map(|process| Arc::clone(&process.env))
+        else {
+            return;
+        };
+        let null = kernel.open_kind(OpenKind::Null);
+        match kernel.start_child(host, &argv, env, &[(0, null)]) {
+            Ok(child) => self.running.push(child),
+            Err(error) => {
+                out.eprint(&format!("xargs: {}: {error}\n", argv[0]));
+                (self.is_stopped, self.status) =
+                    (true, if error == Errno::NotFound { 127 } else { 126 });
+            }
+        }
+    }
+
+    fn reap_children(&mut self, kernel: &mut Kernel<'_>, out: &mut Output) {
+        let name = &self.command[0];
+        for child in std::mem::take(&mut self.running) {
+            match kernel.try_wait(child) {
+                None => self.running.push(child),
+                Some(ExitStatus::Code(0)) => {}
+                Some(ExitStatus::Code(255)) => {
+                    out.eprint(&format!("xargs: {name}: exited with status 255; aborting\n"));
+                    (self.is_stopped, self.status) = (true, 124);
+                }
+                Some(ExitStatus::Code(_)) => self.status = 123,
+                Some(exit_status) => {
+                    let signal = exit_status.code() - 128;
+                    out.eprint(&match self.flavour {
+                        Flavour::Gnu => {
+                            format!("xargs: {name}: terminated by signal {signal}\n")
+                        }
+                        Flavour::Busybox => {
+                            format!("xargs: '{name}' terminated by signal {signal}\n")
+                        }
+                    });
+                    (self.is_stopped, self.status) = (true, 125);
+                }
+            }
+        }
+    }
+}
+
+impl Guest for Xargs {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        loop {
+            self.reap_children(kernel, out);
+            if self.running.len() >= self.max_procs || (self.is_stopped && !self.running.is_empty())
+            {
+                return Step::Wait(WaitReason::Child, None);
+            }
+            if self.is_stopped {
+                return Step::exit(self.status);
+            }
+            let is_full = self.items.len() >= self.max_args;
+            if !is_full && !self.is_eof {
+                ready!(self.read_input(host, kernel, out));
+                continue;
+            }
+            // Without any input it runs the command once, unless it is asked not to.
+            let runs_empty = !self.has_run && !self.no_run_if_empty && self.placeholder.is_none();
+            if self.items.is_empty() && !runs_empty {
+                return if self.running.is_empty() {
+                    Step::exit(self.status)
+                } else {
+                    Step::Wait(WaitReason::Child, None)
+                };
+            }
+            self.spawn_command(host, kernel, out);
+        }
+    }
+}
+
+/// The number of leading arguments that belong to `xargs` rather than the command.
+fn count_option_args(words: &[String], with_value: &str) -> usize {
+    let mut at = 0;
+    while let Some(option) = words.get(at).and_then(|word| word.strip_prefix('-')) {
+        let takes_next = option.len() == 1 && with_value.contains(option);
+        at += if takes_next { 2 } else { 1 };
+    }
+    at.min(words.len())
+}
+
+/// Words as in a shell: quotes and backslashes keep blanks.
+///
+/// # Errors
+/// The kind of the unmatched quote.
+fn split_words(text: &str) -> Result<Vec<String>, &'static str> {
+    let mut words = Vec::new();
+    let mut word = None::<String>;
+    let mut quote = None;
+    let mut chars = text.chars();
+    while let Some(c) = chars.next() {
+        match (c, quote) {
+            ('\n', Some(_)) => break,
+            (c, Some(open)) if c == open => quote = None,
+            ('\'' | '"', None) => {
+                quote = Some(c);
+                word.get_or_insert_default();
+            }
+            ('\\', None) => word.get_or_insert_default().extend(chars.next()),
+            (c, None) if c.is_whitespace() => words.extend(word.take()),
+            (c, _) => word.get_or_insert_default().push(c),
+        }
+    }
+    words.extend(word);
+    match quote {
+        None => Ok(words),
+        Some('"') => Err("double"),
+        Some(_) => Err("single"),
+    }
+}

@@ -1,0 +1,302 @@
+//! `ls`.
+//!
+//! **Not modelled.** Columns and colours on a terminal: names are printed one per line, as to a
+//! pipe.
+
+use std::cmp::Reverse;
+
+use super::memory::human_size;
+use podlab_guest_common::users::{NamesById, group_names, user_names};
+use podlab_machine::fs::view::NodeRef;
+use podlab_machine::fs::{Errno, Meta, View, path};
+use podlab_machine::guest::{CommandError, Context};
+use podlab_machine::image::executable::Flavour;
+use podlab_model::time::EPOCH_UNIX_SECONDS;
+
+/// The allocation unit of files, and the size of a directory.
+const BLOCK_SIZE: u64 = 4_096;
+
+/// A file as `ls`, `stat` and `du` show it.
+pub(super) struct FileInfo {
+    pub(super) name: String,
+    /// `-`, `d`, `l`
+    pub(super) kind: char,
+    pub(super) meta: Meta,
+    pub(super) size: u64,
+    /// ` -> target` for a symbolic link, otherwise empty.
+    pub(super) target: String,
+}
+
+impl FileInfo {
+    /// In bytes.
+    pub(super) fn disk_usage(&self) -> u64 {
+        if self.kind == 'l' { 0 } else { self.size.div_ceil(BLOCK_SIZE) * BLOCK_SIZE }
+    }
+}
+
+/// The options of a listing.
+struct Listing {
+    letters: String,
+    flavour: Flavour,
+    users: NamesById,
+    groups: NamesById,
+}
+
+/// `ls [-aAdhlLnrRStU1] path…`
+pub fn ls(context: &mut Context<'_, '_>) -> i32 {
+    let (letters, operands) = context.options();
+    let container =
+        context.kernel.sandbox.processes.get(&context.host).and_then(|process| process.container);
+    let (users, groups) =
+        match container.filter(|_| letters.contains('l') && !letters.contains('n')) {
+            Some(container) => {
+                (user_names(container, context.kernel), group_names(container, context.kernel))
+            }
+            None => Default::default(),
+        };
+    let listing = Listing { letters, flavour: context.flavour, users, groups };
+    let operands = if operands.is_empty() { vec!["."] } else { operands };
+    let is_one_of_many = operands.len() > 1;
+    let mut files = Vec::new();
+    let mut directories = Vec::new();
+    let mut status = 0;
+    for operand in operands {
+        let full = context.path(operand);
+        match context.view().and_then(|view| {
+            Ok((
+                listing.file_info(&view, &full, operand)?,
+                view.find(&full).is_ok_and(is_directory),
+            ))
+        }) {
+            // The long format shows a link itself; the short format follows it.
+            Ok((row, true))
+                if !listing.has('d')
+                    && (row.kind == 'd' || !listing.has('l') || operand.ends_with('/')) =>
+            {
+                directories.push((full, operand.to_owned()));
+            }
+            Ok((row, _)) => files.push(row),
+            Err(error) => {
+                let (code, text) = listing.access_error(operand, error);
+                status = code;
+                context.print_error(&text);
+            }
+        }
+    }
+    let has_title = is_one_of_many || listing.has('R');
+    let mut is_first = files.is_empty();
+    listing.sort(&mut files);
+    context.print(&listing.format_rows(&files));
+    directories.sort_by(|one, other| other.1.cmp(&one.1));
+    while let Some((full, name)) = directories.pop() {
+        let title = if has_title {
+            format!("{}{name}:\n", if is_first { "" } else { "\n" })
+        } else {
+            String::new()
+        };
+        is_first = false;
+        match context.view().and_then(|view| listing.read_directory(&view, &full)) {
+            Ok(rows) => {
+                if listing.has('R') {
+                    let inner = rows
+                        .iter()
+                        .rev()
+                        .filter(|row| row.kind == 'd' && row.name != "." && row.name != "..");
+                    let below =
+                        |of: &str, inner: &str| format!("{}/{inner}", of.trim_end_matches('/'));
+                    directories.extend(
+                        inner.map(|row| (below(&full, &row.name), below(&name, &row.name))),
+                    );
+                }
+                context.print(&(title + &listing.total_line(&rows) + &listing.format_rows(&rows)));
+            }
+            Err(error) => {
+                let (code, text) = listing.access_error(&name, error);
+                status = code;
+                context.print_error(&text);
+            }
+        }
+    }
+    status
+}
+
+fn is_directory(found: NodeRef<'_>) -> bool {
+    matches!(found, NodeRef::Directory(_))
+}
+
+impl Listing {
+    fn has(&self, letter: char) -> bool {
+        self.letters.contains(letter)
+    }
+
+    fn access_error(&self, name: &str, error: Errno) -> CommandError {
+        match (self.flavour, error) {
+            (Flavour::Busybox, Errno::Denied) => (1, format!("can't open '{name}': {error}")),
+            (Flavour::Busybox, _) => (1, format!("{name}: {error}")),
+            (Flavour::Gnu, Errno::Denied) => {
+                (2, format!("cannot open directory '{name}': {error}"))
+            }
+            (Flavour::Gnu, _) => (2, format!("cannot access '{name}': {error}")),
+        }
+    }
+
+    /// Follows symbolic links only with `-L`.
+    fn file_info(&self, view: &View<'_>, file: &str, name: &str) -> Result<FileInfo, Errno> {
+        if self.has('L') {
+            view.find(file).map(|found| to_file_info(found, name))
+        } else {
+            lstat(view, file, name)
+        }
+    }
+
+    /// The sorted entries of a directory.
+    fn read_directory(&self, view: &View<'_>, directory: &str) -> Result<Vec<FileInfo>, Errno> {
+        let names = view.list(directory)?;
+        let dot_entries = [".", ".."].into_iter().filter(|_| self.has('a'));
+        let visible = names
+            .iter()
+            .map(|name| &**name)
+            .filter(|name| self.has('a') || self.has('A') || !name.starts_with('.'));
+        let mut rows: Vec<FileInfo> = dot_entries
+            .chain(visible)
+            .map(|name| self.file_info(view, &path::absolute(directory, name), name))
+            .collect::<Result<_, _>>()?;
+        self.sort(&mut rows);
+        Ok(rows)
+    }
+
+    fn sort(&self, rows: &mut [FileInfo]) {
+        match () {
+            () if self.has('U') => {}
+            () if self.has('t') => {
+                rows.sort_by(|one, other| {
+                    (Reverse(one.meta.modified), &one.name)
+                        .cmp(&(Reverse(other.meta.modified), &other.name))
+                });
+            }
+            () if self.has('S') => {
+                rows.sort_by(|one, other| {
+                    (Reverse(one.size), &one.name).cmp(&(Reverse(other.size), &other.name))
+                });
+            }
+            () => rows.sort_by(|one, other| one.name.cmp(&other.name)),
+        }
+        if self.has('r') {
+            rows.reverse();
+        }
+    }
+
+    /// The `total` line that starts the long format.
+    fn total_line(&self, rows: &[FileInfo]) -> String {
+        let disk_usage: u64 = rows.iter().map(FileInfo::disk_usage).sum();
+        match (self.has('l') || self.has('n'), self.has('h')) {
+            (false, _) => String::new(),
+            (true, true) => {
+                format!("total {}\n", human_size(disk_usage, self.flavour == Flavour::Gnu))
+            }
+            (true, false) => format!("total {}\n", disk_usage / 1_024),
+        }
+    }
+
+    fn format_rows(&self, rows: &[FileInfo]) -> String {
+        if !self.has('l') && !self.has('n') {
+            return rows.iter().map(|row| format!("{}\n", row.name)).collect();
+        }
+        let name = |names: &NamesById, number: u32| {
+            names.get(&number).cloned().unwrap_or_else(|| number.to_string())
+        };
+        let cells: Vec<[String; 3]> = rows
+            .iter()
+            .map(|row| {
+                let size = if self.has('h') {
+                    human_size(row.size, self.flavour == Flavour::Gnu)
+                } else {
+                    row.size.to_string()
+                };
+                [name(&self.users, row.meta.owner), name(&self.groups, row.meta.group), size]
+            })
+            .collect();
+        // busybox has fixed columns, GNU's are as wide as they must be.
+        let width = |at: usize, fixed: usize| match self.flavour {
+            Flavour::Gnu => cells.iter().map(|cells| cells[at].len()).max().unwrap_or(0),
+            Flavour::Busybox => fixed,
+        };
+        let users = width(0, 8);
+        let groups = width(1, 8);
+        let sizes = width(2, if self.has('h') { 7 } else { 9 });
+        let links = if self.flavour == Flavour::Gnu { "1" } else { "   1" };
+        let line = |(row, [user, group, size]): (&FileInfo, &[String; 3])| {
+            let bits = format_mode(row);
+            let time = format_mtime(row);
+            let name = &row.name;
+            let target = &row.target;
+            format!(
+                "{bits} {links} {user:<users$} {group:<groups$} {size:>sizes$} {time} {name}{target}\n"
+            )
+        };
+        rows.iter().zip(&cells).map(line).collect()
+    }
+}
+
+fn format_mtime(row: &FileInfo) -> String {
+    let seconds = EPOCH_UNIX_SECONDS + i64::try_from(row.meta.modified.as_secs()).unwrap_or(0);
+    let time =
+        jiff::Timestamp::from_second(seconds).map(|time| time.to_zoned(jiff::tz::TimeZone::UTC));
+    time.ok()
+        .and_then(|time| jiff::fmt::strtime::format("%b %e %H:%M", &time).ok())
+        .unwrap_or_default()
+}
+
+/// Does not follow a final symbolic link.
+pub(super) fn lstat(view: &View<'_>, file: &str, name: &str) -> Result<FileInfo, Errno> {
+    let place = view.resolve_link(file)?;
+    view.node_at(&place).map_or_else(|| view.find(file), Ok).map(|found| to_file_info(found, name))
+}
+
+fn to_file_info(found: NodeRef<'_>, name: &str) -> FileInfo {
+    let name = name.to_owned();
+    match found {
+        NodeRef::File(file) if file.meta.is_device() => FileInfo {
+            name,
+            kind: 'c',
+            meta: Meta::root(file.meta.mode & 0o777),
+            size: 0,
+            target: String::new(),
+        },
+        NodeRef::File(file) => {
+            FileInfo { name, kind: '-', meta: file.meta, size: file.len(), target: String::new() }
+        }
+        NodeRef::Directory(directory) => FileInfo {
+            name,
+            kind: 'd',
+            meta: directory.meta,
+            size: BLOCK_SIZE,
+            target: String::new(),
+        },
+        NodeRef::Link(target) => FileInfo {
+            name,
+            kind: 'l',
+            meta: Meta::root(0o777),
+            size: target.len() as u64,
+            target: format!(" -> {target}"),
+        },
+    }
+}
+
+/// `-rw-r--r--`
+pub(super) fn format_mode(row: &FileInfo) -> String {
+    let has = |bit: u16| row.meta.mode >> bit & 1 == 1;
+    // The letters that replace `x` when the setuid, setgid or sticky bit is set.
+    let special = [(11, 's', 'S'), (10, 's', 'S'), (9, 't', 'T')];
+    let one = |(at, (bit, if_executable, if_not_executable)): (u16, (u16, char, char))| {
+        let shift = 6 - 3 * at;
+        let last = match (has(bit), has(shift)) {
+            (true, true) => if_executable,
+            (true, false) => if_not_executable,
+            (false, true) => 'x',
+            (false, false) => '-',
+        };
+        [if has(shift + 2) { 'r' } else { '-' }, if has(shift + 1) { 'w' } else { '-' }, last]
+    };
+    [row.kind].into_iter().chain((0..).zip(special).flat_map(one)).collect()
+}

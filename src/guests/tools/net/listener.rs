@@ -1,0 +1,138 @@
+//! `nc -l` and `ncat --listen`: prints what a client sends and answers with its own input, or runs
+//! a command for each client.
+//!
+//! **Not modelled.** UDP and dialogues: the answer is sent when it is complete. A client that only
+//! connects is not noticed.
+
+use std::collections::VecDeque;
+
+use super::CommandError;
+use super::options::Options;
+use podlab_guest_common::stdio::{LineReader, terminal};
+use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId, SocketOutcome};
+use podlab_machine::fs::Errno;
+use podlab_machine::guest::{Context, Guest, GuestContext, Output, Reply};
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::descriptor::OpenKind;
+use podlab_machine::kernel::process::{HostPid, WaitReason};
+use podlab_machine::kernel::run::Step;
+use podlab_machine::{http, ready};
+
+#[derive(Clone, Debug)]
+pub(super) struct Listener {
+    /// Empty without `-e` and `-c`.
+    command: Vec<String>,
+    keeps_listening: bool,
+    clients: VecDeque<(SocketId, HttpRequest)>,
+    /// The descriptor that the answer to the first client comes from.
+    answer: Option<(i32, LineReader)>,
+}
+
+impl Listener {
+    /// `None` if the command line is that of a client.
+    pub(super) fn new(context: &mut Context<'_, '_>) -> Option<Result<Self, CommandError>> {
+        let args = &context.argv[1..];
+        let (own, program) = args.split_at(
+            args.iter().position(|arg| arg == "-e" || arg == "--exec").unwrap_or(args.len()),
+        );
+        let options = Options::parse("nc", own);
+        let command = match (options.value("-c"), program) {
+            (Some(script), _) => vec!["/bin/sh".to_owned(), "-c".to_owned(), script],
+            (None, [_, line]) => line.split_whitespace().map(str::to_owned).collect(),
+            (None, words) => words.iter().skip(1).cloned().collect(),
+        };
+        options.has('l').then(|| {
+            if options.has('u') {
+                return Err((1, "podlab does not model listening on UDP".to_owned()));
+            }
+            let port = options
+                .value("-p")
+                .or(options.operands.last().cloned())
+                .and_then(|port| port.parse().ok());
+            let port = port.ok_or((1, "no port specified".to_owned()))?;
+            context
+                .kernel
+                .listen(context.host, port)
+                .map_err(|error| (1, format!("bind: {error}")))?;
+            Ok(Self {
+                command,
+                keeps_listening: options.has('k'),
+                clients: VecDeque::new(),
+                answer: None,
+            })
+        })
+    }
+
+    /// Returns the descriptor of the answer.
+    fn pass_on(
+        &self,
+        received: Vec<u8>,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut Output,
+    ) -> Result<i32, Errno> {
+        if self.command.is_empty() {
+            out.stdout.extend(received);
+            return Ok(0);
+        }
+        let (reading, writing) = kernel.pipe();
+        let fd = kernel.install_descriptor(host, reading).ok_or(Errno::NoProcess)?;
+        let input = kernel.open_kind(OpenKind::Text(received.as_slice().into(), 0));
+        let env = GuestContext::new(host, kernel).env();
+        kernel.start_child(host, &self.command, env, &[(0, input), (1, writing)]).map(|_| fd)
+    }
+}
+
+impl Guest for Listener {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        kernel.reap_children(host);
+        let Some((socket, request)) = self.clients.front() else {
+            return Step::Wait(WaitReason::Time, None);
+        };
+        let Some((fd, reader)) = &mut self.answer else {
+            return match self.pass_on(http::format_request(request), host, kernel, out) {
+                Ok(fd) => {
+                    self.answer = Some((fd, LineReader::from_fd(fd)));
+                    Step::Again
+                }
+                Err(error) => {
+                    out.eprint(&format!("nc: can't execute '{}': {error}\n", self.command[0]));
+                    Step::exit(1)
+                }
+            };
+        };
+        let bytes = if terminal(*fd, host, kernel).is_some() {
+            Vec::new()
+        } else {
+            ready!(reader.read_to_end(host, kernel))
+        };
+        if *fd != 0 {
+            kernel.close(host, *fd);
+        }
+        let response = if http::is_http(request) {
+            http::parse_response(&bytes)
+        } else {
+            Some(HttpResponse::text(200, bytes))
+        };
+        kernel.finish_socket(
+            *socket,
+            response.map_or(SocketOutcome::Reset, SocketOutcome::Answered),
+            None,
+        );
+        self.clients.pop_front();
+        self.answer = None;
+        if self.keeps_listening { Step::Again } else { Step::exit(0) }
+    }
+
+    fn serve(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        _ctx: &mut GuestContext<'_, '_>,
+    ) -> Reply {
+        self.clients.push_back((socket, request.clone()));
+        None
+    }
+}

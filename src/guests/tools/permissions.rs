@@ -1,0 +1,148 @@
+//! `chmod` and `chown`: file modes and ownership.
+
+use podlab_guest_common::file_mode::apply_mode;
+use podlab_machine::fs::tree::Meta;
+use podlab_machine::fs::view::NodeRef;
+use podlab_machine::fs::{Errno, View};
+use podlab_machine::guest::Context;
+use podlab_machine::image::executable::Flavour;
+
+/// Option letters. Any other letter after a dash is a mode, like `-x`.
+const OPTIONS: &str = "RcfhvHLP";
+
+/// `chmod [-R] mode path…`: octal, or `+x` and the like.
+pub fn chmod(context: &mut Context<'_, '_>) -> i32 {
+    let (is_recursive, args) = parse_args(context);
+    let Some((mode, files)) = args.split_first() else { return 1 };
+    let change = |meta: &mut Meta| meta.mode = apply_mode(meta.mode, mode);
+    change_each(context, files, is_recursive, "permissions", &|view, file| {
+        view.set_meta(file, change)
+    })
+}
+
+/// `chown [-R] user[:group] path…`, by number or by name.
+pub fn chown(context: &mut Context<'_, '_>) -> i32 {
+    let (is_recursive, args) = parse_args(context);
+    let Some((owner, files)) = args.split_first() else { return 1 };
+    let (user, group) = match parse_owner(context, owner) {
+        Ok(found) => found,
+        Err(text) => {
+            context.print_error(&text);
+            return 1;
+        }
+    };
+    change_each(context, files, is_recursive, "ownership", &|view, file| {
+        view.set_owner(file, user, group)
+    })
+}
+
+/// Resolves `user:group` to a UID and GID in this container; `user:` selects the user's primary
+/// group.
+fn parse_owner(
+    context: &mut Context<'_, '_>,
+    owner: &str,
+) -> Result<(Option<u32>, Option<u32>), String> {
+    let mut text = |file: &str| {
+        let bytes = context.view().ok().and_then(|view| view.read(file).ok()).unwrap_or_default();
+        String::from_utf8_lossy(&bytes).into_owned()
+    };
+    let users = text("/etc/passwd");
+    let groups = text("/etc/group");
+    let (user, group) =
+        owner.split_once(':').map_or((owner, None), |(user, group)| (user, Some(group)));
+    let has_own_group = group == Some("") && !user.is_empty();
+    let uid = lookup_id(&users, user, 2);
+    let gid = match has_own_group {
+        true => lookup_id(&users, user, 3),
+        false => lookup_id(&groups, group.unwrap_or_default(), 2),
+    };
+    if let (Ok(uid), Ok(gid)) = (uid, gid) {
+        return Ok((uid, gid));
+    }
+    Err(match (context.flavour, uid) {
+        (Flavour::Busybox, _) if group.is_some() && !user.is_empty() => {
+            format!("unknown user/group {owner}")
+        }
+        (Flavour::Busybox, Err(())) => format!("unknown user {user}"),
+        (Flavour::Busybox, _) => format!("unknown group {}", group.unwrap_or_default()),
+        (Flavour::Gnu, _) if has_own_group => format!("invalid spec: '{owner}'"),
+        (Flavour::Gnu, Err(())) => format!("invalid user: '{owner}'"),
+        (Flavour::Gnu, _) => format!("invalid group: '{owner}'"),
+    })
+}
+
+/// Looks a name up in a file such as `/etc/passwd`, or parses a numeric ID.
+fn lookup_id(text: &str, name: &str, field: usize) -> Result<Option<u32>, ()> {
+    match name {
+        "" => return Ok(None),
+        // `root` resolves in every image, whatever its files say.
+        "root" => return Ok(Some(0)),
+        _ => {}
+    }
+    let mut lines = text.lines().map(|line| line.split(':').collect::<Vec<_>>());
+    let found = lines
+        .find(|fields| fields.first() == Some(&name))
+        .and_then(|fields| fields.get(field)?.parse().ok());
+    found.or_else(|| name.parse().ok()).map(Some).ok_or(())
+}
+
+/// Returns whether `-R` is given, and the operands.
+fn parse_args<'a>(context: &Context<'a, '_>) -> (bool, Vec<&'a String>) {
+    let is_option = |arg: &&String| match arg.strip_prefix('-') {
+        Some(letters) => {
+            letters == "-recursive" || letters.chars().all(|letter| OPTIONS.contains(letter))
+        }
+        None => false,
+    };
+    let (options, args): (Vec<_>, Vec<_>) = context.argv[1..].iter().partition(is_option);
+    (options.iter().any(|option| option.contains('R') || *option == "--recursive"), args)
+}
+
+fn change_each(
+    context: &mut Context<'_, '_>,
+    operands: &[&String],
+    is_recursive: bool,
+    what: &str,
+    change: &dyn Fn(&mut View<'_>, &str) -> Result<(), Errno>,
+) -> i32 {
+    let mut status = 0;
+    for operand in operands {
+        let absolute = context.path(operand);
+        let result = context.view().map(|mut view| {
+            let files = if is_recursive { walk(&view, &absolute) } else { vec![absolute.clone()] };
+            files.into_iter().map(|file| (change(&mut view, &file), file)).collect::<Vec<_>>()
+        });
+        for (error, file) in result
+            .unwrap_or_default()
+            .into_iter()
+            .filter_map(|(done, file)| Some((done.err()?, file)))
+        {
+            let name = file.replacen(&absolute, operand, 1);
+            context.print_error(&match (context.flavour, error) {
+                (Flavour::Busybox, _) => format!("{name}: {error}"),
+                (Flavour::Gnu, Errno::NotFound) => format!("cannot access '{name}': {error}"),
+                (Flavour::Gnu, _) => format!("changing {what} of '{name}': {error}"),
+            });
+            status = 1;
+        }
+    }
+    status
+}
+
+/// A path and all its descendants, except symbolic links.
+fn walk(view: &View<'_>, path: &str) -> Vec<String> {
+    let is_link = |path: &String| {
+        view.resolve_link(path)
+            .is_ok_and(|place| matches!(view.node_at(&place), Some(NodeRef::Link(_))))
+    };
+    let mut all = vec![path.to_owned()];
+    let mut next = 0;
+    while let Some(folder) = all.get(next).map(|path| path.trim_end_matches('/').to_owned()) {
+        let names = view.list(&all[next]).unwrap_or_default();
+        all.extend(
+            names.iter().map(|name| format!("{folder}/{name}")).filter(|path| !is_link(path)),
+        );
+        next += 1;
+    }
+    all
+}

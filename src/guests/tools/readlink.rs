@@ -1,0 +1,30 @@
+//! `readlink` and `realpath`: resolve symbolic links.
+
+use podlab_machine::fs::view::NodeRef;
+use podlab_machine::guest::Context;
+
+/// `readlink [-f] path`, `realpath path…`
+pub fn readlink(context: &mut Context<'_, '_>) -> i32 {
+    let (letters, operands) = context.options();
+    let canonicalizes = context.name() == "realpath" || letters.contains(['f', 'e', 'm']);
+    let mut status = i32::from(operands.is_empty());
+    for operand in operands {
+        let file = context.path(operand);
+        let target = context.view().and_then(|view| match canonicalizes {
+            true => view.canonical(&file).map(Some),
+            false => view.resolve_link(&file).map(|place| match view.node_at(&place) {
+                Some(NodeRef::Link(target)) => Some(target.to_owned()),
+                _ => None,
+            }),
+        });
+        match target {
+            Ok(Some(target)) => context.print_line(&target),
+            Err(error) if context.name() == "realpath" => {
+                context.print_error(&format!("{operand}: {error}"));
+                status = 1;
+            }
+            _ => status = 1,
+        }
+    }
+    status
+}

@@ -1,0 +1,165 @@
+//! System information: `hostname`, `id`, `whoami`, `uname`, `nproc`, `printenv`.
+
+use podlab_guest_common::users::{NamesById, group_names, user_names};
+use podlab_machine::guest::Context;
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::security::Syscall;
+
+/// `hostname [-fdsi]`
+pub fn hostname(context: &mut Context<'_, '_>) -> i32 {
+    if let Some(name) = context.argv.get(1).filter(|arg| !arg.starts_with('-')) {
+        return set_hostname(name, context);
+    }
+    let config = &context.kernel.sandbox.config;
+    let text = match context.argv.get(1).map(String::as_str) {
+        Some("-i" | "-I") => config.ip.map(|ip| ip.to_string()).unwrap_or_default(),
+        Some("-d") => config.domain.to_string(),
+        Some("-f" | "--fqdn") if !config.domain.is_empty() => {
+            format!("{}.{}", config.hostname, config.domain)
+        }
+        _ => config.hostname.to_string(),
+    };
+    context.print_line(&text);
+    0
+}
+
+fn set_hostname(name: &str, context: &mut Context<'_, '_>) -> i32 {
+    if let Err(error) =
+        context.kernel.check_privileged_call(context.host, Syscall::SetHostname, "SYS_ADMIN")
+    {
+        context.print_error(&match context.flavour {
+            Flavour::Busybox => format!("sethostname: {error}"),
+            Flavour::Gnu => "you must be root to change the host name".into(),
+        });
+        return 1;
+    }
+    std::sync::Arc::make_mut(&mut context.kernel.sandbox.config).hostname = name.into();
+    0
+}
+
+fn current_uid(context: &Context<'_, '_>) -> u32 {
+    context.kernel.sandbox.processes.get(&context.host).map_or(0, |process| process.user)
+}
+
+fn user_name(context: &mut Context<'_, '_>, number: u32) -> Option<String> {
+    let container = context.kernel.sandbox.processes.get(&context.host)?.container?;
+    user_names(container, context.kernel).remove(&number)
+}
+
+/// `id [-u] [-g] [-G] [-n]`
+pub fn id(context: &mut Context<'_, '_>) -> i32 {
+    let user = current_uid(context);
+    let Some(container) =
+        context.kernel.sandbox.processes.get(&context.host).and_then(|it| it.container)
+    else {
+        return 1;
+    };
+    let users = user_names(container, context.kernel);
+    let known_groups = group_names(container, context.kernel);
+    let Some((group, mut groups)) = context
+        .kernel
+        .sandbox
+        .containers
+        .get(&container)
+        .map(|it| (it.group(), it.config.groups.clone()))
+    else {
+        return 1;
+    };
+    groups.push(group);
+    groups.sort_unstable();
+    groups.dedup();
+    if context.flavour == Flavour::Gnu {
+        // GNU lists the primary group first.
+        groups.retain(|other| *other != group);
+        groups.insert(0, group);
+    }
+    let (letters, _) = context.options();
+    let one =
+        |number: u32, names: &NamesById| match names.get(&number).filter(|_| letters.contains('n'))
+        {
+            Some(name) => name.clone(),
+            None => number.to_string(),
+        };
+    let full = |number: u32, names: &NamesById| match names.get(&number) {
+        Some(name) => format!("{number}({name})"),
+        None => number.to_string(),
+    };
+    let all = |show: &dyn Fn(u32) -> String, separator| {
+        groups.iter().map(|it| show(*it)).collect::<Vec<_>>().join(separator)
+    };
+    let text = match letters.chars().find(|letter| "ugG".contains(*letter)) {
+        Some('u') => one(user, &users),
+        Some('g') => one(group, &known_groups),
+        Some(_) => all(&|it| one(it, &known_groups), " "),
+        None => {
+            format!(
+                "uid={} gid={} groups={}",
+                full(user, &users),
+                full(group, &known_groups),
+                all(&|it| full(it, &known_groups), ",")
+            )
+        }
+    };
+    context.print_line(&text);
+    0
+}
+
+pub fn whoami(context: &mut Context<'_, '_>) -> i32 {
+    let number = current_uid(context);
+    match user_name(context, number) {
+        Some(name) => {
+            context.print_line(&name);
+            0
+        }
+        None => {
+            context.print_error(&format!("unknown uid {number}"));
+            1
+        }
+    }
+}
+
+/// `uname [-a] [-n] [-r] [-m]`
+pub fn uname(context: &mut Context<'_, '_>) -> i32 {
+    let node = context.kernel.sandbox.config.hostname.to_string();
+    let (letters, _) = context.options();
+    let text = match letters.chars().next() {
+        Some('a') => format!("Linux {node} 6.8.0 #1 SMP x86_64 GNU/Linux"),
+        Some('n') => node,
+        Some('r') => "6.8.0".to_owned(),
+        Some('m') => "x86_64".to_owned(),
+        _ => "Linux".to_owned(),
+    };
+    context.print_line(&text);
+    0
+}
+
+/// `nproc`: the processors that it may use; a CPU limit does not show here, as on Linux.
+pub fn nproc(context: &mut Context<'_, '_>) -> i32 {
+    let container =
+        context.kernel.sandbox.processes.get(&context.host).and_then(|process| process.container);
+    let container =
+        container.and_then(|container| context.kernel.sandbox.containers.get(&container));
+    let count =
+        container.map_or(1, |container| context.kernel.effective_cpus(container).len().max(1));
+    context.print_line(&count.to_string());
+    0
+}
+
+/// `printenv [name…]`
+pub fn printenv(context: &mut Context<'_, '_>) -> i32 {
+    let env = std::sync::Arc::clone(&context.env);
+    if context.argv.len() < 2 {
+        for (name, value) in env.iter() {
+            context.print_line(&format!("{name}={value}"));
+        }
+        return 0;
+    }
+    let mut status = 0;
+    for name in &context.argv[1..] {
+        match env.get(name) {
+            Some(value) => context.print_line(value),
+            None => status = 1,
+        }
+    }
+    status
+}

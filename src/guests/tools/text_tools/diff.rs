@@ -1,0 +1,353 @@
+//! `diff`: compares files or directories, in normal or unified format.
+
+use std::collections::BTreeSet;
+
+use similar::{Algorithm, DiffOp, capture_diff_slices, group_diff_ops};
+
+use super::{Input, Outcome, TextTool, absolute_path, lossy_string};
+use podlab_machine::fs::view::NodeRef;
+use podlab_machine::fs::{View, path};
+use podlab_machine::guest::{format_time as time_of, unix_millis};
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
+/// Lines around a change in `diff -u`.
+const CONTEXT: usize = 3;
+
+/// A larger differing region is reported as one change, which is correct but not minimal.
+const LINES_MAX: usize = 10_000;
+
+/// Normalizes a line for `-i`, `-b` and `-w`.
+fn comparison_key(line: &[u8], tool: &TextTool) -> Vec<u8> {
+    let mut key = if tool.has('i') { line.to_ascii_lowercase() } else { line.to_vec() };
+    if tool.has('w') {
+        key.retain(|byte| !byte.is_ascii_whitespace());
+    } else if tool.has('b') {
+        let words = key.trim_ascii_end().split(u8::is_ascii_whitespace).enumerate();
+        let words: Vec<&[u8]> =
+            words.filter(|(at, word)| *at == 0 || !word.is_empty()).map(|(_, word)| word).collect();
+        key = words.join(&b' ');
+    }
+    key
+}
+
+fn operations(one: &[Vec<u8>], two: &[Vec<u8>]) -> Vec<DiffOp> {
+    // Only what lies between the common start and the common end counts against the limit.
+    let first = one.iter().zip(two).take_while(|(one, two)| one == two).count();
+    let rest = (&one[first..], &two[first..]);
+    let last =
+        rest.0.iter().rev().zip(rest.1.iter().rev()).take_while(|(one, two)| one == two).count();
+    let old_len = rest.0.len() - last;
+    let new_len = rest.1.len() - last;
+
+    if old_len + new_len <= LINES_MAX {
+        return capture_diff_slices(Algorithm::Myers, one, two);
+    }
+
+    let same = |old_index, new_index, len| DiffOp::Equal { old_index, new_index, len };
+    let change = DiffOp::Replace { old_index: first, old_len, new_index: first, new_len };
+    let mut all = vec![same(0, 0, first), change, same(first + old_len, first + new_len, last)];
+    all.retain(|operation| !matches!(operation, DiffOp::Equal { len: 0, .. }));
+    all
+}
+
+fn write_lines(mark: &str, lines: &[&[u8]], out: &mut Vec<u8>) {
+    for line in lines {
+        out.extend_from_slice(mark.as_bytes());
+        out.extend_from_slice(line);
+        if !line.ends_with(b"\n") {
+            out.extend_from_slice(b"\n\\ No newline at end of file\n");
+        }
+    }
+}
+
+/// `first,last`, 1-based. An empty range is shown as the preceding line.
+fn normal_range(from: usize, length: usize) -> String {
+    match length {
+        0 => from.to_string(),
+        1 => (from + 1).to_string(),
+        _ => format!("{},{}", from + 1, from + length),
+    }
+}
+
+/// `first,count`, as in `diff -u`.
+fn unified_range(from: usize, length: usize) -> String {
+    match length {
+        0 => format!("{from},0"),
+        1 => (from + 1).to_string(),
+        _ => format!("{},{length}", from + 1),
+    }
+}
+
+/// Empty if the files are equal.
+fn format_changes(one: &Input, two: &Input, headers: [String; 2], tool: &TextTool) -> Vec<u8> {
+    let lines = [one, two]
+        .map(|text| text.bytes.split_inclusive(|byte| *byte == b'\n').collect::<Vec<_>>());
+    let keys = [0, 1].map(|side: usize| {
+        lines[side].iter().map(|line| comparison_key(line, tool)).collect::<Vec<_>>()
+    });
+    let all = operations(&keys[0], &keys[1]);
+
+    let mut out = Vec::new();
+    if all.iter().all(|operation| matches!(operation, DiffOp::Equal { .. })) {
+        return out;
+    }
+
+    let context = tool.arguments.number('U').unwrap_or(CONTEXT);
+    // GNU defaults to the normal format; busybox only has the unified one.
+    if tool.flavour == Flavour::Gnu && !tool.has('u') && tool.arguments.value('U').is_none() {
+        for operation in all {
+            let old = operation.old_range();
+            let new = operation.new_range();
+            let letter = match operation {
+                DiffOp::Equal { .. } => continue,
+                DiffOp::Delete { .. } => 'd',
+                DiffOp::Insert { .. } => 'a',
+                DiffOp::Replace { .. } => 'c',
+            };
+            let from = normal_range(old.start, old.len());
+            let to = normal_range(new.start, new.len());
+            out.extend_from_slice(format!("{from}{letter}{to}\n").as_bytes());
+            write_lines("< ", &lines[0][old], &mut out);
+            if letter == 'c' {
+                out.extend_from_slice(b"---\n");
+            }
+            write_lines("> ", &lines[1][new], &mut out);
+        }
+        return out;
+    }
+
+    out.extend_from_slice(format!("--- {}\n+++ {}\n", headers[0], headers[1]).as_bytes());
+    for group in group_diff_ops(all, context) {
+        let (Some(first), Some(last)) = (group.first(), group.last()) else { continue };
+        let old = first.old_range().start..last.old_range().end;
+        let new = first.new_range().start..last.new_range().end;
+        let head = format!(
+            "@@ -{} +{} @@\n",
+            unified_range(old.start, old.len()),
+            unified_range(new.start, new.len())
+        );
+        out.extend_from_slice(head.as_bytes());
+
+        for operation in group {
+            let old = operation.old_range();
+            let new = operation.new_range();
+            if let DiffOp::Equal { .. } = operation {
+                write_lines(" ", &lines[0][old], &mut out);
+            } else {
+                write_lines("-", &lines[0][old], &mut out);
+                write_lines("+", &lines[1][new], &mut out);
+            }
+        }
+    }
+    out
+}
+
+/// The file name, to which GNU adds the mtime.
+fn file_header(text: &Input, view: Option<&View<'_>>, now: i64, tool: &TextTool) -> String {
+    if tool.flavour == Flavour::Busybox {
+        return text.name.clone();
+    }
+    let found = text.path.as_deref().zip(view).and_then(|(path, view)| match view.find(path) {
+        Ok(NodeRef::File(file)) => Some(unix_millis(file.meta.modified)),
+        _ => None,
+    });
+    format!("{}\t{}", text.name, time_of(found.unwrap_or(now), "%Y-%m-%d %H:%M:%S.%9f +0000"))
+}
+
+/// Prints the result and returns whether the files differ.
+fn compare(
+    one: &Input,
+    two: &Input,
+    headers: [String; 2],
+    tool: &TextTool,
+    out: &mut Vec<u8>,
+) -> bool {
+    let found = format_changes(one, two, headers, tool);
+    let differs = !found.is_empty();
+
+    if tool.has('q') {
+        if differs {
+            out.extend_from_slice(
+                format!("Files {} and {} differ\n", one.name, two.name).as_bytes(),
+            );
+        }
+    } else {
+        out.extend(found);
+    }
+
+    if !differs && tool.has('s') {
+        out.extend_from_slice(
+            format!("Files {} and {} are identical\n", one.name, two.name).as_bytes(),
+        );
+    }
+    differs
+}
+
+pub(super) fn diff(tool: &TextTool, kernel: &mut Kernel<'_>, host: HostPid) -> Outcome {
+    let [one, two] = tool.inputs.as_slice() else { return Outcome::default() };
+    let now = unix_millis(kernel.now);
+
+    let at = kernel
+        .sandbox
+        .processes
+        .get(&host)
+        .and_then(|process| Some((process.container?, process.user)));
+    let view = at.and_then(|(container, user)| kernel.view(container, user));
+    let headers = [one, two].map(|text| file_header(text, view.as_ref(), now, tool));
+
+    let mut out = Vec::new();
+    let code = i32::from(compare(one, two, headers, tool, &mut out));
+    Outcome { out, code, ..Outcome::default() }
+}
+
+/// Compares two directories file by file. For a file and a directory, it selects the file of the
+/// same name in the directory and returns `None`.
+pub(super) fn diff_directories(
+    tool: &mut TextTool,
+    host: HostPid,
+    kernel: &mut Kernel<'_>,
+) -> Option<Outcome> {
+    let now = unix_millis(kernel.now);
+    let paths = [0, 1].map(|at: usize| {
+        tool.arguments.operands.get(at).map(|file| absolute_path(file, host, kernel))
+    });
+    let [Some(one), Some(two)] = paths else { return None };
+
+    let at = kernel
+        .sandbox
+        .processes
+        .get(&host)
+        .and_then(|process| Some((process.container?, process.user)))?;
+    let view = kernel.view(at.0, at.1)?;
+
+    let is_directory = |path: &str| matches!(view.find(path), Ok(NodeRef::Directory(_)));
+    let names = tool.arguments.operands.clone();
+    let within = |folder: &str, file: &str| {
+        format!("{}/{}", folder.trim_end_matches('/'), path::base_name(file))
+    };
+    // `pending` is in reverse order.
+    match (is_directory(&one), is_directory(&two)) {
+        (true, true) => {}
+        (true, false) if names[1] != "-" => {
+            tool.pending[1] = within(&names[0], &names[1]);
+            return None;
+        }
+        (false, true) if names[0] != "-" => {
+            tool.pending[0] = within(&names[1], &names[0]);
+            return None;
+        }
+        _ => return None,
+    }
+
+    let mut tree = DirectoryDiff {
+        tool,
+        view: &view,
+        now,
+        roots: [&names[0], &names[1]],
+        out: Vec::new(),
+        differs: false,
+    };
+    tree.compare_directories([&one, &two], "");
+
+    let out = tree.out;
+    let code = i32::from(tree.differs);
+    Some(Outcome { out, code, ..Outcome::default() })
+}
+
+struct DirectoryDiff<'t> {
+    tool: &'t TextTool,
+    view: &'t View<'t>,
+    now: i64,
+    /// As given on the command line.
+    roots: [&'t str; 2],
+    out: Vec<u8>,
+    differs: bool,
+}
+
+impl DirectoryDiff<'_> {
+    fn print_line(&mut self, text: &str) {
+        self.out.extend_from_slice(text.as_bytes());
+        self.out.push(b'\n');
+    }
+
+    /// `below` is the path relative to both roots.
+    fn compare_directories(&mut self, paths: [&str; 2], below: &str) {
+        let lists = paths.map(|path| self.view.list(path).unwrap_or_default());
+        let names: BTreeSet<_> = lists.iter().flatten().cloned().collect();
+        for name in names {
+            let inner = format!("{below}{name}");
+            let exists = [0, 1].map(|side: usize| lists[side].contains(&name));
+            let full = paths.map(|path| format!("{path}/{name}"));
+            let shown = self.roots.map(|root| format!("{}/{inner}", root.trim_end_matches('/')));
+            let is_directory = [0, 1].map(|side: usize| {
+                matches!(self.view.find(&full[side]), Ok(NodeRef::Directory(_)))
+            });
+
+            let takes_missing = self.tool.has('N') && !is_directory.contains(&true);
+            if exists != [true, true] && !takes_missing {
+                self.differs = true;
+                let side = usize::from(!exists[0]);
+                let root = self.roots[side].trim_end_matches('/');
+                let below = below.trim_end_matches('/');
+                let text = match (self.tool.flavour, below) {
+                    (Flavour::Busybox, _) => format!("Only in {root}: {inner}"),
+                    (Flavour::Gnu, "") => format!("Only in {root}: {name}"),
+                    (Flavour::Gnu, below) => format!("Only in {root}/{below}: {name}"),
+                };
+                self.print_line(&text);
+                continue;
+            }
+
+            match is_directory {
+                [true, true] if self.tool.has('r') => {
+                    self.compare_directories([&full[0], &full[1]], &format!("{inner}/"))
+                }
+                [true, true] => self
+                    .print_line(&format!("Common subdirectories: {} and {}", shown[0], shown[1])),
+                [false, false] => self.compare_files(full, shown, exists),
+                [first, _] => {
+                    self.differs = true;
+                    let kind =
+                        |is_directory| if is_directory { "a directory" } else { "a regular file" };
+                    let text = format!(
+                        "File {} is {} while file {} is {}",
+                        shown[0],
+                        kind(first),
+                        shown[1],
+                        kind(!first)
+                    );
+                    self.print_line(&text);
+                }
+            }
+        }
+    }
+
+    fn compare_files(&mut self, full: [String; 2], names: [String; 2], exists: [bool; 2]) {
+        let [one, two] = [0, 1].map(|side: usize| {
+            let bytes = self.view.read(&full[side]).map(|bytes| bytes.to_vec()).unwrap_or_default();
+            let is_missing = !exists[side] && self.tool.flavour == Flavour::Busybox;
+            let name = if is_missing { "/dev/null".to_owned() } else { names[side].clone() };
+            Input { name, path: Some(full[side].clone()), bytes }
+        });
+        let headers =
+            [&one, &two].map(|text| file_header(text, Some(self.view), self.now, self.tool));
+
+        let mut found = Vec::new();
+        let differs = compare(&one, &two, headers, self.tool, &mut found);
+        if differs && self.tool.flavour == Flavour::Gnu && !self.tool.has('q') {
+            let options = &self.tool.options;
+            self.print_line(&format!("diff {options}{} {}", one.name, two.name));
+        }
+
+        self.differs |= differs;
+        self.out.extend(found);
+    }
+}
+
+/// The option arguments, as `diff` repeats them.
+pub(super) fn option_args(argv: &[String]) -> String {
+    let options = argv.iter().filter(|arg| arg.len() > 1 && arg.starts_with('-'));
+    options.map(|word| format!("{} ", lossy_string(word.as_bytes()))).collect()
+}

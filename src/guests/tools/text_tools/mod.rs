@@ -1,0 +1,232 @@
+//! Tools that work on whole files: `paste`, `comm`, `join`, `cmp`, `diff`, `split`.
+//!
+//! Messages are those of GNU coreutils 9.1, diffutils 3.8 and busybox 1.35. **Not modelled.**
+//! Context formats other than `diff -u`, `diff -y`, and collation other than by bytes. Other
+//! missing features print a message.
+
+mod cmp;
+mod comm;
+mod diff;
+mod join;
+mod paste;
+mod split;
+
+use podlab_guest_common::stdio::LineReader;
+use podlab_machine::fs::view::NodeRef;
+use podlab_machine::fs::{Errno, path};
+use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Output};
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::descriptor::OpenMode;
+use podlab_machine::kernel::process::HostPid;
+use podlab_machine::kernel::run::Step;
+use podlab_machine::options::Arguments;
+use podlab_machine::ready;
+
+#[derive(Debug, Default)]
+struct Outcome {
+    out: Vec<u8>,
+    err: String,
+    code: i32,
+}
+
+/// The content of a file, with its name as given.
+#[derive(Clone, Debug)]
+struct Input {
+    name: String,
+    /// The absolute path; `None` for stdin.
+    path: Option<String>,
+    bytes: Vec<u8>,
+}
+
+/// A running tool. It reads all inputs before it prints anything.
+#[derive(Clone, Debug)]
+pub(super) struct TextTool {
+    name: String,
+    flavour: Flavour,
+    arguments: Arguments,
+    /// The option arguments, which `diff` repeats in its output.
+    options: String,
+    /// Files still to read, in reverse order.
+    pending: Vec<String>,
+    reading: Option<(String, LineReader)>,
+    inputs: Vec<Input>,
+}
+
+fn options_with_value(name: &str) -> &'static str {
+    match name {
+        "paste" => "d",
+        "join" => "12jtaveo",
+        "cmp" => "in",
+        "diff" => "ULSx",
+        "split" => "lbna",
+        _ => "",
+    }
+}
+
+/// Splits into lines without their newlines.
+fn lines(text: &[u8]) -> Vec<&[u8]> {
+    let text = text.strip_suffix(b"\n").unwrap_or(text);
+    if text.is_empty() { Vec::new() } else { text.split(|byte| *byte == b'\n').collect() }
+}
+
+fn lossy_string(text: &[u8]) -> String {
+    String::from_utf8_lossy(text).into_owned()
+}
+
+impl TextTool {
+    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
+        let name = context.name().to_owned();
+        let arguments = Arguments::parse(&context.argv[1..], options_with_value(&name));
+        let operands = &arguments.operands;
+        let operand_counts = match &*name {
+            "paste" | "split" => 1..=usize::MAX,
+            "cmp" => 1..=4,
+            _ => 2..=2,
+        };
+
+        let mut pending = operands.clone();
+        match &*name {
+            // The second operand is the output prefix.
+            "split" => pending.truncate(1),
+            "cmp" => pending.truncate(2),
+            _ => {}
+        }
+
+        let may_be_fewer = matches!(&*name, "paste" | "split");
+        if pending.is_empty() && may_be_fewer || pending.len() == 1 && name == "cmp" {
+            pending.push("-".to_owned());
+        }
+
+        if !operand_counts.contains(&operands.len().max(usize::from(may_be_fewer))) {
+            let last = operands.last().map(|last| format!(" after '{last}'")).unwrap_or_default();
+            let extra = operands.get(2).map(|extra| format!("extra operand '{extra}'"));
+            let why = extra.unwrap_or_else(|| format!("missing operand{last}"));
+            let prefix =
+                if name == "diff" || name == "cmp" { format!("{name}: ") } else { String::new() };
+            let code = if name == "diff" || name == "cmp" { 2 } else { 1 };
+            return Err((
+                code,
+                format!("{why}\n{prefix}Try '{name} --help' for more information."),
+            ));
+        }
+
+        pending.reverse();
+        let options = diff::option_args(&context.argv[1..]);
+        Ok(Self {
+            name,
+            flavour: context.flavour,
+            arguments,
+            options,
+            pending,
+            reading: None,
+            inputs: Vec::new(),
+        })
+    }
+
+    fn emit(&self, output: Outcome, out: &mut Output) -> i32 {
+        out.stdout.extend_from_slice(&output.out);
+        for line in output.err.lines() {
+            out.stderr.extend_from_slice(format!("{}: {line}\n", self.name).as_bytes());
+        }
+        output.code
+    }
+
+    /// `cmp` and `diff` use 2, because 1 means that the files differ.
+    fn error_code(&self) -> i32 {
+        if matches!(&*self.name, "cmp" | "diff") { 2 } else { 1 }
+    }
+
+    fn cannot_read(&self, file: &str, error: Errno) -> String {
+        match (&*self.name, self.flavour) {
+            ("diff", Flavour::Busybox) => format!("can't stat '{file}': {error}"),
+            ("split", Flavour::Busybox) => format!("can't open '{file}': {error}"),
+            ("split", Flavour::Gnu) => format!("cannot open '{file}' for reading: {error}"),
+            _ => format!("{file}: {error}"),
+        }
+    }
+
+    fn has(&self, letter: char) -> bool {
+        self.arguments.letters.contains(letter)
+    }
+}
+
+impl Guest for TextTool {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let (host, kernel, out) = ctx.split();
+
+        if self.name == "diff"
+            && self.reading.is_none()
+            && self.inputs.is_empty()
+            && let Some(output) = diff::diff_directories(self, host, kernel)
+        {
+            return Step::exit(self.emit(output, out));
+        }
+
+        loop {
+            if let Some((name, lines)) = &mut self.reading {
+                let bytes = ready!(lines.read_to_end(host, kernel));
+                let path = (name != "-").then(|| self::absolute_path(name, host, kernel));
+                self.inputs.push(Input { name: std::mem::take(name), path, bytes });
+                self.reading = None;
+            }
+
+            let Some(name) = self.pending.pop() else { break };
+            let opened = match name.as_str() {
+                // Stdin can be read only once.
+                "-" if self.inputs.iter().any(|text| text.name == "-") => {
+                    self.inputs.push(Input { name, path: None, bytes: Vec::new() });
+                    continue;
+                }
+                "-" => Ok(LineReader::default()),
+                file => open(&absolute_path(file, host, kernel), host, kernel),
+            };
+
+            match opened {
+                Ok(lines) => self.reading = Some((name, lines)),
+                Err(error) => {
+                    let output = Outcome {
+                        err: self.cannot_read(&name, error),
+                        code: self.error_code(),
+                        ..Outcome::default()
+                    };
+                    return Step::exit(self.emit(output, out));
+                }
+            }
+        }
+
+        let output = match &*self.name {
+            "paste" => paste::paste(self),
+            "comm" => comm::comm(self),
+            "join" => join::join(self),
+            "cmp" => cmp::cmp(self),
+            "diff" => diff::diff(self, kernel, host),
+            _ => split::split(self, host, kernel),
+        };
+        Step::exit(self.emit(output, out))
+    }
+}
+
+fn absolute_path(file: &str, host: HostPid, kernel: &Kernel<'_>) -> String {
+    kernel
+        .sandbox
+        .processes
+        .get(&host)
+        .map_or_else(|| file.to_owned(), |process| path::absolute(&process.cwd, file))
+}
+
+fn open(full: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<LineReader, Errno> {
+    let process = kernel.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
+    let container = process.container;
+    let user = process.user;
+    let is_directory = container
+        .and_then(|container| kernel.view(container, user))
+        .is_some_and(|view| matches!(view.find(full), Ok(NodeRef::Directory(_))));
+    if is_directory {
+        return Err(Errno::IsDirectory);
+    }
+
+    let open = kernel.open_path(host, full, OpenMode::Read)?;
+    let number = kernel.install_descriptor(host, open).ok_or(Errno::BadDescriptor)?;
+    Ok(LineReader::from_fd(number))
+}

@@ -1,0 +1,113 @@
+//! `split`: splits a file into pieces.
+
+use super::{Outcome, TextTool, absolute_path};
+use podlab_machine::image::units::parse_bytes;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::process::HostPid;
+
+const DEFAULT_LINES: usize = 1_000;
+
+/// How many pieces podlab makes at most.
+const PIECES_MAX: usize = 10_000;
+
+enum PieceSize {
+    Lines(usize),
+    Bytes(usize),
+    /// `-n`: the number of pieces.
+    Parts(usize),
+}
+
+fn parse_size(tool: &TextTool) -> Result<PieceSize, String> {
+    let number = |letter: char, what: &str| match tool.arguments.value(letter) {
+        None => Ok(None),
+        Some(text) => {
+            match text.parse::<usize>().ok().or_else(|| usize::try_from(parse_bytes(&text)?).ok()) {
+                Some(number @ 1..) => Ok(Some(number)),
+                _ => Err(format!("invalid number of {what}: '{text}'")),
+            }
+        }
+    };
+
+    if let Some(bytes) = number('b', "bytes")? {
+        return Ok(PieceSize::Bytes(bytes));
+    }
+    if let Some(parts) = number('n', "chunks")? {
+        return Ok(PieceSize::Parts(parts));
+    }
+    Ok(PieceSize::Lines(number('l', "lines")?.unwrap_or(DEFAULT_LINES)))
+}
+
+fn pieces(text: &[u8], size: &PieceSize) -> Vec<Vec<u8>> {
+    match size {
+        PieceSize::Bytes(bytes) => text.chunks(*bytes).map(<[u8]>::to_vec).collect(),
+        PieceSize::Lines(count) => {
+            let lines: Vec<&[u8]> = text.split_inclusive(|byte| *byte == b'\n').collect();
+            lines.chunks(*count).map(<[&[u8]]>::concat).collect()
+        }
+        PieceSize::Parts(count) => {
+            // The last piece takes what is left.
+            let length = text.len() / count;
+            (0..*count)
+                .map(|at| {
+                    text[at * length..if at + 1 == *count { text.len() } else { (at + 1) * length }]
+                        .to_vec()
+                })
+                .collect()
+        }
+    }
+}
+
+/// `aa`, `ab`, …; with `-d` `00`, `01`, ….
+fn suffix(mut number: usize, length: usize, is_numeric: bool) -> Option<String> {
+    let (base, first) = if is_numeric { (10, b'0') } else { (26, b'a') };
+    let mut letters = Vec::new();
+    for _ in 0..length {
+        letters.push(char::from(first + u8::try_from(number % base).ok()?));
+        number /= base;
+    }
+    (number == 0).then(|| letters.iter().rev().collect())
+}
+
+pub(super) fn split(tool: &TextTool, host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
+    let failed = |err: String| Outcome { err, code: 1, ..Outcome::default() };
+    let size = match parse_size(tool) {
+        Ok(PieceSize::Parts(PIECES_MAX..)) => {
+            return failed("podlab makes at most 10000 pieces".into());
+        }
+        Ok(size) => size,
+        Err(err) => return failed(err),
+    };
+
+    let prefix = tool.arguments.operands.get(1).map_or("x", String::as_str);
+    let length = tool.arguments.number('a').filter(|length| (1..=16).contains(length)).unwrap_or(2);
+    let pieces = tool.inputs.first().map(|text| pieces(&text.bytes, &size)).unwrap_or_default();
+    if pieces.len() > PIECES_MAX {
+        return failed("podlab makes at most 10000 pieces".into());
+    }
+
+    for (number, piece) in pieces.into_iter().enumerate() {
+        let Some(suffix) = suffix(number, length, tool.has('d')) else {
+            return failed("output file suffixes exhausted".into());
+        };
+
+        let name = format!("{prefix}{suffix}");
+        let path = absolute_path(&name, host, kernel);
+        let Some((container, user)) = kernel
+            .sandbox
+            .processes
+            .get(&host)
+            .and_then(|process| Some((process.container?, process.user)))
+        else {
+            return Outcome::default();
+        };
+
+        let written = kernel.view(container, user).map(|mut view| {
+            view.truncate(&path)?;
+            view.write(&path, None, &piece).map(|_| ())
+        });
+        if let Some(Err(error)) = written {
+            return failed(format!("{name}: {error}"));
+        }
+    }
+    Outcome::default()
+}

@@ -1,0 +1,44 @@
+//! Serves all files of the container, as Go's `http.FileServer` does in `test-webserver`.
+
+use podlab_guest_common::server::{LATENCY, not_found, reply};
+use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId};
+use podlab_machine::fs::Errno;
+use podlab_machine::fs::view::NodeRef;
+use podlab_machine::guest::{Guest, GuestContext, Reply};
+use podlab_machine::http::{decode_path, split_target};
+
+#[derive(Clone, Debug)]
+pub(super) struct FileServer;
+
+impl Guest for FileServer {
+    fn serve(
+        &mut self,
+        _socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Reply {
+        let path = decode_path(split_target(&request.path).0);
+        let view = ctx.view().ok()?;
+        let file = if path.ends_with('/') { format!("{path}index.html") } else { path.clone() };
+        match (view.read(&file), view.list(&path)) {
+            (Ok(bytes), _) => reply(200, &*bytes),
+            (Err(Errno::IsDirectory), _) => Some((
+                HttpResponse::text(301, "").with_header("Location", &format!("{file}/")),
+                LATENCY,
+            )),
+            (_, Ok(names)) => {
+                let link = |name| {
+                    let is_folder =
+                        matches!(view.find(&format!("{path}{name}")), Ok(NodeRef::Directory(_)));
+                    format!(
+                        "<a href=\"{name}{0}\">{name}{0}</a>\n",
+                        if is_folder { "/" } else { "" }
+                    )
+                };
+                reply(200, format!("<pre>\n{}</pre>\n", names.iter().map(link).collect::<String>()))
+            }
+            (Err(Errno::Denied), _) => reply(403, "403 Forbidden\n"),
+            _ => not_found(),
+        }
+    }
+}

@@ -1,0 +1,203 @@
+//! A configuration of nginx that has been checked.
+
+use std::collections::BTreeMap;
+use std::net::IpAddr;
+
+use regex::{Regex, RegexBuilder};
+
+use super::rewrite::{condition, map_pattern};
+use super::syntax::Directive;
+use podlab_machine::http::split_url;
+
+/// The first words of directives that change nothing that podlab shows, up to an underscore.
+const TUNING: &str = "absolute accept aio charset chunked client connection debug default directio disable env error etag events \
+    expires gzip http2 ignore keepalive large lingering load lock log map master max merge multi open output pcre pid port \
+    postpone proxy read recursive rewrite request reset resolver send sendfile server ssl tcp thread timer types underscores \
+    use user variables worker working zone daemon";
+/// The same for directives that would change responses; the user is told that they do not.
+const NOT_MODELLED: &str = "add allow auth autoindex dav deny empty fastcgi geo geoip grpc gunzip hash http3 image internal ip js least limit mail \
+    memcached mirror mp4 otel perl quic random real satisfy scgi secure set slice split ssi stream stub sub userid uwsgi valid";
+
+#[derive(Debug, Default)]
+pub(super) struct Config {
+    pub(super) main: Directive,
+    /// By their text, and whether they ignore case.
+    patterns: BTreeMap<(String, bool), Regex>,
+    /// The names that must resolve before the configuration is used, each with the error if it does
+    /// not.
+    pub(super) hosts: Vec<(String, String)>,
+    pub(super) not_modelled: Vec<String>,
+}
+
+impl Config {
+    pub(super) fn new(main: Directive) -> Result<Self, String> {
+        let mut config = Self::default();
+        config.check(&main, &main)?;
+        main.get("events").ok_or("no \"events\" section in configuration")?;
+        Ok(Self { main, ..config })
+    }
+
+    pub(super) fn servers(&self) -> impl Iterator<Item = &Directive> + Clone {
+        self.main.all("http").flat_map(|http| http.all("server"))
+    }
+
+    /// `None` if the operator is not one of `~`, or podlab cannot match the pattern.
+    pub(super) fn pattern(&self, operator: &str, text: &str) -> Option<&Regex> {
+        operator
+            .contains('~')
+            .then(|| self.patterns.get(&(text.to_owned(), operator.ends_with('*'))))?
+    }
+
+    fn compile(&mut self, operator: &str, text: &str) -> Result<(), String> {
+        let ignores_case = operator.ends_with('*');
+        match RegexBuilder::new(text).case_insensitive(ignores_case).build() {
+            Ok(pattern) => _ = self.patterns.insert((text.to_owned(), ignores_case), pattern),
+            Err(error) if error.to_string().ends_with("unclosed group") => {
+                return Err(format!(
+                    "pcre2_compile() failed: missing closing parenthesis in \"{text}\""
+                ));
+            }
+            Err(_) => self.not_modelled.push(format!("the pattern {text}")),
+        }
+        Ok(())
+    }
+
+    fn check(&mut self, parent: &Directive, main: &Directive) -> Result<(), String> {
+        const HTTP: &[&str] = &["http", "server", "location", "if"];
+        for directive in parent.children() {
+            let name = directive.name.as_str();
+            let is_in =
+                |list: &str| list.split(' ').any(|word| name.split('_').next() == Some(word));
+            let (contexts, counts, has_block): (&[&str], _, _) = match name {
+                "http" | "events" => (&[""], 0..=0, true),
+                "user" | "worker_processes" | "pid" | "daemon" => (&[""], 1..=2, false),
+                "server" if parent.name == "upstream" => (&["upstream"], 1..=usize::MAX, false),
+                "server" => (&["http"], 0..=0, true),
+                "upstream" => (&["http"], 1..=1, true),
+                "location" => (&HTTP[1..3], 1..=2, true),
+                "if" => (&HTTP[1..3], 1..=usize::MAX, true),
+                "rewrite" => (&HTTP[1..], 2..=3, false),
+                "set" => (&HTTP[1..], 2..=2, false),
+                "break" => (&HTTP[1..], 0..=0, false),
+                "map" => (&["http"], 2..=2, true),
+                "listen" | "server_name" => (&["server"], 1..=usize::MAX, false),
+                "root" => (HTTP, 1..=1, false),
+                "alias" | "proxy_pass" => (&HTTP[2..], 1..=1, false),
+                "return" => (&HTTP[1..], 1..=2, false),
+                "index" | "access_log" => (HTTP, 1..=usize::MAX, false),
+                "error_page" | "try_files" => (HTTP, 2..=usize::MAX, false),
+                "add_header" | "proxy_set_header" => (HTTP, 2..=3, false),
+                _ if name.ends_with("_temp_path") || is_in(TUNING) => continue,
+                _ if is_in(NOT_MODELLED) => {
+                    self.not_modelled.push(name.to_owned());
+                    continue;
+                }
+                _ => return Err(directive.error(&format!("unknown directive \"{name}\""))),
+            };
+            let checked = match (has_block, directive.block.is_some()) {
+                _ if !contexts.contains(&parent.name.as_str()) => {
+                    Err(format!("\"{name}\" directive is not allowed here"))
+                }
+                (true, false) => Err(format!("directive \"{name}\" has no opening \"{{\"")),
+                (false, true) => Err(format!("directive \"{name}\" is not terminated by \";\"")),
+                _ if !counts.contains(&directive.args.len()) => {
+                    Err(format!("invalid number of arguments in \"{name}\" directive"))
+                }
+                _ => self.check_arguments(directive, main),
+            };
+            checked.map_err(|message| directive.error(&message))?;
+            if name != "map" {
+                self.check(directive, main)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn check_arguments(&mut self, directive: &Directive, main: &Directive) -> Result<(), String> {
+        let first = directive.arg(0);
+        match directive.name.as_str() {
+            "listen" => {
+                listen_port(directive).ok_or_else(|| {
+                    format!("host not found in \"{first}\" of the \"listen\" directive")
+                })?;
+                let known = [
+                    "default_server",
+                    "default",
+                    "ssl",
+                    "http2",
+                    "quic",
+                    "reuseport",
+                    "deferred",
+                    "bind",
+                    "proxy_protocol",
+                ];
+                if let Some(other) = directive.args[1..]
+                    .iter()
+                    .find(|arg| !arg.contains('=') && !known.contains(&arg.as_str()))
+                {
+                    return Err(format!("invalid parameter \"{other}\""));
+                }
+            }
+            "location" if first.starts_with('~') => self.compile(first, directive.arg(1))?,
+            "rewrite" => match directive.arg(2) {
+                "" | "last" | "break" | "redirect" | "permanent" => self.compile("~", first)?,
+                other => return Err(format!("invalid parameter \"{other}\"")),
+            },
+            "if" => {
+                if let [_, operator, pattern] = condition(directive)?[..]
+                    && operator.contains('~')
+                {
+                    self.compile(operator, pattern)?;
+                }
+            }
+            "map" => {
+                for (operator, pattern) in
+                    directive.children().iter().filter_map(|entry| map_pattern(&entry.name))
+                {
+                    self.compile(operator, pattern)?;
+                }
+            }
+            "set" if !first.starts_with('$') => {
+                return Err(format!("invalid variable name \"{first}\""));
+            }
+            "proxy_pass" if first.contains('$') => {}
+            "proxy_pass" if !first.starts_with("http://") && !first.starts_with("https://") => {
+                return Err("invalid URL prefix".into());
+            }
+            "proxy_pass" | "server" if !first.is_empty() => {
+                let (host, ..) = split_url(first)
+                    .map_err(|_| format!("invalid port in upstream \"{first}\""))?;
+                let is_member = directive.name == "server";
+                if is_member || upstream(main, &host).is_none() {
+                    let error = directive.error(&format!(
+                        "host not found in upstream \"{}\"",
+                        if is_member { first } else { &host }
+                    ));
+                    self.hosts.push((host, error));
+                }
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+}
+
+pub(super) fn upstream<'a>(main: &'a Directive, name: &str) -> Option<&'a Directive> {
+    main.get("http")?.all("upstream").find(|upstream| upstream.arg(0).eq_ignore_ascii_case(name))
+}
+
+pub(super) fn listen_port(listen: &Directive) -> Option<u16> {
+    let last = listen.arg(0).rsplit(':').next()?;
+    if last == "localhost" || last.parse::<IpAddr>().is_ok() { Some(80) } else { last.parse().ok() }
+}
+
+pub(super) fn ports(server: &Directive) -> impl Iterator<Item = u16> {
+    server.all("listen").filter_map(listen_port).chain(server.get("listen").is_none().then_some(80))
+}
+
+/// Whether a server listens on `port` with a parameter such as `ssl`.
+pub(super) fn listens_with(server: &Directive, port: u16, parameter: &str) -> bool {
+    server.all("listen").any(|listen| {
+        listen_port(listen) == Some(port) && listen.args.iter().any(|arg| arg == parameter)
+    })
+}

@@ -1,0 +1,252 @@
+//! Envoy's static configuration: the admin port, listeners and clusters.
+
+mod route;
+
+use std::net::IpAddr;
+
+use serde_json::Value as Json;
+
+use super::Dialect;
+use super::lines::{after, is_among};
+use super::settings::{ALWAYS, Action, Check, Member, Pool, Rule, Settings, Site, Text, Value};
+use crate::addresses::is_loopback;
+use podlab_engine::SimDuration;
+use podlab_guest_common::connection::Received;
+use podlab_guest_common::server::Started;
+use podlab_machine::cri::HttpResponse;
+use podlab_machine::guest::GuestContext;
+use podlab_machine::image::spec::parse_duration;
+use podlab_machine::signal::Signal;
+
+/// The default `timeout` of a route.
+const TIMEOUT: SimDuration = SimDuration::from_secs(15);
+
+#[derive(Debug)]
+struct Envoy;
+
+pub fn start() -> Started {
+    super::start(&Envoy)
+}
+
+fn config_path<'a>(args: &[&'a str]) -> &'a str {
+    after(args, &["-c", "--config-path"]).unwrap_or_default()
+}
+
+impl Dialect for Envoy {
+    fn read(&self, args: &[&str], ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String> {
+        let file = config_path(args);
+        let text = match (file, after(args, &["--config-yaml"])) {
+            ("", Some(inline)) => Ok(inline.to_owned()),
+            ("", None) => {
+                Err("At least one of --config-path or --config-yaml or Options::configProto() should be non-empty"
+                    .to_owned())
+            }
+            _ => ctx.read_text(file).map_err(|_| format!("Invalid path: {file}")),
+        };
+        let documents = text.and_then(|text| {
+            podlab_model::yaml::read(file, &text).map_err(|error| error.to_string())
+        });
+        let settings = documents.and_then(|all| {
+            parse(
+                &all.first()
+                    .filter(|it| it.value.is_object())
+                    .ok_or("Unable to convert YAML as JSON")?
+                    .value,
+            )
+        });
+        settings.map_err(|text| {
+            format!("[critical][main] error initializing configuration '{file}': {text}\n[info][main] exiting")
+        })
+    }
+
+    fn check_message(&self, args: &[&str]) -> Option<String> {
+        (after(args, &["--mode"]) == Some("validate"))
+            .then(|| format!("configuration '{}' OK", config_path(args)))
+    }
+
+    fn ready_message(&self) -> &'static str {
+        "[info] all dependencies initialized. starting workers"
+    }
+
+    fn bind_error(&self, port: u16) -> String {
+        format!("[critical][main] cannot bind '0.0.0.0:{port}': Address already in use")
+    }
+
+    fn error_page(&self, status: u16) -> HttpResponse {
+        HttpResponse::text(status, "")
+    }
+
+    fn proxy_error(&self, failure: Option<&Received>) -> HttpResponse {
+        let reason = match failure {
+            None | Some(Received::UnknownHost) => {
+                return HttpResponse::text(503, "no healthy upstream");
+            }
+            Some(Received::TimedOut) => return HttpResponse::text(504, "upstream request timeout"),
+            Some(Received::Closed) => "connection termination",
+            Some(_) => "remote connection failure",
+        };
+        HttpResponse::text(
+            503,
+            format!(
+                "upstream connect error or disconnect/reset before headers. reset reason: {reason}"
+            ),
+        )
+    }
+
+    fn reloads_on(&self, _: Signal) -> bool {
+        false
+    }
+}
+
+/// Envoy takes a single value for a list of one.
+fn list(value: &Json) -> &[Json] {
+    match value {
+        Json::Array(items) => items,
+        Json::Null => &[],
+        one => std::slice::from_ref(one),
+    }
+}
+
+fn string(value: &Json) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+fn number<T: TryFrom<u64>>(value: &Json) -> Option<T> {
+    value.as_u64().or_else(|| string(value).parse().ok())?.try_into().ok()
+}
+
+/// podlab does not have Envoy's schema, so a field that it does not know is reported, not refused.
+fn note_other_fields(object: &Json, known: &str, settings: &mut Settings) {
+    object
+        .as_object()
+        .into_iter()
+        .flatten()
+        .filter(|(name, _)| !is_among(name, known))
+        .for_each(|(name, _)| settings.leave_out(name));
+}
+
+fn socket_address(owner: &Json) -> Result<(&str, u16), String> {
+    let address = &owner["address"]["socket_address"];
+    let port = number(&address["port_value"]).ok_or(
+        "Proto constraint validation failed (field: \"port_specifier\", reason: is required)",
+    )?;
+    Ok((string(&address["address"]), port))
+}
+
+fn site(owner: &Json, is_tcp: bool, action: Action) -> Result<Site, String> {
+    let (address, port) = socket_address(owner)?;
+    address.parse::<IpAddr>().map_err(|_| format!("malformed IP address: {address}"))?;
+    Ok(Site { port, is_loopback: is_loopback(address), is_tcp, rule: Rule(ALWAYS, action) })
+}
+
+fn parse(bootstrap: &Json) -> Result<Settings, String> {
+    let mut settings = Settings::default();
+    let resources = &bootstrap["static_resources"];
+    note_other_fields(
+        bootstrap,
+        "admin node static_resources layered_runtime overload_manager",
+        &mut settings,
+    );
+    note_other_fields(resources, "listeners clusters", &mut settings);
+    for (index, cluster) in list(&resources["clusters"]).iter().enumerate() {
+        if !cluster["hosts"].is_null() {
+            let reason = format!(
+                "INVALID_ARGUMENT:(static_resources.clusters[{index}]) hosts: Cannot find field."
+            );
+            return Err(format!(
+                "Protobuf message (type envoy.config.bootstrap.v3.Bootstrap reason {reason}) has unknown fields"
+            ));
+        }
+        note_other_fields(
+            cluster,
+            "name type connect_timeout lb_policy load_assignment health_checks dns_lookup_family",
+            &mut settings,
+        );
+        settings.pools.insert(string(&cluster["name"]).to_owned(), pool(cluster)?);
+    }
+    for listener in list(&resources["listeners"]) {
+        let site = read_listener(listener, &mut settings)?;
+        settings.sites.push(site);
+    }
+    if !bootstrap["admin"]["address"].is_null() {
+        let action = admin(&mut settings);
+        settings.sites.push(site(&bootstrap["admin"], false, action)?);
+    }
+    Ok(settings)
+}
+
+fn pool(cluster: &Json) -> Result<Pool, String> {
+    let check = list(&cluster["health_checks"]).first().map(|check| Check {
+        path: check["http_health_check"]["path"].as_str().map(str::to_owned),
+        interval: parse_duration(string(&check["interval"])).unwrap_or(TIMEOUT),
+        fall: number(&check["unhealthy_threshold"]).unwrap_or(1),
+        rise: number(&check["healthy_threshold"]).unwrap_or(1),
+    });
+    let is_static = ["", "STATIC", "static"].contains(&string(&cluster["type"]))
+        && cluster["cluster_type"].is_null();
+    let mut members = Vec::new();
+    for group in list(&cluster["load_assignment"]["endpoints"]) {
+        for entry in list(&group["lb_endpoints"]) {
+            let (host, port) = socket_address(&entry["endpoint"])?;
+            if is_static && host.parse::<IpAddr>().is_err() {
+                return Err(format!(
+                    "malformed IP address: {host}. Consider setting resolver_name or setting cluster type to 'STRICT_DNS' or 'LOGICAL_DNS'"
+                ));
+            }
+            let weight = number(&entry["load_balancing_weight"]).unwrap_or(1);
+            let is_backup = number(&group["priority"]) > Some(0u32);
+            members.push(Member {
+                weight,
+                is_backup,
+                check: check.clone(),
+                ..Member::new(host, port)
+            });
+        }
+    }
+    Ok(Pool { members, timeout: TIMEOUT })
+}
+
+fn read_listener(listener: &Json, settings: &mut Settings) -> Result<Site, String> {
+    let (address, port) = socket_address(listener)?;
+    let chain = list(&listener["filter_chains"]).first().or(listener.get("default_filter_chain"));
+    let chain = chain.ok_or_else(|| {
+        format!("error adding listener '{address}:{port}': no filter chains specified")
+    })?;
+    note_other_fields(chain, "name filters", settings);
+    let config =
+        list(&chain["filters"]).last().map_or(&Json::Null, |filter| &filter["typed_config"]);
+    note_other_fields(
+        config,
+        "@type stat_prefix codec_type access_log route_config http_filters cluster weighted_clusters",
+        settings,
+    );
+    if !string(&config["@type"]).ends_with("HttpConnectionManager") {
+        return site(listener, true, Action::Proxy(route::clusters(config)));
+    }
+    settings.logs_requests |= !config["access_log"].is_null();
+    let filters = list(&config["http_filters"]).iter().map(|filter| string(&filter["name"]));
+    filters.filter(|name| !name.ends_with("router")).for_each(|name| settings.leave_out(name));
+    site(listener, false, route::read(&config["route_config"], settings)?)
+}
+
+fn admin(settings: &mut Settings) -> Action {
+    let page = |text: &str| Action::Respond(200, Text::literal(text));
+    let is_post = settings.glob(Value::Method, "POST");
+    let posted = |action| {
+        Action::First(vec![Rule(is_post.clone(), action), Rule(ALWAYS, Action::Error(405))])
+    };
+    let pages = [
+        ("/ready", page("LIVE\n")),
+        ("/server_info", page("{\"state\":\"LIVE\"}\n")),
+        ("/drain_listeners", posted(page("OK\n"))),
+        ("/quitquitquit", posted(Action::Exit)),
+        (
+            "*",
+            Action::Respond(
+                404,
+                Text::literal("podlab models only /ready, /server_info and /quitquitquit\n"),
+            ),
+        ),
+    ];
+    Action::First(pages.map(|(path, action)| Rule(settings.glob(Value::Path, path), action)).into())
+}

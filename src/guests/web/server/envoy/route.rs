@@ -1,0 +1,160 @@
+//! Envoy's `route_config`: virtual hosts and their routes.
+
+use std::cmp::Reverse;
+
+use serde_json::Value as Json;
+
+use super::super::settings::{Action, Condition, Pool, Rule, Settings, Text, Value};
+use super::{list, note_other_fields, number, string};
+use podlab_engine::SimDuration;
+use podlab_machine::image::spec::parse_duration;
+
+/// Stands for `timeout: 0s`, which means none.
+const LONG_TIMEOUT: SimDuration = SimDuration::from_secs(3_600);
+
+pub(super) fn read(config: &Json, settings: &mut Settings) -> Result<Action, String> {
+    let mut hosts = Vec::new();
+    for host in list(&config["virtual_hosts"]) {
+        note_other_fields(
+            host,
+            "name domains routes request_headers_to_add response_headers_to_add",
+            settings,
+        );
+        let routes = list(&host["routes"]).iter().map(|it| {
+            Ok(Rule(
+                condition(&it["match"], settings)?,
+                Action::all([headers(it), action(it, settings)?]),
+            ))
+        });
+        let action =
+            Action::all([headers(host), Action::First(routes.collect::<Result<_, String>>()?)]);
+        hosts.extend(list(&host["domains"]).iter().map(|domain| (string(domain), action.clone())));
+    }
+    hosts.sort_by_key(|(domain, _)| (domain.contains('*'), Reverse(domain.len())));
+    let rules = hosts.into_iter().map(|(domain, action)| {
+        Rule(settings.glob(Value::Host, domain.split(':').next().unwrap_or(domain)), action)
+    });
+    Ok(Action::all([headers(config), Action::First(rules.collect()), Action::Error(404)]))
+}
+
+fn text(value: &Json) -> Text {
+    Text::parse(string(value), ("%", '%'), Some('\\'), |name| match name {
+        "HOSTNAME" => Some(Value::Hostname),
+        "DOWNSTREAM_REMOTE_ADDRESS_WITHOUT_PORT" => Some(Value::Client),
+        _ => Some(header(name.strip_prefix("REQ(")?.strip_suffix(')')?)),
+    })
+}
+
+fn header(name: &str) -> Value {
+    match name {
+        ":method" => Value::Method,
+        ":path" => Value::Target,
+        ":authority" => Value::Host,
+        _ => Value::Header(name.to_owned()),
+    }
+}
+
+fn headers(owner: &Json) -> Action {
+    let added = |field: &str, action: fn(String, Text) -> Action| {
+        Action::all(list(&owner[field]).iter().map(|it| {
+            action(string(&it["header"]["key"]).to_owned(), text(&it["header"]["value"]))
+        }))
+    };
+    Action::all([
+        added("request_headers_to_add", Action::RequestHeader),
+        added("response_headers_to_add", Action::ResponseHeader),
+    ])
+}
+
+/// The first group is what follows a prefix.
+fn pattern(matcher: &Json) -> Option<String> {
+    matcher.as_object()?.iter().find_map(|(field, value)| {
+        let plain = regex::escape(string(value));
+        Some(match field.trim_end_matches("_match") {
+            "path" | "exact" => format!("^{plain}$"),
+            "prefix" => format!("^{plain}(.*)"),
+            "path_separated_prefix" => format!("^{plain}(/.*)?$"),
+            "suffix" => format!("{plain}$"),
+            "contains" => plain,
+            "safe_regex" => format!("^(?:{})$", string(&value["regex"])),
+            "string" => pattern(value)?,
+            _ => return None,
+        })
+    })
+}
+
+fn condition(matcher: &Json, settings: &mut Settings) -> Result<Condition, String> {
+    note_other_fields(matcher, "path prefix path_separated_prefix safe_regex headers", settings);
+    let path = pattern(matcher).ok_or(
+        "Proto constraint validation failed (field: \"path_specifier\", reason: is required)",
+    )?;
+    let by_header = |it: &Json| {
+        settings
+            .regex(header(string(&it["name"])), pattern(it).as_deref().unwrap_or("."))
+            .negated_if(it["invert_match"] == true)
+    };
+    let mut all: Vec<Condition> = list(&matcher["headers"]).iter().map(by_header).collect();
+    all.push(settings.regex(Value::Path, &path));
+    Ok(Condition::All(all))
+}
+
+pub(super) fn clusters(target: &Json) -> Vec<(String, u32)> {
+    let weighted = list(&target["weighted_clusters"]["clusters"])
+        .iter()
+        .map(|it| (string(&it["name"]).to_owned(), number(&it["weight"]).unwrap_or(0)));
+    weighted.chain(target["cluster"].as_str().map(|name| (name.to_owned(), 1))).collect()
+}
+
+fn action(route: &Json, settings: &mut Settings) -> Result<Action, String> {
+    if let Some(direct) = route.get("direct_response") {
+        return Ok(Action::Respond(
+            number(&direct["status"]).unwrap_or(200),
+            Text::literal(string(&direct["body"]["inline_string"])),
+        ));
+    }
+    if let Some(redirect) = route.get("redirect") {
+        note_other_fields(redirect, "https_redirect host_redirect path_redirect", settings);
+        let scheme = Value::Literal(
+            if redirect["https_redirect"] == true { "https://" } else { "http://" }.into(),
+        );
+        let part = |field: &str, own| {
+            redirect[field].as_str().map_or(own, |text| Value::Literal(text.to_owned()))
+        };
+        return Ok(Action::Redirect(
+            301,
+            Text(vec![
+                scheme,
+                part("host_redirect", header("host")),
+                part("path_redirect", Value::Target),
+            ]),
+        ));
+    }
+    let target = route
+        .get("route")
+        .ok_or("Proto constraint validation failed (field: \"action\", reason: is required)")?;
+    note_other_fields(
+        target,
+        "cluster weighted_clusters prefix_rewrite host_rewrite_literal timeout",
+        settings,
+    );
+    let mut pools = clusters(target);
+    for (name, _) in &mut pools {
+        let kind = if target["cluster"].is_null() { "weighted cluster" } else { "cluster" };
+        let pool =
+            settings.pools.get(name).ok_or_else(|| format!("route: unknown {kind} '{name}'"))?;
+        if let Some(timeout) = parse_duration(string(&target["timeout"])) {
+            let own = Pool {
+                timeout: if timeout == SimDuration::ZERO { LONG_TIMEOUT } else { timeout },
+                ..pool.clone()
+            };
+            *name += &format!(" ({timeout})");
+            settings.pools.insert(name.clone(), own);
+        }
+    }
+    let prefix =
+        target["prefix_rewrite"].as_str().map(|prefix| Action::Rewrite(Text::before_rest(prefix)));
+    let host = target["host_rewrite_literal"]
+        .as_str()
+        .map(|host| Action::RequestHeader("Host".into(), Text::literal(host)));
+    Ok(Action::all(prefix.into_iter().chain(host).chain([Action::Proxy(pools)])))
+}

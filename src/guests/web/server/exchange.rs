@@ -1,0 +1,182 @@
+//! One request on its way through the rules.
+
+use super::settings::{Action, Condition, Rule, Text, Value};
+use podlab_machine::cri::{HttpRequest, HttpResponse};
+use podlab_machine::fs::{Errno, path};
+use podlab_machine::guest::GuestContext;
+use podlab_machine::http::{decode_path, split_target};
+
+/// Ends rules that double a path or a header again and again. Source: `LimitRequestLine` of httpd.
+const FIELD_MAX: usize = 8_190;
+
+pub(super) enum Verdict<'s> {
+    Respond(HttpResponse),
+    Error(u16),
+    Proxy(&'s [(String, u32)]),
+    Exit,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Exchange {
+    pub(super) request: HttpRequest,
+    pub(super) response_headers: Vec<(String, String)>,
+    root: String,
+    groups: Vec<String>,
+}
+
+pub(super) fn set_header(headers: &mut Vec<(String, String)>, name: &str, value: &str) {
+    headers.retain(|(other, _)| !other.eq_ignore_ascii_case(name));
+    headers.extend((!value.is_empty()).then(|| (name.to_owned(), format!("{value:.FIELD_MAX$}"))));
+}
+
+impl Exchange {
+    pub(super) fn new(request: &HttpRequest) -> Self {
+        Self {
+            request: request.clone(),
+            response_headers: Vec::new(),
+            root: ".".into(),
+            groups: Vec::new(),
+        }
+    }
+
+    pub(super) fn holds(&mut self, condition: &Condition, ctx: &mut GuestContext<'_, '_>) -> bool {
+        match condition {
+            Condition::Matches(value, pattern) => {
+                let text = self.value(value, ctx);
+                let Some(groups) = pattern.captures(&text) else { return false };
+                self.groups = groups
+                    .iter()
+                    .map(|group| group.map_or("", |it| it.as_str()).to_owned())
+                    .collect();
+                true
+            }
+            Condition::FileExists(path) => ctx.read(&self.file(&self.expand(path, ctx))).is_ok(),
+            Condition::FolderExists(path) => ctx.list(&self.file(&self.expand(path, ctx))).is_ok(),
+            Condition::All(parts) => parts.iter().all(|part| self.holds(part, ctx)),
+            Condition::Any(parts) => parts.iter().any(|part| self.holds(part, ctx)),
+            Condition::Not(inner) => !self.holds(inner, ctx),
+        }
+    }
+
+    /// `None` if the request is not answered yet.
+    pub(super) fn run<'s>(
+        &mut self,
+        action: &'s Action,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Option<Verdict<'s>> {
+        match action {
+            Action::Rewrite(text) => self.rewrite(&self.expand(text, ctx)),
+            Action::Root(folder) => self.root.clone_from(folder),
+            Action::RequestHeader(name, text) => {
+                let value = self.expand(text, ctx);
+                set_header(&mut self.request.headers, name, &value);
+            }
+            Action::ResponseHeader(name, text) => {
+                self.response_headers.push((name.clone(), self.expand(text, ctx)))
+            }
+            Action::Each(rules) => {
+                return rules.iter().find_map(|Rule(when, action)| {
+                    self.holds(when, ctx).then(|| self.run(action, ctx))?
+                });
+            }
+            Action::First(rules) => {
+                return rules
+                    .iter()
+                    .find(|rule| self.holds(&rule.0, ctx))
+                    .and_then(|rule| self.run(&rule.1, ctx));
+            }
+            Action::Respond(status, text) => {
+                return Some(Verdict::Respond(HttpResponse::text(*status, self.expand(text, ctx))));
+            }
+            Action::Error(status) => return Some(Verdict::Error(*status)),
+            Action::Redirect(status, text) => {
+                return Some(Verdict::Respond(redirect(*status, &self.expand(text, ctx))));
+            }
+            Action::Files { indexes, unlisted } => {
+                return Some(
+                    self.serve_file(indexes, *unlisted, ctx)
+                        .map_or_else(Verdict::Error, Verdict::Respond),
+                );
+            }
+            Action::Proxy(pools) => return Some(Verdict::Proxy(pools)),
+            Action::Exit => return Some(Verdict::Exit),
+        }
+        None
+    }
+
+    /// The query stays unless `target` has one.
+    fn rewrite(&mut self, target: &str) {
+        let query = self
+            .request
+            .path
+            .find('?')
+            .filter(|_| !target.contains('?'))
+            .map_or("", |at| &self.request.path[at..]);
+        self.request.path =
+            format!("/{:.FIELD_MAX$}{query}", target.strip_prefix('/').unwrap_or(target)).into();
+    }
+
+    fn file(&self, target: &str) -> String {
+        self.root.clone() + &path::absolute("/", &decode_path(split_target(target).0))
+    }
+
+    fn serve_file(
+        &self,
+        indexes: &[String],
+        unlisted: Option<u16>,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Result<HttpResponse, u16> {
+        let path = split_target(&self.request.path).0;
+        let file = self.file(&self.request.path);
+        let index = indexes
+            .iter()
+            .filter(|_| path.ends_with('/'))
+            .find_map(|name| ctx.read(&format!("{file}/{name}")).ok());
+        match (index.map_or_else(|| ctx.read(&file), Ok), unlisted) {
+            (Ok(bytes), _) => Ok(HttpResponse::text(200, &*bytes)),
+            (Err(Errno::IsDirectory), _) if !path.ends_with('/') => {
+                Ok(redirect(301, &format!("{path}/")))
+            }
+            (Err(Errno::IsDirectory), Some(status)) => Err(status),
+            (Err(Errno::IsDirectory), None) => {
+                let names = ctx.list(&file).map_err(|_| 403u16)?;
+                let links: String = names
+                    .iter()
+                    .map(|name| format!("<li><a href=\"{name}\"> {name}</a></li>\n"))
+                    .collect();
+                Ok(HttpResponse::text(200, format!("<h1>Index of {path}</h1>\n<ul>{links}</ul>\n")))
+            }
+            (Err(Errno::Denied), _) => Err(403),
+            (Err(_), _) => Err(404),
+        }
+    }
+
+    fn expand(&self, text: &Text, ctx: &GuestContext<'_, '_>) -> String {
+        text.0.iter().map(|value| self.value(value, ctx)).collect()
+    }
+
+    fn value(&self, value: &Value, ctx: &GuestContext<'_, '_>) -> String {
+        let request = &self.request;
+        match value {
+            Value::Literal(text) => text.clone(),
+            Value::Path => split_target(&request.path).0.to_owned(),
+            Value::Target => request.path.to_string(),
+            Value::Query => split_target(&request.path).1.to_owned(),
+            Value::Method => request.method.to_string(),
+            Value::Host => request
+                .header("host")
+                .and_then(|host| host.split(':').next())
+                .unwrap_or_default()
+                .to_lowercase(),
+            Value::Header(name) => request.header(name).unwrap_or_default().to_owned(),
+            Value::Client => request.from.map(|ip| ip.to_string()).unwrap_or_default(),
+            Value::Hostname => ctx.hostname().to_owned(),
+            Value::Variable(name) => ctx.env().get(name).cloned().unwrap_or_default(),
+            Value::Group(number) => self.groups.get(*number).cloned().unwrap_or_default(),
+        }
+    }
+}
+
+fn redirect(status: u16, target: &str) -> HttpResponse {
+    HttpResponse::text(status, "").with_header("Location", target)
+}

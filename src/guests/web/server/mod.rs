@@ -1,0 +1,241 @@
+//! httpd, HAProxy, Caddy and Envoy: one server, with a [`Dialect`] for the configuration and the
+//! texts of each.
+//!
+//! **Not modelled.** TLS, retries, balancing other than round robin, formats of the access log, and
+//! child processes.
+
+mod balancer;
+pub(super) mod caddy;
+pub(super) mod envoy;
+mod exchange;
+pub(super) mod haproxy;
+pub(super) mod httpd;
+mod lines;
+mod settings;
+
+use std::fmt::Debug;
+use std::sync::Arc;
+
+use self::balancer::Balancer;
+use self::exchange::{Exchange, Verdict, set_header};
+use self::settings::Settings;
+use podlab_engine::SimTime;
+use podlab_guest_common::calls::Calls;
+use podlab_guest_common::connection::Received;
+use podlab_guest_common::server::{LATENCY, Started, fail, log_request, reset};
+use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId};
+use podlab_machine::guest::{Guest, GuestContext, Reply};
+use podlab_machine::kernel::process::ExitStatus;
+use podlab_machine::kernel::run::Step;
+use podlab_machine::signal::Signal;
+use podlab_machine::{http, ready};
+
+trait Dialect: Debug + Send + Sync {
+    /// The error is all that the program prints.
+    fn read(&self, args: &[&str], ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String>;
+    /// What it prints if the command line only asks to check the configuration.
+    fn check_message(&self, args: &[&str]) -> Option<String>;
+    fn ready_message(&self) -> &'static str;
+    fn bind_error(&self, port: u16) -> String;
+    fn error_page(&self, status: u16) -> HttpResponse;
+    /// `None` if there was no server to call.
+    fn proxy_error(&self, failure: Option<&Received>) -> HttpResponse {
+        self.error_page(match failure {
+            Some(Received::TimedOut) => 504,
+            Some(Received::Closed) => 502,
+            _ => 503,
+        })
+    }
+    fn reloads_on(&self, signal: Signal) -> bool;
+}
+
+#[derive(Clone, Debug)]
+struct WebServer {
+    dialect: &'static dyn Dialect,
+    active: Option<(Arc<Settings>, Balancer)>,
+    /// A configuration whose names are being resolved.
+    loading: Option<(Arc<Settings>, Balancer)>,
+    must_load: bool,
+    exit_at: Option<SimTime>,
+    calls: Calls<Client>,
+}
+
+#[derive(Clone, Debug)]
+struct Client {
+    socket: SocketId,
+    request: HttpRequest,
+    is_tcp: bool,
+    response_headers: Vec<(String, String)>,
+}
+
+fn start(dialect: &'static dyn Dialect) -> Started {
+    Ok(Box::new(WebServer {
+        dialect,
+        active: None,
+        loading: None,
+        must_load: true,
+        exit_at: None,
+        calls: Calls::default(),
+    }))
+}
+
+/// `--name=value` counts as two.
+fn arguments(argv: &[String]) -> Vec<&str> {
+    argv[1..]
+        .iter()
+        .flat_map(|arg| arg.splitn(if arg.starts_with("--") { 2 } else { 1 }, '='))
+        .collect()
+}
+
+impl Guest for WebServer {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let resolving_until = ready!(self.load(ctx).or_else(|message| {
+            self.loading = None;
+            let code = fail(&message, ctx);
+            // After a failed reload the old configuration stays.
+            self.active.as_ref().map(|_| None).ok_or(code)
+        }));
+        if let Some(loaded) = self.loading.take_if(|_| resolving_until.is_none()) {
+            if let Some(message) = self.dialect.check_message(&arguments(&ctx.argv())) {
+                ctx.println(&message);
+                return Step::exit(0);
+            }
+            ready!(self.activate(&loaded.0, ctx));
+            self.active = Some(loaded);
+        }
+        while let Some((client, result)) = self.calls.next_done(ctx) {
+            if let Some((response, latency)) = self.finish(&client, result.map_err(Some), ctx) {
+                ctx.kernel.respond(client.socket, response, latency);
+            }
+        }
+        if self.exit_at.is_some_and(|at| at <= ctx.now()) {
+            return Step::exit(0);
+        }
+        let (next_check, changes) = self
+            .active
+            .as_mut()
+            .map(|(settings, balancer)| balancer.run_checks(settings, ctx))
+            .unwrap_or_default();
+        changes.iter().for_each(|line| ctx.eprintln(line));
+        Step::until(
+            [resolving_until, next_check, self.calls.deadline, self.exit_at]
+                .into_iter()
+                .flatten()
+                .min(),
+        )
+    }
+
+    fn serve(
+        &mut self,
+        socket: SocketId,
+        request: &HttpRequest,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Reply {
+        let (settings, balancer) = self.active.as_mut()?;
+        let mut exchange = Exchange::new(request);
+        let site = settings
+            .sites
+            .iter()
+            .find(|site| site.port == request.port && exchange.holds(&site.rule.0, ctx));
+        let is_tcp = site.is_some_and(|site| site.is_tcp);
+        if !is_tcp && !http::is_http(request) {
+            return Some((http::bad_request(), LATENCY));
+        }
+        let verdict = site.and_then(|site| exchange.run(&site.rule.1, ctx));
+        let client = Client {
+            socket,
+            request: request.clone(),
+            is_tcp,
+            response_headers: exchange.response_headers,
+        };
+        let result = match verdict {
+            // Only Caddy leaves requests unanswered, and this is what it sends.
+            None => Ok(HttpResponse::text(200, "")),
+            Some(Verdict::Respond(response)) => Ok(response),
+            Some(Verdict::Error(status)) => Ok(self.dialect.error_page(status)),
+            Some(Verdict::Exit) => {
+                self.exit_at = Some(ctx.now() + LATENCY * 2);
+                Ok(HttpResponse::text(200, "OK\n"))
+            }
+            Some(Verdict::Proxy(pools)) => match balancer.choose(pools, settings) {
+                Some((pool, member)) => {
+                    let outgoing = HttpRequest { port: member.port, ..exchange.request };
+                    self.calls.start(
+                        &balancer.addresses.target(&member.host),
+                        outgoing,
+                        pool.timeout,
+                        client,
+                        ctx,
+                    );
+                    return None;
+                }
+                None => Err(None),
+            },
+        };
+        self.finish(&client, result, ctx)
+    }
+
+    fn takes_raw_tcp(&self) -> bool {
+        true
+    }
+
+    fn on_signal(&mut self, signal: Signal) {
+        self.must_load |= self.dialect.reloads_on(signal);
+    }
+}
+
+impl WebServer {
+    /// Returns the deadline of the name that is being resolved, if any.
+    fn load(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<Option<SimTime>, String> {
+        if self.loading.is_none() && std::mem::take(&mut self.must_load) {
+            self.loading = Some((
+                self.dialect.read(&arguments(&ctx.argv()), ctx)?.into(),
+                Balancer::default(),
+            ));
+        }
+        self.loading.as_mut().map_or(Ok(None), |(settings, balancer)| {
+            balancer.addresses.resolve(&settings.hosts, ctx)
+        })
+    }
+
+    fn activate(
+        &self,
+        settings: &Settings,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Result<(), ExitStatus> {
+        let ports: Vec<_> =
+            settings.sites.iter().map(|site| (site.port, site.is_loopback)).collect();
+        ctx.set_listeners(&ports).map_err(|(port, _)| fail(&self.dialect.bind_error(port), ctx))?;
+        if !settings.not_modelled.is_empty() {
+            let names: Vec<&str> = settings.not_modelled.iter().map(String::as_str).collect();
+            ctx.note_not_modelled(&format!(
+                "these parts of the configuration have no effect: {}.",
+                names.join(", ")
+            ));
+        }
+        ctx.eprintln(self.dialect.ready_message());
+        Ok(())
+    }
+
+    fn finish(
+        &self,
+        client: &Client,
+        result: Result<HttpResponse, Option<Received>>,
+        ctx: &mut GuestContext<'_, '_>,
+    ) -> Reply {
+        if client.is_tcp {
+            return result
+                .map_or_else(|_| reset(client.socket, ctx), |response| Some((response, LATENCY)));
+        }
+        let mut response =
+            result.unwrap_or_else(|failure| self.dialect.proxy_error(failure.as_ref()));
+        client
+            .response_headers
+            .iter()
+            .for_each(|(name, value)| set_header(&mut response.headers, name, value));
+        if self.active.as_ref().is_some_and(|(settings, _)| settings.logs_requests) {
+            log_request(&client.request, response.status, ctx);
+        }
+        Some((response, LATENCY))
+    }
+}
