@@ -141,6 +141,7 @@ impl Connection {
             if let Resolution::Waiting(request, deadline) = resolution {
                 return Err(Step::Wait(WaitReason::Response(request), Some(deadline)));
             }
+
             let unsent = unsent.take().map(|request| *request);
             let found = match &resolution {
                 Resolution::Records(name, records) => resolved_address(name, records),
@@ -152,6 +153,7 @@ impl Connection {
             };
             self.send_to(address, unsent, host, kernel);
         }
+
         let State::AwaitingReply(request, deadline) = self.state else {
             return Ok(Err(Received::Closed));
         };

@@ -17,6 +17,7 @@ pub fn unescape_with(text: &str, octal_needs_zero: bool, is_extended: bool) -> (
             out.push(c);
             continue;
         }
+
         match chars.next() {
             Some('n') => out.push('\n'),
             Some('t') => out.push('\t'),

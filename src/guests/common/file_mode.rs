@@ -23,6 +23,7 @@ fn apply_symbolic_mode(mode: u16, change: &str) -> u16 {
             _ => 0,
         }
     });
+
     let is_selected = |letter: &char| who.is_empty() || who.contains('a') || who.contains(*letter);
     let shifts: Vec<u16> = [('u', 6), ('g', 3), ('o', 0)]
         .into_iter()
@@ -34,6 +35,7 @@ fn apply_symbolic_mode(mode: u16, change: &str) -> u16 {
         .into_iter()
         .filter(|(it, _)| change.contains('s') && is_selected(it));
     let named = set_ids.fold(mask(bits), |named, (_, bit)| named | bit);
+
     match &change[at..=at] {
         "-" => mode & !named,
         "=" => mode & !mask(7) | named,

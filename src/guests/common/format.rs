@@ -61,6 +61,7 @@ pub fn format_float(number: f64, letter: char, precision: Option<usize>) -> Stri
         'f' | 'F' => format!("{number:.places$}"),
         'e' | 'E' => format_exponential(number, places),
         _ => {
+            // `%g`: the precision counts significant digits, and the exponent chooses the form.
             let places = places.max(1);
             let scientific = format_exponential(number, places - 1);
             let exponent: i32 = scientific
@@ -74,6 +75,8 @@ pub fn format_float(number: f64, letter: char, precision: Option<usize>) -> Stri
                     usize::try_from(i32::try_from(places).unwrap_or(0) - 1 - exponent).unwrap_or(0);
                 format!("{number:.behind$}")
             };
+
+            // Trailing zeros go, and the point with them.
             let (digits, tail) =
                 text.split_once('e').map_or((text.as_str(), String::new()), |(digits, tail)| {
                     (digits, format!("e{tail}"))

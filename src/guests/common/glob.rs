@@ -20,6 +20,7 @@ pub fn expand_path(view: &View<'_>, cwd: &str, pattern: &str) -> Vec<String> {
                     format!("{base}/{name}")
                 }
             };
+
             if !pattern::is_pattern(part) {
                 let file = join(&part.replace('\\', ""));
                 if view.find(&path::absolute(cwd, &file)).is_ok() {
@@ -27,6 +28,7 @@ pub fn expand_path(view: &View<'_>, cwd: &str, pattern: &str) -> Vec<String> {
                 }
                 continue;
             }
+
             let names = view
                 .list(&path::absolute(cwd, if base.is_empty() { "." } else { &base }))
                 .unwrap_or_default();

@@ -48,6 +48,7 @@ impl LongPoll {
             );
             self.is_waiting = true;
         }
+
         match self.connection.receive(ctx.host, ctx.kernel) {
             Ok(Received::Bytes(bytes)) => {
                 // A megabyte and a thousand requests a second bound the work of copying a busy

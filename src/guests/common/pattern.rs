@@ -78,6 +78,7 @@ impl Pattern {
         self.add_state(0, &mut states);
         let is_accepting = |states: &[usize]| states.last() == Some(&self.0.len());
         let mut found = is_accepting(&states).then_some(0);
+
         for (index, c) in text.enumerate() {
             if (found.is_some() && extent == Extent::Shortest) || states.is_empty() {
                 break;
@@ -93,6 +94,7 @@ impl Pattern {
                     _ => {}
                 }
             }
+
             std::mem::swap(&mut states, &mut next);
             if is_accepting(&states) {
                 found = Some(index + 1);
@@ -149,6 +151,7 @@ fn match_whole(pattern: &[char], text: &[char]) -> bool {
     let mut t = 0;
     let mut effort = 0;
     let mut star: Option<(usize, usize)> = None;
+
     while t < text.len() {
         effort += 1;
         if effort > EFFORT_MAX {
@@ -168,6 +171,7 @@ fn match_whole(pattern: &[char], text: &[char]) -> bool {
             return false;
         }
     }
+
     pattern[p..].iter().all(|c| *c == '*')
 }
 
@@ -192,8 +196,10 @@ fn match_bracket(pattern: &[char], p: usize, c: char) -> Option<(bool, usize)> {
     at += usize::from(is_negated);
     let mut found = false;
     let first = at;
+
     loop {
         match pattern.get(at)? {
+            // A `]` in the first place is an ordinary character.
             ']' if at > first => return Some((found != is_negated, at + 1)),
             '[' if pattern.get(at + 1) == Some(&':') => {
                 let end = (at + 2..pattern.len()).find(|end| pattern[*end] == ':')?;

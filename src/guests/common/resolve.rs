@@ -103,11 +103,14 @@ impl Resolver {
                         Resolution::NotFound(aliases)
                     };
                 };
+
+                // The servers take turns after each failure.
                 let server = self.servers[self.failed_attempts % self.servers.len()];
                 let query = Outgoing::Dns { server, name, record: self.record, port: self.port };
                 self.pending = Some((kernel.send_request(host, query), kernel.now + self.timeout));
                 continue;
             };
+
             let name = self.candidates.get(self.next).cloned().unwrap_or_default();
             match kernel.take_response(pending) {
                 Some(OutgoingResult::Dns(DnsOutcome::Records(records))) if !records.is_empty() => {

@@ -81,6 +81,7 @@ impl Program {
             let headers = vec![("content-type".into(), "application/json".into())];
             HttpResponse::plain(status, headers, body.into_bytes().into())
         };
+
         let outcome = read_rules(rules, host, kernel).and_then(|rules| {
             let review: Value = serde_json::from_slice(&request.body)
                 .map_err(|error| format!("the review cannot be read: {error}"))?;
@@ -93,6 +94,7 @@ impl Program {
                 return Some((json_response(500, error), DEFAULT_LATENCY));
             }
         };
+
         match outcome {
             Outcome::Hang => None,
             Outcome::Review(review) => Some((json_response(200, review.to_string()), latency)),
@@ -136,11 +138,13 @@ fn apply_rules(
         .with("request", request)
         .with("object", &request["object"])
         .with("oldObject", &request["oldObject"]);
+
     let mut latency = SimDuration::ZERO;
     let mut patch = Vec::new();
     let mut warnings = Vec::new();
     let mut rejection = None;
     let mut is_allowed = false;
+
     for rule in rules.iter().filter(|rule| rule.path.as_ref().is_none_or(|wanted| wanted == path)) {
         if let Some(condition) = &rule.when
             && !cel::evaluate_condition(condition, &scope)?
@@ -153,6 +157,7 @@ fn apply_rules(
         }
         patch.extend(rule.patch.iter().cloned());
         warnings.extend(rule.warnings.iter().cloned());
+
         if rule.hang {
             return Ok((Outcome::Hang, latency));
         }
@@ -173,12 +178,14 @@ fn apply_rules(
             break;
         }
     }
+
     if is_authorization {
         let status = json!({"allowed": is_allowed, "denied": rejection.is_some(), "reason": rejection.unwrap_or_default()["message"]});
         let review =
             json!({"kind": review["kind"], "apiVersion": review["apiVersion"], "status": status});
         return Ok((Outcome::Review(review), latency.max(DEFAULT_LATENCY)));
     }
+
     let mut response = json!({"uid": request["uid"], "allowed": rejection.is_none()});
     if let Some(rejection) = rejection {
         response["status"] = rejection;
@@ -189,6 +196,7 @@ fn apply_rules(
     if !warnings.is_empty() {
         response["warnings"] = warnings.into();
     }
+
     let review = json!({"kind": "AdmissionReview", "apiVersion": "admission.k8s.io/v1", "response": response});
     Ok((Outcome::Review(review), latency.max(DEFAULT_LATENCY)))
 }

@@ -17,6 +17,7 @@ impl Program {
         else {
             return ExitStatus::Code(1);
         };
+
         let pid = caller.pid;
         let cause = caller.cause;
         let is_running_instance = |other: &&Process| {
@@ -29,6 +30,7 @@ impl Program {
         let signal = caller.argv.iter().rev().find_map(|arg| control.signals.get(arg)).copied();
         let target =
             kernel.sandbox.processes.values().find(is_running_instance).map(|process| process.host);
+
         let error_message = match (signal, target) {
             (Some(signal), Some(target)) => {
                 kernel.send_signal(target, signal, SignalSender::Process(pid), cause);
@@ -37,6 +39,7 @@ impl Program {
             (None, _) => &control.unknown,
             (_, None) => &control.missing,
         };
+
         let error_message = Scope::for_process(host, kernel).expand(error_message);
         write_line(host, 2, &error_message, kernel);
         ExitStatus::Code(1)

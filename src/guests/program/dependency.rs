@@ -53,6 +53,7 @@ impl Program {
                 return Err(Step::Exit(self.finish_shutdown(host, kernel)));
             }
         }
+
         while let Some(check) = &mut self.dependency_check {
             match check {
                 DependencyCheck::Resolving(resolver, port) => match resolver.step(host, kernel) {
@@ -73,6 +74,7 @@ impl Program {
                 {
                     Some(OutgoingResult::Connected) => {
                         self.dependency_check = None;
+                        // The delays of the spec count from the time when the server was reached.
                         self.started_at = kernel.now;
                     }
                     None if kernel.now < *until => {

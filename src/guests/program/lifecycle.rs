@@ -136,6 +136,7 @@ impl Program {
         if let Err(step) = self.poll_dependency_check(host, kernel) {
             return step;
         }
+
         let mut next = None;
         let mut wake_at = |at: Option<SimTime>| {
             if let Some(at) = at {
@@ -143,6 +144,8 @@ impl Program {
             }
         };
         wake_at(self.write_due_lines(host, kernel));
+
+        // These kinds of programs do none of what follows.
         if self.spec.tells.is_some() {
             return Step::Exit(self.send_control_signal(host, kernel));
         }
@@ -152,30 +155,36 @@ impl Program {
         if self.data.is_some() {
             return self.step_data_server(host, kernel);
         }
+
         match self.open_due_ports(host, kernel) {
             Ok(at) => wake_at(at),
             Err(status) => return Step::Exit(status),
         }
+
         for signal in std::mem::take(&mut self.signals) {
             self.handle_signal(signal, host, kernel);
             if let Some(builtin) = &mut self.builtin {
                 builtin.on_signal(signal);
             }
         }
+
         match self.step_builtin(host, kernel) {
             Step::Wait(_, at) => wake_at(at),
             step => return step,
         }
+
         match self.update_memory(host, kernel) {
             Ok(at) => wake_at(at),
             Err(status) => return Step::Exit(status),
         }
+
         self.start_scheduled_exit(host, kernel);
         match self.exit_due_at(kernel.now) {
             Some(at) if at <= kernel.now => return Step::Exit(self.finish_shutdown(host, kernel)),
             at => wake_at(at),
         }
         wake_at(self.scheduled_exit_at(host, kernel));
+
         Step::Wait(WaitReason::Time, next)
     }
 
@@ -225,9 +234,11 @@ impl Program {
         {
             argv.insert(0, self.spec.options_for.clone());
         }
+
         if argv.is_empty() {
             return Step::Exit(ExitStatus::Code(0));
         }
+
         match kernel.execv(host, &argv) {
             Ok(()) => Step::Exec,
             Err(error) => {
@@ -251,12 +262,14 @@ impl Program {
         if self.shutdown.is_some() {
             return Ok(None);
         }
+
         let spec = Arc::clone(&self.spec);
         while let Some(listen) = spec.listen.get(self.ports_opened) {
             let at = self.started_at + self.resolve_duration(&listen.after, host, kernel);
             if at > kernel.now {
                 return Ok(Some(at));
             }
+
             self.ports_opened += 1;
             let Some(port) = self.resolve_port(&listen.port, host, kernel) else { continue };
             if let Err(error) = kernel.listen(host, port) {

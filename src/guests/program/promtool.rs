@@ -39,6 +39,7 @@ fn query_instant(context: &mut Context<'_, '_>, query: &str) -> i32 {
         .filter(|process| process.is_alive())
         .filter_map(|process| process.body.get::<Program>()?.monitor());
     let response = monitors.into_iter().next().map(|monitor| monitor.promtool_query(query, now));
+
     match response {
         Some(Ok(text)) => {
             context.print(&text);

@@ -30,12 +30,14 @@ impl Program {
         if self.builtin.is_some() {
             return self.forward_to_builtin(host, socket, request, kernel);
         }
+
         let spec = Arc::clone(&self.spec);
         let port = |listen: &&ListenSpec| {
             self.resolve_port(&listen.port, host, kernel) == Some(request.port)
         };
         let listen = spec.listen.iter().find(port)?;
         let weight = self.count_request(request);
+
         if *request.method == *RAW_TCP {
             let is_web = !listen.routes.is_empty()
                 || listen.document_root.is_some()
@@ -45,6 +47,7 @@ impl Program {
                 FILE_LATENCY,
             ));
         }
+
         let scope = Scope::for_process(host, kernel).with_request(request, self.requests);
         let path = request.path.split('?').next().unwrap_or_default();
         let matches = |route: &&RouteSpec| {
@@ -54,6 +57,7 @@ impl Program {
             };
             is_path && route.method.as_ref().is_none_or(|method| **method == *request.method)
         };
+
         let api_response =
             self.monitor().and_then(|monitor| monitor.handle_http(&request.path, kernel.now));
         let (response, latency) = match (listen.routes.iter().find(matches), &listen.admission) {
@@ -68,6 +72,7 @@ impl Program {
             }
             (None, _) => (serve_file(listen, &scope, host, path, kernel), FILE_LATENCY),
         };
+
         let number = |template: &Option<Template>| scope.expand(&template.as_ref()?.0).parse().ok();
         let (response, latency) = match number(&listen.capacity).filter(|capacity| *capacity > 0) {
             Some(capacity) => {
@@ -78,17 +83,21 @@ impl Program {
             }
             None => (response, latency),
         };
+
         let mut response = response;
         if number(&listen.keepalive_requests)
             .is_some_and(|limit| closes_connection(self.requests, limit))
         {
             response.headers.push(("Connection".to_owned(), "close".to_owned()));
         }
+
         self.count_response(response.status, latency, weight);
         if let Some(template) = &spec.request_log {
             let line = scope.with_status(response.status).expand(template);
             write_line(host, 1, &line, kernel);
         }
+
+        // The request has changed its memory, which the next step charges.
         kernel.sandbox.make_ready(host);
         Some((response, latency))
     }
@@ -155,6 +164,7 @@ impl Program {
             .as_ref()
             .and_then(|after| duration(&after.0))
             .is_some_and(|after| age >= after);
+
         self.leaked_bytes += route.leaks.0;
         let status = match (is_early, is_broken) {
             (true, _) => 503,
@@ -170,9 +180,11 @@ impl Program {
             500 if is_broken => "broken\n".to_owned(),
             _ => scope.expand(&route.body),
         };
+
         if let Some(code) = route.exit {
             self.exit_after_response(code, kernel.now);
         }
+
         let headers =
             route.headers.iter().map(|(name, value)| (name.clone(), scope.expand(value))).collect();
         (

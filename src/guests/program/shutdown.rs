@@ -46,6 +46,7 @@ impl Program {
             Some(template) => kernel.now + self.resolve_duration(template, host, kernel),
             None => SimTime::MAX,
         };
+
         // A second signal may cut a drain short: the earlier exit wins.
         let drains = reaction.drain;
         let shutdown = Shutdown {
@@ -60,6 +61,7 @@ impl Program {
             return;
         }
         self.shutdown = Some(shutdown);
+
         if !reaction.keep_listening {
             let cause = kernel
                 .sandbox

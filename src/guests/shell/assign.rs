@@ -70,10 +70,13 @@ impl Expander<'_, '_> {
             .as_ref()
             .map(|subscript| self.subscript(&name, subscript))
             .transpose()?;
+
         let value = match &assignment.value {
             AssignedValue::Text(word) => {
                 let mut text = self.text(word)?;
                 if assignment.is_append {
+                    // The old value is remembered, because a `$(…)` makes the expansion start
+                    // again.
                     let before = self.memoized(|this| {
                         let old = match &subscript {
                             None => this.state.value(&name),
@@ -107,6 +110,7 @@ impl Expander<'_, '_> {
                 Value::List(list)
             }
         };
+
         Ok(ExpandedAssignment { name, subscript, value, is_append: assignment.is_append })
     }
 }
@@ -118,12 +122,15 @@ impl State {
         if let (Value::Text(text), None) = (value, subscript) {
             return self.set(name, text);
         }
+
+        // A scalar that becomes an array is its element 0.
         let Some(variable) = self.writable(name) else { return false };
         let old = variable.value.take().map(|value| (Subscript::Index(0), value));
         let mut elements: BTreeMap<Subscript, Arc<str>> = match variable.elements.take() {
             Some(elements) => Arc::unwrap_or_clone(elements),
             None => old.into_iter().collect(),
         };
+
         match (value, subscript) {
             (Value::Text(text), Some(subscript)) => {
                 drop(elements.insert(subscript.clone(), text.as_str().into()))
@@ -146,6 +153,7 @@ impl State {
                 }
             }
         }
+
         variable.elements = Some(Arc::new(elements));
         true
     }

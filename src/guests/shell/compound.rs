@@ -163,6 +163,7 @@ impl Shell {
                 }
             }
         };
+
         if let Some(value) = values.get(next) {
             if parse::name_length(name) != name.len() {
                 self.report_error(&format!("`{name}': not a valid identifier"), host, kernel);
@@ -174,11 +175,13 @@ impl Shell {
                 let words: Vec<String> = values.iter().map(|word| quote(word)).collect();
                 self.trace_compound(&format!("for {name} in {}", words.join(" ")), host, kernel);
             }
+
             if !self.state.set(name, value) {
                 self.exit_read_only(name, host, kernel);
                 return Flow::Continue;
             }
             let items = Arc::clone(body);
+            // The stack runs from its top: first the body, then the loop again.
             self.frames.push(Frame::For { node, values: Some(values), next: next + 1, memo });
             self.frames.push(Frame::List { items, next: 0 });
         }
@@ -254,9 +257,11 @@ impl Shell {
             }
             _ => Ok((0, Vec::new())),
         };
+
         if !trace.is_empty() && outcome.is_ok() {
             self.trace_compound(&trace, host, kernel);
         }
+
         match outcome {
             // An invalid expression fails the command without exiting the shell.
             Err(Pause::Fail(text, _)) if matches!(&*node, Compound::Arithmetic(_)) => {
@@ -312,6 +317,7 @@ impl Shell {
         kernel: &mut Kernel<'_>,
     ) {
         self.state.status = 0;
+        // Loops outside the function or the trap cannot be left from inside it.
         let is_loop = |frame: &&Frame| matches!(frame, Frame::Loop { .. } | Frame::For { .. });
         let is_boundary =
             |frame: &&Frame| matches!(frame, Frame::Function { .. } | Frame::Trap { .. });
@@ -322,6 +328,7 @@ impl Shell {
             .take_while(|frame| !is_boundary(frame))
             .filter(is_loop)
             .count();
+
         let mut left = levels.min(depth);
         while left > 0 {
             let Some(frame) = self.frames.pop() else { return };
@@ -369,6 +376,7 @@ fn select_case_bodies(
     let Compound::Case { word, branches } = node else { return Ok((0, Vec::new())) };
     let subject = expander.text(word)?;
     *trace = format!("case {} in", quote(&subject));
+
     let mut bodies = Vec::new();
     let mut falls_through = false;
     for branch in branches {

@@ -39,6 +39,7 @@ impl Shell {
             reported_unknown: self.reported_unknown.clone(),
             process_substitutions: Vec::new(),
         };
+
         child.state.subshell_depth += 1;
         child.state.jobs.clear();
         child.state.is_interactive = false;
@@ -47,6 +48,7 @@ impl Shell {
             .state
             .traps
             .retain(|condition, action| *condition != TrapCondition::Exit && action.is_empty());
+
         kernel.fork(host, Body::new(child))
     }
 
@@ -79,6 +81,7 @@ impl Shell {
         let Some(child) = self.fork(vec![Frame::Chain { chain, next: 0 }], host, kernel) else {
             return self.fork_failed(host, kernel);
         };
+
         let null = kernel.open_kind(OpenKind::Null);
         set_descriptor(child, 0, null, kernel);
         if let Some(process) = kernel.sandbox.processes.get_mut(&child) {
@@ -87,6 +90,7 @@ impl Shell {
             } else {
                 process.ignored = process.ignored.with(Signal::Int).with(Signal::Quit);
             }
+
             let pid = process.pid;
             self.state.last_background = Some(pid);
             let number = self
@@ -124,6 +128,7 @@ impl Shell {
             }
             return self.push_command(command, host, kernel);
         }
+
         let mut members = Vec::new();
         let mut input: Option<OpenId> = None;
         for (index, command) in pipeline.commands.iter().enumerate() {
@@ -142,6 +147,7 @@ impl Shell {
                 self.fork_failed(host, kernel);
                 return Flow::Continue;
             };
+
             if let Some(input) = input.take() {
                 set_descriptor(child, 0, input, kernel);
             }
@@ -151,6 +157,7 @@ impl Shell {
             }
             members.push((child, None));
         }
+
         let command = pipeline_text(pipeline);
         self.frames.push(Frame::Pipeline { members, is_negated: pipeline.is_negated, command });
         Flow::Continue
@@ -165,6 +172,7 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Flow {
+        // The frame goes back for a moment: a child's status is kept only if a frame waits for it.
         self.frames.push(Frame::Pipeline {
             members: members.clone(),
             is_negated,
@@ -172,6 +180,7 @@ impl Shell {
         });
         self.reap_children(host, kernel);
         self.frames.pop();
+
         for (process, status) in &mut members {
             if status.is_none() {
                 *status = self.take_exit_status(*process).map(ExitStatus::code);
@@ -181,6 +190,7 @@ impl Shell {
             self.frames.push(Frame::Pipeline { members, is_negated, command });
             return Flow::Block(WaitReason::Child);
         }
+
         let statuses: Vec<i32> = members.iter().filter_map(|(_, status)| *status).collect();
         let last = statuses.last().copied().unwrap_or(0);
         let failed = statuses.iter().rev().find(|status| **status != 0).copied();
@@ -247,7 +257,10 @@ impl Shell {
             self.fork_failed(host, kernel);
             return Flow::Continue;
         };
+
         set_descriptor(child, descriptor, other, kernel);
+
+        // The file gets the highest free descriptor below 64, as in bash: `/dev/fd/63`.
         let Some(process) = kernel.sandbox.processes.get_mut(&host) else { return Flow::Continue };
         let free =
             (3..64).rev().find(|number| !process.descriptors.contains_key(number)).unwrap_or(63);
@@ -295,6 +308,7 @@ impl Shell {
                 Ok(ReadOutcome::Eof | ReadOutcome::Zeros) | Err(_) => is_eof = true,
             }
         }
+
         self.frames.push(Frame::Substitution { process, pipe, output: Vec::new(), is_eof });
         self.reap_children(host, kernel);
         let Some(exit) = self.take_exit_status(process) else {
@@ -303,10 +317,14 @@ impl Shell {
             }
             return Flow::Block(WaitReason::Child);
         };
+
         self.frames.pop();
         kernel.release(pipe);
+        // Shells drop NUL bytes from the output.
         let text = String::from_utf8_lossy(&output).replace('\0', "");
         self.state.status = exit.code();
+
+        // The command that was being expanded starts again, and finds the text in its memo.
         if let Some(frame) = self.frames.last_mut() {
             if let Some(memo) = frame.memo() {
                 memo.push(MemoValue::Text(Some(text)));

@@ -41,10 +41,12 @@ impl Shell {
             .and_then(|process| process.descriptors.get(&0))
             .copied();
         let Some(open) = open else { return Flow::Continue };
+
         let terminal = kernel.terminal_of(open);
         if terminal.is_some() && !self.state.is_interactive {
             self.become_interactive(host, kernel);
         }
+
         loop {
             if self.state.is_interactive && !input.is_prompted {
                 self.prompt(!input.text.is_empty(), terminal, host, kernel);
@@ -91,6 +93,7 @@ impl Shell {
             }
             return None;
         }
+
         // Pad with empty lines, so that errors have the right line number.
         let padded = "\n".repeat(input.lines_before) + &text;
         let read = if is_end { parse::parse } else { parse::parse_partial };
@@ -151,6 +154,7 @@ impl Shell {
         let cwd = process.map_or("/", |process| &process.cwd);
         let is_root = process.is_none_or(|process| process.user == 0);
         let home = self.state.value("HOME").unwrap_or_default();
+
         let mut out = String::new();
         let mut rest = prompt.chars().peekable();
         while let Some(c) = rest.next() {

@@ -27,6 +27,7 @@ impl Expander<'_, '_> {
         if *operation == Operation::Indirect {
             return self.indirect(name, quotes);
         }
+
         let value = self.value_of(name)?;
         let is_missing = |colon: &Colon| match colon {
             Colon::With => value.as_ref().is_none_or(String::is_empty),
@@ -61,6 +62,7 @@ impl Expander<'_, '_> {
             }
             _ => {}
         }
+
         let value = self.apply_operation(value.unwrap_or_default(), operation)?;
         Ok(vec![Piece::expanded(value, quotes)])
     }
@@ -99,6 +101,7 @@ impl Expander<'_, '_> {
             }
             _ => self.list_values(name)?,
         };
+
         if let Operation::Substring(offset, length) = operation {
             let offset = self.number(offset)?;
             let length = length.as_ref().map(|length| self.number(length)).transpose()?;
@@ -122,6 +125,7 @@ impl Expander<'_, '_> {
                 .map(|value| self.apply_operation(value, operation))
                 .collect::<Result<_, _>>()?;
         }
+
         let piece = |(index, value): (usize, String)| Piece {
             starts_field: index > 0,
             ..Piece::expanded(value, quotes)

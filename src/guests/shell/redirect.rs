@@ -130,6 +130,7 @@ impl Shell {
                         .by_dialect("Bad fd number", &text, "redir error")
                         .to_owned());
                 }
+
                 let open = number.and_then(|number| process?.descriptors.get(&number).copied());
                 let open = open.ok_or_else(|| format!("{source}: {}", Errno::BadDescriptor))?;
                 kernel.retain(open);

@@ -46,6 +46,7 @@ impl Shell {
                 );
             }
         };
+
         self.cpu_micros += BUILTIN_COST;
         self.trace(&expanded.argv, &expanded.assignments, host, kernel);
         let name = expanded.argv.first().cloned();
@@ -53,16 +54,19 @@ impl Shell {
             Ok(saved) => saved,
             Err(text) => return self.redirect_failed(&text, name.as_deref(), host, kernel),
         };
+
         let Some(name) = name else {
             Self::restore_descriptors(saved, host, kernel);
             self.close_process_substitutions(host, kernel);
             self.state.status = substituted.unwrap_or(0);
             return Flow::Continue;
         };
+
         let function = self.state.functions.get(name.as_str()).cloned();
         if function.is_none() && builtin::is_builtin(&name, self.state.dialect) {
             return self.dispatch_builtin(expanded, saved, host, kernel);
         }
+
         let mut saved = saved;
         let Some(shadowed) = self.shadow_or_exit(&expanded.assignments, &mut saved, host, kernel)
         else {
@@ -73,12 +77,14 @@ impl Shell {
             self.frames.push(Frame::Unshadow(shadowed));
             return self.call_function(&function, &expanded.argv, host, kernel);
         }
+
         // An external command: forked, or run by `exec` if nothing follows.
         let flow = self.run_external(&command.text, &expanded.argv, host, kernel);
         if flow == Flow::Replaced {
             Self::make_permanent(saved, kernel);
             return flow;
         }
+
         self.after_command(saved, shadowed, host, kernel);
         flow
     }
@@ -226,10 +232,12 @@ impl Shell {
                 None => return Flow::Continue,
             }
         };
+
         let outcome = self.run_builtin(&expanded.argv, host, kernel);
         for list in &expanded.lists {
             let _is_writable = self.state.apply(list);
         }
+
         let flow = match outcome {
             Outcome::Done { status, out, err } => {
                 Self::write_stderr(&err, host, kernel);
@@ -265,6 +273,7 @@ impl Shell {
             }
             Outcome::Unwound => Flow::Continue,
         };
+
         self.after_command(saved, shadowed, host, kernel);
         flow
     }
@@ -298,6 +307,7 @@ impl Shell {
             kernel.charge_cpu(host, FORK_COST);
             kernel.spawn_command(host, argv, env).map(Some)
         };
+
         match result {
             Ok(None) => Flow::Replaced,
             Ok(Some(process)) => {
@@ -331,6 +341,7 @@ impl Shell {
             Self::make_permanent(saved, kernel);
             return Flow::Replaced;
         };
+
         if self.state.dialect == Dialect::Bash && error == Errno::Denied {
             let cwd = kernel
                 .sandbox
@@ -346,6 +357,7 @@ impl Shell {
                 if self.state.dialect == Dialect::Ash { "exec: line 0: " } else { "exec: " };
             self.cannot_run(prefix, &argv[0], error, host, kernel);
         }
+
         Self::restore_descriptors(saved, host, kernel);
         let status = self.state.status;
         self.exit(status, host, kernel);
@@ -375,6 +387,7 @@ impl Shell {
             (Errno::IsDirectory, Dialect::Dash | Dialect::Ash) => (Errno::Denied.to_string(), 126),
             (error, _) => (error.to_string(), 126),
         };
+
         self.report_error(&format!("{prefix}{name}: {text}"), host, kernel);
         self.state.status = status;
         if status == 127 && !name.contains('/') && !name.is_empty() {

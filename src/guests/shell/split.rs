@@ -103,6 +103,7 @@ pub(super) fn split_for_read(line: &[(u8, bool)], separators: &str, count: usize
         }
         at
     };
+
     let mut words = Vec::new();
     let mut at = skip(0);
     while at < line.len() {
@@ -111,6 +112,7 @@ pub(super) fn split_for_read(line: &[(u8, bool)], separators: &str, count: usize
         if next < line.len() && is_separator(next) {
             next = skip(next + 1);
         }
+        // The last variable takes the rest of the line.
         if words.len() + 1 == count && next < line.len() {
             let mut last = line.len();
             while last > at && is_blank(last - 1) {

@@ -42,6 +42,7 @@ fn parse_args(arguments: &[String], dialect: Dialect) -> Invocation {
         if argument.starts_with("--") {
             continue;
         }
+
         let on = argument.starts_with('-');
         for letter in argument.chars().skip(1) {
             match letter {
@@ -60,6 +61,7 @@ fn parse_args(arguments: &[String], dialect: Dialect) -> Invocation {
             }
         }
     }
+
     invocation.operands = rest.cloned().collect();
     if wants_command && !invocation.operands.is_empty() {
         invocation.command = Some(invocation.operands.remove(0));
@@ -73,6 +75,7 @@ impl Shell {
     pub fn new(dialect: Dialect, argv: &[String], env: &Variables, pid: u32, now: SimTime) -> Self {
         let invocation = parse_args(&argv[1..], dialect);
         let called = argv.first().map_or("sh", String::as_str).to_owned();
+
         let exported = |value: &String| Variable {
             value: Some(value.as_str().into()),
             is_exported: true,
@@ -84,6 +87,7 @@ impl Shell {
             |value: &str| Variable { value: Some(value.into()), ..Variable::default() };
         variables.insert("IFS".into(), unexported(" \t\n"));
         variables.insert("OPTIND".into(), unexported("1"));
+
         let mut operands = invocation.operands;
         let mut script = None;
         let name = match (&invocation.command, operands.is_empty() || invocation.reads_stdin) {
@@ -94,6 +98,7 @@ impl Shell {
                 script.clone().unwrap_or_default()
             }
         };
+
         let state = State {
             dialect,
             name: name.into(),
@@ -122,11 +127,13 @@ impl Shell {
             bytes_written: 0,
             effort: 0,
         };
+
         let first = match (invocation.command, script) {
             (Some(text), _) => Frame::Start { text: Some(text), file: None },
             (None, Some(file)) => Frame::Start { text: None, file: Some(file) },
             (None, None) => Frame::Stdin(InputBuffer::default()),
         };
+
         // Measured: bash and busybox replace themselves by the last command of `-c`, dash on Debian
         // does not.
         let may_replace =
@@ -189,6 +196,7 @@ impl Shell {
         let before = at;
         let mut parser = Parser::new(&text, at, line, self.state.dialect);
         let found = parser.next_line();
+
         for (line, warning) in std::mem::take(&mut parser.warnings) {
             if self.state.dialect == Dialect::Bash {
                 Self::write_stderr(
@@ -198,6 +206,7 @@ impl Shell {
                 );
             }
         }
+
         match found {
             Ok(None) => {}
             Ok(Some(items)) => {

@@ -49,23 +49,27 @@ impl Shell {
         {
             self.state.set("PWD", &process.cwd);
         }
+
         loop {
             let effort = std::mem::take(&mut self.state.effort) as u64 * KIB_COST / 1_024;
             let used = std::mem::take(&mut self.cpu_micros) + effort;
             if let Some(until) = kernel.charge_cpu(host, used) {
                 return Step::Wait(WaitReason::Time, Some(until));
             }
+
             if let Some(exit) = self.handle_self_signals(host, kernel) {
                 return Step::Exit(exit);
             }
             if self.state.bytes_written > MEMORY_CHECK_BYTES && self.exceeds_memory(host, kernel) {
                 return Step::Exit(ExitStatus::OomKilled);
             }
+
             self.start_pending_trap(host, kernel);
             if self.frames.len() > FRAMES_MAX {
                 // A real shell would overflow its stack.
                 return Step::Exit(ExitStatus::Signal(Signal::Segv));
             }
+
             let Some(frame) = self.frames.pop() else {
                 match self.finish() {
                     Some(code) => return Step::Exit(ExitStatus::Code(code)),
@@ -74,6 +78,7 @@ impl Shell {
             };
             match self.step_frame(frame, host, kernel) {
                 Flow::Continue => {}
+                // A signal that has a trap ends the wait.
                 Flow::Block(_) | Flow::BlockUntil(..) if self.is_interrupted() => {}
                 Flow::Block(waiting) => return Step::Wait(waiting, None),
                 Flow::BlockUntil(waiting, until) => return Step::Wait(waiting, until),
@@ -321,6 +326,7 @@ impl Shell {
             self.check_errexit(&chain, host, kernel);
             return Flow::Continue;
         }
+
         let pipeline = match next.checked_sub(1).map(|index| &chain.rest[index]) {
             None => &chain.first,
             Some((connector, pipeline)) => {
@@ -338,6 +344,7 @@ impl Shell {
                 pipeline
             }
         };
+
         let pipeline = pipeline.clone();
         self.frames.push(Frame::Chain { chain, next: next + 1 });
         self.pipeline(&pipeline, host, kernel)
@@ -348,6 +355,8 @@ impl Shell {
         if self.state.status == 0 {
             return;
         }
+
+        // A group, a loop or an `if` has had its own commands checked already.
         let last = chain.rest.last().map_or(&chain.first, |(_, pipeline)| pipeline);
         let triggers_errexit = match last.commands.as_slice() {
             [ast::Command::Compound(node, _)] => {
@@ -364,6 +373,7 @@ impl Shell {
         if !triggers_errexit || last.is_negated || is_tested {
             return;
         }
+
         let status = self.state.status;
         let in_function = self
             .frames
@@ -400,6 +410,7 @@ impl Shell {
                 }
             }
         }
+
         kernel.release(open);
         self.state.status = status;
         Flow::Continue

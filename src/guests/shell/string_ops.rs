@@ -91,6 +91,7 @@ impl Replacement<'_> {
         let pattern = Pattern::new(self.pattern);
         let mut out = String::new();
         let mut rest = value;
+
         let limit = *effort + EFFORT_MAX;
         while !rest.is_empty() && *effort < limit {
             match pattern
@@ -113,6 +114,7 @@ impl Replacement<'_> {
                 }
             }
         }
+
         out + rest
     }
 }

@@ -19,6 +19,7 @@ impl Shell {
         if !self.state.options.xtrace {
             return;
         }
+
         let dialect = self.state.dialect;
         let words = argv.iter().map(|word| self.format_trace_word(word));
         let assignments: Vec<String> =
@@ -38,6 +39,7 @@ impl Shell {
             }
             return;
         }
+
         let all: Vec<String> = assignments.into_iter().chain(words).collect();
         self.trace_text(&all.join(" "), host, kernel);
     }

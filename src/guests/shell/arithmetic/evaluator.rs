@@ -80,12 +80,15 @@ impl Evaluator<'_> {
                         self.apply(binary, left, right)?
                     }
                 };
+                // A branch that is not taken is parsed, but changes nothing.
                 if self.skip_depth == 0 {
                     self.variables.set(&name, value);
                 }
                 return Ok(value);
             }
         }
+
+        // It was no assignment, so the name is read again as an operand.
         self.at = start;
         let value = self.conditional()?;
         self.skip_space();
@@ -93,6 +96,7 @@ impl Evaluator<'_> {
             self.token_start = self.at;
             return Err(self.error(ErrorKind::NotAssignable));
         }
+
         Ok(value)
     }
 
@@ -235,6 +239,7 @@ impl Evaluator<'_> {
                 Err(self.error(ErrorKind::UnclosedParenthesis))
             };
         }
+
         if let Some(name) = self.name() {
             for (token, step) in [("++", 1), ("--", -1)] {
                 if self.has_extensions() && self.take(token) {
@@ -243,6 +248,7 @@ impl Evaluator<'_> {
             }
             return self.value_of(&name);
         }
+
         let start = self.at;
         while self
             .text
@@ -254,6 +260,7 @@ impl Evaluator<'_> {
         if start == self.at {
             return Err(self.error(ErrorKind::ExpectedOperand));
         }
+
         self.token_start = start;
         let digits: String = self.text[start..self.at].iter().collect();
         parse_number(&digits, self.dialect).ok_or_else(|| {

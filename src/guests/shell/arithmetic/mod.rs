@@ -52,10 +52,12 @@ fn evaluate_at(
         depth,
         indirections,
     };
+
     evaluator.skip_space();
     if dialect != Dialect::Dash && evaluator.at == evaluator.text.len() {
         return Ok(0);
     }
+
     let value = evaluator.comma()?;
     evaluator.skip_space();
     if evaluator.at < evaluator.text.len() {

@@ -17,6 +17,7 @@ impl Shell {
         if letters.contains('p') || names.is_empty() {
             return self.print_declarations(&names);
         }
+
         let in_function = self.frames.iter().any(|frame| matches!(frame, Frame::Function { .. }));
         for arg in names {
             let (name, value) = split_assignment(arg);
@@ -26,6 +27,7 @@ impl Shell {
             if self.state.is_readonly(name) {
                 return self.read_only_error(&argv[0], name);
             }
+
             if in_function && !letters.contains('g') {
                 self.save_for_local(name);
                 self.state.restore(name, None);
@@ -39,11 +41,13 @@ impl Shell {
             if let Some(value) = value {
                 self.state.set(name, value);
             }
+            // Read-only comes last, or the assignment above would fail.
             if let Some(variable) = self.state.writable(name) {
                 variable.is_exported |= letters.contains('x');
                 variable.is_readonly |= letters.contains('r');
             }
         }
+
         Outcome::status(0)
     }
 
@@ -84,6 +88,7 @@ pub(super) fn format_declaration(name: &str, variable: &Variable) -> String {
     ];
     all.into_iter().filter(|(is_on, _)| *is_on).for_each(|(_, letter)| flags.push(letter));
     let flags = if flags.is_empty() { "-".to_owned() } else { flags };
+
     let quoted = |text: &str| {
         let mut out = String::from("\"");
         for c in text.chars() {
@@ -94,6 +99,7 @@ pub(super) fn format_declaration(name: &str, variable: &Variable) -> String {
         }
         out + "\""
     };
+
     let value = match (&variable.elements, &variable.value) {
         (Some(elements), _) => {
             let element = |(subscript, value): (&Subscript, &Arc<str>)| match subscript {

@@ -72,14 +72,17 @@ impl Shell {
             }
             Err(outcome) => return outcome,
         };
+
         if self.leave_function(status, host, kernel) {
             return Outcome::Unwound;
         }
+
         if self.state.dialect == Dialect::Bash {
             let text = "can only `return' from a function or sourced script";
             let err = self.state.format_builtin_error("return", text);
             return Outcome::Done { status: 2, out: Vec::new(), err };
         }
+
         self.exit(status, host, kernel);
         Outcome::Unwound
     }
@@ -111,6 +114,7 @@ impl Shell {
                 }
             },
         };
+
         if self.state.dialect == Dialect::Bash && !self.in_loop() {
             let err = self.state.format_builtin_error(
                 &argv[0],
@@ -118,6 +122,7 @@ impl Shell {
             );
             return Outcome::Done { status: 0, out: Vec::new(), err };
         }
+
         self.leave_loop(levels, argv[0] == "continue", host, kernel);
         Outcome::Unwound
     }
@@ -152,6 +157,7 @@ impl Shell {
                 "filename argument required",
             );
         };
+
         let found = if file.contains('/') {
             Some(file.clone())
         } else {
@@ -170,6 +176,7 @@ impl Shell {
             }
             return outcome;
         };
+
         match read_script(&path, host, kernel) {
             Ok(text) => {
                 let State { dialect, source, line, positional, .. } = &mut self.state;
@@ -181,6 +188,7 @@ impl Shell {
                     line: *line,
                     positional: saved_positional,
                 };
+
                 self.state.status = 0;
                 let text = ScriptCursor {
                     text: text.into(),
@@ -229,6 +237,7 @@ impl Shell {
             Some("-p" | "--") => &arguments[1..],
             _ => arguments,
         };
+
         let Some(first) = arguments.first() else { return Outcome::status(0) };
         if first == "-V" {
             return self.builtin_type(&arguments[1..], host, kernel);
@@ -246,6 +255,7 @@ impl Shell {
                 Outcome::Run(arguments.to_vec())
             };
         }
+
         let mut out = String::new();
         let mut missing = false;
         // dash and busybox look at the first name only.
@@ -260,6 +270,7 @@ impl Shell {
                 None => missing = true,
             }
         }
+
         let status =
             if missing && out.is_empty() { self.state.status_by_dialect(127, 1) } else { 0 };
         Outcome::Done { status, out: out.into_bytes(), err: String::new() }
@@ -278,6 +289,7 @@ impl Shell {
         let wants_kind = is_bash && arguments.first().is_some_and(|arg| arg == "-t");
         let wants_file = self.state.dialect != Dialect::Dash
             && arguments.first().is_some_and(|arg| arg == "-p" || arg == "-P");
+
         for name in &arguments[usize::from(wants_kind || wants_file)..] {
             match self.describe_command(name, host, kernel) {
                 Some((_, description)) if wants_kind => {
@@ -311,6 +323,7 @@ impl Shell {
                 }
             }
         }
+
         Outcome::Done { status, out: out.into_bytes(), err }
     }
 
@@ -348,6 +361,8 @@ impl Shell {
             };
             return Some((format!("alias {name}='{value}'"), format!("{description} {value}")));
         }
+
+        // The order is that in which the shell looks a command up.
         if is_keyword(name, self.state.dialect) {
             return Some((name.to_owned(), "a shell keyword".to_owned()));
         }
@@ -365,6 +380,7 @@ impl Shell {
                 if is_special { "a special shell builtin" } else { "a shell builtin" }.to_owned(),
             ));
         }
+
         let search = self.state.value("PATH");
         let file = kernel.which(host, search.as_deref(), name)?;
         Some((file.clone(), file))

@@ -22,6 +22,7 @@ impl Shell {
                 outcome => outcome,
             };
         };
+
         let args: Vec<String> = if explicit_args.is_empty() {
             self.state.positional.to_vec()
         } else {
@@ -33,6 +34,8 @@ impl Shell {
             .and_then(|value| value.parse::<usize>().ok())
             .unwrap_or(1)
             .max(1);
+
+        // `OPTIND` counts words; within `-abc` the shell keeps the place itself.
         let letter_at = std::mem::take(&mut self.state.getopts_offset).max(1);
         let arg = args.get(index - 1).filter(|arg| arg.len() > 1 && arg.starts_with('-'));
         let Some(arg) = arg.filter(|arg| *arg != "--") else {
@@ -42,13 +45,16 @@ impl Shell {
             self.state.restore("OPTARG", None);
             return Outcome::status(1);
         };
+
         let mut rest = arg.chars().skip(letter_at);
         let letter = rest.next().unwrap_or('?');
         let rest: String = rest.collect();
+        // A leading colon leaves the reporting of errors to the script.
         let (quiet, known) =
             optstring.strip_prefix(':').map_or((false, optstring.as_str()), |known| (true, known));
         let at = known.find(letter).filter(|_| letter != ':');
         let takes_value = at.is_some_and(|at| known[at + letter.len_utf8()..].starts_with(':'));
+
         let mut next = index;
         let mut value = None;
         let mut err = String::new();
@@ -71,11 +77,13 @@ impl Shell {
         } else if rest.is_empty() {
             next += 1;
         }
+
         if at.is_none() {
             given = "?".to_owned();
             value = quiet.then(|| letter.to_string());
             err = self.getopts_error(letter, quiet, "Illegal option", "illegal option");
         }
+
         self.state.set("OPTIND", &next.to_string());
         self.state.getopts_offset = if takes_value || rest.is_empty() { 0 } else { letter_at + 1 };
         self.state.set(name, &given);

@@ -20,6 +20,7 @@ impl Shell {
         if arguments.is_empty() {
             return Outcome::Push(vec![Frame::Wait { pids: None }]);
         }
+
         let mut pids = Vec::new();
         for arg in arguments {
             match (self.find_job(arg), arg.parse()) {
@@ -45,6 +46,7 @@ impl Shell {
                 }
             }
         }
+
         Outcome::Push(vec![Frame::Wait { pids: Some(pids) }])
     }
 
@@ -110,10 +112,12 @@ impl Shell {
                 "No current job",
             );
         }
+
         self.reap_children(host, kernel);
         self.state.jobs.retain(|job| !job.is_waited);
         let shows_pids = argv.iter().any(|arg| arg == "-l");
         let only_pids = argv.iter().any(|arg| arg == "-p");
+
         let count = self.state.jobs.len();
         let mut out = String::new();
         for (index, job) in self.state.jobs.iter().enumerate() {
@@ -146,6 +150,8 @@ impl Shell {
                 Dialect::Ash => format!("[{}]{mark}  {pid}{state:<26} \n", job.number),
             };
         }
+
+        // A job that has ended is listed only once.
         self.state.jobs.retain(|job| job.status.is_none());
         Outcome::output(out)
     }

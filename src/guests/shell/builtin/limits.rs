@@ -36,6 +36,7 @@ impl Shell {
         let Some(process) = kernel.sandbox.processes.get_mut(&host) else {
             return Outcome::status(1);
         };
+
         let Some(mode) = arguments.iter().find(|arg| *arg != "-S") else {
             if arguments.is_empty() {
                 return Outcome::output(format!("{:04o}\n", process.umask));
@@ -51,6 +52,7 @@ impl Shell {
                 .map(|(who, shift)| format!("{who}={}", letters(shift).collect::<String>()));
             return Outcome::output(format!("{}\n", text.join(",")));
         };
+
         let changed = match u16::from_str_radix(mode, 8) {
             Ok(bits) if bits <= 0o777 => Some(bits),
             Ok(_) => None,
@@ -59,6 +61,7 @@ impl Shell {
                 !podlab_guest_common::file_mode::apply_mode(!process.umask & 0o777, mode) & 0o777,
             ),
         };
+
         match changed {
             Some(bits) => {
                 process.umask = bits;
@@ -79,21 +82,25 @@ impl Shell {
         let value = |shell: &Self, letter: char, default: &str| {
             shell.state.limits.get(&letter).cloned().unwrap_or_else(|| default.to_owned())
         };
+
         if letter == 'a' {
             let line = |(letter, name, default): &(char, &str, &str)| {
                 format!("{name:<20} {}\n", value(self, *letter, default))
             };
             return Outcome::output(LIMITS.iter().map(line).collect());
         }
+
         // bash calls the number of processes -u.
         let letter =
             if letter == 'u' && self.state.dialect == Dialect::Bash { 'p' } else { letter };
         let Some((_, _, default)) = LIMITS.iter().find(|(known, ..)| *known == letter) else {
             return self.ulimit_option_error(letter);
         };
+
         let Some(wanted) = arguments.iter().find(|arg| !arg.starts_with('-')) else {
             return Outcome::output(format!("{}\n", value(self, letter, default)));
         };
+
         if wanted != "unlimited" && wanted.parse::<u64>().is_err() {
             return self.builtin_error(
                 "ulimit",
@@ -102,6 +109,7 @@ impl Shell {
                 &format!("invalid number '{wanted}'"),
             );
         }
+
         Arc::make_mut(&mut self.state.limits).insert(letter, wanted.clone());
         Outcome::status(0)
     }

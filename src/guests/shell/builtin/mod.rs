@@ -167,6 +167,8 @@ impl Shell {
         let out = std::mem::take(&mut context.out);
         let err = std::mem::take(&mut context.err);
         let target = context.variable.take();
+
+        // The tool writes bare messages; each shell puts its own prefix before them.
         let err = String::from_utf8_lossy(&err).into_owned();
         let format_line = |line: &str| match self.state.dialect {
             Dialect::Bash if line.starts_with("usage: ") => format!("{}: {line}\n", argv[0]),
@@ -177,6 +179,7 @@ impl Shell {
             .split_inclusive('\n')
             .map(|line| format_line(line.trim_end_matches('\n')).replace(INNER_NEWLINE, "\n"))
             .collect();
+
         if let Some(name) = target {
             // `printf -v name`
             self.state.set(&name, &String::from_utf8_lossy(&out));

@@ -58,6 +58,7 @@ impl Shell {
     pub(super) fn builtin_read(&mut self, arguments: &[String], now: SimTime) -> Outcome {
         let mut request = ReadRequest::default();
         let known = self.state.by_dialect("rp:", "rsp:t:n:N:d:u:a:ei:", "rsp:t:n:d:u:").to_owned();
+
         let mut rest = arguments.iter();
         while let Some(arg) =
             rest.as_slice().first().filter(|arg| arg.len() > 1 && arg.starts_with('-'))
@@ -78,6 +79,7 @@ impl Shell {
                     request.is_raw |= letter == 'r';
                     continue;
                 }
+
                 let value = if letters.as_str().is_empty() {
                     rest.next().cloned().unwrap_or_default()
                 } else {
@@ -98,6 +100,7 @@ impl Shell {
                 break;
             }
         }
+
         if request.list.is_none() {
             request.names = rest.cloned().collect();
         }
@@ -116,12 +119,14 @@ impl Shell {
                 "",
             );
         }
+
         if request.names.is_empty() {
             if self.state.dialect == Dialect::Dash {
                 return self.builtin_error("read", "arg count", "", "");
             }
             request.names.push("REPLY".to_owned());
         }
+
         Outcome::Push(vec![Frame::Read(Box::new(request))])
     }
 
@@ -152,6 +157,7 @@ impl Shell {
         let process = kernel.sandbox.processes.get(&host);
         let open =
             process.and_then(|process| process.descriptors.get(&request.descriptor)).copied();
+
         let mut status = 1;
         while let Some(open) = open {
             if request.limit == Some(0) {
@@ -184,6 +190,7 @@ impl Shell {
                 Ok(ReadOutcome::Eof | ReadOutcome::Zeros) | Err(_) => break,
             }
         }
+
         self.state.status = status;
         if let Some(name) = self.assign_read_fields(&request) {
             let outcome = self.read_only_error("read", &name);
@@ -214,6 +221,7 @@ impl Shell {
             None if request.names == ["REPLY"] => split::split_for_read(&request.line, "", 1),
             None => split::split_for_read(&request.line, &separators, request.names.len()),
         };
+
         if request.list.is_some() {
             let list = values.into_iter().map(|value| (None, value)).collect();
             let name = request.names[0].clone();
@@ -225,6 +233,7 @@ impl Shell {
             });
             return (!done).then(|| request.names[0].clone());
         }
+
         values.resize(request.names.len(), String::new());
         request
             .names

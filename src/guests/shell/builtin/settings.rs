@@ -21,6 +21,7 @@ impl Shell {
             };
             return Outcome::output(self.state.variables.iter().filter_map(line).collect());
         }
+
         let dialect = self.state.dialect;
         self.state.bytes_written += arguments.iter().map(String::len).sum::<usize>();
         let mut rest = arguments.iter();
@@ -39,6 +40,7 @@ impl Shell {
                 self.state.positional = rest.as_slice().into();
                 return Outcome::status(0);
             }
+
             rest.next();
             for letter in arg.chars().skip(1) {
                 if letter == 'o' {
@@ -53,6 +55,7 @@ impl Shell {
                 }
             }
         }
+
         Outcome::status(0)
     }
 
@@ -72,6 +75,7 @@ impl Shell {
                 );
             }
         }
+
         match outcome {
             // In busybox an invalid `-o name` is not fatal.
             Outcome::Fatal { err, .. }
@@ -93,6 +97,7 @@ impl Shell {
         if self.state.dialect == Dialect::Bash {
             names.sort_unstable();
         }
+
         let mut out = if is_human_readable && self.state.dialect == Dialect::Dash {
             "Current option settings\n"
         } else {
@@ -123,6 +128,7 @@ impl Shell {
         if operands.len() > 1 && self.state.dialect == Dialect::Bash {
             return self.builtin_error("cd", "", "too many arguments", "");
         }
+
         let (target, is_back) = match operands.first().map(|arg| arg.as_str()) {
             Some("-") => match self.state.value("OLDPWD") {
                 Some(before) => (before.to_string(), true),
@@ -140,6 +146,7 @@ impl Shell {
                 None => return Outcome::status(0),
             },
         };
+
         let Some(process) = kernel.sandbox.processes.get(&host) else { return Outcome::status(1) };
         let cwd = process.cwd.clone();
         let next = path::absolute(&cwd, &target);
@@ -161,6 +168,7 @@ impl Shell {
                 &format!("{message}: {error}"),
             );
         }
+
         if let Some(process) = kernel.sandbox.processes.get_mut(&host) {
             process.cwd = next.as_str().into();
         }
@@ -179,6 +187,7 @@ impl Shell {
         if argv.len() == 1 {
             return Outcome::output(self.state.aliases.iter().map(line).collect());
         }
+
         for arg in &argv[1..] {
             if argv[0] == "alias"
                 && let Some((name, value)) = arg.split_once('=')
@@ -186,6 +195,7 @@ impl Shell {
                 Arc::make_mut(&mut self.state.aliases).insert(name.to_owned(), value.to_owned());
                 continue;
             }
+
             let found = self.state.aliases.get_key_value(arg);
             match found {
                 Some(found) if argv[0] == "alias" => out += &line(found),

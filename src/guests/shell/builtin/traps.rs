@@ -21,6 +21,7 @@ impl Shell {
         let Some((first, rest)) = arguments.split_first() else {
             return Outcome::output(self.list_traps());
         };
+
         // `trap TERM` and `trap - TERM` both give the default back.
         let (action, names) = match *first {
             "-p" if self.state.dialect == Dialect::Bash => {
@@ -33,6 +34,7 @@ impl Shell {
             _ if rest.is_empty() || first.parse::<u8>().is_ok() => (None, &arguments[..]),
             action => (Some(action), rest),
         };
+
         for name in names {
             let Some(condition) = self.parse_trap_condition(name) else {
                 let err = match self.state.dialect {

@@ -85,6 +85,7 @@ impl Shell {
                 "not in a function",
             );
         }
+
         for word in arguments.iter().filter(|word| !word.starts_with('-')) {
             let (name, value) = split_assignment(word);
             if let Some(outcome) = self.invalid_name_error("local", name, word) {
@@ -93,6 +94,7 @@ impl Shell {
             if self.state.is_readonly(name) {
                 return self.read_only_error("local", name);
             }
+
             self.save_for_local(name);
             match value {
                 Some(value) => drop(self.state.set(name, value)),
@@ -101,6 +103,7 @@ impl Shell {
                 None => {}
             }
         }
+
         let is_associative =
             arguments.first().is_some_and(|word| word.starts_with('-') && word.contains('A'));
         for word in arguments.iter().filter(|word| is_associative && !word.starts_with('-')) {
@@ -131,6 +134,7 @@ impl Shell {
                 Arc::make_mut(&mut self.state.functions).remove(name.as_str());
                 continue;
             }
+
             let is_bash = self.state.dialect == Dialect::Bash;
             if is_bash
                 && let Some((list, subscript)) =
@@ -142,6 +146,7 @@ impl Shell {
             if !is_bash && let Some(outcome) = self.invalid_name_error("unset", name, name) {
                 return outcome;
             }
+
             if self.state.is_readonly(name) {
                 let message = format!("{name}: is read only");
                 return self.builtin_error(
@@ -151,6 +156,7 @@ impl Shell {
                     &message,
                 );
             }
+
             if is_bash && !is_variable && !self.state.variables.contains_key(name) {
                 // bash takes a function when there is no variable of that name.
                 Arc::make_mut(&mut self.state.functions).remove(name.as_str());
@@ -187,6 +193,7 @@ impl Shell {
                 }
             },
         };
+
         if count > self.state.positional.len() {
             // busybox is silent, and so is bash without `shopt -s shift_verbose`.
             if self.state.dialect == Dialect::Dash {
@@ -194,6 +201,7 @@ impl Shell {
             }
             return Outcome::status(1);
         }
+
         self.state.positional.shift(count);
         Outcome::status(0)
     }

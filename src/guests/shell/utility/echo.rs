@@ -11,6 +11,7 @@ pub fn echo(context: &mut Context<'_, '_>) -> i32 {
     let is_dash = context.shell == Some(Dialect::Dash);
     let mut newline = true;
     let mut escapes = is_dash;
+
     while let Some(arg) = args.first() {
         let letters = arg.strip_prefix('-').unwrap_or_default();
         let known = if is_dash { "n" } else { "neE" };
@@ -29,6 +30,7 @@ pub fn echo(context: &mut Context<'_, '_>) -> i32 {
             break;
         }
     }
+
     let text = args.join(" ");
     let (text, is_cut) = if escapes { unescape_with(&text, true, !is_dash) } else { (text, false) };
     context.print(&text);

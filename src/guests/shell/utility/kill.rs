@@ -35,6 +35,7 @@ pub fn kill(context: &mut Context<'_, '_>) -> i32 {
         }
         _ => {}
     }
+
     let kind = dialect(context);
     let Some(signal) = signal else { return if kind == Dialect::Dash { 2 } else { 1 } };
     if operands.is_empty() {
@@ -45,6 +46,7 @@ pub fn kill(context: &mut Context<'_, '_>) -> i32 {
         });
         return if kind == Dialect::Ash { 1 } else { 2 };
     }
+
     // All are tried; the last failure is the status.
     operands.iter().fold(0, |status, operand| {
         send(context, operand, signal).map_or_else(|code| code, |()| status)
@@ -64,6 +66,7 @@ fn list_signals(context: &mut Context<'_, '_>, operands: &[&str]) -> i32 {
         context.print(&text);
         return 0;
     }
+
     for operand in operands {
         // An exit status above 128 also identifies a signal.
         let number = operand.parse::<i32>().ok();
@@ -112,6 +115,7 @@ fn send(context: &mut Context<'_, '_>, operand: &str, signal: Option<Signal>) ->
     let own_pid = caller.pid;
     let own_host = caller.host;
     let cause = caller.cause;
+
     let kind = dialect(context);
     let Ok(number) = operand.parse::<i64>() else {
         let (text, code) = match kind {
@@ -122,6 +126,7 @@ fn send(context: &mut Context<'_, '_>, operand: &str, signal: Option<Signal>) ->
         context.print_error(&text);
         return Err(code);
     };
+
     let pid = u32::try_from(number.unsigned_abs()).unwrap_or(u32::MAX);
     if let Some(error) = context.kernel.daemon_signal_error(pid) {
         if signal.is_none() {
@@ -130,6 +135,7 @@ fn send(context: &mut Context<'_, '_>, operand: &str, signal: Option<Signal>) ->
         context.print_error(&error);
         return Err(1);
     }
+
     let target = context
         .kernel
         .sandbox
@@ -141,6 +147,7 @@ fn send(context: &mut Context<'_, '_>, operand: &str, signal: Option<Signal>) ->
     let target = target.or_else(|| {
         others.into_iter().find(|it| it.host.0 == pid && it.is_alive()).map(|it| it.host)
     });
+
     let targets: Vec<HostPid> = match (target, number) {
         // `kill 0`: the whole group.
         (_, 0) => context.kernel.process_group(own_host),
@@ -159,11 +166,13 @@ fn send(context: &mut Context<'_, '_>, operand: &str, signal: Option<Signal>) ->
         (_, -1) => context.kernel.broadcast_targets(own_host),
         (_, _) => return Err(report(context, number, Errno::NoProcess)),
     };
+
     let (targets, refused): (Vec<_>, Vec<_>) =
         targets.into_iter().partition(|it| context.kernel.may_signal(own_host, *it));
     if targets.is_empty() && !refused.is_empty() {
         return Err(report(context, number, Errno::NotPermitted));
     }
+
     if let Some(signal) = signal {
         for target in targets {
             context.kernel.signal_any(target, signal, SignalSender::Process(own_pid), cause);

@@ -109,11 +109,14 @@ impl Find {
     ) -> Result<(), Step> {
         let options = Arc::clone(&self.options);
         let is_directory = entry.kind == 'd' && entry.depth < options.max_depth;
+
+        // With `-depth` a directory comes back after its content.
         if options.is_depth_first && is_directory && !entry.is_expanded {
             self.pending.push_front(Entry { is_expanded: true, ..entry.clone() });
             self.queue_children(entry, host, kernel, out);
             return Ok(());
         }
+
         let mut prunes = false;
         if entry.depth >= options.min_depth {
             let mut evaluation =
@@ -121,6 +124,7 @@ impl Find {
             evaluation.evaluate(&options.expression)?;
             prunes = evaluation.prunes;
         }
+
         self.action_results.clear();
         if is_directory && !entry.is_expanded && !prunes && !self.is_done {
             self.queue_children(entry, host, kernel, out);
@@ -168,6 +172,7 @@ impl Find {
         let options = Arc::clone(&self.options);
         let mut commands = Vec::new();
         collect_batch_commands(&options.expression, &mut commands);
+
         for (number, argv) in commands {
             if self.batches[number].is_empty() {
                 continue;
@@ -199,10 +204,12 @@ impl Find {
             self.child = None;
             return Ok(exit_status);
         }
+
         if !out.is_empty() {
             // Pending output must be written before the command's own.
             return Err(Step::Again);
         }
+
         let Some(env) = kernel.sandbox.processes.get(&host).map(|process| Arc::clone(&process.env))
         else {
             return Ok(ExitStatus::Code(1));
@@ -349,10 +356,13 @@ impl Evaluation<'_, '_> {
     }
 
     fn run_action(&mut self, action: &Expression) -> Result<bool, Step> {
+        // The expression is evaluated anew after each wait, so actions are replayed from their
+        // results.
         self.actions_seen += 1;
         if let Some(result) = self.find.action_results.get(self.actions_seen - 1) {
             return Ok(*result);
         }
+
         let shown = &self.entry.display_path;
         let result = match action {
             Expression::Print(end) => {

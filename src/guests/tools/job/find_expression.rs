@@ -70,6 +70,7 @@ pub(super) fn parse_options(args: &[String], flavour: Flavour) -> Result<Options
     let starts_expression = |word: &&String| word.starts_with('-') || *word == "(" || *word == "!";
     let count = args.iter().take_while(|word| !starts_expression(word)).count();
     let roots = if count == 0 { vec![".".to_owned()] } else { args[..count].to_vec() };
+
     let options = Options {
         roots,
         expression: Expression::True,
@@ -79,11 +80,14 @@ pub(super) fn parse_options(args: &[String], flavour: Flavour) -> Result<Options
         batch_count: 0,
     };
     let mut parser = Parser { args: &args[count..], flavour, options, has_action: false, depth: 0 };
+
     let expression =
         if parser.args.is_empty() { Expression::True } else { parser.or_expression()? };
     if let Some(word) = parser.args.first() {
         return Err(parser.unknown_predicate(word));
     }
+
+    // Without an action, find prints what matches.
     let Parser { has_action, mut options, .. } = parser;
     options.expression = if has_action {
         expression
@@ -201,6 +205,7 @@ impl<'w> Parser<'w> {
         if !known.contains(&word) {
             return Err(self.unknown_predicate(word));
         }
+
         let Some(value) = self.next() else { return Err(format!("missing argument to `{word}'")) };
         let number = || {
             parse_comparison(value).ok_or_else(|| format!("invalid argument `{value}' to `{word}'"))
@@ -209,6 +214,7 @@ impl<'w> Parser<'w> {
             value.parse::<usize>().map_err(|_| format!("invalid argument `{value}' to `{word}'"))
         };
         let owner = || if value == "root" { 0 } else { value.parse().unwrap_or(u32::MAX) };
+
         Ok(match word {
             "-name" => Expression::Name(value.clone()),
             "-path" | "-wholename" => Expression::Path(value.clone()),

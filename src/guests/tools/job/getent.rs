@@ -23,6 +23,7 @@ impl Getent {
         let Some((database, keys)) = operands.split_first() else {
             return Err((1, "wrong number of arguments".to_owned()));
         };
+
         match (*database, keys.first()) {
             ("hosts" | "ahosts" | "ahostsv4", Some(name)) => {
                 let is_ahosts = *database != "hosts";

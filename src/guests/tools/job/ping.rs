@@ -64,11 +64,13 @@ impl Ping {
                 .to_owned(),
             )
         })?;
+
         // Only plain busybox needs a raw socket: iputils and Alpine's build fall back to an ICMP
         // socket.
         if !context.kernel.is_capable(context.host, "NET_RAW") && is_plain_busybox(context) {
             return Err((1, "permission denied (are you root?)".into()));
         }
+
         let duration = |letter| arguments.value(letter).and_then(|text| parse_duration(&text));
         let address = resolve_locally(&name, context.kernel);
         let resolver =
@@ -143,11 +145,13 @@ impl Ping {
             }
             return;
         };
+
         let micros = kernel.now.since(sent_at).as_micros().max(1);
         self.round_trip_micros.push(micros);
         if self.is_quiet {
             return;
         }
+
         let ttl = TTL.saturating_sub(*routers);
         let time = format_millis(micros);
         out.print(&match self.flavour {
@@ -165,6 +169,7 @@ impl Ping {
         let sent = self.sent;
         let received = self.round_trip_micros.len();
         let lost = ((sent - received) * 100).checked_div(sent).unwrap_or(0);
+
         out.print(&format!("\n--- {} ping statistics ---\n", self.name));
         let errors =
             if self.errors > 0 { format!("+{} errors, ", self.errors) } else { String::new() };
@@ -182,6 +187,7 @@ impl Ping {
                 }
             },
         );
+
         let (Some(min), Some(max)) =
             (self.round_trip_micros.iter().min(), self.round_trip_micros.iter().max())
         else {
@@ -190,6 +196,7 @@ impl Ping {
         let mean = self.round_trip_micros.iter().sum::<u64>() / received as u64;
         let min = format_millis(*min);
         let max = format_millis(*max);
+
         out.print(&match self.flavour {
             Flavour::Gnu => {
                 let deviation =

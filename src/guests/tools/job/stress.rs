@@ -45,6 +45,7 @@ impl Stress {
         let mut bytes = DEFAULT_VM_BYTES;
         let mut hang = None;
         let mut timeout = None;
+
         let mut args = context.argv[1..].iter();
         while let Some(word) = args.next() {
             let (name, value) = word
@@ -56,6 +57,7 @@ impl Stress {
             ) {
                 continue;
             }
+
             let value =
                 value.map(str::to_owned).or_else(|| args.next().cloned()).unwrap_or_default();
             let count = || {
@@ -75,6 +77,7 @@ impl Stress {
                 _ => return Err((1, format!("FAIL: [1] (244) unrecognized option: {name}"))),
             }
         }
+
         let work = [Work::Cpu, Work::Idle, Work::Memory(bytes, hang), Work::Idle];
         let hogs = work
             .into_iter()

@@ -99,6 +99,8 @@ impl Timeout {
             deadline: kernel.now + *after,
             kill_after: *kill_after,
         };
+
+        // The watchdog goes to PID 1, so that the command has no child that it does not know.
         if let Some(child) = kernel.fork(host, Body::new(ToolProcess::forked("timeout", watchdog)))
         {
             let namespace = kernel.sandbox.processes.get(&child).map(|process| process.namespace);
@@ -109,6 +111,7 @@ impl Timeout {
                 process.parent = init;
             }
         }
+
         match kernel.execv(host, argv) {
             Ok(()) => Step::Exec,
             Err(error) => {
@@ -199,6 +202,7 @@ fn parse_options(words: &[String], is_busybox: bool) -> Result<Options, CommandE
         };
         parse_duration(text).ok_or((usage_code, words + more))
     };
+
     let mut options = Options {
         signal: Signal::Term,
         after: SimDuration::ZERO,
@@ -229,6 +233,7 @@ fn parse_options(words: &[String], is_busybox: bool) -> Result<Options, CommandE
             break;
         }
     }
+
     let operands: Vec<String> = words.cloned().collect();
     let Some((after, argv)) = operands.split_first().filter(|(_, argv)| !argv.is_empty()) else {
         return Err((usage_code, format!("missing operand{more}")));

@@ -57,6 +57,7 @@ impl Top {
             jiff::Timestamp::from_second(EPOCH_UNIX_SECONDS + i64::try_from(seconds).unwrap_or(0));
         let clock = clock
             .map(|time| time.to_zoned(jiff::tz::TimeZone::UTC).strftime("%H:%M:%S").to_string());
+
         let busy: u64 = rows.iter().map(|row| row.cpu_milli).sum();
         let running = rows.iter().filter(|row| row.state == 'R').count();
         let zombies = rows.iter().filter(|row| row.state == 'Z').count();
@@ -66,6 +67,7 @@ impl Top {
         let total = shared.memory_capacity;
         let used = shared.memory_used;
         let free = total.saturating_sub(used);
+
         let mut text = format!(
             "top - {} up {}:{:02},  0 user,  load average: {load}, {load}, {load}\n",
             clock.unwrap_or_default(),
@@ -98,6 +100,7 @@ impl Top {
                 .to_owned(),
         ];
         lines.iter().for_each(|line| text += &format!("{line}\n"));
+
         for row in rows {
             let name: String = row.name.chars().take(15).collect();
             let kib = row.memory / 1_024;
@@ -154,6 +157,7 @@ fn render_busybox(rows: &[ProcessRow], kernel: &Kernel<'_>) -> String {
     let load = fixed_point(busy / 10, 2);
     let running = rows.iter().filter(|row| row.state == 'R').count();
     let last = rows.iter().map(|row| row.pid).max().unwrap_or(0);
+
     let mut text = format!(
         "Mem: {}K used, {}K free, 0K shrd, 0K buff, 0K cached\nCPU: {:>3}% usr   0% sys   0% nic {:>3}% idle   0% io   0% irq   0% sirq\nLoad average: {load} {load} {load} {running}/{} {last}\n  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND\n",
         used / 1_024,
@@ -162,6 +166,7 @@ fn render_busybox(rows: &[ProcessRow], kernel: &Kernel<'_>) -> String {
         100 - percent(busy),
         rows.len(),
     );
+
     for row in rows {
         let kib = row.memory / 1_024;
         let size = if kib < 100_000 { kib.to_string() } else { format!("{}m", kib / 1_024) };

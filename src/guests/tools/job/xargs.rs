@@ -62,6 +62,7 @@ impl Xargs {
             .map(|word| if word == "-0" { "--null".to_owned() } else { word.clone() });
         let arguments = Arguments::parse(&words.collect::<Vec<_>>(), with_value);
         let command = context.argv[1 + option_count..].to_vec();
+
         let placeholder = arguments
             .value('I')
             .or_else(|| arguments.letters.contains('i').then(|| "{}".to_owned()));
@@ -81,11 +82,13 @@ impl Xargs {
         } else {
             SplitMode::Words
         };
+
         let max_args = if placeholder.is_some() {
             1
         } else {
             arguments.number('n').or(lines).unwrap_or(DEFAULT_MAX_ARGS)
         };
+
         Ok(Self {
             flavour: context.flavour,
             split_mode,
@@ -128,6 +131,7 @@ impl Xargs {
             }
             Ok(ReadOutcome::Eof | ReadOutcome::Zeros) | Err(_) => self.is_eof = true,
         }
+
         // Only complete lines are split, because an item may continue in the next read.
         let end = match self.split_mode {
             _ if self.is_eof => self.bytes.len(),
@@ -138,6 +142,7 @@ impl Xargs {
         };
         let piece: Vec<u8> = self.bytes.drain(..end).collect();
         let text = String::from_utf8_lossy(&piece);
+
         match self.split_mode {
             SplitMode::Words => match split_words(&text) {
                 Ok(words) => self.items.extend(words),
@@ -176,6 +181,7 @@ impl Xargs {
             }
             None => self.command.iter().cloned().chain(items).collect(),
         };
+
         if self.is_verbose {
             out.eprint(&format!("{}\n", argv.join(" ")));
         }
@@ -183,6 +189,7 @@ impl Xargs {
         else {
             return;
         };
+        // The command must not read the items that are still to come.
         let null = kernel.open_kind(OpenKind::Null);
         match kernel.start_child(host, &argv, env, &[(0, null)]) {
             Ok(child) => self.running.push(child),
@@ -286,6 +293,7 @@ fn split_words(text: &str) -> Result<Vec<String>, &'static str> {
             (c, _) => word.get_or_insert_default().push(c),
         }
     }
+
     words.extend(word);
     match quote {
         None => Ok(words),

@@ -33,9 +33,11 @@ impl ToolProcess {
                 return self.finish(if self.tool.flavour == Flavour::Gnu { 2 } else { 1 }, &error);
             }
         };
+
         let Some(file) = tar.input().map(str::to_owned) else {
             return self.run_tar(&tar, &[], host, kernel);
         };
+
         let process = kernel.sandbox.processes.get(&host)?;
         let cwd = Arc::clone(&process.cwd);
         let input = match file.as_str() {

@@ -41,10 +41,12 @@ impl ToolProcess {
             }
             args = &args[1..];
         }
+
         while let Some((name, value)) = args.first().and_then(|arg| arg.split_once('=')) {
             env.insert(name.to_owned(), value.to_owned());
             args = &args[1..];
         }
+
         if args.is_empty() {
             let text: String =
                 env.iter().map(|(name, value)| format!("{name}={value}\n")).collect();
@@ -65,6 +67,7 @@ impl ToolProcess {
         let Some((directory, command)) = args.split_first() else {
             return self.finish(125, "missing operand");
         };
+
         let process = kernel.sandbox.processes.get(&host)?;
         let argv = Arc::clone(&process.argv);
         let env = Arc::clone(&process.env);
@@ -91,10 +94,12 @@ impl ToolProcess {
                 );
             }
         };
+
         if let Some(process) = kernel.sandbox.processes.get_mut(&host) {
             (process.root, process.cwd) = (root.as_str().into(), "/".into());
         }
         kernel.root = root.into();
+
         let shell = [env.get("SHELL").cloned().unwrap_or_else(|| "/bin/sh".to_owned())];
         let command = if command.is_empty() { &shell[..] } else { command };
         self.exec_command(command, env, "failed to run command ", host, kernel)
@@ -111,6 +116,7 @@ impl ToolProcess {
             Some(long) => long.ends_with("user"),
             None => option.contains(['U', 'r']),
         };
+
         let (options, command) =
             args.split_at(args.iter().take_while(|arg| arg.starts_with('-')).count());
         let allowed = if options.is_empty() || options.iter().any(is_for_user) {
@@ -121,6 +127,7 @@ impl ToolProcess {
         if let Err(error) = allowed {
             return self.finish(1, &format!("unshare failed: {error}"));
         }
+
         GuestContext::new(host, kernel).note_not_modelled(
             "unshare is permitted, but its command runs in the same namespaces.",
         );

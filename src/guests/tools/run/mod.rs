@@ -89,6 +89,8 @@ impl ToolProcess {
             if let Some(until) = kernel.charge_cpu(host, cost) {
                 return Step::Wait(WaitReason::Time, Some(until));
             }
+
+            // Output is written before more is made, so a full pipe holds the tool back.
             match self.flush(host, kernel) {
                 Ok(None) => {}
                 Ok(Some(wait)) => return wait,
@@ -99,6 +101,7 @@ impl ToolProcess {
                     self.state = State::Done(1);
                 }
             }
+
             if let Some(step) = self.advance(host, kernel) {
                 return step;
             }

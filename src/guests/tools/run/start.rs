@@ -23,6 +23,7 @@ impl ToolProcess {
         if kernel.set_memory_usage(host, TOOL_MEMORY) {
             return Some(Step::Exit(ExitStatus::OomKilled));
         }
+
         let argv = Arc::clone(&kernel.sandbox.processes.get(&host)?.argv);
         let args = &argv[1..];
         match &*Arc::clone(&self.tool.name) {

@@ -85,6 +85,7 @@ impl Guest for Nginx {
                 None
             }
         };
+
         if let Some(loaded) = self.loading.take_if(|_| resolving_until.is_none())
             && let exit @ Step::Exit(_) = self.activate(loaded, ctx)
         {
@@ -98,16 +99,19 @@ impl Guest for Nginx {
                 open_ports(&loaded.config, ctx).map_err(|message| report_failure(&message, ctx))
             );
         }
+
         while let Some(((socket, request, state), result)) = self.calls.next_done(ctx) {
             let response =
                 self.finish_proxy(&request, state, result, ctx).unwrap_or_else(|| error_page(502));
             ctx.kernel.respond(socket, response, RESPONSE_TIME);
         }
+
         if self.is_stopping {
             self.workers.stop(ctx);
         } else {
             self.workers.replace_dead(ctx);
         }
+
         Step::until(
             [resolving_until, self.listen_at, self.calls.deadline].into_iter().flatten().min(),
         )
@@ -128,9 +132,12 @@ impl Guest for Nginx {
             }
             Action::Proxy(url) => url,
         };
+
         let Ok((name, port, target, is_secure)) = split_url(&url) else {
             return Some((error_page(500), RESPONSE_TIME));
         };
+
+        // The servers of an upstream take turns.
         let members: Vec<_> = upstream(&config.main, &name)
             .into_iter()
             .flat_map(|group| group.all("server"))
@@ -141,6 +148,7 @@ impl Guest for Nginx {
         self.turn = self.turn.wrapping_add(1);
         let (server, port) =
             member.map_or((name.clone(), port), |(server, port, ..)| (server, port));
+
         let tls = is_secure.then(|| name.as_str().into());
         let mut outgoing = HttpRequest { port, path: target.into(), tls, ..request.clone() };
         let set = route
@@ -150,6 +158,7 @@ impl Guest for Nginx {
             outgoing.headers.retain(|(other, _)| !other.eq_ignore_ascii_case(header));
             outgoing.headers.push((header.to_owned(), value));
         }
+
         let timeout = route
             .inherited("proxy_read_timeout")
             .find_map(|it| parse_duration(it.arg(0)))
@@ -188,6 +197,7 @@ impl Nginx {
             ));
             return Step::exit(0);
         }
+
         if self.active.is_none() {
             if !loaded.config.main.all("daemon").any(|daemon| daemon.arg(0) == "off") {
                 return Step::Exit(daemonize(ctx));
@@ -196,6 +206,7 @@ impl Nginx {
                 log("notice", &format!("nginx/{version}"), ctx);
             }
         }
+
         self.workers.restart(&loaded.config, ctx);
         if !loaded.config.not_modelled.is_empty() {
             ctx.note_not_modelled(&format!(
@@ -203,6 +214,7 @@ impl Nginx {
                 loaded.config.not_modelled.join(", ")
             ));
         }
+
         self.listen_at = Some(ctx.started_at() + STARTUP);
         self.active = Some(loaded);
         Step::Again
@@ -249,6 +261,7 @@ fn finish(
     response
         .headers
         .extend(added.map(|header| (header.arg(0).to_owned(), route.expand(header.arg(1), ctx))));
+
     let from = route.expand("$remote_addr", ctx);
     let path = split_target(&request.path).0;
     let format = route.inherited("access_log").next().and_then(|log| {
@@ -270,6 +283,7 @@ fn finish(
         }
         None => format!("{from} - - \"{} {path} HTTP/1.1\" {}", request.method, response.status),
     };
+
     match route.inherited("access_log").next().map_or(ACCESS_LOG, |log| log.arg(0)) {
         "off" => {}
         "/dev/stdout" => ctx.println(&line),
@@ -349,14 +363,17 @@ fn create_files(config: &Config, ctx: &mut GuestContext<'_, '_>) -> Result<(), S
             }
         }
     }
+
     if ctx.is_mounted("/var/log/nginx") {
         for file in [ACCESS_LOG, "/var/log/nginx/error.log"] {
             ctx.append(file, b"").map_err(|error| system_error("open", file, error))?;
         }
     }
+
     if is_test(ctx) {
         return Ok(());
     }
+
     let file = config.main.get("pid").map_or("/run/nginx.pid", |own| own.arg(0));
     // `/var/run` is a link to `/run`, so a volume on either serves both.
     let mounted = ["/run", "/var/run"].into_iter().find(|folder| ctx.is_mounted(folder));

@@ -30,6 +30,7 @@ impl ToolProcess {
                 return None;
             }
         }
+
         if stream.next_file > 0 && stream.next_file >= stream.files.len() {
             let code = stream.filter.finish(&mut self.unwritten.stdout);
             if stream.filter.is_busy() {
@@ -38,12 +39,14 @@ impl ToolProcess {
             let code = if stream.error_code > 0 { stream.error_code } else { code };
             return self.finish(code, "");
         }
+
         if stream.next_file > 0
             && let Some(initial) = stream.initial_filter.clone()
         {
             stream.filter.finish(&mut self.unwritten.stdout);
             stream.filter = *initial;
         }
+
         if std::mem::take(&mut stream.is_recursive) {
             stream.files = expand_directories(
                 std::mem::take(&mut stream.files),
@@ -55,6 +58,7 @@ impl ToolProcess {
                 return self.finish(1, "");
             }
         }
+
         self.open_input(host, kernel)
     }
 
@@ -134,6 +138,7 @@ fn expand_directories(
         return roots;
     };
     let Some(view) = kernel.view(container, user) else { return roots };
+
     let mut files = Vec::new();
     let mut pending: Vec<String> = roots.iter().rev().cloned().collect();
     while let Some(file) = pending.pop() {

@@ -151,6 +151,7 @@ impl ToolProcess {
                 }
             }
         }
+
         let files = Vec::new();
         let selection = FileSelection::default();
         let command = FilterCommand {
@@ -181,10 +182,12 @@ impl ToolProcess {
         if !stream.feed_lines(&mut self.unwritten.stdout) {
             return self.stop_reading(host, kernel);
         }
+
         let Some(input) = stream.input else { return self.next_input(host, kernel) };
         if endless::is_endless(input, kernel) && stream.has_no_effect(host, kernel) {
             return endless::burn_a_while(host, kernel);
         }
+
         match kernel.read(input, READ_SIZE) {
             Ok(ReadOutcome::Bytes(bytes)) => self.on_bytes(&bytes, host, kernel),
             Ok(ReadOutcome::Zeros) => self.on_zeros(host, kernel),
