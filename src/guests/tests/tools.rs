@@ -224,3 +224,13 @@ fn system_oom_kills_the_highest_oom_score() {
         bench.events.iter().any(|event| matches!(event.what, MachineEventKind::SystemOom { .. }))
     );
 }
+
+#[test]
+fn a_tool_whose_standard_error_is_closed_still_ends() {
+    let mut bench = Bench::new();
+    let id = bench.start(config("busybox", &["sleep", "1000"]));
+    let mut run = |script| exec(&mut bench, id, &["sh", "-c", script]);
+
+    assert_eq!(run("cat /missing /etc/hostname 2>&-; echo $?"), "pod\n1\n[exit 0]");
+    assert_eq!(run("cat /etc/hostname >&- 2>&-; echo $?"), "1\n[exit 0]");
+}

@@ -172,7 +172,7 @@ impl ToolProcess {
             let process = kernel.sandbox.processes.get(&host);
             let open = process.and_then(|process| process.descriptors.get(&descriptor)).copied();
             while !bytes.is_empty() {
-                match kernel.write(open.ok_or(Errno::BadDescriptor)?, bytes) {
+                match open.ok_or(Errno::BadDescriptor).and_then(|open| kernel.write(open, bytes)) {
                     Ok(WriteOutcome::Bytes(count)) => {
                         let lines = bytes[..count].iter().filter(|byte| **byte == b'\n').count();
                         self.uncharged_bytes += (count + lines * LINE_WEIGHT) as u64;
@@ -181,6 +181,8 @@ impl ToolProcess {
                     Ok(WriteOutcome::WouldBlock(pipe)) => {
                         return Ok(Some(Step::Wait(WaitReason::Pipe(pipe), None)));
                     }
+                    // There is nowhere to report that an error message cannot be written.
+                    Err(error) if descriptor == 2 && error != Errno::BrokenPipe => bytes.clear(),
                     Err(error) => {
                         bytes.clear();
                         return Err(error);
