@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::database::Database;
 use super::error::{NOT_A_FLOAT, NOT_A_NUMBER, RedisError, SYNTAX};
 use super::resp::{Reply, Text, parse_integer};
+use podlab_engine::fnv;
 
 pub(crate) type CommandResult = Result<Reply, RedisError>;
 
@@ -176,10 +177,8 @@ fn in_class(mut class: &[u8], byte: u8) -> (bool, &[u8]) {
 
 /// Gives keys a deterministic order that looks random.
 pub(crate) fn key_hash(text: &[u8]) -> u32 {
-    // FNV-1a; 0 is where a scan begins and ends.
-    text.iter()
-        .fold(0x811c_9dc5, |hash: u32, byte| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193))
-        .max(1)
+    // 0 is where a scan begins and ends.
+    fnv::hash_32a(text).max(1)
 }
 
 /// Picks `count` members, with replacement if `may_repeat`.

@@ -145,7 +145,7 @@ impl Catalog {
         let request = PgRequest { database: database.to_owned(), ..PgRequest::default() };
         let moment = ReplayState {
             now: (event.unix_millis / 1_000).saturating_mul(1_000_000),
-            dice: event.unix_millis.unsigned_abs(),
+            seed: event.unix_millis.unsigned_abs(),
         };
         let mut session =
             Session::new(&mut self.cluster, &request, moment, String::new(), BTreeMap::new());

@@ -13,19 +13,19 @@ pub struct MysqlError {
 }
 
 impl MysqlError {
-    pub fn new(code: u16, state: &str, message: impl Into<String>) -> Self {
+    pub(crate) fn new(code: u16, state: &str, message: impl Into<String>) -> Self {
         Self { code, state: state.to_owned(), message: message.into() }
     }
 
-    pub fn general(code: u16, message: impl Into<String>) -> Self {
+    pub(crate) fn general(code: u16, message: impl Into<String>) -> Self {
         Self::new(code, "HY000", message)
     }
 
-    pub fn not_modelled(what: &str) -> Self {
+    pub(crate) fn not_modelled(what: &str) -> Self {
         Self::new(1235, "42000", format!("podlab does not model {what}"))
     }
 
-    pub fn syntax(near: &str) -> Self {
+    pub(crate) fn syntax(near: &str) -> Self {
         let advice = "check the manual that corresponds to your MySQL server version for the right syntax to use";
         Self::new(
             1064,
@@ -34,7 +34,7 @@ impl MysqlError {
         )
     }
 
-    pub fn no_table(database: &str, table: &str) -> Self {
+    pub(crate) fn no_table(database: &str, table: &str) -> Self {
         Self::new(1146, "42S02", format!("Table '{database}.{table}' doesn't exist"))
     }
 
@@ -68,7 +68,7 @@ impl MysqlError {
     }
 
     /// As the client prints it; `line` is that of a script.
-    pub fn format(&self, line: Option<usize>) -> String {
+    pub(crate) fn format(&self, line: Option<usize>) -> String {
         let place = line.map(|line| format!(" at line {line}")).unwrap_or_default();
         format!("ERROR {} ({}){place}: {}", self.code, self.state, self.message)
     }

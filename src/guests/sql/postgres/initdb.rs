@@ -205,7 +205,7 @@ impl Postgres {
 
         self.request_count += 1;
         let change =
-            WalRecord { now: ctx.unix_millis() * 1_000, dice: self.request_count, asked: request };
+            WalRecord { now: ctx.unix_millis() * 1_000, seed: self.request_count, request };
 
         let (response, _) = self.run_queries(&change, 0);
         // No WAL record is needed: a checkpoint follows the init scripts.

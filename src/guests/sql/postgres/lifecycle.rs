@@ -264,7 +264,7 @@ impl Postgres {
                 ctx,
             );
             for change in &changes {
-                self.request_count = self.request_count.max(change.dice);
+                self.request_count = self.request_count.max(change.seed);
                 self.run_queries(change, 0);
             }
             self.wal_position += self.wal_bytes;

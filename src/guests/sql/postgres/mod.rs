@@ -170,7 +170,7 @@ impl Postgres {
     ) -> PgResponse {
         let now =
             ctx.unix_millis() * 1_000 + i64::try_from(ctx.now().as_micros() % 1_000).unwrap_or(0);
-        let change = WalRecord { now, dice: self.request_count, asked: request };
+        let change = WalRecord { now, seed: self.request_count, request };
         let before = (self.cluster.clone(), self.cluster.change_count);
         let pid = ctx.allocate_child_pid();
         let (mut response, errors) = self.run_queries(&change, pid);
@@ -209,22 +209,23 @@ impl Postgres {
         let version = self.version();
         let mut settings = self.settings.clone();
         settings.insert("pid".into(), pid.to_string());
-        let moment = ReplayState { now: change.now, dice: change.dice };
-        let mut session = Session::new(&mut self.cluster, &change.asked, moment, version, settings);
+        let moment = ReplayState { now: change.now, seed: change.seed };
+        let mut session =
+            Session::new(&mut self.cluster, &change.request, moment, version, settings);
         let mut response = PgResponse::default();
         let mut errors = Vec::new();
         let mut transaction = None;
-        for (at, query) in change.asked.queries.iter().enumerate() {
-            let replayed = change.asked.moments.get(at);
-            if let Some(ReplayState { now, dice }) = replayed {
-                (session.now, session.rng_state) = (*now, *dice);
-            } else if at > 0 && at == change.asked.moments.len() {
-                session.rng_state = change.dice;
+        for (at, query) in change.request.queries.iter().enumerate() {
+            let replayed = change.request.moments.get(at);
+            if let Some(ReplayState { now, seed }) = replayed {
+                (session.now, session.rng_state) = (*now, *seed);
+            } else if at > 0 && at == change.request.moments.len() {
+                session.rng_state = change.seed;
             }
             if transaction.is_none() && replayed.is_none() {
                 session.now = change.now;
             }
-            let moment = ReplayState { now: session.now, dice: session.rng_state };
+            let moment = ReplayState { now: session.now, seed: session.rng_state };
             let answer = QueryResponse {
                 moment,
                 ..response::run_query(query, &mut session, &mut transaction)
@@ -239,7 +240,7 @@ impl Postgres {
                     sql.clone(),
                 ));
             }
-            let should_stop = answer.error.is_some() && replayed.is_none() && change.asked.stops;
+            let should_stop = answer.error.is_some() && replayed.is_none() && change.request.stops;
             response.answers.push(answer);
             if should_stop {
                 break;

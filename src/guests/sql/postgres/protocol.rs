@@ -27,7 +27,8 @@ pub(crate) struct ReplayState {
     /// Unix microseconds; inside a transaction, its start time.
     pub(crate) now: i64,
     /// The random seed.
-    pub(crate) dice: u64,
+    #[serde(rename = "dice")]
+    pub(crate) seed: u64,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]

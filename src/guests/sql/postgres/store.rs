@@ -33,13 +33,15 @@ pub(super) struct ControlFile {
     pub(super) position: u64,
 }
 
-/// A request that changed something. `dice` is its random seed.
+/// A request that changed something. It is replayed with the same time and random seed.
 #[derive(Serialize, Deserialize)]
 pub(super) struct WalRecord {
     /// Microseconds since 1970.
     pub(super) now: i64,
-    pub(super) dice: u64,
-    pub(super) asked: PgRequest,
+    #[serde(rename = "dice")]
+    pub(super) seed: u64,
+    #[serde(rename = "asked")]
+    pub(super) request: PgRequest,
 }
 
 impl Postgres {

@@ -217,15 +217,15 @@ impl NetTool {
             .name
             .strip_suffix(".in-addr.arpa")
             .map(|octets| octets.rsplit('.').collect::<Vec<_>>().join("."));
-        let asked = reversed.as_ref().unwrap_or(&self.name);
+        let queried = reversed.as_ref().unwrap_or(&self.name);
         let Resolution::Records(_, records) = resolution else {
-            out.eprint(&format!("nslookup: can't resolve '{asked}'\n"));
+            out.eprint(&format!("nslookup: can't resolve '{queried}'\n"));
             return 1;
         };
-        out.print(&format!("Name:      {asked}\n"));
+        out.print(&format!("Name:      {queried}\n"));
         let lines = records.iter().filter_map(|record| match &record.data {
             DnsData::Address(address) => Some(format!("{address} {}", record.name)),
-            DnsData::Pointer(name) => Some(format!("{asked} {name}")),
+            DnsData::Pointer(name) => Some(format!("{queried} {name}")),
             _ => None,
         });
         for (line, number) in lines.zip(1..) {

@@ -196,9 +196,7 @@ impl ToolProcess {
     /// Exits with `code` once the error message, if any, is written.
     fn finish(&mut self, code: i32, message: &str) -> Option<Step> {
         if !message.is_empty() {
-            self.unwritten
-                .stderr
-                .extend_from_slice(format!("{}: {message}\n", self.tool.name).as_bytes());
+            self.unwritten.eprint(&format!("{}: {message}\n", self.tool.name));
         }
         self.state = State::Done(code);
         None

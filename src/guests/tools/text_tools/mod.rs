@@ -127,7 +127,7 @@ impl TextTool {
     fn emit(&self, output: Outcome, out: &mut Output) -> i32 {
         out.stdout.extend_from_slice(&output.out);
         for line in output.err.lines() {
-            out.stderr.extend_from_slice(format!("{}: {line}\n", self.name).as_bytes());
+            out.eprint(&format!("{}: {line}\n", self.name));
         }
         output.code
     }

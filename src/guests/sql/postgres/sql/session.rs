@@ -44,7 +44,7 @@ impl<'c> Session<'c> {
     ) -> Self {
         let user = request.user.clone();
         let database = request.database.clone();
-        let ReplayState { now, dice } = moment;
+        let ReplayState { now, seed } = moment;
         let notices = Vec::new();
         let slept_micros = 0;
         let steps_spent = 0;
@@ -55,7 +55,7 @@ impl<'c> Session<'c> {
             user,
             database,
             now,
-            rng_state: dice,
+            rng_state: seed,
             version,
             settings,
             notices,

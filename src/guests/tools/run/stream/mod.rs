@@ -67,9 +67,7 @@ impl Stream {
                 | Filter::TailFrom(..)
         );
         let initial_filter = (resets_per_file && files.len() > 1).then(|| Box::new(filter.clone()));
-        let input = None;
-        let tee = Vec::new();
-        let line_buffer = Vec::new();
+
         Self {
             filter,
             initial_filter,
@@ -79,9 +77,9 @@ impl Stream {
             is_silent,
             files,
             next_file: 0,
-            input,
-            tee,
-            line_buffer,
+            input: None,
+            tee: Vec::new(),
+            line_buffer: Vec::new(),
             searched: 0,
             error_code: 0,
             is_bytewise,
@@ -145,9 +143,7 @@ impl ToolProcess {
                 Ok(open) => tee.push(open),
                 Err(error) => {
                     error_code = 1;
-                    self.unwritten
-                        .stderr
-                        .extend_from_slice(format!("tee: {file}: {error}\n").as_bytes());
+                    self.unwritten.eprint(&format!("tee: {file}: {error}\n"));
                 }
             }
         }
@@ -196,9 +192,7 @@ impl ToolProcess {
             Ok(ReadOutcome::Eof) => self.next_input(host, kernel),
             Err(error) => {
                 stream.error_code = 1;
-                self.unwritten.stderr.extend_from_slice(
-                    format!("{}: read error: {error}\n", self.tool.name).as_bytes(),
-                );
+                self.unwritten.eprint(&format!("{}: read error: {error}\n", self.tool.name));
                 self.next_input(host, kernel)
             }
         }
