@@ -14,9 +14,9 @@
 //! | `apps` | agnhost, the guestbook, WordPress, ZooKeeper |
 //! | `admin` | `crictl`, `etcdctl`, `kubeadm` and the other tools of nodes |
 //!
-//! A new tool is a file in one of them, and a line in that crate's `COMMANDS`, which also says which
-//! images have it. A crate that stands higher adds its own with [`Registry::with_commands`], and
-//! makes a catalogue with [`Catalogue::new`].
+//! A new tool is a file in one of them, and a line in that crate's `COMMANDS`, which also says
+//! which images have it. A crate that stands higher adds its own with [`Registry::with_commands`],
+//! and makes a catalogue with [`Catalogue::new`].
 
 use std::sync::OnceLock;
 

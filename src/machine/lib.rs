@@ -2,7 +2,9 @@
 //! container runtime.
 //!
 //! Inputs are runtime calls ([`cri`]), each with a time and a cause, and the passing of time
-//! ([`Machine::advance`]). Outputs are [`MachineEvent`]s. The machine knows no program: what a container runs is a [`guest`], found in the registry that comes with the [`image`] catalogue. Models Linux with cgroup v2 and containerd 2.x
+//! ([`Machine::advance`]). Outputs are [`MachineEvent`]s. The machine knows no program: what a
+//! container runs is a [`guest`], found in the registry that comes with the [`image`] catalogue.
+//! Models Linux with cgroup v2 and containerd 2.x
 //! (<https://kubernetes.io/docs/concepts/containers/cri/>).
 //!
 //! **Invariants.** A machine is a value: a clone is a checkpoint, and nothing in it is a thread or
@@ -15,7 +17,8 @@
 //! [`MachineEventKind::NotModelled`].
 //!
 //! Reading order: [`cri`], [`csi`], [`signal`], [`image`], [`fs`], [`security`], [`kernel`],
-//! [`guest`], [`runtime`]. For the guests there are also one parser of [`options`], and [`http`] as text.
+//! [`guest`], [`runtime`]. For the guests there are also one parser of [`options`], and [`http`] as
+//! text.
 
 mod compat;
 pub mod cri;

@@ -1,4 +1,5 @@
-//! The tools with which nodes and the control plane are administered: `crictl`, `etcdctl`, `openssl`, and the processes of `kubeadm`, `apt` and `systemctl`, whose work the cluster does.
+//! The tools with which nodes and the control plane are administered: `crictl`, `etcdctl`,
+//! `openssl`, and the processes of `kubeadm`, `apt` and `systemctl`, whose work the cluster does.
 
 pub mod crictl;
 mod etcdctl;

@@ -1,4 +1,5 @@
-//! The applications of Kubernetes' tutorials and tests: agnhost, the sample API server, the guestbook, WordPress and ZooKeeper. Also short scripts in Python, JavaScript and Ruby.
+//! The applications of Kubernetes' tutorials and tests: agnhost, the sample API server, the
+//! guestbook, WordPress and ZooKeeper. Also short scripts in Python, JavaScript and Ruby.
 
 mod agnhost;
 mod guestbook;

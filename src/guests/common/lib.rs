@@ -1,4 +1,5 @@
-//! What several guests need, as real programs share a C library: the resolver, connections, line input, patterns and formats.
+//! What several guests need, as real programs share a C library: the resolver, connections, line
+//! input, patterns and formats.
 
 pub mod calls;
 pub mod clients;

@@ -1,6 +1,9 @@
 //! Redis and `redis-cli`.
 //!
-//! The server keeps its data in the files of its container, so the mounts decide whether it outlives the Pod. Its large parts are copied on write, which makes checkpoints nearly free. Requests are self-contained: a client resends whatever set up its password, database or open transaction.
+//! The server keeps its data in the files of its container, so the mounts decide whether it
+//! outlives the Pod. Its large parts are copied on write, which makes checkpoints nearly free.
+//! Requests are self-contained: a client resends whatever set up its password, database or open
+//! transaction.
 
 mod cli;
 mod server;

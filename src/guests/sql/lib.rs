@@ -1,6 +1,9 @@
-//! PostgreSQL and MySQL with their clients. Both run their statements in one engine, `postgres::sql`.
+//! PostgreSQL and MySQL with their clients. Both run their statements in one engine,
+//! `postgres::sql`.
 //!
-//! A server keeps its data in the files of its container, so the mounts decide whether it outlives the Pod. Its large parts are copied on write, which makes checkpoints nearly free. Requests are self-contained: a client resends whatever set up its password, database or open transaction.
+//! A server keeps its data in the files of its container, so the mounts decide whether it outlives
+//! the Pod. Its large parts are copied on write, which makes checkpoints nearly free. Requests are
+//! self-contained: a client resends whatever set up its password, database or open transaction.
 
 pub mod mysql;
 mod mysql_cli;

@@ -1,4 +1,5 @@
-//! Web servers and proxies that read their real configuration files: nginx, httpd, HAProxy, Caddy and Envoy. Also `socat`, and a plain file server.
+//! Web servers and proxies that read their real configuration files: nginx, httpd, HAProxy, Caddy
+//! and Envoy. Also `socat`, and a plain file server.
 
 mod addresses;
 mod file_server;

@@ -18,7 +18,8 @@ use podlab_model::time::EPOCH_UNIX_SECONDS;
 pub struct GuestContext<'k, 'm> {
     pub host: HostPid,
     pub kernel: &'k mut Kernel<'m>,
-    /// What a [`Command`](super::Command) prints. Its runner writes it after the step, and waits while a pipe is full. Other guests use [`Self::println`].
+    /// What a [`Command`](super::Command) prints. Its runner writes it after the step, and waits
+    /// while a pipe is full. Other guests use [`Self::println`].
     pub out: Output,
 }
 

@@ -1,8 +1,8 @@
 //! Container images, defined as data in `assets/images/`.
 //!
 //! A catalogue image lists its files and its *programs*. A program is a description of behaviour
-//! (ports, responses, signal handling, resource usage); a few name [code](spec::BuiltinKind) as well.
-//! A scenario can add or replace images with [`Catalogue::overlay`].
+//! (ports, responses, signal handling, resource usage); a few name [code](spec::BuiltinKind) as
+//! well. A scenario can add or replace images with [`Catalogue::overlay`].
 //!
 //! **Not modelled.** Layers with content of their own, architectures, building.
 
