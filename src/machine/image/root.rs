@@ -5,15 +5,17 @@ use std::sync::Arc;
 use super::executable::{Dialect, Executable, Flavour, Tool};
 use super::spec::{FileSpec, ImageSpec};
 use crate::fs::{Content, Directory, File, Meta, Node, device, path};
+use crate::guest::Registry;
 
 /// The file tree of an image: the usual folders, its shell and tools, its programs, its own files.
-pub(super) fn build_root(spec: &ImageSpec) -> Result<Directory, String> {
+pub(super) fn build_root(spec: &ImageSpec, guests: &Registry) -> Result<Directory, String> {
     let mut root = Directory::default();
     add(&mut root, "/dev", Node::Directory(device::directory()))?;
     let has_system = spec.shell.is_some() || spec.tools.is_some();
     if has_system {
         add_system(&mut root, spec);
     }
+
     // Debian-based images have a merged /usr: /bin is a symlink.
     let is_merged = spec.tools == Some(Flavour::Gnu);
     if is_merged {
@@ -24,7 +26,8 @@ pub(super) fn build_root(spec: &ImageSpec) -> Result<Directory, String> {
         Some(name) if is_merged => add(root, &format!("/usr/bin/{name}"), node),
         _ => add(root, path, node),
     };
-    for (name, tool) in image_tools(spec) {
+
+    for (name, tool) in image_tools(spec, guests) {
         let tool_path =
             if name.starts_with('/') { name.to_owned() } else { format!("/bin/{name}") };
         add(&mut root, &tool_path, executable(Executable::Tool(tool)))?;
@@ -41,12 +44,15 @@ pub(super) fn build_root(spec: &ImageSpec) -> Result<Directory, String> {
     if spec.bash {
         add(&mut root, "/bin/bash", executable(Executable::Shell(Dialect::Bash)))?;
     }
+
     for path in &spec.root_directories {
         add(&mut root, path, Node::Directory(Directory::default()))?;
     }
     for path in spec.directories.iter().chain(&spec.volumes) {
         add(&mut root, path, Node::Directory(Directory::with_mode(0o777)))?;
     }
+
+    // What comes later replaces what is there, so an image can override a tool with a file.
     for program in &spec.programs {
         add(&mut root, &program.path, executable(Executable::Program(Arc::new(program.clone()))))?;
     }
@@ -59,6 +65,7 @@ pub(super) fn build_root(spec: &ImageSpec) -> Result<Directory, String> {
     for (path, target) in &spec.links {
         add(&mut root, path, Node::Link(target.as_str().into()))?;
     }
+
     Ok(root)
 }
 
@@ -97,9 +104,11 @@ fn build_file(spec: &FileSpec) -> Result<File, String> {
     }
 }
 
-fn image_tools(spec: &ImageSpec) -> Vec<(&str, Tool)> {
-    let usual =
-        spec.tools.into_iter().flat_map(|flavour| flavour.tools().map(move |name| (name, flavour)));
+fn image_tools<'a>(spec: &'a ImageSpec, guests: &Registry) -> Vec<(&'a str, Tool)> {
+    let usual = spec
+        .tools
+        .into_iter()
+        .flat_map(|flavour| guests.tools_of(flavour).map(move |name| (name, flavour)));
     let extra = spec.extra_tools.iter().map(|name| (name.as_str(), Flavour::Gnu));
     usual
         .chain(extra)
@@ -125,6 +134,7 @@ fn add_system(root: &mut Directory, spec: &ImageSpec) {
     }
     root.put(&["var", "log"], Node::Directory(Directory::default())).unwrap_or_default();
     root.put(&["var", "run"], Node::Directory(Directory::default())).unwrap_or_default();
+
     let shell = if spec.shell == Some(Dialect::Bash) { "/bin/bash" } else { "/bin/sh" };
     let mut passwd = format!(
         "root:x:0:0:root:/root:{shell}\nnobody:x:65534:65534:nobody:/nonexistent:/bin/false\n"

@@ -22,11 +22,16 @@ impl Kernel<'_> {
     ) -> Result<HostPid, Errno> {
         self.charge_cpu(parent, FORK_COST);
         let child = self.spawn_command(parent, argv, env).inspect_err(|_| {
-            streams.iter().for_each(|(_, open)| self.release(*open));
+            for (_, open) in streams {
+                self.release(*open);
+            }
         })?;
         let Some(process) = self.sandbox.processes.get_mut(&child) else {
             return Err(Errno::NoProcess);
         };
+
+        // The child keeps only its standard streams. Any other end of a pipe that it held would
+        // keep the reader from seeing the end of the file.
         let mut closed: Vec<OpenId> = Vec::new();
         let inherited = std::mem::take(&mut process.descriptors);
         for (number, open) in inherited {
@@ -38,7 +43,10 @@ impl Kernel<'_> {
             }
         }
         process.descriptors.extend(streams.iter().copied());
-        closed.into_iter().for_each(|open| self.release(open));
+
+        for open in closed {
+            self.release(open);
+        }
         Ok(child)
     }
 

@@ -1,12 +1,12 @@
 //! podlab's own limits as a process meets them, and what processes hold of the host's memory.
 
-use podlab_model::limits::{FILE_BYTES, Limit, POD_PROCESSES, VARIABLE_BYTES};
-
 use super::Kernel;
 use super::descriptor::OpenKind;
 use super::process::{Body, HostPid, Process};
 use super::sandbox::Sandbox;
 use crate::cri::{ContainerId, LogStream};
+use crate::guest::Guest;
+use podlab_model::limits::{FILE_BYTES, Limit, POD_PROCESSES, VARIABLE_BYTES};
 
 /// A process without its data.
 const PROCESS_BYTES: u64 = 2 << 10;
@@ -22,18 +22,14 @@ pub(crate) struct Restrictions {
 }
 
 impl Process {
-    pub(crate) fn is_shell_or_tool(&self) -> bool {
-        matches!(self.body, Body::Shell(_) | Body::Tool(_))
-    }
-
     fn held_bytes(&self) -> u64 {
-        let arguments: usize = self.argv.iter().map(String::len).sum();
-        match &self.body {
-            Body::Shell(shell) => PROCESS_BYTES + (arguments + shell.held_bytes()) as u64,
-            Body::Tool(tool) => PROCESS_BYTES + (arguments + tool.held_bytes()) as u64,
-            Body::Program(program) => program.data_bytes(),
-            Body::Idle | Body::Running => 0,
+        let data = self.body.guest().map_or(0, Guest::held_bytes);
+        if !self.body.is_command() {
+            return data;
         }
+
+        let arguments: usize = self.argv.iter().map(String::len).sum();
+        PROCESS_BYTES + arguments as u64 + data
     }
 }
 
@@ -75,7 +71,7 @@ impl Kernel<'_> {
 
     /// Tells the running process, on its standard error, that podlab does not do all that it asks
     /// for.
-    pub(crate) fn explain_limit(&mut self, text: &str) {
+    pub fn explain_limit(&mut self, text: &str) {
         let running =
             self.sandbox.processes.values().find(|process| matches!(process.body, Body::Running));
         let Some(process) = running else { return };
@@ -96,7 +92,7 @@ impl Kernel<'_> {
     }
 
     /// OOM-kills the container of a shell or an `awk` that holds too much, and says why in its log.
-    pub(crate) fn kill_for_variables(&mut self, host: HostPid) -> bool {
+    pub fn kill_for_variables(&mut self, host: HostPid) -> bool {
         if let Some(container) =
             self.sandbox.processes.get(&host).and_then(|process| process.container)
         {

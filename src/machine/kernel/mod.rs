@@ -4,6 +4,7 @@
 //! [`Shared`]. Processes run until all are blocked. Spurious wake-ups are harmless, so the kernel
 //! wakes a process whenever in doubt.
 
+mod body;
 pub mod cgroup;
 pub mod children;
 pub mod container;
@@ -16,7 +17,7 @@ pub mod host_system;
 pub(crate) mod limits;
 pub mod line_editor;
 mod log;
-pub(crate) mod mount_table;
+pub mod mount_table;
 mod permission;
 pub mod process;
 mod procfs;

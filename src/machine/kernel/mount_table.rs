@@ -4,22 +4,23 @@ use super::{HostPid, Kernel};
 use crate::cri::{Mount, MountSource};
 use crate::fs::device::TMPFS_SIZE;
 
-pub(crate) struct MountEntry {
-    pub(crate) device: &'static str,
-    pub(crate) target: String,
-    pub(crate) kind: &'static str,
-    pub(crate) options: &'static str,
+pub struct MountEntry {
+    pub device: &'static str,
+    pub target: String,
+    pub kind: &'static str,
+    pub options: &'static str,
     /// Total and used bytes; `None` for file systems without a size.
-    pub(crate) space: Option<(u64, u64)>,
+    pub space: Option<(u64, u64)>,
 }
 
 /// The mounts of the container, in mount order.
-pub(crate) fn mount_table(host: HostPid, kernel: &Kernel<'_>) -> Vec<MountEntry> {
+pub fn mount_table(host: HostPid, kernel: &Kernel<'_>) -> Vec<MountEntry> {
     let container = kernel.sandbox.processes.get(&host).and_then(|process| process.container);
     let Some(container) = container.and_then(|container| kernel.sandbox.containers.get(&container))
     else {
         return Vec::new();
     };
+
     let disk = Some((kernel.shared.disk.capacity, kernel.shared.disk.used));
     let row = |device, target: &str, kind, options, space| MountEntry {
         device,
@@ -28,6 +29,7 @@ pub(crate) fn mount_table(host: HostPid, kernel: &Kernel<'_>) -> Vec<MountEntry>
         options,
         space,
     };
+
     let root = if container.config.read_only_root { "ro,relatime" } else { "rw,relatime" };
     let mut rows = vec![
         row("overlay", "/", "overlay", root, disk),
@@ -36,6 +38,7 @@ pub(crate) fn mount_table(host: HostPid, kernel: &Kernel<'_>) -> Vec<MountEntry>
         row("sysfs", "/sys", "sysfs", "ro,nosuid,nodev,noexec,relatime", None),
         row("cgroup", "/sys/fs/cgroup", "cgroup2", "ro,nosuid,nodev,noexec,relatime", None),
     ];
+
     let volume_entry = |mount: &Mount| {
         let options = if mount.read_only { "ro,relatime" } else { "rw,relatime" };
         let volume = match &mount.source {
@@ -54,7 +57,10 @@ pub(crate) fn mount_table(host: HostPid, kernel: &Kernel<'_>) -> Vec<MountEntry>
             _ => row("/dev/sda1", &mount.path, "ext4", options, disk),
         }
     };
+
     rows.extend(container.config.mounts.iter().map(volume_entry));
+
+    // The kubelet and the runtime bind-mount these files from the machine's disk.
     for file in ["/etc/hosts", "/etc/hostname", "/etc/resolv.conf", "/dev/termination-log"] {
         rows.push(row("/dev/sda1", file, "ext4", "rw,relatime", disk));
     }

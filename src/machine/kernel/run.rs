@@ -6,6 +6,7 @@ use super::Kernel;
 use super::cpu::EXEC_COST;
 use super::process::{Body, ExitStatus, HostPid, ProcessState, WaitReason};
 use super::shared::Timer;
+use crate::guest::GuestContext;
 use podlab_engine::SimTime;
 
 /// The result of stepping a process.
@@ -13,9 +14,30 @@ use podlab_engine::SimTime;
 pub enum Step {
     /// Blocked, with an optional deadline.
     Wait(WaitReason, Option<SimTime>),
-    Exit(ExitStatus),
-    /// It replaced its program and must be stepped again.
+    /// It can go on as soon as its output has been written.
+    Again,
+    /// It has replaced its program, which is stepped next.
     Exec,
+    Exit(ExitStatus),
+}
+
+impl Step {
+    /// Waits for a request or a signal, at most until `deadline`.
+    #[must_use]
+    pub fn until(deadline: Option<SimTime>) -> Self {
+        Self::Wait(WaitReason::Time, deadline)
+    }
+
+    #[must_use]
+    pub fn exit(code: i32) -> Self {
+        Self::Exit(ExitStatus::Code(code))
+    }
+}
+
+impl From<ExitStatus> for Step {
+    fn from(status: ExitStatus) -> Self {
+        Self::Exit(status)
+    }
 }
 
 impl Kernel<'_> {
@@ -23,6 +45,7 @@ impl Kernel<'_> {
     pub fn run(&mut self) {
         while let Some(host) = self.sandbox.ready.pop_front() {
             self.run_one(host);
+            // A request to a process that was running has had to wait for the end of its step.
             while let Some((socket, request)) = self.sandbox.backlog.pop_front() {
                 self.deliver_request(socket, request);
             }
@@ -47,25 +70,31 @@ impl Kernel<'_> {
             if process.state != ProcessState::Alive {
                 return;
             }
+
+            // The guest is moved out, so that it can borrow the kernel.
             let mut body = std::mem::replace(&mut process.body, Body::Running);
             self.root = Arc::clone(&process.root);
             let step = match &mut body {
-                Body::Program(program) => program.step(host, self),
-                Body::Shell(shell) => shell.step(host, self),
-                Body::Tool(run) => run.step(host, self),
-                Body::Idle => Step::Wait(WaitReason::Time, None),
+                Body::Guest(guest) => guest.step(&mut GuestContext::new(host, self)),
+                Body::Idle => Step::until(None),
                 Body::Running => return,
             };
+
+            // Meanwhile the process may have been killed, or have replaced its program.
             let Some(process) = self.sandbox.processes.get_mut(&host) else { return };
             if matches!(process.body, Body::Running) {
                 process.body = body;
             }
+
+            // Files in memory count towards the limit, and any step may have written some.
             let container = process.container.and_then(|id| self.sandbox.containers.get(&id));
             if container.is_some_and(|it| it.tmpfs_bytes > 0 && it.is_over_memory_limit()) {
                 self.oom_kill(host);
                 return;
             }
+
             match step {
+                Step::Again => {}
                 Step::Exec => {
                     if let Some(until) = self.charge_cpu(host, EXEC_COST) {
                         return self.block(host, WaitReason::Time, Some(until));
@@ -86,6 +115,7 @@ impl Kernel<'_> {
         let Some(process) = self.sandbox.processes.get_mut(&host) else { return };
         process.waiting = waiting;
         if let Some(at) = until {
+            // Timers are never removed from the agenda; a newer generation voids the older ones.
             process.timer_generation += 1;
             let generation = process.timer_generation;
             self.shared.schedule(at, Timer::Process(self.sandbox.id, host, generation));
@@ -95,7 +125,8 @@ impl Kernel<'_> {
     /// OOM-kills the container of a process that needs more memory than podlab can hold.
     pub fn oom_kill(&mut self, host: HostPid) -> bool {
         let Some(process) = self.sandbox.processes.get(&host) else { return false };
-        let (cause, Some(id)) = (process.cause, process.container) else { return false };
+        let Some(id) = process.container else { return false };
+        let cause = process.cause;
         self.exit_container(id, ExitStatus::OomKilled, cause);
         true
     }
@@ -105,7 +136,9 @@ impl Kernel<'_> {
         let Some(process) = self.sandbox.processes.get_mut(&host) else { return false };
         let before = std::mem::replace(&mut process.memory, bytes);
         self.shared.memory_used = (self.shared.memory_used + bytes).saturating_sub(before);
-        let (cause, Some(id)) = (process.cause, process.container) else { return false };
+
+        let Some(id) = process.container else { return false };
+        let cause = process.cause;
         let Some(container) = self.sandbox.containers.get_mut(&id) else { return false };
         container.memory = (container.memory + bytes).saturating_sub(before);
         let is_over = container.is_over_memory_limit();

@@ -9,16 +9,14 @@ use super::descriptor::OpenId;
 use super::process::{
     Body, ExitStatus, HostPid, PidNamespace, Process, ProcessState, SignalSet, WaitReason,
 };
-use crate::command::ToolProcess;
 use crate::cri::{ContainerId, ExecId};
 use crate::fs::view::{NodeRef, SETUID};
 use crate::fs::{Content, Errno, File, View, path};
+use crate::guest::Launch;
 use crate::image::Executable;
 use crate::image::catalogue::DEFAULT_PATH;
 use crate::image::executable::{Flavour, Tool};
-use crate::program::Program;
 use crate::security::Syscall;
-use crate::shell::Shell;
 use podlab_engine::{CauseId, VecMap};
 
 /// How deep `#!` lines may point at scripts; Linux allows 4.
@@ -90,6 +88,8 @@ impl Kernel<'_> {
                 }
                 Content::Bytes(text, _) => text,
             };
+
+            // A script: as on Linux, all that follows the interpreter is a single argument.
             let line = text.split(|byte| *byte == b'\n').next().unwrap_or_default();
             let line = String::from_utf8_lossy(line).into_owned();
             let interpreter = line.strip_prefix("#!").ok_or(Errno::ExecFormat)?.trim();
@@ -130,6 +130,9 @@ impl Kernel<'_> {
             let file = path::absolute(cwd, name);
             return read_executable(&view, &file).map(|content| (file, content));
         }
+
+        // As in `execvp`, a file that may not be executed is skipped, and reported only if no other
+        // is found.
         let mut best = Errno::NotFound;
         for folder in search_path.unwrap_or(DEFAULT_PATH).split(':') {
             let file = path::absolute(cwd, &format!("{folder}/{name}"));
@@ -160,14 +163,8 @@ impl Kernel<'_> {
         argv: &[String],
         env: Environment,
     ) -> Result<(), Errno> {
-        let (command, pid) = self.resolve_command(host, argv, &env)?;
-        let body = self.new_body(&command, &env, pid);
-        if let Some(process) = self.sandbox.processes.get_mut(&host) {
-            process.user = command.set_user.unwrap_or(process.user);
-            process.argv = command.argv;
-            process.env = env;
-            process.body = body;
-        }
+        let command = self.resolve_command(host, argv, &env)?;
+        self.load_command(host, command, env);
         Ok(())
     }
 
@@ -178,17 +175,22 @@ impl Kernel<'_> {
         argv: &[String],
         env: Environment,
     ) -> Result<HostPid, Errno> {
-        let (command, _) = self.resolve_command(parent, argv, &env)?;
+        let command = self.resolve_command(parent, argv, &env)?;
         let child = self.fork(parent, Body::Running).ok_or(Errno::Again)?;
-        let pid = self.sandbox.processes.get(&child).map_or(0, |process| process.pid);
-        let body = self.new_body(&command, &env, pid);
-        if let Some(process) = self.sandbox.processes.get_mut(&child) {
-            process.user = command.set_user.unwrap_or(process.user);
-            process.argv = command.argv;
-            process.env = env;
-            process.body = body;
-        }
+        self.load_command(child, command, env);
         Ok(child)
+    }
+
+    /// The part of `execve` that cannot fail.
+    fn load_command(&mut self, host: HostPid, command: ResolvedCommand, env: Environment) {
+        let Some(process) = self.sandbox.processes.get(&host) else { return };
+        let body = self.new_body(&command, &env, process.pid);
+
+        let process = self.sandbox.processes.get_mut(&host).expect("it was just found");
+        process.user = command.set_user.unwrap_or(process.user);
+        process.argv = command.argv;
+        process.env = env;
+        process.body = body;
     }
 
     fn resolve_command(
@@ -196,18 +198,20 @@ impl Kernel<'_> {
         host: HostPid,
         argv: &[String],
         env: &Environment,
-    ) -> Result<(ResolvedCommand, u32), Errno> {
+    ) -> Result<ResolvedCommand, Errno> {
         let process = self.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
         let container = process.container.ok_or(Errno::NotFound)?;
         let user = process.user;
         let cwd = Arc::clone(&process.cwd);
-        let pid = process.pid;
+
         let search_path = env.get("PATH").map(String::as_str);
+
+        // Each string counts with its NUL; an argument also with its pointer.
         let sizes = env.iter().map(|(name, value)| name.len() + value.len() + 2);
         if argv.iter().map(|arg| arg.len() + 9).chain(sizes).sum::<usize>() > ARGUMENTS_MAX {
             return Err(Errno::TooLong);
         }
-        Ok((self.find_command(container, user, &cwd, search_path, argv)?, pid))
+        self.find_command(container, user, &cwd, search_path, argv)
     }
 
     /// The path of the executable that `name` resolves to.
@@ -224,21 +228,12 @@ impl Kernel<'_> {
         self.find_executable(container, user, &cwd, search_path, name).ok().map(|(file, _)| file)
     }
 
+    /// Asks the registry for the code of a command.
     #[must_use]
     pub fn new_body(&self, command: &ResolvedCommand, env: &Environment, pid: u32) -> Body {
-        match &*command.executable {
-            Executable::Program(spec) => {
-                let subcommand =
-                    command.argv.iter().skip(1).find_map(|arg| spec.subcommands.get(arg));
-                let spec = subcommand
-                    .map_or_else(|| Arc::clone(spec), |subcommand| Arc::new(subcommand.clone()));
-                Body::Program(Box::new(Program::new(spec, self.now)))
-            }
-            Executable::Shell(dialect) => {
-                Body::Shell(Box::new(Shell::new(*dialect, &command.argv, env, pid, self.now)))
-            }
-            Executable::Tool(tool) => Body::Tool(Box::new(ToolProcess::new(tool.clone()))),
-        }
+        let ResolvedCommand { executable, argv, .. } = command;
+        let launch = Launch { executable, argv, env, pid, now: self.now };
+        Body::Guest(self.shared.guests.load(&launch))
     }
 
     /// `fork`: a child with the same descriptors, folder and ignored signals.
@@ -246,6 +241,7 @@ impl Kernel<'_> {
         if !self.may_fork() {
             return None;
         }
+
         let process = self.sandbox.processes.get(&parent)?;
         let spawn = SpawnConfig {
             parent: Some(parent),
@@ -263,6 +259,7 @@ impl Kernel<'_> {
             cpu: process.cpu.inherited(),
             cause: process.cause,
         };
+
         for open in spawn.descriptors.values() {
             self.retain(*open);
         }
@@ -291,6 +288,7 @@ impl Kernel<'_> {
         let last = self.sandbox.last_pids.get_or_insert_with(spawn.namespace, || 0);
         // With `hostPID`, the PID is the host PID.
         *last = if self.sandbox.config.host_pid { host.0 } else { *last + 1 };
+
         let group = spawn
             .parent
             .and_then(|parent| self.sandbox.processes.get(&parent))
@@ -321,6 +319,7 @@ impl Kernel<'_> {
             cpu: spawn.cpu,
             self_signals: Vec::new(),
         };
+
         self.sandbox.processes.insert(host, process);
         self.sandbox.make_ready(host);
         host

@@ -21,6 +21,7 @@ impl Machine {
         if !self.has_host_cgroups {
             return;
         }
+
         let mut files = Vec::new();
         let mut add = |folder: &str, limits| {
             files
@@ -33,16 +34,19 @@ impl Machine {
             else {
                 continue;
             };
+
             let slice = format!(
                 "/{}-pod{}.slice",
                 slice_prefix(first),
                 sandbox.config.uid.replace('-', "_")
             );
             add(&slice, total);
-            running().for_each(|it| {
-                add(&format!("{slice}/cri-containerd-{}.scope", it.id), limits_of(it))
-            });
+            for container in running() {
+                let scope = format!("{slice}/cri-containerd-{}.scope", container.id);
+                add(&scope, limits_of(container));
+            }
         }
+
         let tree = Directory::from_files(
             files.iter().map(|(path, text)| (path.as_str(), text.as_bytes())),
             0o444,

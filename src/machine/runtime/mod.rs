@@ -17,8 +17,11 @@ pub mod terminated;
 pub mod usage;
 pub mod volumes;
 
+use std::borrow::Borrow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use cpu::CpuAccounts;
 
 use super::cri::{
     ContainerId, ExecId, MachineConfig, MachineEvent, OutgoingId, Registries, SandboxId, SocketId,
@@ -28,8 +31,7 @@ use super::image::store::Store;
 use super::kernel::process::HostPid;
 use super::kernel::shared::{Shared, Timer};
 use super::kernel::{Kernel, Sandbox};
-use cpu::CpuAccounts;
-use podlab_engine::{SimTime, VecMap};
+use podlab_engine::{SimTime, VecMap, fnv};
 
 /// One simulated host.
 ///
@@ -65,13 +67,19 @@ pub struct Machine {
 }
 
 impl Machine {
-    /// A computer that has just been switched on.
+    /// A computer that has just been switched on. It runs the guests of the catalogue.
     #[must_use]
-    pub fn new(config: MachineConfig, catalogue: Arc<Catalogue>) -> Self {
+    pub fn new(config: MachineConfig, catalogue: Arc<impl Borrow<Catalogue>>) -> Self {
+        Self::boot(config, Arc::new((*catalogue).borrow().clone()))
+    }
+
+    fn boot(config: MachineConfig, catalogue: Arc<Catalogue>) -> Self {
         // Ids of different machines must differ: the machine's name decides where its numbers
         // begin.
-        let first = fnv1a(&config.name) << 24 >> 1;
-        let shared = Shared::new(&config, first);
+        let first = fnv::hash_64a(config.name.as_bytes()) << 24 >> 1;
+        let mut shared = Shared::new(&config, first);
+        shared.install(&catalogue);
+
         Self {
             config: Arc::new(config),
             catalogue,
@@ -156,11 +164,13 @@ impl Machine {
         id: SandboxId,
         act: impl FnOnce(&mut Kernel<'_>),
     ) {
+        // `ps` and `crictl` in such a Pod see the whole machine. They get a snapshot of it.
         if self.sandboxes.get(&id).is_some_and(|sandbox| sandbox.config.host_pid) {
             let others = self.sandboxes.iter().filter(|(other, _)| **other != id);
             self.shared.other_sandboxes = others.map(|(_, sandbox)| Arc::clone(sandbox)).collect();
             self.shared.images = self.images.iter().map(Arc::clone).collect();
         }
+
         let Some(sandbox) = self.sandboxes.get_mut(&id) else { return };
         let first_new = self.shared.events.len();
         let mut kernel = Kernel {
@@ -172,8 +182,11 @@ impl Machine {
         act(&mut kernel);
         kernel.run();
         self.index_events(first_new, id);
+
+        // A snapshot that stayed would make the next change of those sandboxes copy them.
         self.shared.other_sandboxes.clear();
         self.shared.images.clear();
+
         self.deliver_cross_pod_signals(now);
         if self.shared.memory_used > self.shared.memory_capacity {
             self.run_oom_killer(now);
@@ -205,16 +218,3 @@ impl Machine {
         self.shared.allocate_id()
     }
 }
-
-fn fnv1a(text: &str) -> u64 {
-    text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
-        (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
-    })
-}
-
-#[cfg(test)]
-mod image_tests;
-#[cfg(test)]
-mod session_tests;
-#[cfg(test)]
-pub(crate) mod tests;

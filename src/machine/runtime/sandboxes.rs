@@ -4,19 +4,19 @@ use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::sync::Arc;
 
-use super::{Machine, fnv1a};
+use super::Machine;
 use crate::cri::{
     Exit, ExitReason, MachineEvent, MachineEventKind, RuntimeError, SandboxConfig, SandboxId,
     SocketId, SocketOutcome,
 };
-use crate::image::ProgramSpec;
+use crate::image::spec::{MemorySpec, ReactionSpec, Template};
+use crate::image::{Executable, ProgramSpec};
 use crate::kernel::cpu::CpuAccount;
-use crate::kernel::process::{Body, ExitStatus, PidNamespace, SignalSet};
-use crate::kernel::spawn::SpawnConfig;
+use crate::kernel::process::{ExitStatus, PidNamespace, SignalSet};
+use crate::kernel::spawn::{ResolvedCommand, SpawnConfig};
 use crate::kernel::{Sandbox, UMASK};
-use crate::program::Program;
 use crate::signal::Signal;
-use podlab_engine::{CauseId, SimTime, VecMap};
+use podlab_engine::{CauseId, SimTime, VecMap, fnv};
 
 impl Machine {
     /// Makes a sandbox.
@@ -33,19 +33,26 @@ impl Machine {
         if !self.is_on {
             return Err(RuntimeError::Down);
         }
+
         let id = SandboxId(self.allocate_id());
         let shares = config.share_processes;
-        self.pod_hashes.insert(id, fnv1a(&config.uid));
+        self.pod_hashes.insert(id, fnv::hash_64a(config.uid.as_bytes()));
         self.sandboxes.insert(id, Arc::new(Sandbox::new(id, config, now)));
+
+        // The pause process is visible, and so worth running, only in a shared PID namespace.
         if shares {
             self.with_kernel(now, id, |kernel| {
-                let pause = pause();
+                let pause = ResolvedCommand {
+                    executable: Arc::new(Executable::Program(Arc::new(pause()))),
+                    argv: Arc::new(["/pause".to_owned()]),
+                    set_user: None,
+                };
                 let spawn = SpawnConfig {
                     parent: None,
                     namespace: PidNamespace::Pod,
                     container: None,
                     exec: None,
-                    argv: Arc::new(["/pause".to_owned()]),
+                    argv: Arc::clone(&pause.argv),
                     env: Arc::default(),
                     cwd: "/".into(),
                     root: Arc::default(),
@@ -56,7 +63,7 @@ impl Machine {
                     cpu: CpuAccount::default(),
                     cause,
                 };
-                let body = Body::Program(Box::new(Program::new(Arc::new(pause), kernel.now)));
+                let body = kernel.new_body(&pause, &spawn.env, 1);
                 kernel.spawn(spawn, body);
             });
         }
@@ -92,6 +99,8 @@ impl Machine {
             for container in running {
                 kernel.exit_container(container, ExitStatus::Signal(Signal::Kill), cause);
             }
+
+            // The pause process belongs to no container.
             let left: Vec<_> = kernel.sandbox.processes.keys().copied().collect();
             for process in left {
                 kernel.exit_process(process, ExitStatus::Signal(Signal::Kill), cause);
@@ -105,6 +114,7 @@ impl Machine {
         self.stop_sandbox(now, id, cause);
         let Some(sandbox) = self.sandboxes.remove(&id) else { return };
         self.pod_hashes.remove(&id);
+
         for (container, state) in &sandbox.containers {
             self.terminated.record(&sandbox, state);
             self.containers.remove(container);
@@ -112,6 +122,7 @@ impl Machine {
             disk.used = disk.used.saturating_sub(state.layer_bytes + state.log.bytes);
             disk.inodes_used = disk.inodes_used.saturating_sub(state.inodes());
         }
+
         self.execs.retain(|_, sandbox| *sandbox != id);
         self.outgoing_requests.retain(|_, sandbox| *sandbox != id);
         self.drop_sockets_of(now, id);
@@ -143,7 +154,7 @@ impl Machine {
 
     /// The sandboxes of the Pod with this UID, oldest first.
     pub fn sandboxes_of(&self, uid: &str) -> impl Iterator<Item = &Sandbox> {
-        let hash = fnv1a(uid);
+        let hash = fnv::hash_64a(uid.as_bytes());
         let candidates = self.pod_hashes.iter().filter(move |(_, other)| **other == hash);
         candidates
             .filter_map(|(id, _)| self.sandbox(*id))
@@ -164,6 +175,7 @@ impl Machine {
     pub fn power_off(&mut self, now: SimTime, cause: CauseId) {
         self.catch_up(now);
         self.is_on = false;
+
         for sandbox in self.sandboxes.values_mut() {
             let sandbox = Arc::make_mut(sandbox);
             for container in
@@ -180,6 +192,7 @@ impl Machine {
                 });
                 container.memory = 0;
             }
+
             sandbox.is_ready = false;
             sandbox.processes.clear();
             sandbox.ready.clear();
@@ -190,12 +203,14 @@ impl Machine {
             sandbox.pending_requests.clear();
             sandbox.execs.clear();
         }
+
         self.images.running.clear();
         self.images.waiting.clear();
         self.execs.clear();
         self.outgoing_requests.clear();
         self.dialled.clear();
         self.sockets.clear();
+
         self.shared.agenda = podlab_engine::Agenda::new();
         self.shared.memory_used = 0;
         self.shared.host_ports.clear();
@@ -220,15 +235,12 @@ impl Machine {
 /// The program that holds the namespaces of a Pod: ends on INT and TERM, collects orphans.
 /// Source: `build/pause/linux/pause.c`.
 fn pause() -> ProgramSpec {
-    let end = |code| crate::image::spec::ReactionSpec { exit: Some(code), ..Default::default() };
+    let end = |code| ReactionSpec { exit: Some(code), ..Default::default() };
     ProgramSpec {
         path: "/pause".into(),
         reaps: true,
         signals: BTreeMap::from([(Signal::Int, end(0)), (Signal::Term, end(0))]),
-        memory: crate::image::spec::MemorySpec {
-            start: crate::image::spec::Template("512Ki".into()),
-            ..Default::default()
-        },
+        memory: MemorySpec { start: Template("512Ki".into()), ..Default::default() },
         ..ProgramSpec::default()
     }
 }

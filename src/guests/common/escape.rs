@@ -1,0 +1,155 @@
+//! Backslash escapes (`echo`, `printf`, `$'…'`, backquotes) and shell quoting.
+
+/// `\n`, `\t`, `\\`, `\0nn`, `\xhh`… of `echo -e` and `printf`. Says also whether `\c` ended the
+/// output.
+#[must_use]
+pub fn unescape(text: &str, octal_needs_zero: bool) -> (String, bool) {
+    unescape_with(text, octal_needs_zero, true)
+}
+
+/// Like [`unescape`]; `is_extended` enables `\x` and `\e`, which dash lacks.
+#[must_use]
+pub fn unescape_with(text: &str, octal_needs_zero: bool, is_extended: bool) -> (String, bool) {
+    let mut out = String::with_capacity(text.len());
+    let mut chars = text.chars().peekable();
+    while let Some(c) = chars.next() {
+        if c != '\\' {
+            out.push(c);
+            continue;
+        }
+
+        match chars.next() {
+            Some('n') => out.push('\n'),
+            Some('t') => out.push('\t'),
+            Some('r') => out.push('\r'),
+            Some('a') => out.push('\x07'),
+            Some('b') => out.push('\x08'),
+            Some('f') => out.push('\x0c'),
+            Some('v') => out.push('\x0b'),
+            Some('e') if is_extended => out.push('\x1b'),
+            Some('\\') => out.push('\\'),
+            Some('c') => return (out, true),
+            Some('x') if is_extended && chars.peek().is_some_and(char::is_ascii_hexdigit) => {
+                out.push(read_char_code(&mut chars, 16, 2));
+            }
+            Some('0') if octal_needs_zero => out.push(read_char_code(&mut chars, 8, 3)),
+            Some(digit @ '0'..='7') if !octal_needs_zero => {
+                let mut value = digit.to_digit(8).unwrap_or(0);
+                for _ in 0..2 {
+                    let Some(next) = chars.peek().and_then(|c| c.to_digit(8)) else { break };
+                    value = value * 8 + next;
+                    chars.next();
+                }
+                out.push(char::from_u32(value).unwrap_or('?'));
+            }
+            Some(other) => {
+                out.push('\\');
+                out.push(other);
+            }
+            None => out.push('\\'),
+        }
+    }
+    (out, false)
+}
+
+fn read_char_code(
+    chars: &mut std::iter::Peekable<std::str::Chars<'_>>,
+    radix: u32,
+    digits: usize,
+) -> char {
+    let mut value = 0;
+    for _ in 0..digits {
+        let Some(next) = chars.peek().and_then(|c| c.to_digit(radix)) else { break };
+        value = value * radix + next;
+        chars.next();
+    }
+    char::from_u32(value).unwrap_or('?')
+}
+
+/// `$'…'`
+#[must_use]
+pub fn ansi_c(text: &str) -> String {
+    unescape(&text.replace("\\'", "'").replace("\\\"", "\""), false).0
+}
+
+/// Inside backquotes a backslash protects only `$`, `` ` `` and itself, between double quotes `"`
+/// as well.
+#[must_use]
+pub fn unescape_backquoted(text: &str, is_quoted: bool) -> String {
+    let mut out = String::with_capacity(text.len());
+    let mut chars = text.chars().peekable();
+    while let Some(c) = chars.next() {
+        match chars.peek() {
+            Some(next @ ('$' | '`' | '\\')) if c == '\\' => {
+                out.push(*next);
+                chars.next();
+            }
+            Some('"') if c == '\\' && is_quoted => {}
+            _ => out.push(c),
+        }
+    }
+    out
+}
+
+/// Quotes like bash (`set -x`, `trap`, `declare -p`).
+#[must_use]
+pub fn quote(text: &str) -> String {
+    let is_special = |c: char| " \t\n'\"\\|&;()<>!{}*[?]^$`".contains(c);
+    let is_special_first = |c: char| c == '~' || c == '#';
+    if text.chars().any(|c| c.is_control() && c != '\n') {
+        let escape = |c: char| match c {
+            '\t' => "\\t".to_owned(),
+            '\r' => "\\r".to_owned(),
+            '\n' => "\\n".to_owned(),
+            '\u{1b}' => "\\E".to_owned(),
+            '\'' => "\\'".to_owned(),
+            '\\' => "\\\\".to_owned(),
+            c if c.is_control() => format!("\\{:03o}", u32::from(c)),
+            c => c.to_string(),
+        };
+        return format!("$'{}'", text.chars().map(escape).collect::<String>());
+    }
+    if !text.is_empty() && !text.contains(is_special) && !text.starts_with(is_special_first) {
+        return text.to_owned();
+    }
+    format!("'{}'", text.replace('\'', "'\\''"))
+}
+
+/// Quotes unconditionally, as dash and busybox do when listing variables.
+#[must_use]
+pub fn quote_always(text: &str) -> String {
+    let mut out = String::new();
+    let mut rest = text;
+    loop {
+        let plain = rest.find('\'').unwrap_or(rest.len());
+        out += &format!("'{}'", &rest[..plain]);
+        let after = rest[plain..].trim_start_matches('\'');
+        let quotes = &rest[plain..rest.len() - after.len()];
+        if !quotes.is_empty() {
+            out += &format!("\"{quotes}\"");
+        }
+        if after.is_empty() {
+            return out;
+        }
+        rest = after;
+    }
+}
+
+/// Quotes like busybox's `set -x`: only if needed.
+#[must_use]
+pub fn quote_for_ash(text: &str) -> String {
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || "_-./:,+@^]".contains(c);
+    if text.chars().all(is_plain) { text.to_owned() } else { quote_always(text) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn backslashes_are_read() {
+        assert_eq!(unescape(r"a\tb\n\x41\0101", true), ("a\tb\nAA".into(), false));
+        assert_eq!(unescape(r"\101x\cy", false), ("Ax".into(), true));
+        assert_eq!(quote("b c"), "'b c'");
+    }
+}

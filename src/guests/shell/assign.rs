@@ -1,0 +1,160 @@
+//! Variable assignments: scalars, array elements and whole arrays.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::ast::{AssignedValue, Assignment};
+use super::expand::{Expander, MemoValue, Pause, text_of};
+use super::state::{State, Subscript};
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct ExpandedAssignment {
+    pub name: String,
+    pub subscript: Option<Subscript>,
+    pub value: Value,
+    /// `+=`
+    pub is_append: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Value {
+    Text(String),
+    /// Array elements with optional subscripts.
+    List(Vec<(Option<Subscript>, String)>),
+}
+
+impl ExpandedAssignment {
+    /// `name=text`
+    #[must_use]
+    pub fn text(name: &str, text: &str) -> Self {
+        Self {
+            name: name.to_owned(),
+            subscript: None,
+            value: Value::Text(text.to_owned()),
+            is_append: false,
+        }
+    }
+}
+
+impl Expander<'_, '_> {
+    /// With `applies` (no command follows), each assignment takes effect at once, so that later
+    /// ones see it.
+    pub fn expand_assignments(
+        &mut self,
+        assignments: &[Assignment],
+        applies: bool,
+    ) -> Result<Vec<ExpandedAssignment>, Pause> {
+        let mut changes = Vec::new();
+        for assignment in assignments {
+            let change = self.expand_assignment(assignment)?;
+            if applies {
+                // Memoized, so that a resumed expansion does not assign twice.
+                self.memoized(|this| {
+                    let done = this.state.apply(&change);
+                    if done {
+                        Ok(MemoValue::Text(None))
+                    } else {
+                        Err(this.read_only_error(&change.name))
+                    }
+                })?;
+            }
+            changes.push(change);
+        }
+        Ok(changes)
+    }
+
+    fn expand_assignment(&mut self, assignment: &Assignment) -> Result<ExpandedAssignment, Pause> {
+        let name = assignment.name.to_string();
+        let subscript = assignment
+            .subscript
+            .as_ref()
+            .map(|subscript| self.subscript(&name, subscript))
+            .transpose()?;
+
+        let value = match &assignment.value {
+            AssignedValue::Text(word) => {
+                let mut text = self.text(word)?;
+                if assignment.is_append {
+                    // The old value is remembered, because a `$(…)` makes the expansion start
+                    // again.
+                    let before = self.memoized(|this| {
+                        let old = match &subscript {
+                            None => this.state.value(&name),
+                            Some(subscript) => this
+                                .state
+                                .elements(&name)
+                                .into_iter()
+                                .find(|(at, _)| at == subscript)
+                                .map(|it| it.1),
+                        };
+                        Ok(MemoValue::Text(old.map(|old| old.to_string())))
+                    })?;
+                    text = text_of(before).unwrap_or_default() + &text;
+                }
+                Value::Text(text)
+            }
+            AssignedValue::List(words) => {
+                let mut list = Vec::new();
+                for (subscript, word) in words {
+                    match subscript {
+                        Some(subscript) => {
+                            list.push((Some(self.subscript(&name, subscript)?), self.text(word)?))
+                        }
+                        None => list.extend(
+                            self.arguments(std::slice::from_ref(word))?
+                                .into_iter()
+                                .map(|text| (None, text)),
+                        ),
+                    }
+                }
+                Value::List(list)
+            }
+        };
+
+        Ok(ExpandedAssignment { name, subscript, value, is_append: assignment.is_append })
+    }
+}
+
+impl State {
+    /// Makes an assignment; `false` when the variable is read-only.
+    pub fn apply(&mut self, change: &ExpandedAssignment) -> bool {
+        let ExpandedAssignment { name, subscript, value, is_append } = change;
+        if let (Value::Text(text), None) = (value, subscript) {
+            return self.set(name, text);
+        }
+
+        // A scalar that becomes an array is its element 0.
+        let Some(variable) = self.writable(name) else { return false };
+        let old = variable.value.take().map(|value| (Subscript::Index(0), value));
+        let mut elements: BTreeMap<Subscript, Arc<str>> = match variable.elements.take() {
+            Some(elements) => Arc::unwrap_or_clone(elements),
+            None => old.into_iter().collect(),
+        };
+
+        match (value, subscript) {
+            (Value::Text(text), Some(subscript)) => {
+                drop(elements.insert(subscript.clone(), text.as_str().into()))
+            }
+            (Value::Text(_), None) => {}
+            (Value::List(list), _) => {
+                if !is_append {
+                    elements.clear();
+                }
+                let mut next = match elements.last_key_value() {
+                    Some((Subscript::Index(last), _)) => last + 1,
+                    _ => 0,
+                };
+                for (subscript, text) in list {
+                    let subscript = subscript.clone().unwrap_or(Subscript::Index(next));
+                    if let Subscript::Index(index) = subscript {
+                        next = index.saturating_add(1);
+                    }
+                    elements.insert(subscript, text.as_str().into());
+                }
+            }
+        }
+
+        variable.elements = Some(Arc::new(elements));
+        true
+    }
+}
