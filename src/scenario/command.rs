@@ -15,18 +15,18 @@ use super::fault_syntax;
 pub(super) const COMMANDS: &[(&str, &str)] = &[
     (
         "kubectl get pods",
-        "runs to its end, two minutes at most; `$(pod app=web)` in it stands for the name of a Pod",
+        "runs until it finishes, for at most two minutes; `$(pod app=web)` in it stands for the name of a Pod",
     ),
-    ("ssh node-1 crictl ps", "runs a command on a machine, also while the API is down"),
+    ("ssh node-1 crictl ps", "runs a command on a machine, even while the API is down"),
     ("scp master-1:backup.db master-2:", "copies a file between machines"),
     ("dcim power off rack-117", "manages the hardware of a hall"),
     ("wait 30s", "lets time pass"),
-    ("wait-goal 1m", "waits until the present step is done, at most so long"),
+    ("wait-goal 1m", "waits until the current step is complete, for at most that long"),
     ("answer 1", "answers the question; options count from 1 here, as on the screen"),
     ("hint", "takes a hint"),
     ("next", "leaves a step that has no goal"),
     ("fault NodeDown node-2", "injects a fault"),
-    ("write web.yaml", "writes the lines that follow into a file of the learner"),
+    ("write web.yaml", "writes the following lines into one of the learner's files"),
 ];
 /// How long `wait-goal` waits when it does not say.
 const WAIT_GOAL_TIMEOUT: SimDuration = SimDuration::from_secs(120);

@@ -23,7 +23,7 @@ fn entry(usage: &str, about: &str) -> Entry {
 pub fn goals() -> Vec<Entry> {
     let plurals = entry(
         "pods('default', 'app=web')",
-        "the plural of every kind lists it: `deployments('default')`, `nodes()`",
+        "each kind's plural name lists its objects: `deployments('default')`, `nodes()`",
     );
     std::iter::once(plurals)
         .chain(FUNCTIONS.iter().map(|function| entry(function.usage, function.about)))
