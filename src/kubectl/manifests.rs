@@ -160,7 +160,7 @@ pub(crate) fn objects(
     source: &str,
     text: &str,
 ) -> Result<Vec<Value>, String> {
-    let documents = reader.read(source, text).map_err(|error| error.to_string())?;
+    let documents = reader.read_manifests(source, text).map_err(|error| error.to_string())?;
     Ok(documents.into_iter().flat_map(|document| flatten(document.value)).collect())
 }
 

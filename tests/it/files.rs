@@ -130,6 +130,14 @@ fn kubectl_reads_utf_16() {
 }
 
 #[test]
+fn a_manifest_in_flow_style_is_not_taken_for_broken_json() {
+    let folder =
+        Folder::new().with("a.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}\n");
+
+    assert_eq!(folder.kubectl("create -f a.yaml"), "configmap/a created\n");
+}
+
+#[test]
 fn from_file_keeps_every_byte() {
     let folder = Folder::new()
         .with("all/wide.txt", little_endian("A"))
