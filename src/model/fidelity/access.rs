@@ -8,37 +8,43 @@ pub(super) const ROWS: &[Row] = &[
         "ServiceAccount",
         "default accounts, TokenRequest",
         Simplified,
-        "podlab serve signs tokens with a random ECDSA key, the app with an HMAC key that follows from the seed; they die with the account and what they are bound to.",
+        "podlab serve signs tokens with a random ECDSA key, the app with an HMAC key derived \
+         from the seed. A token becomes invalid when its account or bound object is deleted.",
     ),
     row(
         "ServiceAccount",
         "tokens projected into Pods",
         Simplified,
-        "Signed on the node and not rotated. Programs in Pods reach the API with them, without watches and streams; OpenID discovery lists a key only in podlab serve.",
+        "Signed on the node and not rotated. Programs in Pods reach the API with them, without \
+         watches and streams; OpenID discovery lists a key only in podlab serve.",
     ),
     row(
         "ServiceAccount",
         "tokens in Secrets",
         Simplified,
-        "Filled in for the account that the Secret names, and gone with it; ca.crt holds inside the cluster, not for podlab serve.",
+        "Filled in for the account that the Secret names, and deleted with that account. ca.crt \
+         is valid inside the cluster, but not for podlab serve.",
     ),
     row(
         "CertificateSigningRequest",
         "asking, approval, denial",
         Simplified,
-        "Decided as in Kubernetes; only kubernetes.io/kube-apiserver-client issues certificates, when a client of podlab serve approves.",
+        "Approved and denied as in Kubernetes. Only the signer \
+         kubernetes.io/kube-apiserver-client issues certificates, and only if a client of podlab \
+         serve approves the request.",
     ),
     row(
         "Role",
         "all fields",
         Modelled,
-        "Authorisation uses roles and bindings as they are when it is asked.",
+        "Each request is authorised against the current roles and bindings.",
     ),
     row(
         "RoleBinding",
         "all fields",
         Modelled,
-        "Nobody grants what he does not hold, unless he may bind or escalate.",
+        "Users can grant only permissions that they have, unless they have the verb bind or \
+         escalate.",
     ),
     row("ClusterRole", "rules, aggregation", Modelled, "With the default roles of v1.36."),
     row("ClusterRoleBinding", "all fields", Modelled, ""),
@@ -46,7 +52,8 @@ pub(super) const ROWS: &[Row] = &[
         "LimitRange",
         "all fields",
         Modelled,
-        "Containers get what they do not ask for; Pods and claims beyond the bounds are refused.",
+        "Containers get default requests and limits. Pods and claims outside the bounds are \
+         rejected.",
     ),
     row(
         "ResourceQuota",
@@ -58,36 +65,36 @@ pub(super) const ROWS: &[Row] = &[
         "MutatingWebhookConfiguration",
         "all fields",
         Simplified,
-        "Asked over the network of the cluster, of Pods behind a Service; caBundle is checked if the server is started with --tls-cert-file, URLs lead nowhere outside, and side effects are not told from others.",
+        "Webhooks are called over the cluster network, in Pods behind a Service. caBundle is \
+         checked if the webhook server is started with --tls-cert-file. URLs outside the cluster \
+         are unreachable. Webhooks with and without side effects are treated alike.",
     ),
     row(
         "ValidatingWebhookConfiguration",
         "all fields",
         Simplified,
-        "As MutatingWebhookConfiguration; all that match are asked at once.",
+        "As for MutatingWebhookConfiguration; all matching webhooks are called in parallel.",
     ),
     row(
         "ValidatingAdmissionPolicy",
         "all fields",
         Simplified,
-        "Computed, with bindings, parameters and authorizer; without costs, durations and timestamps. Type checking finds undefined fields only. Audit leaves no trace.",
+        "Evaluated with bindings, parameters and authorizer, but without cost limits, durations \
+         and timestamps. Type checking finds only undefined fields. The action Audit has no \
+         effect.",
     ),
     row(
         "ValidatingAdmissionPolicyBinding",
         "all fields",
         Simplified,
-        "With the policy that it binds.",
+        "See ValidatingAdmissionPolicy.",
     ),
     row(
         "MutatingAdmissionPolicy",
         "all fields",
         Simplified,
-        "Apply configurations and JSON patches, with reinvocation; of CEL as ValidatingAdmissionPolicy has it.",
+        "Apply configurations and JSON patches, with reinvocation. CEL has the same limits as in \
+         ValidatingAdmissionPolicy.",
     ),
-    row(
-        "MutatingAdmissionPolicyBinding",
-        "all fields",
-        Simplified,
-        "With the policy that it binds.",
-    ),
+    row("MutatingAdmissionPolicyBinding", "all fields", Simplified, "See MutatingAdmissionPolicy."),
 ];

@@ -14,19 +14,23 @@ pub(super) const ROWS: &[Row] = &[
         "API",
         "server-side apply, managed fields",
         Modelled,
-        "With conflicts and co-owners; of a row of writes by one manager the first and last state count.",
+        "Includes conflicts and shared ownership. Consecutive writes by one manager are compared \
+         only by their first and last state, so it does not own a field that it changed and \
+         changed back.",
     ),
     row(
         "API",
         "older versions of a kind",
         NotModelled,
-        "Only the stable versions of v1.36 are served; beta and alpha groups are not. On a cluster of an older version, podlab's kubectl accepts a few beta versions until their removal.",
+        "Only the stable versions of v1.36 are served; beta and alpha groups are not. On a \
+         cluster of an older version, podlab's kubectl accepts a few beta versions until their \
+         removal.",
     ),
     row(
         "API",
         "client certificates, tokens of ServiceAccounts, impersonation",
         Modelled,
-        "Impersonation also in its constrained form, without that of a Pod's own node.",
+        "Constrained impersonation works too, except for `impersonate:associated-node`.",
     ),
     row(
         "API",
@@ -38,19 +42,21 @@ pub(super) const ROWS: &[Row] = &[
         "API",
         "ABAC, AlwaysAllow, AlwaysDeny, static tokens",
         Modelled,
-        "Set by the flags in the manifest of kube-apiserver; their files are read when it starts.",
+        "Set by the flags in the manifest of kube-apiserver; their files are read when it \
+         starts.",
     ),
     row(
         "API",
         "webhook authorisation",
         Simplified,
-        "Asked about resources, impersonation and access reviews, without retries; other checks use its last answer.",
+        "The webhook is called for resource requests, impersonation and access reviews, without \
+         retries. Other checks reuse its last answer.",
     ),
     row(
         "API",
         "anonymous users",
         Simplified,
-        "From Pods and from the prompt; podlab serve always asks for credentials.",
+        "Allowed from Pods and from the prompt; podlab serve always requires credentials.",
     ),
     row(
         "API",
@@ -62,37 +68,40 @@ pub(super) const ROWS: &[Row] = &[
         "API",
         "componentstatuses, /proxy of Pods and Services",
         Modelled,
-        "HTTP/1.1, also where HTTPS is asked for; links that begin with / are rewritten.",
+        "Requests are sent as HTTP/1.1, even if HTTPS is requested. Links that begin with / are \
+         rewritten.",
     ),
     row(
         "API",
         "/proxy of nodes",
         Simplified,
-        "/stats/summary, /metrics/resource, /metrics/cadvisor, /healthz of the kubelet; nothing else of its server.",
+        "Only the kubelet's /stats/summary, /metrics/resource, /metrics/cadvisor and /healthz.",
     ),
     row(
         "API",
         "metrics.k8s.io",
         Simplified,
-        "Once metrics-server is installed; kubelets are measured when it asks.",
+        "Available once metrics-server is installed. Usage is measured when it scrapes a \
+         kubelet.",
     ),
     row(
         "API",
         "priority and fairness",
         Simplified,
-        "Seats, fair queues and 429, once a FlowSchema exists or a limit is set; the time in a seat is podlab's own figure.",
+        "Concurrency seats, fair queuing and 429 apply once a FlowSchema exists or a limit is \
+         set. How long a request holds a seat is podlab's own figure.",
     ),
     row(
         "APIService",
         "other than metrics",
         Simplified,
-        "Reached from outside only, without TLS, user or watches.",
+        "Only clients outside the cluster are forwarded, without TLS, user headers or watches.",
     ),
     row(
         "FlowSchema",
         "all fields",
         Simplified,
-        "Rules for resources are followed, those for other paths are not; no status is written.",
+        "Resource rules apply; non-resource rules do not. No status is written.",
     ),
     row(
         "PriorityLevelConfiguration",
@@ -104,13 +113,14 @@ pub(super) const ROWS: &[Row] = &[
         "Namespace",
         "phases, deletion of content, finalizers",
         Modelled,
-        "With the conditions that tell what remains.",
+        "Conditions report what is left to delete.",
     ),
     row(
         "Namespace",
         "PodSecurity labels",
         Modelled,
-        "Enforced and warned of, in every version of the levels; audit leaves no trace, as there is no audit log.",
+        "The modes enforce and warn work with every version of the levels. The mode audit has no \
+         effect, because there is no audit log.",
     ),
     row(
         "Event",
@@ -128,36 +138,42 @@ pub(super) const ROWS: &[Row] = &[
         "CustomResourceDefinition",
         "names, versions, pruning, defaults, printer columns, status, scale",
         Simplified,
-        "Established in the write that creates it; a conversion webhook is asked for each object at each read, without a cache.",
+        "A definition is established as soon as it is created. A conversion webhook is called \
+         for each object on each read, without a cache.",
     ),
     row(
         "CustomResourceDefinition",
         "schema",
         Simplified,
-        "Types, required, enum, pattern, bounds, lists as sets and maps, compositions; of formats only date-time.",
+        "Types, required, enum, pattern, bounds, set and map lists, and compositions are \
+         validated. The only format that is checked is date-time.",
     ),
     row(
         "CustomResourceDefinition",
         "x-kubernetes-validations",
         Simplified,
-        "Rules in CEL are computed, without cost limits; with optionalOldSelf from the first update on.",
+        "CEL rules are evaluated, without cost limits. A rule with optionalOldSelf is evaluated \
+         only on updates.",
     ),
     row(
         "CustomResourceDefinition",
         "garbage collection",
         Modelled,
-        "Custom objects own and are owned.",
+        "Custom resources can be owners and dependents.",
     ),
     row(
         "kubectl",
         "the prompt's own kubectl",
         Simplified,
-        "No plug-ins, proxy and port-forward, no replacements and Helm charts in kustomize, no named Go templates, no streams, metrics and OpenAPI with --raw; the real kubectl over podlab serve has them.",
+        "No plug-ins, proxy and port-forward, no replacements and Helm charts in kustomize, no \
+         named Go templates, no streams, metrics and OpenAPI with --raw; the real kubectl over \
+         podlab serve has them.",
     ),
     row(
         "kubectl",
         "rolling-update (history)",
         Modelled,
-        "As kubectl 1.17 had it, at the prompt's own kubectl; the names it makes up are other digits.",
+        "As in kubectl 1.17, in the built-in kubectl only. The hashes in generated names differ \
+         from the real ones.",
     ),
 ];

@@ -9,7 +9,6 @@ mod api;
 mod network;
 mod nodes;
 mod storage;
-mod wording;
 mod workloads;
 
 use serde::Serialize;
@@ -64,7 +63,7 @@ pub struct Row {
     /// The fields or behaviour that the row covers.
     pub part: &'static str,
     pub level: Level,
-    /// One sentence.
+    /// What differs from Kubernetes.
     pub note: &'static str,
 }
 
@@ -96,7 +95,7 @@ pub fn markdown() -> String {
     for Area { title, rows } in AREAS {
         text += &format!("## {title}\n\n| Kind | Feature | Level | Notes |\n|---|---|---|---|\n");
         for row in rows {
-            let cells = [row.kind, row.part, row.level.text(), wording::note(row)];
+            let cells = [row.kind, row.part, row.level.text(), row.note];
             text += &format!("| {} |\n", cells.join(" | "));
         }
         text.push('\n');

@@ -14,55 +14,67 @@ pub(super) const ROWS: &[Row] = &[
         "Node",
         "shutdown in order",
         Modelled,
-        "When the kubelet is told to wait (`kubelet: {shutdownGracePeriod: …}` of a pool), by priority too.",
+        "Graceful node shutdown, also by Pod priority, if the node pool sets `kubelet: \
+         {shutdownGracePeriod: …}`.",
     ),
     row(
         "Node",
         "kernel and runtime",
         Simplified,
-        "A computer of its own kind: processes, files, sockets and memory are simulated, instructions are not.",
+        "Processes, files, sockets and memory are simulated; machine instructions are not.",
     ),
     row(
         "Node",
         "kubectl debug node",
         Simplified,
-        "The machine's tools and a few files are below /host. ps shows other Pods, the kubelet and kube-proxy; ip shows no tunnels or routes to other nodes. iptables, ipvsadm and conntrack work without --profile=sysadmin.",
+        "The machine's tools and a few files are below /host. ps shows other Pods, the kubelet \
+         and kube-proxy; ip shows no tunnels or routes to other nodes. iptables, ipvsadm and \
+         conntrack work without --profile=sysadmin.",
     ),
     row(
         "Node",
         "serving certificates of kubelets",
         Simplified,
-        "Self-signed, unless a pool has `kubelet: {serverTLSBootstrap: true}`, as in a bare podlab serve; then they are signed without a CertificateSigningRequest.",
+        "Self-signed, unless a pool has `kubelet: {serverTLSBootstrap: true}`, as in a bare \
+         podlab serve; then they are signed without a CertificateSigningRequest.",
     ),
     row(
         "Node",
         "CPU manager",
         Simplified,
-        "The policy static gives whole processors to Guaranteed Pods (`kubelet: {cpuManagerPolicy: static}` of a pool); its options, and sockets and caches, are not looked at.",
+        "The static policy gives whole CPUs to Guaranteed Pods, if the node pool sets `kubelet: \
+         {cpuManagerPolicy: static}`. Its options and the topology of sockets and caches are \
+         ignored.",
     ),
     row(
         "Node",
         "ssh, kubeadm, systemctl, apt",
         Simplified,
-        "Certificates expire and are renewed, without keys or signatures. An upgrade changes version numbers; every version behaves as v1.36. No init, join or reset.",
+        "Certificates expire and are renewed, without keys or signatures. An upgrade changes \
+         version numbers; every version behaves as v1.36. No init, join or reset.",
     ),
     row(
         "Node",
         "the hall, dcim",
         Simplified,
-        "Power, cooling, switches, failures and repairs act on the machines. Heat follows CPU requests. A lossy switch spares heartbeats. No inrush current, bandwidth or storage rebuild traffic. dcim is podlab's own tool.",
+        "The data centre: power, cooling, switches, failures and repairs affect the machines. \
+         Heat follows CPU requests. A lossy switch does not drop heartbeats. Inrush current, \
+         bandwidth and storage rebuild traffic are not modelled. dcim is podlab's own tool.",
     ),
     row(
         "Node",
         "network plugins",
         Simplified,
-        "flannel, Calico, Weave, Open vSwitch: interfaces, MTU, segments, and their Pods where a scenario names one; addresses are always those of podCIDR, and hairpin traffic always works.",
+        "flannel, Calico, Weave and Open vSwitch have their interfaces, MTU and segments, and \
+         their Pods if a scenario names the plugin. Pod addresses always come from podCIDR, and \
+         hairpin traffic always works.",
     ),
     row(
         "Pod",
         "scheduling",
         Modelled,
-        "Every default plugin, filters and scores; preemption; the queue; profiles. Of ResourceClaims only that there are none.",
+        "Every default filter and score plugin, preemption, the queue and profiles. \
+         ResourceClaims are always treated as missing.",
     ),
     row(
         "Pod",
@@ -74,86 +86,107 @@ pub(super) const ROWS: &[Row] = &[
         "Pod",
         "probes",
         Simplified,
-        "exec, http, tcp and gRPC are run, gRPC as one request with the state in its body; HTTPS is asked as HTTP.",
+        "exec, HTTP, TCP and gRPC probes run. A gRPC probe is one request with the state in its \
+         body, and an HTTPS probe is sent as HTTP.",
     ),
     row("Pod", "ephemeral containers", Modelled, ""),
     row(
         "Pod",
         "in-place resize",
         Modelled,
-        "What is deferred is looked at again at once when something changes; resources of the Pod itself are not resized.",
+        "A deferred resize is retried after every change, not periodically. Pod-level resources \
+         are not resized.",
     ),
     row(
         "Pod",
         "exec, attach, cp, port-forward",
         Simplified,
-        "Over WebSockets as kubectl 1.31 and client libraries speak, not over bare SPDY; terminals without raw mode; on a forwarded port the client speaks first, without TLS, and PostgreSQL takes only simple queries.",
+        "Over WebSockets, as kubectl 1.31 and client libraries use them, but not over plain \
+         SPDY. Terminals have no raw mode. On a forwarded port the client must send first, there \
+         is no TLS, and PostgreSQL accepts only simple queries.",
     ),
     row(
         "Pod",
         "Redis",
         Simplified,
-        "Strings, lists, hashes, sets, sorted sets, expiry, transactions, dump.rdb and the append only file, replication by whole snapshots; no Sentinel, cluster, streams, scripts or subscriptions.",
+        "Strings, lists, hashes, sets, sorted sets, expiry, transactions, dump.rdb and the \
+         append only file, replication by whole snapshots; no Sentinel, cluster, streams, \
+         scripts or subscriptions.",
     ),
     row(
         "Pod",
         "MySQL",
         Simplified,
-        "Databases, tables, accounts, dumps and replication, with the types and comparisons of PostgreSQL; no system tables or statements across databases.",
+        "Databases, tables, accounts, dumps and replication, with the types and comparisons of \
+         PostgreSQL; no system tables or statements across databases.",
     ),
     row(
         "Pod",
         "ZooKeeper",
         Simplified,
-        "Elections, a quorum and persistent nodes; no ephemeral nodes, watches or access control.",
+        "Elections, a quorum and persistent nodes; no ephemeral nodes, watches or access \
+         control.",
     ),
     row(
         "Pod",
         "web servers",
         Simplified,
-        "nginx, httpd, HAProxy, Caddy and Envoy read the common part of their configuration; an Event names what has no effect. Only nginx has TLS and workers.",
+        "nginx, httpd, HAProxy, Caddy and Envoy read the common part of their configuration; an \
+         Event names what has no effect. Only nginx has TLS and workers.",
     ),
     row(
         "Pod",
         "PostgreSQL",
         Simplified,
-        "initdb, recovery, SQL of learners' size and psql; no views, triggers, windows or replication, and the server runs as the user of the container.",
+        "initdb, recovery, basic SQL and psql. No views, triggers, window functions or \
+         replication. The server runs as the container's user.",
     ),
     row(
         "Pod",
         "etcdctl",
         Simplified,
-        "health, status, membership changes, get, alarms, compaction, defragmentation, snapshots and restores, answered by the members; keys are not written, and values are JSON.",
+        "health, status, membership changes, get, alarms, compaction, defragmentation, snapshots \
+         and restores, answered by the members; keys are not written, and values are JSON.",
     ),
     row(
         "Pod",
         "images",
         Simplified,
-        "Those of a catalogue, with tags by rule; others are missing, or run as stand-ins with standInImages. Tags mostly share one user, entrypoint and stop signal, even where old releases had others. Python, Node.js and Ruby run only the shortest scripts.",
+        "Images come from a catalogue, whose rules say which tags exist. Other images cannot be \
+         pulled, or run as stand-ins with standInImages. The tags of an image mostly share one \
+         user, entrypoint and stop signal, even where old releases differed. Python, Node.js and \
+         Ruby run only the shortest scripts.",
     ),
     row(
         "Pod",
         "security context",
         Simplified,
-        "Users, groups, fsGroup and read-only root file systems hold. Capabilities, setuid, seccomp and AppArmor hold for files, signals, listening ports and the tools that need them; SELinux has no effect.",
+        "Users, groups, fsGroup and read-only root file systems are enforced. Capabilities, \
+         setuid, seccomp and AppArmor are enforced for files, signals, listening ports and the \
+         tools that need them. SELinux has no effect.",
     ),
     row(
         "Pod",
         "eviction under pressure",
         Simplified,
-        "Hard and soft thresholds of memory, disk, inodes and process ids, with image garbage collection before; one disk for everything.",
+        "Hard and soft thresholds for memory, disk, inodes and process IDs; image garbage \
+         collection runs first. A node has one disk for everything.",
     ),
     row(
         "Pod",
         "static Pods",
         Modelled,
-        "From files of the node, with mirrors; whoever takes the file of a control-plane component away stops it, and an edit restarts it. Of its flags only etcd's --data-dir, --quota-backend-bytes and --force-new-cluster have an effect, and kube-apiserver's for access and flow control.",
+        "Read from files on the node, with mirror Pods. Removing the manifest of a control-plane \
+         component stops it, and editing it restarts it. The only flags with an effect are \
+         etcd's --data-dir, --quota-backend-bytes and --force-new-cluster, and kube-apiserver's \
+         flags for access and flow control.",
     ),
     row(
         "RuntimeClass",
         "all fields",
         Simplified,
-        "Overhead and scheduling come into Pods; every handler runs containers alike.",
+        "Overhead and scheduling constraints are added to Pods. All handlers run containers in \
+         the same way.",
     ),
     row("PriorityClass", "all fields", Modelled, ""),
 ];

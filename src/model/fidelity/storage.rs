@@ -8,37 +8,44 @@ pub(super) const ROWS: &[Row] = &[
         "PersistentVolume",
         "binding, reclaim, protection",
         Modelled,
-        "hostPath, local, nfs, iscsi and csi sources hold files; gcePersistentDisk and awsElasticBlockStore are migrated to their CSI drivers. Removed types fail as in Kubernetes.",
+        "hostPath, local, nfs, iscsi and csi sources hold files; gcePersistentDisk and \
+         awsElasticBlockStore are migrated to their CSI drivers. Removed types fail as in \
+         Kubernetes.",
     ),
     row(
         "PersistentVolume",
         "block volumes, fc, flexVolume, other clouds, I/O errors",
         NotModelled,
-        "volumeDevices are ignored; for the other types a Pod waits, with an Event that says so. What a node writes to a disk that was detached from it is lost without an error.",
+        "volumeDevices are ignored. With the other volume types a Pod waits, and an Event says \
+         why. Writes to a disk that was detached from the node are lost without an error.",
     ),
     row(
         "PersistentVolumeClaim",
         "binding, protection, expansion, data sources, ephemeral volumes",
         Modelled,
-        "Disks grow while they are mounted. A claim can start as a copy of a snapshot or of another claim; there are no volume populators.",
+        "Disks grow while they are mounted. A claim can start as a copy of a snapshot or of \
+         another claim; there are no volume populators.",
     ),
     row(
         "StorageClass",
         "binding modes, provisioning",
         Modelled,
-        "By the built-in driver podlab.dev/disk, and by the add-ons gce-pd-csi and aws-ebs-csi. Parameters have no effect.",
+        "By the built-in driver podlab.dev/disk, and by the add-ons gce-pd-csi and aws-ebs-csi. \
+         Parameters have no effect.",
     ),
     row(
         "VolumeAttachment",
         "attach, detach, Multi-Attach, time-outs",
         Modelled,
-        "An attach times out after 2 minutes. A disk is detached from an unhealthy node after 6 minutes, or at once with the out-of-service taint.",
+        "An attach times out after 2 minutes. A disk is detached from an unhealthy node after 6 \
+         minutes, or at once with the out-of-service taint.",
     ),
     row(
         "CSIDriver",
         "attachRequired",
         Simplified,
-        "Other fields have no effect. A driver and its sidecars are one container, without leader election.",
+        "Other fields have no effect. A driver and its sidecars are one container, without \
+         leader election.",
     ),
     row(
         "CSINode",
@@ -50,6 +57,7 @@ pub(super) const ROWS: &[Row] = &[
         "VolumeSnapshot",
         "classes, contents, restore, deletion policies",
         Simplified,
-        "With the add-on volume-snapshots. A snapshot is ready at once; there are no group snapshots.",
+        "With the add-on volume-snapshots. A snapshot is ready at once; there are no group \
+         snapshots.",
     ),
 ];

@@ -9,14 +9,15 @@ pub(super) const ROWS: &[Row] = &[
         "Deployment",
         "all fields",
         Modelled,
-        "Names carry the hash that Go makes of the template.",
+        "ReplicaSet names have the same Pod template hash as in Kubernetes.",
     ),
     row("ReplicationController", "all fields", Modelled, ""),
     row(
         "StatefulSet",
         "all fields",
         Modelled,
-        "maxUnavailable needs the feature gate that v1.36 leaves off: `featureGates: {MaxUnavailableStatefulSet: true}` of a cluster.",
+        "maxUnavailable needs a feature gate that is off in v1.36: set `featureGates: \
+         {MaxUnavailableStatefulSet: true}` on the cluster.",
     ),
     row("DaemonSet", "all fields", Modelled, ""),
     row("ControllerRevision", "all fields", Modelled, "Written by StatefulSets and DaemonSets."),
@@ -33,13 +34,14 @@ pub(super) const ROWS: &[Row] = &[
         "HorizontalPodAutoscaler",
         "autoscaling/v1",
         Simplified,
-        "Has only CPU utilization; other metrics, behavior and conditions are not kept in annotations.",
+        "Has only CPU utilization; other metrics, behavior and conditions are not kept in \
+         annotations.",
     ),
     row(
         "HorizontalPodAutoscaler",
         "Pods, Object and External metrics",
         NotModelled,
-        "There are no adapters: they fail as in a cluster without one.",
+        "There are no metrics adapters, so these metrics fail as in a cluster without one.",
     ),
     row("PodDisruptionBudget", "evictions, preemption", Modelled, ""),
     row("ConfigMap", "all fields", Modelled, ""),
@@ -47,6 +49,6 @@ pub(super) const ROWS: &[Row] = &[
         "Secret",
         "all fields",
         Simplified,
-        "Types are checked by their keys; nothing is encrypted at rest.",
+        "Each type is checked for the keys that it requires. Nothing is encrypted at rest.",
     ),
 ];
