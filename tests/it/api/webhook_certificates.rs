@@ -37,15 +37,16 @@ fn the_bundle_must_vouch_for_the_name_of_the_service() {
     let generated = rcgen::generate_simple_self_signed(["guard.default.svc".to_owned()]).unwrap();
     let pem = json!(ByteString(generated.cert.pem().into_bytes())).to_string();
     let mut cluster = cluster_with(&SERVER.replace("PEM", &pem));
+    for service in ["guard", "other"] {
+        let line = format!("expose pod guard --name={service} --port=443 --target-port=8443");
+        kubectl_ok(&mut cluster, &line);
+    }
+
     for (service, bundle, wanted) in [
         ("guard", "null", "x509: certificate signed by unknown authority"),
         ("other", &pem, "x509: certificate is valid for guard.default.svc, not other.default.svc"),
         ("guard", &pem, "configmap/a created"),
     ] {
-        kubectl_ok(
-            &mut cluster,
-            &format!("expose pod guard --name={service} --port=443 --target-port=8443"),
-        );
         apply(&mut cluster, &CONFIGURATION.replace("SERVICE", service).replace("PEM", bundle));
         let output = kubectl(&mut cluster, "create configmap a");
         assert!(output.contains(wanted), "{output}");
