@@ -49,7 +49,8 @@ impl ActiveSession {
     /// view.
     pub fn replace(&mut self, mut session: Session) {
         session.look_as(&self.session);
-        (self.console, self.session) = (Console::of(&session), session);
+        self.console = Console::of(&session);
+        self.session = session;
         self.epoch += 1;
         self.refresh();
     }

@@ -170,7 +170,7 @@ impl App {
         let source = text::squeeze(
             part.source,
             columns.saturating_sub(text::width(&value)),
-            self.theme.pick("…", "~"),
+            self.theme.ellipsis(),
         );
         let style = self.theme.style(if part.depth == 0 { Meaning::Text } else { Meaning::Muted });
         text::spans(vec![(value, self.theme.style(meaning)), (source, style)])

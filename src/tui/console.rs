@@ -107,8 +107,8 @@ impl Console {
             .is_some_and(|entry| !is_endless(&entry.line))
     }
 
-    /// An interrupt cancels the lines that were pasted with the command. Who typed another line
-    /// meanwhile wants that one to run.
+    /// An interrupt cancels the lines that were pasted with the command. A line that was typed
+    /// meanwhile still runs.
     pub fn clear_queue(&mut self) {
         while self.queued.pop_front_if(|(_, origin)| *origin == Origin::Pasted).is_some() {}
     }

@@ -114,8 +114,8 @@ fn new_pods(locale: &Locale, waiting: &RollingUpdateStatus) -> Vec<String> {
 
 /// Why a scale-down deletes a Pod before another.
 #[must_use]
-pub fn deletion_order_reason(locale: &Locale, ground: DeletionCriterion) -> String {
-    locale.text(match ground {
+pub fn deletion_order_reason(locale: &Locale, criterion: DeletionCriterion) -> String {
+    locale.text(match criterion {
         DeletionCriterion::NoNode => "ground-no-node",
         DeletionCriterion::NotRunning => "ground-not-running",
         DeletionCriterion::NotReady => "ground-not-ready",

@@ -38,8 +38,14 @@ struct Writer {
     /// The bullet or number before the next paragraph.
     bullet: Option<String>,
     quotes: usize,
-    code: Option<(String, String)>,
+    code: Option<CodeBlock>,
     table: Option<MarkdownTable>,
+}
+
+struct CodeBlock {
+    /// Empty if the block names none.
+    language: String,
+    code: String,
 }
 
 impl Writer {
@@ -73,7 +79,7 @@ impl Writer {
             Event::Text(text) if text.is_empty() => {}
             // `<none>` looks like HTML.
             Event::Text(text) | Event::InlineHtml(text) => match &mut self.code {
-                Some((_, code)) => code.push_str(&text),
+                Some(block) => block.code.push_str(&text),
                 None => {
                     self.join_chinese(&text);
                     self.pieces.push((text.into_string(), self.style()));
@@ -134,7 +140,7 @@ impl Writer {
                     CodeBlockKind::Fenced(language) => language.to_string(),
                     CodeBlockKind::Indented => String::new(),
                 };
-                self.code = Some((language, String::new()));
+                self.code = Some(CodeBlock { language, code: String::new() });
             }
             Tag::List(first) => {
                 if self.lists.is_empty() {
@@ -176,13 +182,15 @@ impl Writer {
             TagEnd::BlockQuote(_) => self.quotes = self.quotes.saturating_sub(1),
             TagEnd::TableCell => {
                 let pieces = std::mem::take(&mut self.pieces);
-                self.table.iter_mut().for_each(|table| table.add_cell(pieces.clone()));
+                if let Some(table) = &mut self.table {
+                    table.add_cell(pieces);
+                }
             }
             TagEnd::TableHead => {
                 self.styles.pop();
-                self.table.iter_mut().for_each(MarkdownTable::end_row);
+                self.end_row();
             }
-            TagEnd::TableRow => self.table.iter_mut().for_each(MarkdownTable::end_row),
+            TagEnd::TableRow => self.end_row(),
             TagEnd::Table => {
                 let table = self.table.take().unwrap_or_default();
                 self.out.extend(table.lines(self.columns, self.theme));
@@ -193,6 +201,12 @@ impl Writer {
                 self.bullet = None;
             }
             _ => {}
+        }
+    }
+
+    fn end_row(&mut self) {
+        if let Some(table) = &mut self.table {
+            table.end_row();
         }
     }
 
@@ -232,7 +246,7 @@ impl Writer {
     }
 
     fn write_code(&mut self) {
-        let Some((language, code)) = self.code.take() else { return };
+        let Some(CodeBlock { language, code }) = self.code.take() else { return };
         let bar = self.theme.pick("▏ ", "| ");
         let indent = " ".repeat(if self.lists.is_empty() { 0 } else { self.lists.len() * 2 });
         let painted = match language.as_str() {

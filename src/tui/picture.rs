@@ -6,7 +6,9 @@ use ratatui::buffer::{Buffer, Cell};
 use ratatui::style::{Color, Modifier};
 use unicode_width::UnicodeWidthStr;
 
-const CELL: (u32, u32) = (9, 19);
+/// In pixels.
+const CELL_WIDTH: u32 = 9;
+const CELL_HEIGHT: u32 = 19;
 const BASE_LINE: u32 = 14;
 const MARGIN: u32 = 12;
 /// The default colours of the terminal.
@@ -37,8 +39,8 @@ pub fn text(buffer: &Buffer) -> String {
 /// any font.
 #[must_use]
 pub fn svg(buffer: &Buffer) -> String {
-    let width = u32::from(buffer.area.width) * CELL.0;
-    let height = u32::from(buffer.area.height) * CELL.1;
+    let width = u32::from(buffer.area.width) * CELL_WIDTH;
+    let height = u32::from(buffer.area.height) * CELL_HEIGHT;
     let full_width = width + 2 * MARGIN;
     let full_height = height + 2 * MARGIN;
 
@@ -84,22 +86,22 @@ fn colours(cell: &Cell) -> (String, Option<String>) {
 
 fn backgrounds(out: &mut String, buffer: &Buffer, row: u16) {
     let mut run: Option<(u32, u32, String)> = None;
-    let y = u32::from(row) * CELL.1;
+    let y = u32::from(row) * CELL_HEIGHT;
     let mut flush = |run: &mut Option<(u32, u32, String)>| {
         if let Some((from, to, colour)) = run.take() {
-            let x = from * CELL.0;
-            let width = (to - from) * CELL.0;
+            let x = from * CELL_WIDTH;
+            let width = (to - from) * CELL_WIDTH;
             let _ = writeln!(
                 out,
                 r#"<rect x="{x}" y="{y}" width="{width}" height="{}" fill="{colour}"/>"#,
-                CELL.1
+                CELL_HEIGHT
             );
         }
     };
 
     for (column, cell) in row_cells(buffer, row) {
-        let (from, to) =
-            (u32::from(column), u32::from(column) + cell.symbol().width().max(1) as u32);
+        let from = u32::from(column);
+        let to = from + cell.symbol().width().max(1) as u32;
         match (colours(cell).1, &mut run) {
             (Some(colour), Some((_, end, held))) if *held == colour && *end == from => *end = to,
             (Some(colour), _) => {
@@ -114,7 +116,7 @@ fn backgrounds(out: &mut String, buffer: &Buffer, row: u16) {
 }
 
 fn characters(out: &mut String, buffer: &Buffer, row: u16) {
-    let y = u32::from(row) * CELL.1 + BASE_LINE;
+    let y = u32::from(row) * CELL_HEIGHT + BASE_LINE;
     for (column, cell) in row_cells(buffer, row) {
         let symbol = cell.symbol();
         if symbol.trim().is_empty() && !cell.modifier.contains(Modifier::UNDERLINED) {
@@ -135,7 +137,7 @@ fn characters(out: &mut String, buffer: &Buffer, row: u16) {
             style.push_str(r#" opacity="0.6""#);
         }
 
-        let x = u32::from(column) * CELL.0;
+        let x = u32::from(column) * CELL_WIDTH;
         let fill = colours(cell).0;
         let _ = writeln!(
             out,

@@ -85,7 +85,9 @@ pub fn run_keys(app: &mut App, keys: Keys, (width, height): (u16, u16)) -> Buffe
         match step {
             KeyStep::Key(key) => app.on(Event::Key(key)),
             KeyStep::Wait(span) => {
-                (0..span.as_micros() / WAIT_STEP_MICROS).for_each(|_| app.tick(WAIT_STEP_MICROS));
+                for _ in 0..span.as_micros() / WAIT_STEP_MICROS {
+                    app.tick(WAIT_STEP_MICROS);
+                }
                 app.tick(span.as_micros() % WAIT_STEP_MICROS);
             }
         }

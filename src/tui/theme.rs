@@ -170,6 +170,16 @@ impl Theme {
         self.pick(unicode, ascii)
     }
 
+    /// What stands where a text was shortened.
+    pub(crate) fn ellipsis(self) -> &'static str {
+        self.pick("…", "~")
+    }
+
+    /// The first column of a row in a list.
+    pub(crate) fn pointer(self, is_selected: bool) -> &'static str {
+        if is_selected { self.symbol(Meaning::Selected) } else { " " }
+    }
+
     /// One of two texts, depending on the character set.
     #[must_use]
     pub fn pick(&self, unicode: &'static str, ascii: &'static str) -> &'static str {

@@ -66,7 +66,8 @@ impl Teacher {
         if let Some(sharing) = &mut self.sharing {
             sharing.unsent_micros += wall_micros;
             if sharing.unsent_micros >= FRAME_INTERVAL_MICROS && sharing.drawn != sharing.sent {
-                (sharing.sent, sharing.unsent_micros) = (sharing.drawn.clone(), 0);
+                sharing.sent = sharing.drawn.clone();
+                sharing.unsent_micros = 0;
                 self.client.show(Some(sharing.drawn.clone()));
             }
         }

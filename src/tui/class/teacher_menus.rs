@@ -100,7 +100,8 @@ pub(super) fn lessons(teacher: &Teacher, locale: &Locale) -> Menu {
     menu.with_cursor(present_lesson(teacher) + 1).with_note(locale.text("class-lesson-note"))
 }
 
-/// What every cluster of the lesson has, after whatever was broken in the open one.
+/// The faults of the open session, the latest first; then those that apply to any cluster of the
+/// lesson.
 pub(super) fn faults(teacher: &Teacher, locale: &Locale, session: Option<&Session>) -> Menu {
     let inputs = session.into_iter().flat_map(Session::learner_inputs).map(|entry| &entry.input);
     let mut faults: Vec<Fault> = inputs

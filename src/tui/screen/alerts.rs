@@ -40,9 +40,9 @@ fn rules(context: &ScreenContext<'_>, monitor: &Monitor, width: usize) -> Vec<Li
             context.theme.symbol(meaning),
             text::fit(&context.text(id), STATE, "")
         );
-        let asked = rule.text.split_whitespace().collect::<Vec<_>>().join(" ");
+        let expression = rule.text.split_whitespace().collect::<Vec<_>>().join(" ");
         let available = width.saturating_sub(text::width(&head) + NAME + 1);
-        for (row, part) in text::wrap(&asked, available).into_iter().enumerate() {
+        for (row, part) in text::wrap(&expression, available).into_iter().enumerate() {
             let (head, name) = if row == 0 {
                 (head.clone(), &*rule.name)
             } else {
@@ -70,7 +70,7 @@ fn call(context: &ScreenContext<'_>, alert: &AlertInstance, width: usize) -> Lin
         (head, context.style(meaning)),
         (text::fit(&alert.name, NAME, "~"), context.style(Meaning::Text)),
         (
-            format!(" {}", text::cut(&alert.summary, available, context.theme.pick("…", "~"))),
+            format!(" {}", text::cut(&alert.summary, available, context.theme.ellipsis())),
             context.style(Meaning::Muted),
         ),
     ])
@@ -91,8 +91,8 @@ fn lines(context: &ScreenContext<'_>, width: usize) -> Vec<Line<'static>> {
             (format!("  {known}"), context.style(Meaning::Muted)),
         ]));
 
-        if let Some(complaint) = monitor.config_error() {
-            let text = context.locale.with("alerts-unread", &[("error", complaint.into())]);
+        if let Some(error) = monitor.config_error() {
+            let text = context.locale.with("alerts-unread", &[("error", error.into())]);
             let text = text::wrap(&text, width.saturating_sub(5)).into_iter().enumerate();
             lines.extend(text.map(|(row, part)| {
                 let symbol = if row == 0 { context.theme.symbol(Meaning::Bad) } else { " " };
@@ -147,8 +147,6 @@ impl Screen for AlertsScreen {
             pane::Focus::Here,
         );
         let all = lines(context, usize::from(inside.width));
-        let top = self.top.min(all.len().saturating_sub(usize::from(inside.height)));
-        text::put_lines(buffer, inside, &all[top..]);
-        scroll::bar(buffer, inside, context.theme, top, all.len());
+        scroll::draw_lines(buffer, inside, context.theme, self.top, &all);
     }
 }

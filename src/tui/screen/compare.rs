@@ -134,7 +134,7 @@ fn column(
             .cloned()
             .unwrap_or_else(|| (context.text("compare-absent"), Meaning::Gone));
         let symbol = if *differs { context.theme.pick("≠", "!") } else { " " };
-        let ellipsis = context.theme.pick("…", "~");
+        let ellipsis = context.theme.ellipsis();
 
         // The name gets at least half of the line.
         let state = text::cut(&state, usize::from(inside.width / 2).max(10), ellipsis);
@@ -217,8 +217,7 @@ impl Screen for Compare {
         let a = caption("A", if active.is_fork { other } else { &active.session });
         let b = caption("B", if active.is_fork { &active.session } else { other });
         let (state_a, state_b) = if active.is_fork { (&there, &here) } else { (&here, &there) };
-        let focus =
-            |is_here: bool| if is_here { pane::Focus::Here } else { pane::Focus::Elsewhere };
+        let focus = pane::Focus::here_if;
         column(context, &a, (&rows, state_a), (top, focus(!active.is_fork)), left, buffer);
         column(context, &b, (&rows, state_b), (top, focus(active.is_fork)), right, buffer);
     }

@@ -31,18 +31,18 @@ fn server(
         (true, true) => ("dns-ready", Meaning::Good),
     };
 
-    let done = &state.effort;
+    let counters = &state.effort;
     let wait = state.wait.as_millis();
-    let share = |part: u64| part * 100 / done.questions.max(1);
-    let ellipsis = context.theme.pick("…", "~");
+    let share = |part: u64| part * 100 / counters.questions.max(1);
+    let ellipsis = context.theme.ellipsis();
     let name = text::fit(&text::pod_name(&state.pod.name, NAME, ellipsis), NAME, "");
     let numbers = context.locale.with(
         "dns-numbers",
         &[
-            ("questions", done.questions.to_string().into()),
-            ("missing", share(done.nxdomain).to_string().into()),
-            ("failed", share(done.servfail).to_string().into()),
-            ("cached", share(done.cache_hits).to_string().into()),
+            ("questions", counters.questions.to_string().into()),
+            ("missing", share(counters.nxdomain).to_string().into()),
+            ("failed", share(counters.servfail).to_string().into()),
+            ("cached", share(counters.cache_hits).to_string().into()),
         ],
     );
     let waits = if wait >= 5 {
@@ -52,8 +52,8 @@ fn server(
     };
 
     let style = context.style(if is_selected { Meaning::Selected } else { Meaning::Text });
-    let symbol = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
-    let stands = text::spans(vec![
+    let symbol = context.theme.pointer(is_selected);
+    let status = text::spans(vec![
         (format!("{symbol} {name} "), style),
         (
             format!("{} {}  ", context.theme.symbol(meaning), context.text(id)),
@@ -61,11 +61,11 @@ fn server(
         ),
         (waits, context.style(Meaning::Bad)),
     ]);
-    [stands, text::line(format!("    {numbers}"), context.style(Meaning::Muted))]
+    [status, text::line(format!("    {numbers}"), context.style(Meaning::Muted))]
 }
 
 /// The records of an answer in one line.
-fn meant(outcome: &DnsOutcome) -> String {
+fn records_text(outcome: &DnsOutcome) -> String {
     let DnsOutcome::Records(records) = outcome else { return "NXDOMAIN".to_owned() };
     let text = records.iter().map(|record| match &record.data {
         DnsData::Address(ip) => ip.to_string(),
@@ -103,12 +103,12 @@ fn lines(
 
     if let Some(selected) = servers.get(cursor).filter(|one| !one.effort.recent.is_empty()) {
         lines.push(caption("dns-last"));
-        for asked in selected.effort.recent.iter().rev().take(8) {
-            let meaning = if asked.code == "NOERROR" { Meaning::Good } else { Meaning::Warning };
+        for query in selected.effort.recent.iter().rev().take(8) {
+            let meaning = if query.code == "NOERROR" { Meaning::Good } else { Meaning::Warning };
             lines.push(text::spans(vec![
-                (format!("  {:<9}", asked.code), context.style(meaning)),
-                (format!("{:<5}", asked.record.as_str()), context.style(Meaning::Muted)),
-                (asked.name.clone(), context.style(Meaning::Text)),
+                (format!("  {:<9}", query.code), context.style(meaning)),
+                (format!("{:<5}", query.record.as_str()), context.style(Meaning::Muted)),
+                (query.name.clone(), context.style(Meaning::Text)),
             ]));
         }
         lines.push(Line::default());
@@ -116,7 +116,7 @@ fn lines(
 
     lines.push(caption("dns-names"));
     for (name, outcome) in cluster.service_names() {
-        let text = meant(&outcome);
+        let text = records_text(&outcome);
         let meaning = if text == "NXDOMAIN" { Meaning::Warning } else { Meaning::Muted };
         lines.push(text::spans(vec![
             (format!("  {name}  "), context.style(Meaning::Text)),

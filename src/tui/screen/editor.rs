@@ -17,7 +17,7 @@ use crate::widget::{pane, text};
 const LEVEL: usize = 2;
 /// Comments that kubectl puts above an object are wrapped at this column, so that they fit beside a
 /// story.
-const REMARK_WIDTH: usize = 55;
+const COMMENT_WIDTH: usize = 55;
 
 pub struct Editor {
     target: EditTarget,
@@ -38,7 +38,7 @@ impl Editor {
         let before = if is_file {
             text.lines().map(str::to_owned).collect()
         } else {
-            with_short_remarks(text)
+            with_wrapped_comments(text)
         };
 
         let mut area = TextArea::new(before.clone());
@@ -127,7 +127,9 @@ impl Editor {
             KeyCode::PageUp => CursorMove::Up,
             _ => return false,
         };
-        (0..rows).for_each(|_| self.area.move_cursor(step));
+        for _ in 0..rows {
+            self.area.move_cursor(step);
+        }
         true
     }
 
@@ -201,15 +203,15 @@ fn text_area_input(event: &KeyEvent) -> Input {
 
 /// The lines of an object for `kubectl edit`, with its leading comments wrapped. kubectl ignores
 /// those comments.
-fn with_short_remarks(object: &str) -> Vec<String> {
+fn with_wrapped_comments(object: &str) -> Vec<String> {
     let mut is_head = true;
     let mut lines = Vec::new();
     for line in object.lines() {
         is_head &= line.starts_with('#');
         match line.strip_prefix("# ").filter(|_| is_head) {
-            Some(remark) => {
+            Some(comment) => {
                 lines.extend(
-                    text::wrap(remark, REMARK_WIDTH).into_iter().map(|part| format!("# {part}")),
+                    text::wrap(comment, COMMENT_WIDTH).into_iter().map(|part| format!("# {part}")),
                 );
             }
             None => lines.push(line.to_owned()),
@@ -306,8 +308,8 @@ impl Screen for Editor {
         if self.is_leaving {
             let line = Rect { y: inside.bottom().saturating_sub(1), height: 1, ..inside };
             buffer.set_style(line, context.style(Meaning::Selected));
-            let asked = format!("{:<1$}", context.text("editor-leave"), usize::from(line.width));
-            text::put_at(buffer, line, (0, 0), &asked, context.style(Meaning::Selected));
+            let question = format!("{:<1$}", context.text("editor-leave"), usize::from(line.width));
+            text::put_at(buffer, line, (0, 0), &question, context.style(Meaning::Selected));
         }
     }
 }

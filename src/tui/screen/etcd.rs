@@ -30,9 +30,9 @@ pub struct EtcdScreen {
 fn members(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
     let control_planes = cluster.control_plane_nodes();
     let summary = cluster.etcd_summary();
-    let has = summary.connected;
+    let connected = summary.connected;
     let quorum = summary.configuration.quorum();
-    let (meaning, id) = if has >= quorum {
+    let (meaning, id) = if connected >= quorum {
         (Meaning::Good, "etcd-quorum")
     } else {
         (Meaning::Bad, "etcd-no-quorum")
@@ -40,7 +40,7 @@ fn members(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
     let text = context.locale.with(
         id,
         &[
-            ("up", has.into()),
+            ("up", connected.into()),
             ("all", summary.configuration.voters.len().into()),
             ("quorum", quorum.into()),
         ],
@@ -179,7 +179,7 @@ fn leases(context: &ScreenContext<'_>) -> Vec<Line<'static>> {
         let age = renewed.unwrap_or(SimDuration::ZERO);
         let meaning = if age > most { Meaning::Bad } else { Meaning::Good };
         let holder = spec.holder_identity.as_deref().unwrap_or("-");
-        let ellipsis = context.theme.pick("…", "~");
+        let ellipsis = context.theme.ellipsis();
 
         lines.push(text::spans(vec![
             (
@@ -284,8 +284,7 @@ impl Screen for EtcdScreen {
         text::put_lines(buffer, inside, &members);
 
         let rest = Rect { y: top.bottom(), height: area.height - top.height, ..area };
-        let servers = servers(context, cluster);
-        let mut left = servers;
+        let mut left = servers(context, cluster);
         left.push(Line::default());
         left.extend(leases(context));
         let log = self.log(context, cluster);
@@ -330,8 +329,6 @@ impl Screen for EtcdScreen {
             &context.text("etcd-who"),
             pane::Focus::Elsewhere,
         );
-        let top = self.top.min(left.len().saturating_sub(usize::from(inside.height)));
-        text::put_lines(buffer, inside, &left[top..]);
-        scroll::bar(buffer, inside, context.theme, top, left.len());
+        scroll::draw_lines(buffer, inside, context.theme, self.top, &left);
     }
 }

@@ -99,7 +99,7 @@ pub fn seen_at(context: &ScreenContext<'_>, event: &Event) -> SimTime {
 }
 
 fn last_seen(event: &Event) -> SimTime {
-    // A series is the most recent; of the other two, an Event has one, by the API that wrote it.
+    // `eventTime` is when it was first seen, so it counts only without the other two.
     let series =
         event.series.as_ref().and_then(|series| series.last_observed_time.as_ref()).map(|at| at.0);
     let at = series
@@ -189,7 +189,9 @@ impl Screen for Events {
         let mut captions: Vec<String> = captions.iter().map(|id| context.text(id)).collect();
         if inside.width < WITH_SOURCE_MIN {
             captions.remove(SOURCE);
-            rows.iter_mut().for_each(|row| drop(row.remove(SOURCE)));
+            for row in &mut rows {
+                row.remove(SOURCE);
+            }
         }
 
         let selected = (!events.is_empty()).then_some(cursor - first);

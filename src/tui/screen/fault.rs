@@ -54,7 +54,7 @@ pub struct FaultPalette {
 pub(crate) struct FaultOption {
     pub(crate) fault: Fault,
     pub(crate) target: String,
-    pub(super) mends: bool,
+    pub(super) is_repair: bool,
 }
 
 impl FaultPalette {
@@ -105,7 +105,7 @@ impl FaultPalette {
             self.target.as_ref().is_some_and(|target| option.target.contains(target.as_str()))
         };
         let hits_control_plane = |option: &FaultOption| {
-            !option.mends
+            !option.is_repair
                 && cluster
                     .control_plane_nodes()
                     .iter()
@@ -198,7 +198,7 @@ fn control_plane(cluster: &Cluster, options: &mut Vec<FaultOption>) {
         faults.push((Fault::LoseEtcdData { node: node.clone() }, node));
     }
     let possible = faults.into_iter().filter(|(fault, _)| cluster.preview(fault).is_ok());
-    options.extend(possible.map(|(fault, target)| FaultOption { fault, target, mends: false }));
+    options.extend(possible.map(|(fault, target)| FaultOption { fault, target, is_repair: false }));
 }
 
 /// Faults of all image registries at once.
@@ -211,10 +211,10 @@ fn registries(options: &mut Vec<FaultOption>) {
         (Fault::RegistryPrivate { registry: None }, false),
         (Fault::RegistryUp { registry: None }, true),
     ];
-    options.extend(faults.map(|(fault, mends)| FaultOption {
+    options.extend(faults.map(|(fault, is_repair)| FaultOption {
         fault,
         target: String::new(),
-        mends,
+        is_repair,
     }));
 }
 
@@ -252,13 +252,14 @@ fn machines(
     let disturbed = cluster.degraded_links();
     if !cut_off.is_empty() || !disturbed.is_empty() {
         let target = cut_off.iter().cloned().chain(disturbed).collect::<Vec<_>>().join(", ");
-        options.push(FaultOption { fault: Fault::Heal, target, mends: true });
+        options.push(FaultOption { fault: Fault::Heal, target, is_repair: true });
     }
 
     for name in names.iter().filter(|name| is_listed(name)) {
         let node = name.to_string();
-        let mut push =
-            |fault, mends| options.push(FaultOption { fault, target: name.to_string(), mends });
+        let mut push = |fault, is_repair| {
+            options.push(FaultOption { fault, target: name.to_string(), is_repair })
+        };
         if cluster.is_on(name) {
             push(Fault::NodeDown { node: node.clone() }, false);
             push(Fault::NodeShutdown { node: node.clone() }, false);
@@ -308,9 +309,17 @@ fn components(cluster: &Cluster, is_listed: impl Fn(&str) -> bool, options: &mut
         let node = Some(state.node.to_string());
         let target = format!("{} on {}", ComponentName::as_str(component), state.node);
         options.push(if state.is_up {
-            FaultOption { fault: Fault::StopComponent { component, node }, target, mends: false }
+            FaultOption {
+                fault: Fault::StopComponent { component, node },
+                target,
+                is_repair: false,
+            }
         } else {
-            FaultOption { fault: Fault::StartComponent { component, node }, target, mends: true }
+            FaultOption {
+                fault: Fault::StartComponent { component, node },
+                target,
+                is_repair: true,
+            }
         });
     }
 }
@@ -329,7 +338,7 @@ fn pods<'p>(pods: impl Iterator<Item = &'p Arc<Pod>>, options: &mut Vec<FaultOpt
                     pod: name.clone(),
                     container,
                 };
-                options.push(FaultOption { fault, target, mends: false });
+                options.push(FaultOption { fault, target, is_repair: false });
             }
         }
 
@@ -337,7 +346,7 @@ fn pods<'p>(pods: impl Iterator<Item = &'p Arc<Pod>>, options: &mut Vec<FaultOpt
         options.push(FaultOption {
             fault: Fault::DeletePod { namespace, pod: name },
             target,
-            mends: false,
+            is_repair: false,
         });
     }
 }
@@ -401,14 +410,14 @@ impl Screen for FaultPalette {
         let list = Rect { height: inside.height.saturating_sub(PREVIEW_ROWS), ..inside };
         let first = scroll::first(cursor, options.len(), usize::from(list.height));
         for (row, (index, option)) in (0..list.height).zip(options.iter().enumerate().skip(first)) {
-            let (symbol, meaning) = if option.mends {
+            let (symbol, meaning) = if option.is_repair {
                 (context.theme.symbol(Meaning::Good), Meaning::Good)
             } else {
                 (context.theme.pick("✂", "x"), Meaning::Warning)
             };
             let is_here = index == cursor;
             let style = context.style(if is_here { Meaning::Selected } else { Meaning::Text });
-            let pointer = if is_here { context.theme.symbol(Meaning::Selected) } else { " " };
+            let pointer = context.theme.pointer(is_here);
             let name = context.text(caption(&option.fault));
             // A long target moves to the left, since its end tells the machine.
             let room = usize::from(list.width).saturating_sub(text::width(&option.target) + 4);
@@ -435,7 +444,7 @@ impl Screen for FaultPalette {
         text::put_at(buffer, below, (0, 0), &rule, context.style(Meaning::Frame));
         let (text, meaning) = match cluster.preview(&option.fault) {
             // A repair affects nothing.
-            Ok(_) if option.mends => return,
+            Ok(_) if option.is_repair => return,
             Ok(hit) => {
                 let effect = fault_effect::effect(context, &option.fault);
                 (

@@ -28,7 +28,7 @@ fn row(context: &ScreenContext<'_>, cells: [String; 5], meaning: Meaning) -> Lin
     let cells: Vec<_> = cells
         .iter()
         .zip(widths)
-        .map(|(cell, width)| text::fit(cell, width, context.theme.pick("…", "~")))
+        .map(|(cell, width)| text::fit(cell, width, context.theme.ellipsis()))
         .collect();
     text::line(format!(" {}", cells.join(" ")), context.style(meaning))
 }
@@ -133,8 +133,6 @@ impl Screen for FlowsScreen {
         let inside =
             pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
         let lines = lines(context);
-        let top = self.top.min(lines.len().saturating_sub(usize::from(inside.height)));
-        text::put_lines(buffer, inside, &lines[top..]);
-        scroll::bar(buffer, inside, context.theme, top, lines.len());
+        scroll::draw_lines(buffer, inside, context.theme, self.top, &lines);
     }
 }

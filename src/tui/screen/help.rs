@@ -98,7 +98,7 @@ fn columns_of(
                 if entry.danger == Danger::Changes { Meaning::Warning } else { Meaning::Text };
             line.push_span(Span::styled(format!("{captions:>KEY$} "), context.style(Meaning::Key)));
             let hint =
-                text::fit(&context.text(entry.hint), ENTRY - KEY - 1, context.theme.pick("…", "~"));
+                text::fit(&context.text(entry.hint), ENTRY - KEY - 1, context.theme.ellipsis());
             line.push_span(Span::styled(hint, context.style(meaning)));
         }
         line

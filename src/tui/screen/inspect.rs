@@ -13,7 +13,7 @@ use crate::widget::{gauge, pane, scroll, sparkline, text};
 use podlab_explain::inspect::inspect_pod;
 use podlab_explain::{ContainerInspection, PodInspection};
 use podlab_model::ObjectKey;
-use podlab_session::{ContainerState, Sample, SignalOutcome};
+use podlab_session::{ContainerState, ProcessInfo, Sample, SignalOutcome};
 
 /// The smallest width for two columns.
 const TWO_COLUMNS: u16 = 104;
@@ -111,8 +111,7 @@ fn state(
 
     let restarts = context.locale.with("inside-restarts", &[("count", container.attempt.into())]);
     let symbol = context.theme.symbol(meaning);
-    let image =
-        text::squeeze(&container.image, width.saturating_sub(4), context.theme.pick("…", "~"));
+    let image = text::squeeze(&container.image, width.saturating_sub(4), context.theme.ellipsis());
     vec![
         text::line(format!("{symbol} {text}  {restarts}"), context.style(meaning)),
         text::line(format!("  {image}"), context.style(Meaning::Muted)),
@@ -169,13 +168,13 @@ fn resource_usage(
     let of = |used: String, limit: Option<String>| {
         limit.map_or(used.clone(), |limit| format!("{used} / {limit}"))
     };
-    let cpu_said =
+    let cpu_text =
         of(format!("{}m", container.cpu.0), container.cpu.1.map(|limit| format!("{limit}m")));
-    let memory_said = of(mebibytes(container.memory.0), container.memory.1.map(mebibytes));
+    let memory_text = of(mebibytes(container.memory.0), container.memory.1.map(mebibytes));
 
     let lines = vec![
-        gauge_line(context, "inside-cpu", container.cpu, &cpu_said, &cpu, width),
-        gauge_line(context, "inside-memory", container.memory, &memory_said, &memory, width),
+        gauge_line(context, "inside-cpu", container.cpu, &cpu_text, &cpu, width),
+        gauge_line(context, "inside-memory", container.memory, &memory_text, &memory, width),
         gauge_line(
             context,
             "inside-disk",
@@ -193,42 +192,49 @@ fn processes(
     container: &ContainerInspection,
     width: usize,
 ) -> Vec<Line<'static>> {
-    let line = |(depth, process): &(usize, podlab_session::ProcessInfo)| {
-        let branch = if *depth == 0 {
-            String::new()
-        } else {
-            format!("{}{} ", "  ".repeat(depth - 1), context.theme.pick("└", "`"))
-        };
-        let handles: Vec<String> = process
-            .handles
-            .iter()
-            .map(|signal| signal.to_string().trim_start_matches("SIG").to_owned())
-            .collect();
-        let traps = if handles.is_empty() {
-            String::new()
-        } else {
-            format!("  {} {}", context.text("inside-traps"), handles.join(" "))
-        };
+    let lines = container
+        .processes
+        .iter()
+        .map(|(depth, process)| process_line(context, process, *depth, width));
+    section(context, "inside-processes", lines.collect())
+}
 
-        let command = if process.is_zombie {
-            format!("[{}] <defunct>", process.command)
-        } else {
-            process.command.to_string()
-        };
-        let meaning = if process.is_zombie { Meaning::Gone } else { Meaning::Text };
-        let available = width.saturating_sub(8 + text::width(&branch) + text::width(&traps));
-
-        text::spans(vec![
-            (format!("  {:>4} ", process.pid), context.style(Meaning::Key)),
-            (branch, context.style(Meaning::Muted)),
-            (
-                text::cut(&command, available.max(12), context.theme.pick("…", "~")),
-                context.style(meaning),
-            ),
-            (traps, context.style(Meaning::Muted)),
-        ])
+fn process_line(
+    context: &ScreenContext<'_>,
+    process: &ProcessInfo,
+    depth: usize,
+    width: usize,
+) -> Line<'static> {
+    let branch = if depth == 0 {
+        String::new()
+    } else {
+        format!("{}{} ", "  ".repeat(depth - 1), context.theme.pick("└", "`"))
     };
-    section(context, "inside-processes", container.processes.iter().map(line).collect())
+    let handles: Vec<String> = process
+        .handles
+        .iter()
+        .map(|signal| signal.to_string().trim_start_matches("SIG").to_owned())
+        .collect();
+    let traps = if handles.is_empty() {
+        String::new()
+    } else {
+        format!("  {} {}", context.text("inside-traps"), handles.join(" "))
+    };
+
+    let command = if process.is_zombie {
+        format!("[{}] <defunct>", process.command)
+    } else {
+        process.command.to_string()
+    };
+    let meaning = if process.is_zombie { Meaning::Gone } else { Meaning::Text };
+    let available = width.saturating_sub(8 + text::width(&branch) + text::width(&traps));
+
+    text::spans(vec![
+        (format!("  {:>4} ", process.pid), context.style(Meaning::Key)),
+        (branch, context.style(Meaning::Muted)),
+        (text::cut(&command, available.max(12), context.theme.ellipsis()), context.style(meaning)),
+        (traps, context.style(Meaning::Muted)),
+    ])
 }
 
 fn signals(
@@ -275,7 +281,7 @@ fn ports_and_files(
     let mut lines = section(context, "inside-ports", ports.collect());
 
     let available = width.saturating_sub(14);
-    let ellipsis = context.theme.pick("…", "~");
+    let ellipsis = context.theme.ellipsis();
     let mut ports_and_files: Vec<Line<'static>> = Vec::new();
     for (path, is_read_only) in &container.mounts {
         let text = format!(
@@ -309,7 +315,7 @@ fn log(
         let text = text::cut(
             &line.text.replace('\t', " "),
             width.saturating_sub(13),
-            context.theme.pick("…", "~"),
+            context.theme.ellipsis(),
         );
         text::spans(vec![
             (format!("  {:>9} ", context.clock(line.at)), context.style(Meaning::Muted)),
@@ -355,21 +361,21 @@ impl Screen for InspectScreen {
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        let known = context.cluster().and_then(|cluster| inspect_pod(cluster, &self.key));
-        let place = known
+        let inspection = context.cluster().and_then(|cluster| inspect_pod(cluster, &self.key));
+        let place = inspection
             .as_ref()
-            .map(|known| format!("  {}  {}", known.node, known.ip))
+            .map(|inspection| format!("  {}  {}", inspection.node, inspection.ip))
             .unwrap_or_default();
         let caption = format!("{}{place}", self.key.name);
         let frame = pane::frame(buffer, area, context.theme, &caption, pane::Focus::Here);
-        let Some(known) = known else {
+        let Some(inspection) = inspection else {
             pane::placeholder(buffer, frame, context.theme, &context.text("inside-none"));
             return;
         };
 
         let mut column = 1;
-        for (number, container) in known.containers.iter().enumerate() {
-            let is_selected = number == self.container % known.containers.len();
+        for (number, container) in inspection.containers.iter().enumerate() {
+            let is_selected = number == self.container % inspection.containers.len();
             let meaning = if is_selected { Meaning::Selected } else { Meaning::Muted };
             let name = format!(" {} ", container.name);
             text::put_at(buffer, frame, (column, 0), &name, context.style(meaning));
@@ -377,7 +383,7 @@ impl Screen for InspectScreen {
         }
 
         let available = Self::available(area);
-        let columns = self.columns(context, &known, available);
+        let columns = self.columns(context, &inspection, available);
         let count = columns.iter().map(Vec::len).max().unwrap_or(0);
         let top = self.top.min(count.saturating_sub(usize::from(available.height)));
         let width = available.width / columns.len().max(1) as u16;

@@ -45,7 +45,7 @@ pub fn text(
     })
 }
 
-/// What only time will bring.
+/// A countdown, if there is nothing to do but wait: for a lease, or for a goal to hold.
 fn wait(context: &ScreenContext<'_>, lesson: &Lesson) -> Option<String> {
     if let Some((_, seconds)) = waits::lease(context, &context.cluster()?.components()) {
         return Some(context.locale.with("lesson-do-lease", &[("seconds", seconds.into())]));

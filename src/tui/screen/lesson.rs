@@ -133,8 +133,7 @@ impl Screen for LessonScreen {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let (story, cluster) = self.halves(area);
-        let focus =
-            |half: Half| if self.half == half { pane::Focus::Here } else { pane::Focus::Elsewhere };
+        let focus = |half: Half| pane::Focus::here_if(self.half == half);
         if let Some(area) = story {
             self.story.draw(context, area, focus(Half::Story), buffer);
             if cluster.is_none() {

@@ -210,7 +210,9 @@ fn draw_time_axis(context: &ScreenContext<'_>, axis: Rect, buffer: &mut Buffer) 
     }
 
     let [.., (sign, meaning)] = signs(context);
-    marks.into_iter().for_each(|column| put(column, sign, meaning));
+    for column in marks {
+        put(column, sign, meaning);
+    }
 }
 
 impl Screen for LoadScreen {
@@ -254,8 +256,7 @@ impl Screen for LoadScreen {
         for (row, (index, load)) in (0..).zip(loads.iter().enumerate().skip(first).take(shown)) {
             let y = area.y + row * rows;
             let client = Rect { y, height: rows.min(area.bottom() - y), ..area };
-            let focus =
-                if index == self.cursor { pane::Focus::Here } else { pane::Focus::Elsewhere };
+            let focus = pane::Focus::here_if(index == self.cursor);
             draw_client(context, load, client, focus, buffer);
         }
     }

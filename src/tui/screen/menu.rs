@@ -66,8 +66,7 @@ impl Screen for Menu {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let item = |(index, (label, _)): (usize, &(String, UiCommand))| {
-            let pointer =
-                if index == self.cursor { context.theme.symbol(Meaning::Selected) } else { " " };
+            let pointer = context.theme.pointer(index == self.cursor);
             let meaning = if index == self.cursor { Meaning::Selected } else { Meaning::Text };
             text::line(format!(" {pointer} {label} "), context.style(meaning))
         };

@@ -60,7 +60,7 @@ impl Screen for Namespaces {
             let is_here = index == self.cursor;
             let shown = if item.is_empty() { context.text("table-all") } else { item.clone() };
             let style = context.style(if is_here { Meaning::Selected } else { Meaning::Text });
-            let symbol = if is_here { context.theme.symbol(Meaning::Selected) } else { " " };
+            let symbol = context.theme.pointer(is_here);
             text::put_at(buffer, inside, (0, row), &format!("{symbol} {shown}"), style);
         }
     }

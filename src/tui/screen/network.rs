@@ -144,14 +144,12 @@ fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
             (context.text("network-built-in-dns"), Meaning::Muted)
         }
         (0, _) => (context.text("dns-nobody"), Meaning::Bad),
-        (all, ready) if servers.iter().any(|one| one.pod.name.starts_with("kube-dns")) => (
-            format!("SkyDNS {ready}/{all}"),
-            if ready == all { Meaning::Good } else { Meaning::Warning },
-        ),
-        (all, ready) => (
-            format!("CoreDNS {ready}/{all}"),
-            if ready == all { Meaning::Good } else { Meaning::Warning },
-        ),
+        (all, ready) => {
+            let is_legacy = servers.iter().any(|server| server.pod.name.starts_with("kube-dns"));
+            let program = if is_legacy { "SkyDNS" } else { "CoreDNS" };
+            let meaning = if ready == all { Meaning::Good } else { Meaning::Warning };
+            (format!("{program} {ready}/{all}"), meaning)
+        }
     };
 
     vec![

@@ -134,12 +134,36 @@ impl Prompt {
                 .filter(|top| *top != usual);
     }
 
+    /// The line being typed, with the rest of the command that the story suggests.
+    fn input_line(&self, context: &ScreenContext<'_>, columns: usize) -> Line<'static> {
+        let head = self.head(context, columns);
+        let (shown, _) = self.input.window(input_width(columns, head));
+        let mut line = Line::from(vec![
+            Span::styled("$ ", context.style(Meaning::Key)),
+            Span::styled(head, context.style(Meaning::Muted)),
+            Span::styled(shown, context.style(Meaning::Input)),
+        ]);
+        // The suggestion is followed by a hint, so that it differs from typed text even without
+        // colours.
+        if let Some(suggested_rest) = self.suggested_rest(context) {
+            let takes_it = format!("  {}", context.text("prompt-offered"));
+            let available = columns.saturating_sub(line.width() + text::width(&takes_it));
+            let suggested_rest = text::cut(&suggested_rest, available, context.theme.ellipsis());
+            line.push_span(Span::styled(suggested_rest, context.style(Meaning::Gone)));
+            line.push_span(Span::styled(takes_it, context.style(Meaning::Key)));
+        }
+
+        line
+    }
+
     fn run(&mut self, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         // A paste may hold several commands. The first runs, and the others wait for it.
         let mut lines = commands(&self.input.text()).into_iter().map(|line| line.trim().to_owned());
         let line = lines.next().unwrap_or_default();
 
-        (self.input, self.history_index, self.top) = (Input::default(), 0, None);
+        self.input = Input::default();
+        self.history_index = 0;
+        self.top = None;
         self.story_index = 0;
         self.completions.clear();
 
@@ -214,10 +238,10 @@ impl Screen for Prompt {
         let step = context.session().map(|session| session.lesson().shown());
         let typed_in =
             context.active.and_then(|active| active.console.shown().last()).map(|entry| entry.step);
-        let has_gone_on = typed_in.is_some_and(|typed_in| Some(typed_in) != step);
+        let has_step_changed = typed_in.is_some_and(|typed_in| Some(typed_in) != step);
 
         let least = (body * 2 / 5).max(8);
-        let most = if has_gone_on { body / 2 } else { body * 3 / 4 };
+        let most = if has_step_changed { body / 2 } else { body * 3 / 4 };
         let columns = usize::from(context.body.width).saturating_sub(3);
         let lines = u16::try_from(
             Transcript::height_of_last(context, columns) + self.completion_rows(columns).len(),
@@ -271,8 +295,8 @@ impl Screen for Prompt {
             Action::Key(key)
                 if key.code == KeyCode::Char(' ') && self.input.as_str().is_empty() =>
             {
-                let is_still = active.session.pace().is_paused();
-                return vec![if is_still {
+                let is_paused = active.session.pace().is_paused();
+                return vec![if is_paused {
                     UiCommand::Time(TimeCommand::TogglePause)
                 } else {
                     UiCommand::Handled
@@ -345,26 +369,7 @@ impl Screen for Prompt {
         }
 
         let row = Rect { y: inside.bottom().saturating_sub(1), height: 1, ..inside };
-        let columns = usize::from(row.width);
-        let head = self.head(context, columns);
-        let (shown, _) = self.input.window(input_width(columns, head));
-        let mut line = Line::from(vec![
-            Span::styled("$ ", context.style(Meaning::Key)),
-            Span::styled(head, context.style(Meaning::Muted)),
-            Span::styled(shown, context.style(Meaning::Input)),
-        ]);
-        // The suggestion is followed by a hint, so that it differs from typed text even without
-        // colours.
-        if let Some(suggested_rest) = self.suggested_rest(context) {
-            let takes_it = format!("  {}", context.text("prompt-offered"));
-            let available = columns.saturating_sub(line.width() + text::width(&takes_it));
-            let suggested_rest =
-                text::cut(&suggested_rest, available, context.theme.pick("…", "~"));
-            line.push_span(Span::styled(suggested_rest, context.style(Meaning::Gone)));
-            line.push_span(Span::styled(takes_it, context.style(Meaning::Key)));
-        }
-
-        text::put(buffer, row, 0, &line);
+        text::put(buffer, row, 0, &self.input_line(context, row.width.into()));
     }
 
     fn cursor(&self, context: &ScreenContext<'_>, area: Rect) -> Option<Position> {

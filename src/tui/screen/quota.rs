@@ -37,7 +37,7 @@ fn lines(
     columns: usize,
 ) -> Vec<Line<'static>> {
     let name = format!("{}/{}", quota.metadata.namespace(), quota.metadata.name());
-    let symbol = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
+    let symbol = context.theme.pointer(is_selected);
     let style = context.style(if is_selected { Meaning::Selected } else { Meaning::Accent });
     let mut lines = vec![text::line(format!("{symbol} {name}"), style)];
 
@@ -132,8 +132,6 @@ impl Screen for QuotaScreen {
             pane::placeholder(buffer, inside, context.theme, &context.text("quota-none"));
         }
 
-        let top = start.min(all.len().saturating_sub(usize::from(inside.height)));
-        text::put_lines(buffer, inside, &all[top..]);
-        scroll::bar(buffer, inside, context.theme, top, all.len());
+        scroll::draw_lines(buffer, inside, context.theme, start, &all);
     }
 }

@@ -31,8 +31,7 @@ pub struct ReleasesScreen {
 fn meaning(place: usize, count: usize) -> Meaning {
     match count - place {
         1 if count > 1 => Meaning::Good,
-        1 => Meaning::Accent,
-        2 => Meaning::Accent,
+        1 | 2 => Meaning::Accent,
         _ => Meaning::Muted,
     }
 }
@@ -56,7 +55,7 @@ fn lines(
         let name = text::fit(
             &version.images,
             columns.saturating_sub(text::width(&ready)),
-            context.theme.pick("…", "~"),
+            context.theme.ellipsis(),
         );
         lines.push(text::spans(vec![
             (name, context.style(meaning)),
@@ -81,10 +80,11 @@ fn lines(
 
     for key in &release.workloads {
         let rollout = context.cluster().and_then(|cluster| cluster.rollout_status(key));
-        for sentence in rollout.iter().filter(|one| **one != RolloutStatus::Complete) {
-            explanation::rollout_status(context, sentence)
-                .iter()
-                .for_each(|sentence| add(sentence, Meaning::Warning));
+        let Some(rollout) = rollout.filter(|status| *status != RolloutStatus::Complete) else {
+            continue;
+        };
+        for sentence in explanation::rollout_status(context, &rollout) {
+            add(&sentence, Meaning::Warning);
         }
     }
 
@@ -106,8 +106,7 @@ fn counted_by(
         let info = key.kind.info();
         format!("{}/{}", info.short_names.first().unwrap_or(&info.singular), key.name)
     });
-    let named =
-        text::cut(&named.collect::<Vec<_>>().join(" "), columns, context.theme.pick("…", "~"));
+    let named = text::cut(&named.collect::<Vec<_>>().join(" "), columns, context.theme.ellipsis());
 
     let counts =
         |kind: Kind| matches!(kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet);
@@ -192,8 +191,7 @@ impl Screen for ReleasesScreen {
             let is_last = usize::from(column) + 1 == shown;
             let x = area.x + column * width;
             let pane = Rect { x, width: if is_last { area.right() - x } else { width }, ..area };
-            let focus =
-                if index == self.cursor { pane::Focus::Here } else { pane::Focus::Elsewhere };
+            let focus = pane::Focus::here_if(index == self.cursor);
             let caption = format!("service/{}", release.service.name);
 
             let inside = pane::frame(buffer, pane, context.theme, &caption, focus);

@@ -15,7 +15,7 @@ use crate::theme::Meaning;
 use crate::ui_command::UiCommand;
 use crate::widget::{pane, scroll, text};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
-use podlab_session::{Attempt, AttemptOutcome, FilterRejection, Verdict};
+use podlab_session::{Attempt, AttemptOutcome, Counterfactual, FilterRejection, Verdict};
 
 const LIST_WIDTH: u16 = 30;
 
@@ -80,51 +80,68 @@ impl SchedulerScreen {
         lines.push(Line::default());
         lines.extend(matrix(context, attempt, columns));
 
-        if let Some(scores) = &attempt.scores {
-            lines.push(Line::default());
-            lines
-                .push(text::line(context.text("scheduler-scores"), context.style(Meaning::Accent)));
-            let name_width = name_width(columns);
-            let heads = scores.plugins.iter().map(|plugin| {
-                format!("{}{}{}", short(plugin.plugin), context.theme.pick("×", "x"), plugin.weight)
-            });
-            lines.push(head(context, name_width, heads.chain([context.text("scheduler-total")])));
-            for (index, node) in scores.nodes.iter().enumerate() {
-                let best = scores.totals.iter().max() == scores.totals.get(index);
-                let style = context.style(if best { Meaning::Good } else { Meaning::Text });
-                let mut cells =
-                    vec![(text::fit(node, name_width, context.theme.pick("…", "~")), style)];
-                for plugin in &scores.plugins {
-                    let score = plugin.normalized.get(index).copied().unwrap_or(0) * plugin.weight;
-                    cells.push((format!("{score:>9}"), context.style(Meaning::Text)));
-                }
-                cells.push((
-                    format!("{:>9}", scores.totals.get(index).copied().unwrap_or(0)),
-                    style,
-                ));
-                lines.push(text::spans(cells));
-            }
+        lines.extend(score_table(context, attempt, columns));
+        if pod.node_name().is_empty() {
+            lines.extend(remedies(context, &cluster.counterfactuals(pod), columns));
         }
-
-        let counterfactuals =
-            if pod.node_name().is_empty() { cluster.counterfactuals(pod) } else { Vec::new() };
-        if !counterfactuals.is_empty() {
-            lines.push(Line::default());
-            lines.push(text::line(context.text("why-if"), context.style(Meaning::Accent)));
-            for one in &counterfactuals {
-                let wrapped = text::wrap(
-                    &explanation::counterfactual(context.locale, one),
-                    columns.saturating_sub(3),
-                );
-                lines.extend(wrapped.into_iter().enumerate().map(|(row, part)| {
-                    let head = if row == 0 { context.theme.pick("• ", "* ") } else { "  " };
-                    text::line(format!("{head}{part}"), context.style(Meaning::Good))
-                }));
-            }
-        }
-
         lines
     }
+}
+
+/// A table of nodes and plugins with the weighted scores; empty if no node was scored.
+fn score_table(
+    context: &ScreenContext<'_>,
+    attempt: &Attempt,
+    columns: usize,
+) -> Vec<Line<'static>> {
+    let Some(scores) = &attempt.scores else { return Vec::new() };
+    let name_width = name_width(columns);
+
+    let heads = scores.plugins.iter().map(|plugin| {
+        format!("{}{}{}", short(plugin.plugin), context.theme.pick("×", "x"), plugin.weight)
+    });
+    let mut lines = vec![
+        Line::default(),
+        text::line(context.text("scheduler-scores"), context.style(Meaning::Accent)),
+        head(context, name_width, heads.chain([context.text("scheduler-total")])),
+    ];
+
+    for (index, node) in scores.nodes.iter().enumerate() {
+        let total = scores.totals.get(index);
+        let is_best = scores.totals.iter().max() == total;
+        let style = context.style(if is_best { Meaning::Good } else { Meaning::Text });
+
+        let mut cells = vec![(text::fit(node, name_width, context.theme.ellipsis()), style)];
+        for plugin in &scores.plugins {
+            let score = plugin.normalized.get(index).copied().unwrap_or(0) * plugin.weight;
+            cells.push((format!("{score:>9}"), context.style(Meaning::Text)));
+        }
+        cells.push((format!("{:>9}", total.copied().unwrap_or(0)), style));
+        lines.push(text::spans(cells));
+    }
+    lines
+}
+
+/// The changes that would let the Pod be scheduled, if there are any.
+fn remedies(
+    context: &ScreenContext<'_>,
+    counterfactuals: &[Counterfactual],
+    columns: usize,
+) -> Vec<Line<'static>> {
+    if counterfactuals.is_empty() {
+        return Vec::new();
+    }
+
+    let mut lines =
+        vec![Line::default(), text::line(context.text("why-if"), context.style(Meaning::Accent))];
+    for counterfactual in counterfactuals {
+        let sentence = explanation::counterfactual(context.locale, counterfactual);
+        for (row, part) in text::wrap(&sentence, columns.saturating_sub(3)).iter().enumerate() {
+            let head = if row == 0 { context.theme.pick("• ", "* ") } else { "  " };
+            lines.push(text::line(format!("{head}{part}"), context.style(Meaning::Good)));
+        }
+    }
+    lines
 }
 
 fn outcome(context: &ScreenContext<'_>, attempt: &Attempt, columns: usize) -> Vec<Line<'static>> {
@@ -211,18 +228,18 @@ fn reasons(answer: &FilterRejection) -> String {
 /// The plugins with a column, in order: all that rejected a node, and as many others as there is
 /// space for.
 fn shown(attempt: &Attempt, nodes: usize, available: usize) -> Vec<&'static str> {
-    let turned_down = |plugin: &str| {
+    let rejects_a_node = |plugin: &str| {
         (0..nodes).any(|node| matches!(attempt.verdict(plugin, node), Verdict::Rejected(_)))
     };
-    let speaks: Vec<bool> = attempt.plugins.iter().map(|plugin| turned_down(plugin)).collect();
+    let rejects: Vec<bool> = attempt.plugins.iter().map(|plugin| rejects_a_node(plugin)).collect();
     let mut spare =
-        available.max(1).saturating_sub(speaks.iter().filter(|speaks| **speaks).count());
+        available.max(1).saturating_sub(rejects.iter().filter(|rejects| **rejects).count());
 
     let mut shown = Vec::new();
-    for (plugin, speaks) in attempt.plugins.iter().zip(speaks) {
-        if speaks || spare > 0 {
+    for (plugin, rejects) in attempt.plugins.iter().zip(rejects) {
+        if rejects || spare > 0 {
             shown.push(*plugin);
-            spare = if speaks { spare } else { spare - 1 };
+            spare = if rejects { spare } else { spare - 1 };
         }
     }
     shown.truncate(available.max(1));
@@ -254,8 +271,7 @@ fn matrix(context: &ScreenContext<'_>, attempt: &Attempt, columns: usize) -> Vec
         let rejection = attempt.rejection(index);
         let name_style =
             context.style(if rejection.is_some() { Meaning::Muted } else { Meaning::Text });
-        let mut cells =
-            vec![(text::fit(node, name_width, context.theme.pick("…", "~")), name_style)];
+        let mut cells = vec![(text::fit(node, name_width, context.theme.ellipsis()), name_style)];
         for plugin in &plugins {
             let (symbol, meaning) = match attempt.verdict(plugin, index) {
                 Verdict::Passed => (context.theme.symbol(Meaning::Good), Meaning::Good),
@@ -295,7 +311,9 @@ impl Screen for SchedulerScreen {
             Action::Cycle => self.earlier = (self.earlier + 1) % 4,
             _ => {
                 if let Some(cursor) = scroll::moved(self.cursor, action, pods.len(), 10) {
-                    (self.cursor, self.top, self.earlier) = (cursor, 0, 0);
+                    self.cursor = cursor;
+                    self.top = 0;
+                    self.earlier = 0;
                     return vec![UiCommand::Handled];
                 }
                 let key = pods.get(self.cursor.min(pods.len().saturating_sub(1)));
@@ -327,7 +345,7 @@ impl Screen for SchedulerScreen {
             let name = text::pod_name(
                 pod.metadata.name(),
                 usize::from(inside.width).saturating_sub(2),
-                context.theme.pick("…", "~"),
+                context.theme.ellipsis(),
             );
             let style = if index == cursor {
                 context.style(Meaning::Selected)
@@ -354,8 +372,6 @@ impl Screen for SchedulerScreen {
         };
 
         let lines = self.lines(context, pod, usize::from(inside.width).saturating_sub(1));
-        let top = self.top.min(lines.len().saturating_sub(usize::from(inside.height)));
-        text::put_lines(buffer, inside, &lines[top..]);
-        scroll::bar(buffer, inside, context.theme, top, lines.len());
+        scroll::draw_lines(buffer, inside, context.theme, self.top, &lines);
     }
 }

@@ -112,7 +112,7 @@ fn pod_lines(context: &ScreenContext<'_>, one: &Backend) -> Vec<Line<'static>> {
         });
     }
 
-    let ellipsis = context.theme.pick("…", "~");
+    let ellipsis = context.theme.ellipsis();
     let words = words.join(" · ");
     let style = context.style(if meaning == Meaning::Good { Meaning::Muted } else { Meaning::Bad });
     let mut first = vec![

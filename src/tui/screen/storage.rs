@@ -107,10 +107,7 @@ fn row(
     let problem = chain.problem();
     let overall = problem.as_ref().map_or(Meaning::Good, meaning);
 
-    let mut pieces = vec![(
-        if is_selected { theme.symbol(Meaning::Selected) } else { " " }.to_owned(),
-        Style::new(),
-    )];
+    let mut pieces = vec![(theme.pointer(is_selected).to_owned(), Style::new())];
     for stage in Stage::ALL {
         let is_broken = problem.as_ref().is_some_and(|problem| problem.stage() == stage);
         pieces.push(match is_broken || stage == Stage::Pod {
@@ -119,13 +116,15 @@ fn row(
         });
         let name = chain.link(stage).map_or_else(|| "-".to_owned(), |link| link.name);
         pieces.push((
-            text::fit(&name, cell, theme.pick("…", "~")),
+            text::fit(&name, cell, theme.ellipsis()),
             context.style(if is_broken { overall } else { Meaning::Text }),
         ));
     }
 
     if is_selected {
-        pieces.iter_mut().for_each(|(_, style)| *style = theme.on_selected(*style));
+        for (_, style) in &mut pieces {
+            *style = theme.on_selected(*style);
+        }
     }
     text::spans(pieces)
 }
@@ -162,12 +161,9 @@ fn link_line(
             text::fit(&caption(context, stage), CAPTION, ""),
             context.style(broken.unwrap_or(Meaning::Muted)),
         ),
+        (context.theme.pointer(is_selected).to_owned(), context.style(Meaning::Accent)),
         (
-            if is_selected { context.theme.symbol(Meaning::Selected) } else { " " }.to_owned(),
-            context.style(Meaning::Accent),
-        ),
-        (
-            text::squeeze(&name, room, context.theme.pick("…", "~")),
+            text::squeeze(&name, room, context.theme.ellipsis()),
             context.style(if is_selected { Meaning::Accent } else { Meaning::Text }),
         ),
         (format!("  {facts}"), context.style(Meaning::Muted)),

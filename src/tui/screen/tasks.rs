@@ -63,7 +63,7 @@ fn exam_lines(
         let pointer = if index == active.task { context.theme.symbol(meaning) } else { " " };
         let points =
             context.locale.with("exam-points", &[("points", spec.steps[index].points().into())]);
-        let title = text::fit(goal.title.get(language), 44, context.theme.pick("…", "~"));
+        let title = text::fit(goal.title.get(language), 44, context.theme.ellipsis());
         lines.push(text::line(
             format!("{pointer} {:>2}. {title} {points} ", index + 1),
             context.style(meaning),

@@ -28,9 +28,18 @@ pub struct TerminationScreen {
     top: usize,
 }
 
-/// The visible terminations: name of the branch (A or B), termination, present time of the branch.
+/// One half of the screen, or all of it.
+struct Side {
+    /// `A` or `B` after a fork, else empty.
+    branch: &'static str,
+    termination: PodTermination,
+    /// The viewed instant of that branch.
+    now: SimTime,
+}
+
 struct Shown {
-    terminations: Vec<(String, PodTermination, SimTime)>,
+    sides: Vec<Side>,
+    /// The position of the selected termination among all, of which there are `count`.
     index: usize,
     count: usize,
 }
@@ -60,27 +69,30 @@ impl TerminationScreen {
 
         let (mine, theirs) = if active.is_fork { ("B", "A") } else { ("A", "B") };
         let now = context.now();
-        let mut shown = Vec::new();
+        let side = |branch, termination: &PodTermination, now| Side {
+            branch,
+            termination: termination.clone(),
+            now,
+        };
+        let mut sides = Vec::new();
         match (&active.other, self.beside) {
             (Some(other), None) => {
-                shown.push((mine.to_owned(), selected.clone(), now));
+                sides.push(side(mine, selected, now));
                 let there = pod_terminations(other.cluster());
-                shown.extend(
-                    counterpart(&there, &selected.pod)
-                        .map(|termination| (theirs.to_owned(), termination.clone(), other.now())),
-                );
+                let second = counterpart(&there, &selected.pod);
+                sides.extend(second.map(|second| side(theirs, second, other.now())));
                 // A stands on the left, whichever branch is in front.
-                shown.sort_by(|one, two| one.0.cmp(&two.0));
+                sides.sort_by_key(|side| side.branch);
             }
             (_, Some(beside)) => {
-                shown.push((String::new(), selected.clone(), now));
+                sides.push(side("", selected, now));
                 let second = terminations.get((index + 1 + beside) % terminations.len());
-                shown.extend(second.map(|termination| (String::new(), termination.clone(), now)));
+                sides.extend(second.map(|second| side("", second, now)));
             }
-            (None, None) => shown.push((String::new(), selected.clone(), now)),
+            (None, None) => sides.push(side("", selected, now)),
         }
 
-        Some(Shown { terminations: shown, index, count: terminations.len() })
+        Some(Shown { sides, index, count: terminations.len() })
     }
 
     fn select(&mut self, context: &ScreenContext<'_>, step: isize) {
@@ -139,10 +151,12 @@ fn sentence(context: &ScreenContext<'_>, what: &TerminationEvent) -> (String, Me
             (format!("{container}: {line}"), Meaning::Text)
         }
         TerminationEvent::ProcessEnded { pid, command, code } => {
-            let values = [("pid", pid.to_string()), ("code", code.to_string())];
-            let values: Vec<(&'static str, &str)> =
-                values.iter().map(|(name, value)| (*name, value.as_str())).collect();
-            (with("ending-process", &[values[0], values[1], ("command", command)]), Meaning::Muted)
+            let pid = pid.to_string();
+            let code = code.to_string();
+            (
+                with("ending-process", &[("pid", &pid), ("code", &code), ("command", command)]),
+                Meaning::Muted,
+            )
         }
         TerminationEvent::Exited { container, code, reason } => {
             let meaning = match code {
@@ -237,28 +251,26 @@ fn span(termination: &PodTermination, now: SimTime) -> SimDuration {
 
 fn draw_termination(
     context: &ScreenContext<'_>,
-    (run, termination, now): &(String, PodTermination, SimTime),
+    Side { branch, termination, now }: &Side,
     (axis, top, focus): (SimDuration, usize, pane::Focus),
     area: Rect,
     buffer: &mut Buffer,
 ) {
     let lost =
         context.locale.with("ending-lost-all", &[("count", termination.lost_requests().into())]);
-    let run = if run.is_empty() { String::new() } else { format!("{run}  ") };
+    let branch = if branch.is_empty() { String::new() } else { format!("{branch}  ") };
     let name = text::pod_name(
         &termination.pod.name,
         usize::from(area.width).saturating_sub(30).max(12),
-        context.theme.pick("…", "~"),
+        context.theme.ellipsis(),
     );
-    let caption = format!("{run}{name}  {}  {lost}", context.clock(termination.started_at));
+    let caption = format!("{branch}{name}  {}  {lost}", context.clock(termination.started_at));
     let inside = pane::frame(buffer, area, context.theme, &caption, focus);
 
     let drawn = termination_lanes::draw(context, termination, *now, axis, inside, buffer);
     let list = Rect { y: inside.y + drawn, height: inside.height.saturating_sub(drawn), ..inside };
     let all = lines(context, termination, usize::from(list.width));
-    let top = top.min(all.len().saturating_sub(usize::from(list.height)));
-    text::put_lines(buffer, list, &all[top..]);
-    scroll::bar(buffer, list, context.theme, top, all.len());
+    scroll::draw_lines(buffer, list, context.theme, top, &all);
 }
 
 impl Screen for TerminationScreen {
@@ -273,17 +285,11 @@ impl Screen for TerminationScreen {
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let shown = self.shown(context);
         let width = usize::from(context.body.width)
-            / shown.as_ref().map_or(1, |shown| shown.terminations.len().max(1));
-        let of = |shown: &Shown| {
-            shown
-                .terminations
-                .iter()
-                .map(|(_, termination, _)| {
-                    lines(context, termination, width.saturating_sub(2)).len()
-                })
-                .max()
-        };
-        let count = shown.as_ref().and_then(of).unwrap_or(0);
+            / shown.as_ref().map_or(1, |shown| shown.sides.len().max(1));
+        let sides = shown.iter().flat_map(|shown| &shown.sides);
+        let lengths =
+            sides.map(|side| lines(context, &side.termination, width.saturating_sub(2)).len());
+        let count = lengths.max().unwrap_or(0);
         let height = usize::from(context.body.height)
             .saturating_sub(usize::from(termination_lanes::ROWS) + 2);
 
@@ -303,8 +309,8 @@ impl Screen for TerminationScreen {
             }
             Action::Enter | Action::Why => {
                 let pod = shown
-                    .and_then(|shown| shown.terminations.into_iter().next())
-                    .map(|(_, termination, _)| termination.pod);
+                    .and_then(|shown| shown.sides.into_iter().next())
+                    .map(|side| side.termination.pod);
                 return pod.map_or_else(Vec::new, |pod| {
                     object_actions::commands(&Action::Why, &pod, context)
                 });
@@ -339,19 +345,19 @@ impl Screen for TerminationScreen {
 
         // Both sides share one time axis, so that they can be compared.
         let axis = shown
-            .terminations
+            .sides
             .iter()
-            .map(|(_, termination, now)| span(termination, *now))
+            .map(|side| span(&side.termination, side.now))
             .max()
             .unwrap_or(SimDuration::from_secs(1));
 
-        let width = area.width / shown.terminations.len() as u16;
-        for (number, termination) in (0..).zip(&shown.terminations) {
+        let width = area.width / shown.sides.len() as u16;
+        for (number, side) in (0..).zip(&shown.sides) {
             let x = area.x + number * width;
-            let is_last = usize::from(number) + 1 == shown.terminations.len();
+            let is_last = usize::from(number) + 1 == shown.sides.len();
             let part = Rect { x, width: if is_last { area.right() - x } else { width }, ..area };
-            let focus = if number == 0 { pane::Focus::Here } else { pane::Focus::Elsewhere };
-            draw_termination(context, termination, (axis, self.top, focus), part, buffer);
+            let focus = pane::Focus::here_if(number == 0);
+            draw_termination(context, side, (axis, self.top, focus), part, buffer);
         }
 
         let index = format!(" {}/{} ", shown.count - shown.index, shown.count);

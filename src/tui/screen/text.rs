@@ -93,13 +93,7 @@ impl TextScreen {
 
     fn find(&mut self, rows: &[Vec<Piece>], from: usize) {
         let wanted = self.found.to_lowercase();
-        let holds = |row: &Vec<Piece>| {
-            row.iter()
-                .map(|(text, _)| text.as_str())
-                .collect::<String>()
-                .to_lowercase()
-                .contains(&wanted)
-        };
+        let holds = |row: &Vec<Piece>| contains(row, &wanted);
         // The search wraps around to the beginning.
         let after = (from..rows.len()).find(|index| holds(&rows[*index]));
         if let Some(index) = after.or_else(|| rows.iter().position(holds)) {
@@ -107,6 +101,12 @@ impl TextScreen {
             self.follows = false;
         }
     }
+}
+
+/// Whether a row has this lower-case text in any case, also across its pieces.
+fn contains(row: &[Piece], wanted: &str) -> bool {
+    let text: String = row.iter().map(|(text, _)| text.as_str()).collect();
+    text.to_lowercase().contains(wanted)
 }
 
 /// The output of `kubectl describe`.
@@ -200,15 +200,6 @@ impl Screen for TextScreen {
         let last = rows.len().saturating_sub(height);
 
         let found = self.found.to_lowercase();
-        let is_found = |row: &[Piece]| {
-            !found.is_empty()
-                && row
-                    .iter()
-                    .map(|(text, _)| text.as_str())
-                    .collect::<String>()
-                    .to_lowercase()
-                    .contains(&found)
-        };
 
         let top = if self.follows { last } else { self.top.min(last) };
 
@@ -221,7 +212,7 @@ impl Screen for TextScreen {
                 line.push_span(Span::styled(shown, *style));
             }
             text::put(buffer, inside, number, &line);
-            if is_found(row) {
+            if !found.is_empty() && contains(row, &found) {
                 let marked = Rect { y: inside.y + number, height: 1, ..inside };
                 buffer.set_style(marked, context.style(Meaning::Selected));
             }

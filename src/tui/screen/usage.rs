@@ -29,11 +29,14 @@ pub struct UsageScreen {
     cursor: usize,
 }
 
-/// A node or Pod with its usage over time and its capacity (CPU, memory).
+/// A node or Pod with its usage over time.
 struct Row {
     key: ObjectKey,
     samples: Vec<Sample>,
-    most: (u64, u64),
+    /// In thousandths of a CPU; 0 for a Pod.
+    cpu_capacity: u64,
+    /// In bytes; 0 for a Pod.
+    memory_capacity: u64,
 }
 
 fn nodes(context: &ScreenContext<'_>, session: &Session) -> Vec<Row> {
@@ -43,7 +46,8 @@ fn nodes(context: &ScreenContext<'_>, session: &Session) -> Vec<Row> {
         Row {
             key: ObjectKey::new(Kind::Node, "", node.metadata.name()),
             samples: session.usage().of_node(node.metadata.name(), session.now()),
-            most: (of("cpu"), of("memory") / 1_000),
+            cpu_capacity: of("cpu"),
+            memory_capacity: of("memory") / 1_000,
         }
     };
     context.objects(Kind::Node).iter().filter_map(Node::of).map(|node| row(node)).collect()
@@ -63,7 +67,8 @@ fn pods(context: &ScreenContext<'_>, session: &Session) -> Vec<Row> {
             {
                 match samples.iter_mut().find(|sum| sum.at == sample.at) {
                     Some(sum) => {
-                        (sum.cpu, sum.memory) = (sum.cpu + sample.cpu, sum.memory + sample.memory)
+                        sum.cpu += sample.cpu;
+                        sum.memory += sample.memory;
                     }
                     None => samples.push(sample),
                 }
@@ -73,7 +78,8 @@ fn pods(context: &ScreenContext<'_>, session: &Session) -> Vec<Row> {
             rows.push(Row {
                 key: ObjectKey::new(Kind::Pod, namespace, name),
                 samples,
-                most: (0, 0),
+                cpu_capacity: 0,
+                memory_capacity: 0,
             });
         }
     }
@@ -92,7 +98,7 @@ fn rows(context: &ScreenContext<'_>) -> Vec<Row> {
 }
 
 fn line(context: &ScreenContext<'_>, row: &Row, is_selected: bool, width: usize) -> Line<'static> {
-    let ellipsis = context.theme.pick("…", "~");
+    let ellipsis = context.theme.ellipsis();
     let name = if row.key.kind == Kind::Node {
         format!("node/{}", row.key.name)
     } else {
@@ -110,19 +116,19 @@ fn line(context: &ScreenContext<'_>, row: &Row, is_selected: bool, width: usize)
 
     let last = row.samples.last().copied().unwrap_or_default();
     let style = context.style(if is_selected { Meaning::Selected } else { Meaning::Text });
-    let symbol = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
+    let symbol = context.theme.pointer(is_selected);
     text::spans(vec![
         (
             format!("{symbol} {} ", text::fit(&text::squeeze(&name, NAME, ellipsis), NAME, "")),
             style,
         ),
         (format!("{:>NUMBER$} ", format!("{}m", last.cpu)), context.style(Meaning::Text)),
-        (drawn(|sample| sample.cpu, row.most.0), context.style(Meaning::Accent)),
+        (drawn(|sample| sample.cpu, row.cpu_capacity), context.style(Meaning::Accent)),
         (
             format!(" {:>NUMBER$} ", format!("{}Mi", last.memory >> 20)),
             context.style(Meaning::Text),
         ),
-        (drawn(|sample| sample.memory, row.most.1), context.style(Meaning::Good)),
+        (drawn(|sample| sample.memory, row.memory_capacity), context.style(Meaning::Good)),
     ])
 }
 
@@ -135,7 +141,7 @@ fn plots(context: &ScreenContext<'_>, row: &Row, area: Rect, buffer: &mut Buffer
     let plot = Plot {
         caption: of("inside-cpu"),
         values: &cpu,
-        most: row.most.0,
+        most: row.cpu_capacity,
         shown: |milli| format!("{milli}m"),
         meaning: Meaning::Accent,
     };
@@ -144,7 +150,7 @@ fn plots(context: &ScreenContext<'_>, row: &Row, area: Rect, buffer: &mut Buffer
     let plot = Plot {
         caption: of("inside-memory"),
         values: &memory,
-        most: row.most.1,
+        most: row.memory_capacity,
         shown: |bytes| format!("{}Mi", bytes >> 20),
         meaning: Meaning::Good,
     };

@@ -152,7 +152,7 @@ impl Identity {
             Some(AuthInfo { password: Some(_), .. }) => "users-password",
             Some(_) => "users-no-credentials",
         });
-        let symbol = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
+        let symbol = context.theme.pointer(is_selected);
         text::spans(vec![
             (
                 format!("{symbol} {}", text::fit(&self.name, 44, "~")),
@@ -174,7 +174,7 @@ impl Identity {
     ) -> Vec<Line<'static>> {
         let line = |text: String, meaning| {
             text::line(
-                text::cut(&format!(" {text}"), columns, context.theme.pick("…", "~")),
+                text::cut(&format!(" {text}"), columns, context.theme.ellipsis()),
                 context.style(meaning),
             )
         };

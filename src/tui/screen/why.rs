@@ -108,12 +108,12 @@ impl WhyScreen {
         let shown = |place: &usize| *place < ORDER_MAX || Some(*place) == own;
         let places = (0..why.order.len()).filter(shown);
         let entries = places.map(|place| {
-            let (pod, ground) = &why.order[place];
+            let (pod, criterion) = &why.order[place];
             let mark = if Some(place) == own { context.theme.pick(" ◂", " <") } else { "" };
-            let ground = ground.map(|ground| {
-                format!(": {}", explanation::deletion_order_reason(context.locale, ground))
+            let criterion = criterion.map(|criterion| {
+                format!(": {}", explanation::deletion_order_reason(context.locale, criterion))
             });
-            format!("{}. {pod}{}{mark}", place + 1, ground.unwrap_or_default())
+            format!("{}. {pod}{}{mark}", place + 1, criterion.unwrap_or_default())
         });
         entries.collect()
     }

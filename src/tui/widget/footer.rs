@@ -28,24 +28,12 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
     let is_past = context.session().is_some_and(Session::is_in_the_past);
     // While time is paused, the key to resume comes first.
     let is_paused = !is_past && context.session().is_some_and(|session| session.pace().is_paused());
-    // While a goal is open, enter does nothing.
-    let lesson = context.session().map(Session::lesson).filter(|_| screen == ScreenName::Lesson);
-    let has_goal = lesson.is_some_and(|it| !instruction::awaits_key(it));
-    let has_no_hint = lesson.is_some_and(|it| it.hints_left() == 0 || it.is_behind());
-    // A shell in a container has its own history and commands.
     let is_in_shell = screen == ScreenName::Prompt
         && context.active.is_some_and(|it| it.console.is_in_shell(&it.session));
 
+    // A shell in a container has its own history and commands.
     let is_idle = |entry: &&Entry| {
-        has_goal && entry.action == Action::Enter
-            || screen == ScreenName::Lesson && entry.action == Action::Back
-            || context.session().is_some_and(|session| assessment::forbids(session, &entry.action))
-            || entry.action == Action::HandIn
-                && context.session().and_then(assessment::running).is_none()
-            || screen == ScreenName::Roster
-                && entry.action != Action::Quit
-                && context.class.is_some_and(|it| it.teacher().is_none())
-            || has_no_hint && entry.action == Action::Hint
+        is_useless(context, screen, &entry.action)
             || is_in_shell && matches!(entry.hint, "key-from-story" | "key-clear")
     };
 
@@ -82,4 +70,27 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
     }
 
     text::put(buffer, area, 0, &line);
+}
+
+/// Whether an action would do nothing now, so that its key needs no hint.
+fn is_useless(context: &ScreenContext<'_>, screen: ScreenName, action: &Action) -> bool {
+    let session = context.session();
+    if session.is_some_and(|session| assessment::forbids(session, action)) {
+        return true;
+    }
+
+    // A seat sees the roster while it waits for its lesson, but the keys there are the teacher's.
+    let is_seat = context.class.is_some_and(|link| link.teacher().is_none());
+    if screen == ScreenName::Roster && is_seat && *action != Action::Quit {
+        return true;
+    }
+
+    let lesson = session.map(Session::lesson).filter(|_| screen == ScreenName::Lesson);
+    match action {
+        Action::Enter => lesson.is_some_and(|lesson| !instruction::awaits_key(lesson)),
+        Action::Back => screen == ScreenName::Lesson,
+        Action::Hint => lesson.is_some_and(|lesson| lesson.hints_left() == 0 || lesson.is_behind()),
+        Action::HandIn => session.and_then(assessment::running).is_none(),
+        _ => false,
+    }
 }

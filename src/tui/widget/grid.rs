@@ -65,7 +65,7 @@ impl Grid<'_> {
         let mut x = 2;
         for (column, width) in columns {
             let (content, style) = cell(*column);
-            let ellipsis = theme.pick("…", "~");
+            let ellipsis = theme.ellipsis();
             // Names, also as `kind/name`, differ at their end.
             let fitted = if *column == self.keep || content.contains('/') && !content.contains(' ')
             {

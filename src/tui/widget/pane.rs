@@ -28,6 +28,12 @@ pub enum Focus {
     Elsewhere,
 }
 
+impl Focus {
+    pub(crate) fn here_if(has_focus: bool) -> Self {
+        if has_focus { Self::Here } else { Self::Elsewhere }
+    }
+}
+
 /// Draws a frame and returns the area inside.
 pub fn frame(buffer: &mut Buffer, area: Rect, theme: Theme, caption: &str, focus: Focus) -> Rect {
     let (line, text) = match focus {

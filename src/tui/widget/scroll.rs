@@ -2,7 +2,9 @@
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
+use ratatui::text::Line;
 
+use super::text;
 use crate::action::Action;
 use crate::theme::{Meaning, Theme};
 
@@ -34,6 +36,20 @@ pub fn moved(cursor: usize, action: &Action, count: usize, page: usize) -> Optio
 pub fn scrolled(top: usize, action: &Action, count: usize, height: usize) -> Option<usize> {
     let lines = count.saturating_sub(height) + 1;
     moved(top.min(lines - 1), action, lines, height)
+}
+
+/// Draws lines from `top` on, with their scroll bar. A text that has become shorter since it was
+/// scrolled is shown at its end.
+pub(crate) fn draw_lines(
+    buffer: &mut Buffer,
+    area: Rect,
+    theme: Theme,
+    top: usize,
+    lines: &[Line<'_>],
+) {
+    let top = top.min(lines.len().saturating_sub(usize::from(area.height)));
+    text::put_lines(buffer, area, &lines[top..]);
+    bar(buffer, area, theme, top, lines.len());
 }
 
 /// Draws a scroll bar on the frame at the right of `area`.

@@ -25,7 +25,11 @@ impl TerminalBuffer {
                 }
                 '\r' => buffer.column = 0,
                 '\u{8}' => buffer.column = buffer.column.saturating_sub(1),
-                '\t' => (0..8 - buffer.column % 8).for_each(|_| buffer.put(' ')),
+                '\t' => {
+                    for _ in 0..8 - buffer.column % 8 {
+                        buffer.put(' ');
+                    }
+                }
                 // An escape sequence ends with its first letter. Only `J`, which clears the screen,
                 // is supported.
                 '\u{1b}' => {

@@ -119,17 +119,17 @@ fn draw_endpoints(
     lane: &Lane,
     buffer: &mut Buffer,
 ) {
-    let by_machines = termination
-        .moments
-        .iter()
-        .filter(|event| matches!(&event.what, TerminationEvent::EndpointRemoved { by, .. } if !by.is_empty()));
-    let learnt: Vec<SimTime> = by_machines.map(|event| event.at).collect();
+    let on_nodes = termination.moments.iter().filter_map(|event| match &event.what {
+        TerminationEvent::EndpointRemoved { by, .. } if !by.is_empty() => Some(event.at),
+        _ => None,
+    });
+    let removals: Vec<SimTime> = on_nodes.collect();
     let is_behind_service = termination
         .moments
         .iter()
         .any(|event| matches!(event.what, TerminationEvent::EndpointRemoved { .. }));
 
-    match (learnt.first(), learnt.last()) {
+    match (removals.first(), removals.last()) {
         (Some(first), Some(last)) => {
             lane.bar(
                 buffer,

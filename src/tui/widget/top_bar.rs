@@ -36,11 +36,8 @@ pub fn draw(
 
     let health = health(context);
     let taken = line.width() + health.as_ref().map_or(0, |(text, _)| text::width(text));
-    let path = shortened(
-        path,
-        usize::from(area.width).saturating_sub(taken),
-        context.theme.pick("…", "~"),
-    );
+    let path =
+        shortened(path, usize::from(area.width).saturating_sub(taken), context.theme.ellipsis());
     for (number, part) in path.iter().enumerate() {
         let last = number + 1 == path.len();
         line.push_span(Span::styled(

@@ -10,8 +10,9 @@ const LOSS_PERCENT: u32 = 50;
 /// The faults of all equipment, and of the servers among `named`.
 pub(crate) fn add(hall: &Hall, named: &[&str], options: &mut Vec<FaultOption>) {
     for unit in hall.units() {
-        let mut push =
-            |fault, mends| options.push(FaultOption { fault, target: unit.to_string(), mends });
+        let mut push = |fault, is_repair| {
+            options.push(FaultOption { fault, target: unit.to_string(), is_repair })
+        };
         let has_failed = hall.failed.contains(&unit);
         let is_lossy =
             matches!(unit, Unit::Switch(rack) if hall.rack(rack).is_some_and(|rack| rack.loss > 0));
@@ -30,7 +31,7 @@ pub(crate) fn add(hall: &Hall, named: &[&str], options: &mut Vec<FaultOption>) {
     for server in servers.filter(|server| server.state != ServerState::Broken) {
         for part in [Part::Board, Part::Disk] {
             let fault = Fault::BreakServer { node: server.name.to_string(), part };
-            options.push(FaultOption { fault, target: server.name.to_string(), mends: false });
+            options.push(FaultOption { fault, target: server.name.to_string(), is_repair: false });
         }
     }
 }

@@ -86,7 +86,7 @@ impl<'h> Floor<'h> {
             }
 
             let is_selected = position == self.cursor;
-            let pointer = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
+            let pointer = context.theme.pointer(is_selected);
             let pieces = [(pointer.to_owned(), Meaning::Accent)].into_iter();
             let pieces = pieces.chain(self.content(context, readings, layer, rack)).map(
                 |(piece, meaning)| {

@@ -70,14 +70,11 @@ pub(super) fn draw_list(
     let first = scroll::first(cursor, count, list.height.into());
     for (row, (index, mut line)) in (0..list.height).zip(lines.into_iter().enumerate().skip(first))
     {
-        line.spans.insert(
-            0,
-            if index == cursor { context.theme.symbol(Meaning::Selected) } else { " " }.into(),
-        );
+        line.spans.insert(0, context.theme.pointer(index == cursor).into());
         if index == cursor {
-            line.spans
-                .iter_mut()
-                .for_each(|span| span.style = context.theme.on_selected(span.style));
+            for span in &mut line.spans {
+                span.style = context.theme.on_selected(span.style);
+            }
         }
         text::put(buffer, list, row, &line);
     }

@@ -14,13 +14,13 @@ type Paragraph = (String, Meaning);
 
 pub(super) fn draw(context: &ScreenContext<'_>, row: &Row<'_>, area: Rect, buffer: &mut Buffer) {
     let name = super::scenario_name(context.lesson_list, row);
-    let kept = context.lesson_list.unfinished(&name).map(|summary| {
+    let unfinished = context.lesson_list.unfinished(&name).map(|summary| {
         (
             context.locale.with("home-kept", &[("time", minutes_and_seconds(summary.at).into())]),
             Meaning::Busy,
         )
     });
-    let mut paragraphs: Vec<Paragraph> = kept.into_iter().collect();
+    let mut paragraphs: Vec<Paragraph> = unfinished.into_iter().collect();
     match row {
         Row::Exam(_) => paragraphs.push((context.text("home-exam-about"), Meaning::Text)),
         Row::Night => paragraphs.push((context.text("home-night-about"), Meaning::Text)),

@@ -218,7 +218,7 @@ fn draw_entry(
 
     let available =
         usize::from(area.width).saturating_sub(text::width(&stars) + text::width(&minutes) + 9);
-    let title = text::fit(&row_title(context, entry), available, context.theme.pick("…", "~"));
+    let title = text::fit(&row_title(context, entry), available, context.theme.ellipsis());
 
     let is_solved = list.is_solved(&name) && !matches!(entry, Row::Continue(_));
     let is_begun = list.unfinished(&name).is_some()
@@ -236,7 +236,7 @@ fn draw_entry(
         buffer.set_style(line, context.style(Meaning::Selected));
     }
 
-    let pointer = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
+    let pointer = context.theme.pointer(is_selected);
     let line = Line::from(vec![
         Span::styled(format!(" {pointer} "), base),
         Span::styled(format!("{symbol} "), if is_selected { base } else { context.style(meaning) }),

@@ -8,7 +8,7 @@ use podlab_scenario::Scenario;
 use podlab_scenario::learning_path::{LearningPath, Section};
 
 pub(super) enum Row<'l> {
-    /// With how many of its lessons are solved, of how many.
+    /// A heading, the number of its solved lessons, and the number of all.
     Heading(Heading<'l>, usize, usize),
     /// The name of the lesson that was played last and is not finished.
     Continue(&'l str),

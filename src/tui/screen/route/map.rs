@@ -17,7 +17,7 @@ const BOX_MAX: u16 = 38;
 /// A node on the map with the parts of the path on it.
 struct Machine<'t> {
     name: &'t Arc<str>,
-    landmarks: Vec<(usize, &'t Waypoint)>,
+    waypoints: Vec<(usize, &'t Waypoint)>,
 }
 
 /// Draws the map at the top of an area; returns its height.
@@ -28,7 +28,7 @@ pub(super) fn draw(
     buffer: &mut Buffer,
 ) -> u16 {
     let machines = machines(trace);
-    let tallest = machines.iter().map(|machine| machine.landmarks.len()).max().unwrap_or(0) as u16;
+    let tallest = machines.iter().map(|machine| machine.waypoints.len()).max().unwrap_or(0) as u16;
     let wires = wires(trace, &machines);
     let height = tallest + 2 + wires.len() as u16 + 1;
     // On a small screen only the list of hops is shown.
@@ -47,12 +47,12 @@ pub(super) fn draw(
             machine.name.to_string()
         };
         let inside = pane::frame(buffer, frame, context.theme, &name, pane::Focus::Elsewhere);
-        for (row, (number, landmark)) in (0..).zip(&machine.landmarks) {
-            draw_landmark(
+        for (row, (number, waypoint)) in (0..).zip(&machine.waypoints) {
+            draw_waypoint(
                 context,
                 trace,
                 *number,
-                landmark,
+                waypoint,
                 Rect { y: inside.y + row, height: 1, ..inside },
                 buffer,
             );
@@ -77,26 +77,26 @@ pub(super) fn draw(
 
 fn machines(trace: &RequestTrace) -> Vec<Machine<'_>> {
     let mut machines: Vec<Machine<'_>> = Vec::new();
-    for (number, landmark) in trace.waypoints.iter().enumerate() {
-        match machines.iter_mut().find(|machine| *machine.name == landmark.machine) {
-            Some(machine) => machine.landmarks.push((number, landmark)),
+    for (number, waypoint) in trace.waypoints.iter().enumerate() {
+        match machines.iter_mut().find(|machine| *machine.name == waypoint.machine) {
+            Some(machine) => machine.waypoints.push((number, waypoint)),
             None => machines
-                .push(Machine { name: &landmark.machine, landmarks: vec![(number, landmark)] }),
+                .push(Machine { name: &waypoint.machine, waypoints: vec![(number, waypoint)] }),
         }
     }
     machines
 }
 
-fn draw_landmark(
+fn draw_waypoint(
     context: &ScreenContext<'_>,
     trace: &RequestTrace,
     number: usize,
-    landmark: &Waypoint,
+    waypoint: &Waypoint,
     row: Rect,
     buffer: &mut Buffer,
 ) {
-    let is_last = number > 0 && number + 1 == trace.waypoints.len() && !landmark.is_name_server;
-    let (symbol, meaning) = match (number, landmark.is_name_server) {
+    let is_last = number > 0 && number + 1 == trace.waypoints.len() && !waypoint.is_name_server;
+    let (symbol, meaning) = match (number, waypoint.is_name_server) {
         (0, _) => (context.theme.pick("●", "o"), Meaning::Accent),
         (_, true) => ("?", Meaning::Busy),
         _ if is_last && trace.arrives => (context.theme.symbol(Meaning::Good), Meaning::Good),
@@ -106,9 +106,9 @@ fn draw_landmark(
     text::put_at(buffer, row, (0, 0), symbol, context.style(meaning));
     let available = usize::from(row.width).saturating_sub(2);
     let name = text::pod_name(
-        landmark.name.trim_start_matches("pod/"),
+        waypoint.name.trim_start_matches("pod/"),
         available,
-        context.theme.pick("…", "~"),
+        context.theme.ellipsis(),
     );
     text::put_at(buffer, row, (2, 0), &name, context.style(Meaning::Text));
 }
@@ -124,10 +124,10 @@ struct Wire {
 /// The connections from the sender to the DNS server and to the end of the path.
 fn wires(trace: &RequestTrace, machines: &[Machine<'_>]) -> Vec<Wire> {
     let place =
-        |landmark: &Waypoint| machines.iter().position(|machine| *machine.name == landmark.machine);
+        |waypoint: &Waypoint| machines.iter().position(|machine| *machine.name == waypoint.machine);
     let Some(from) = trace.waypoints.first().and_then(place) else { return Vec::new() };
-    let last = trace.waypoints.iter().rfind(|landmark| !landmark.is_name_server);
-    let server = trace.waypoints.iter().find(|landmark| landmark.is_name_server);
+    let last = trace.waypoints.iter().rfind(|waypoint| !waypoint.is_name_server);
+    let server = trace.waypoints.iter().find(|waypoint| waypoint.is_name_server);
     let wire = |to: Option<usize>, is_question: bool| {
         // Traffic within one machine gets no line.
         let to = to.filter(|to| *to != from)?;

@@ -112,7 +112,7 @@ fn shown(source: &TraceSource) -> String {
 fn hops(context: &ScreenContext<'_>, trace: &RequestTrace, columns: usize) -> Vec<Line<'static>> {
     const HOP: usize = 9;
     const PLACE: usize = 20;
-    let ellipsis = context.theme.pick("…", "~");
+    let ellipsis = context.theme.ellipsis();
 
     let mut lines = Vec::new();
     for (index, hop) in trace.hops.iter().enumerate() {
@@ -133,10 +133,9 @@ fn hops(context: &ScreenContext<'_>, trace: &RequestTrace, columns: usize) -> Ve
         }
     }
 
-    let (symbol, meaning) =
-        if trace.arrives { (Meaning::Good, Meaning::Good) } else { (Meaning::Bad, Meaning::Bad) };
+    let meaning = if trace.arrives { Meaning::Good } else { Meaning::Bad };
     lines.push(Line::default());
-    let end = format!("{} {}", context.theme.symbol(symbol), trace.end);
+    let end = format!("{} {}", context.theme.symbol(meaning), trace.end);
     lines.extend(
         text::wrap(&end, columns.max(20))
             .into_iter()
@@ -205,8 +204,6 @@ impl Screen for RouteScreen {
         let below =
             Rect { y: inside.y + height, height: inside.height.saturating_sub(height), ..inside };
         let lines = hops(context, &trace, usize::from(below.width));
-        let top = self.top.min(lines.len().saturating_sub(usize::from(below.height)));
-        text::put_lines(buffer, below, &lines[top..]);
-        scroll::bar(buffer, below, context.theme, top, lines.len());
+        scroll::draw_lines(buffer, below, context.theme, self.top, &lines);
     }
 }

@@ -275,7 +275,7 @@ fn draw_pod(
     }
 
     let available = usize::from(cell.width).saturating_sub(2);
-    let ellipsis = context.theme.pick("…", "~");
+    let ellipsis = context.theme.ellipsis();
     // Healthy Pods are shown without their status, so that there is more space for the name.
     let word = if meaning == Meaning::Good { String::new() } else { status };
     // Only the hash in the name gives way to the status.

@@ -8,7 +8,7 @@ use crate::action::Action;
 use crate::screen_context::ScreenContext;
 use crate::status;
 use crate::theme::Meaning;
-use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource};
+use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use podlab_session::{Cluster, ComponentName, Session};
 
 /// The smallest width of a node's box.
@@ -195,11 +195,8 @@ impl<'a> Layout<'a> {
             let pods = node_box.pods.iter().enumerate().filter(|_| with_pods);
             for (index, pod) in pods {
                 if let Some(cell) = node_box.cell(index) {
-                    let key = ObjectKey::new(
-                        Kind::Pod,
-                        Pod::meta(pod).namespace.clone().unwrap_or_default(),
-                        Pod::meta(pod).name.clone().unwrap_or_default(),
-                    );
+                    let key =
+                        ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
                     let priority = Priority {
                         is_unhealthy: status::pod_status(pod).1 != Meaning::Good,
                         is_lesson_target: lesson.is_some_and(|lesson| lesson.is_about(pod)),
@@ -230,7 +227,7 @@ impl<'a> Layout<'a> {
     }
 
     fn area_of(&self, item: &TopologyItem) -> Option<Rect> {
-        self.items.iter().find(|(node_box, _)| node_box == item).map(|(_, area)| *area)
+        self.items.iter().find(|(other, _)| other == item).map(|(_, area)| *area)
     }
 
     /// The item at a position of the layout.

@@ -18,7 +18,7 @@ const REST: usize = 6;
 /// The short text for a Pod.
 fn pod_label(context: &ScreenContext<'_>, pod: &Pod) -> (String, Meaning) {
     let (status, meaning) = status::pod_status(pod);
-    let name = text::pod_name(pod.metadata.name(), NAME_MAX, context.theme.pick("…", "~"));
+    let name = text::pod_name(pod.metadata.name(), NAME_MAX, context.theme.ellipsis());
     let status = if meaning == Meaning::Good { String::new() } else { format!(" {status}") };
     (format!("{} {name}{status}", context.theme.symbol(meaning)), meaning)
 }

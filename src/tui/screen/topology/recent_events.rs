@@ -76,7 +76,7 @@ fn draw_event(context: &ScreenContext<'_>, event: &Event, row: Rect, buffer: &mu
         ),
     ];
 
-    let ellipsis = context.theme.pick("…", "~");
+    let ellipsis = context.theme.ellipsis();
     let mut column = 0;
     for (words, meaning) in pieces {
         let words = text::cut(&words, usize::from(row.width).saturating_sub(column), ellipsis);

@@ -72,6 +72,6 @@ pub fn draw(
         height: 1,
     };
     let label =
-        text::cut(&label, usize::from(edge.width).saturating_sub(2), context.theme.pick("…", "~"));
+        text::cut(&label, usize::from(edge.width).saturating_sub(2), context.theme.ellipsis());
     text::put_at(buffer, edge, (0, 0), &format!(" {label} "), context.style(meaning));
 }
