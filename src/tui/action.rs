@@ -1,9 +1,10 @@
-//! The actions that keys stand for, and the views.
+//! The actions that keys stand for, the views, and the commands about time and about a class.
 
-use crate::class::ClassCommand;
-use crate::event::KeyEvent;
-
+use podlab_classroom::protocol::{Order, SeatId};
+use podlab_engine::SimTime;
 use podlab_model::Kind;
+
+use crate::event::KeyEvent;
 
 /// The meaning of a key. The front screen decides what follows from it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -244,4 +245,58 @@ impl View {
         let view = Self::all().find(|view| !matches!(view, Self::Table(_)) && view.word() == word);
         view.or_else(|| Kind::from_word(word).map(Self::Table))
     }
+}
+
+/// A command that changes simulated time.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum TimeCommand {
+    /// Pause or resume.
+    TogglePause,
+    /// Run until the next change of an object.
+    StepEvent,
+    /// Run for one second.
+    StepSecond,
+    Faster,
+    Slower,
+    /// View an earlier instant.
+    ScrubBack,
+    /// View a later instant.
+    ScrubForward,
+    /// View the instant before the previous action of the learner.
+    PreviousAction,
+    /// View the instant before the next action of the learner.
+    NextAction,
+    /// View this instant.
+    LookAt(SimTime),
+    /// View the present.
+    ReturnToPresent,
+    /// Go back to the viewed instant and drop what came after it.
+    Rewind,
+    Bookmark,
+    /// Continue a copy of the session from the viewed instant.
+    Fork,
+    /// Continue the other copy.
+    SwapBranches,
+    /// Drop the other copy.
+    DropBranch,
+}
+
+/// A command of a seat or of the teacher.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ClassCommand {
+    Menu,
+    /// Drop what was tried on the copy of a followed session.
+    FollowAgain,
+    ToggleHand,
+    Claim,
+    Watch(SeatId),
+    Mark(SeatId),
+    /// For the open seat, or else the marked ones, or else all.
+    Order(Order),
+    TogglePause,
+    WriteMessage,
+    ChooseFault,
+    ChooseLesson,
+    ToggleSharing,
+    End,
 }

@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 
 use podlab_session::Session;
 
-use super::app::App;
-use super::theme::Meaning;
+use crate::app::App;
+use crate::theme::Meaning;
 
 /// What the app needs from the host: sockets and processes.
 pub trait HostServices {

@@ -9,74 +9,48 @@
 //! one table, [`keymap`]. Nothing is shown by colour alone. The crate uses no terminal, disk,
 //! socket, clock or thread: its caller has the event loop.
 //!
-//! Reading order: [`event`], [`app`], [`ui_command`] and [`execute`], [`frame`], [`action`],
-//! [`mod@keymap`], [`screen_context`], [`active_session`], [`screen`], [`widget`]. What they use:
+//! The modules, lowest layer first. Each uses only what stands above it in this list.
 //!
 //! | module | what it is |
 //! |---|---|
-//! | [`object_cache`] [`console`] [`lesson_list`] | state of the app beside the session |
-//! | [`author_pane`] | the parts of the goal, for the author of a lesson |
-//! | [`attempts`] [`assessment`] [`class`] | kept attempts, exams, and the app in a class |
-//! | [`notification`] | messages in the last line |
-//! | [`tabs`] [`waits`] | which views are offered; countdowns while nothing seems to happen |
+//! | [`event`] [`theme`] [`locale`] | keys and clicks; colours and symbols; texts in three languages |
+//! | [`action`] `screen_name` [`mod@keymap`] | what a key means on each screen |
 //! | [`host_services`] | the API server for the real kubectl, and the user's shell |
-//! | [`status`] [`theme`] | from the status of an object to colour and sign |
-//! | [`locale`] [`explanation`] [`cause_sentence`] [`signal_outcome`] [`fault_effect`] | texts in the user's language |
-//! | [`markdown`] [`markdown_table`] [`line_wrap`] [`story_commands`] [`completion`] | text of lessons and of the prompt |
-//! | [`screenshot`](mod@screenshot) [`picture`] | where frames go |
+//! | [`typeset`] | wrapping and Markdown |
+//! | [`state`] [`class`] | what the app keeps beside the session; its link to a class |
+//! | [`screen_context`] | what a screen may read of all that |
+//! | [`wording`] | from the data of a cluster to sentences |
+//! | [`guidance`] | what the learner is offered next |
+//! | [`widget`] | parts of screens |
+//! | [`screen`] | the screens, and the commands that they return |
+//! | [`app`] | events in, frames out; start reading here |
+//! | [`capture`] | frames without a terminal |
 //! | [`plain`] | the same app as lines of text, without screens |
 
 pub mod action;
-pub mod active_session;
 pub mod app;
-pub mod assessment;
-pub mod attempts;
-pub mod author_pane;
-mod autosave;
-mod burst;
-pub mod cause_sentence;
-mod chinese_emphasis;
+pub mod capture;
 pub mod class;
-pub mod completion;
-pub mod console;
-mod control_plane_problem;
-mod early_command;
-mod embedding;
+mod compat;
 pub mod event;
-pub mod exceeded_limit;
-mod execute;
-pub mod explanation;
-pub mod fault_effect;
-pub mod frame;
+pub mod guidance;
 pub mod host_services;
 pub mod keymap;
-mod leaving;
-pub mod lesson_list;
-pub mod line_wrap;
 pub mod locale;
-pub mod markdown;
-pub mod markdown_table;
-pub mod notification;
-pub mod object_cache;
-pub mod picture;
 pub mod plain;
-mod saving;
 pub mod screen;
 pub mod screen_context;
-pub mod screenshot;
-pub mod signal_outcome;
-pub mod status;
-pub mod story_commands;
-pub mod tabs;
+mod screen_name;
+pub mod state;
 pub mod theme;
-mod time_keys;
-pub mod ui_command;
-pub mod waits;
+pub mod typeset;
 pub mod widget;
+pub mod wording;
 
 pub use app::App;
-pub use screenshot::{Screenshot, ScreenshotError, screenshot};
-pub use ui_command::UiCommand;
+pub use capture::screenshot::{Screenshot, ScreenshotError, screenshot};
+pub use compat::*;
+pub use screen::ui_command::UiCommand;
 
 #[cfg(test)]
 mod tests;

@@ -9,12 +9,12 @@ use podlab_scenario::Language;
 use podlab_session::hall::Hall;
 use podlab_session::{Cluster, Session};
 
-use super::active_session::ActiveSession;
-use super::class::ClassLink;
-use super::lesson_list::LessonList;
-use super::locale::Locale;
-use super::screen::ScreenName;
-use super::theme::{Meaning, Theme};
+use crate::class::ClassLink;
+use crate::locale::Locale;
+use crate::screen_name::ScreenName;
+use crate::state::active_session::ActiveSession;
+use crate::state::lesson_list::LessonList;
+use crate::theme::{Meaning, Theme};
 
 /// What a screen may read while it draws or handles an action.
 #[derive(Clone, Copy)]

@@ -7,10 +7,10 @@ use podlab_classroom::protocol::Order;
 
 use super::ClassCommand;
 use crate::action::Action;
+use crate::screen::ui_command::UiCommand;
 use crate::screen::{Cover, Screen, ScreenName};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::input::Input;
 use crate::widget::{pane, text};
 

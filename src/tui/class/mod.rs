@@ -14,18 +14,19 @@ use ratatui::style::Modifier;
 
 use podlab_classroom::attempt_copy::{AttemptCopy, Update};
 use podlab_classroom::connection::Problem;
-use podlab_classroom::protocol::{AttemptId, Instruction, Order, SeatId};
+use podlab_classroom::protocol::{AttemptId, Instruction};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_session::Session;
 
-use super::app::App;
-use super::attempts::Opening;
-use super::event::{KeyCode, KeyEvent};
-use super::screen::prompt::Prompt;
-use super::screen::{ScreenName, fault};
-use super::theme::Meaning;
-use super::ui_command::{TimeCommand, UiCommand};
-use super::widget::text;
+pub use crate::action::ClassCommand;
+use crate::app::App;
+use crate::event::{KeyCode, KeyEvent};
+use crate::screen::prompt::Prompt;
+use crate::screen::ui_command::{TimeCommand, UiCommand};
+use crate::screen::{ScreenName, fault};
+use crate::state::attempts::Opening;
+use crate::theme::Meaning;
+use crate::widget::text;
 pub use seat::SaveSeat;
 use seat::Seat;
 use teacher::Teacher;
@@ -50,25 +51,6 @@ pub struct ClassLink {
 enum Role {
     Seat(Box<Seat>),
     Teacher(Box<Teacher>),
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ClassCommand {
-    Menu,
-    /// Drop what was tried on the copy of a followed session.
-    FollowAgain,
-    ToggleHand,
-    Claim,
-    Watch(SeatId),
-    Mark(SeatId),
-    /// For the open seat, or else the marked ones, or else all.
-    Order(Order),
-    TogglePause,
-    WriteMessage,
-    ChooseFault,
-    ChooseLesson,
-    ToggleSharing,
-    End,
 }
 
 impl ClassLink {

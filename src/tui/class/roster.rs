@@ -11,10 +11,10 @@ use podlab_engine::SimDuration;
 use super::teacher::Teacher;
 use super::{ClassCommand, ClassLink};
 use crate::action::Action;
+use crate::screen::ui_command::UiCommand;
 use crate::screen::{Screen, ScreenName};
 use crate::screen_context::{ScreenContext, minutes_and_seconds};
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll, text};
 

@@ -9,8 +9,8 @@ use crate::app::App;
 use crate::locale::Locale;
 use crate::screen::languages;
 use crate::screen::menu::Menu;
+use crate::screen::ui_command::UiCommand;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 
 /// Keeps the text of a saved seat on the device; an error is a message for the user.
 pub type SaveSeat = Box<dyn FnMut(&str) -> Result<(), String>>;

@@ -10,8 +10,8 @@ use super::teacher::Teacher;
 use crate::locale::Locale;
 use crate::screen::confirm::Confirm;
 use crate::screen::menu::Menu;
+use crate::screen::ui_command::UiCommand;
 use crate::screen::{fault, languages};
-use crate::ui_command::UiCommand;
 
 const NODES_OFFERED: usize = 5;
 

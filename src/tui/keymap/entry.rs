@@ -4,7 +4,7 @@ use super::chord::{Chord, Ctrl};
 use super::screen_groups::is_list;
 use crate::action::Action;
 use crate::event::KeyCode;
-use crate::screen::ScreenName;
+use crate::screen_name::ScreenName;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scope {

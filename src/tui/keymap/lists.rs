@@ -3,10 +3,9 @@
 use super::chord::{key, letter};
 use super::entry::{Entry, Scope, entry, risky};
 use super::screen_groups::FRONT;
-use crate::action::Action;
-use crate::class::ClassCommand;
+use crate::action::{Action, ClassCommand};
 use crate::event::KeyCode;
-use crate::screen::ScreenName as S;
+use crate::screen_name::ScreenName as S;
 
 pub(super) fn home() -> Vec<Entry> {
     let scope = Scope::On(&[S::Home]);

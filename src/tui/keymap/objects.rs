@@ -4,7 +4,7 @@ use super::chord::{ctrl, key, letter};
 use super::entry::{Entry, Scope, entry, risky};
 use crate::action::Action;
 use crate::event::KeyCode;
-use crate::screen::ScreenName as S;
+use crate::screen_name::ScreenName as S;
 
 pub(super) fn objects() -> Vec<Entry> {
     let table = Scope::On(&[S::Table]);

@@ -1,6 +1,6 @@
 //! Groups of screens with the same keys.
 
-use crate::screen::ScreenName;
+use crate::screen_name::ScreenName;
 use ScreenName as S;
 
 /// Screens on which an object can be selected.

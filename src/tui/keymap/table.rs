@@ -5,7 +5,7 @@ use super::entry::{Entry, Scope, entry};
 use super::{lists, objects, session, typing};
 use crate::action::Action;
 use crate::event::KeyEvent;
-use crate::screen::ScreenName;
+use crate::screen_name::ScreenName;
 
 #[must_use]
 pub fn entries() -> Vec<Entry> {

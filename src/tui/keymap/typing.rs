@@ -5,7 +5,7 @@ use super::entry::{Entry, Scope, entry, risky};
 use super::screen_groups::TYPED;
 use crate::action::Action;
 use crate::event::{KeyCode, KeyEvent, KeyModifiers};
-use crate::screen::ScreenName as S;
+use crate::screen_name::ScreenName as S;
 
 /// A key that the text area handles itself.
 fn of_editor(letter: char) -> Action {

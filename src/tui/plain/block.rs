@@ -6,8 +6,8 @@ use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 use serde::Serialize;
 use unicode_width::UnicodeWidthChar;
 
-use crate::chinese_emphasis::{with_separators, without_separators};
-use crate::story_commands;
+use crate::guidance::story_commands;
+use crate::typeset::chinese_emphasis::{with_separators, without_separators};
 
 /// A piece of output. Its texts come from scenarios and containers and are never markup.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

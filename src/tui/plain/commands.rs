@@ -9,13 +9,14 @@ use super::PlainMode;
 use super::block::{Block, from_markdown};
 use crate::action::{Action, View};
 use crate::app::App;
+use crate::capture::picture;
+use crate::capture::screenshot::{Keys, run_keys};
 use crate::class::ClassCommand;
+use crate::guidance::assessment;
 use crate::screen::prompt::Prompt;
+use crate::screen::ui_command::{TimeCommand, UiCommand};
 use crate::screen::why::WhyScreen;
 use crate::screen::{ScreenName, fault};
-use crate::screenshot::{Keys, run_keys};
-use crate::ui_command::{TimeCommand, UiCommand};
-use crate::{assessment, picture};
 
 /// The longest `wait`. No input is read meanwhile.
 const WAIT_MAX: SimDuration = SimDuration::from_secs(600);

@@ -12,12 +12,12 @@ mod tests;
 
 use std::collections::BTreeSet;
 
-use crate::active_session::ActiveSession;
 use crate::app::App;
-use crate::console::ConsoleOutput;
-use crate::exceeded_limit;
+use crate::app::exceeded_limit;
+use crate::screen::ui_command::{EditResult, UiCommand};
 use crate::screen::{ScreenName, terminal_io};
-use crate::ui_command::{EditResult, UiCommand};
+use crate::state::active_session::ActiveSession;
+use crate::state::console::ConsoleOutput;
 use crate::widget::terminal_buffer::TerminalBuffer;
 pub use block::Block;
 use story::Part;

@@ -5,7 +5,7 @@ use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::{GoalState, Lesson, Miss};
 
 use super::block::{Block, from_markdown};
-use crate::assessment;
+use crate::guidance::assessment;
 use crate::screen::home::{other_entries, track_title};
 use crate::screen::story::solved_sentence;
 use crate::screen_context::ScreenContext;

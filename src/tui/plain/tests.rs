@@ -4,8 +4,8 @@ use podlab_scenario::Language;
 
 use super::{Block, PlainMode, block};
 use crate::app::{App, Start};
-use crate::lesson_list::LessonList;
 use crate::locale::Locale;
+use crate::state::lesson_list::LessonList;
 use crate::theme::Theme;
 
 struct Learner {

@@ -5,14 +5,15 @@ use ratatui::layout::{Position, Rect};
 use ratatui::text::{Line, Span};
 use ratatui::widgets::{Clear, Widget};
 
+use podlab_model::{Kind, suggest};
+
+use super::ui_command::UiCommand;
 use super::{Cover, Screen, ScreenName};
 use crate::action::{Action, View};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::input::Input;
 use crate::widget::text;
-use podlab_model::{Kind, suggest};
 
 /// Longer than any command.
 const WORD_BYTES_MAX: usize = 100;

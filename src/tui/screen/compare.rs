@@ -6,17 +6,18 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
-use super::{Screen, ScreenName};
-use crate::action::Action;
-use crate::screen_context::ScreenContext;
-use crate::status;
-use crate::theme::Meaning;
-use crate::ui_command::{TimeCommand, UiCommand};
-use crate::widget::{pane, scroll, text};
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use podlab_printers::{cells, columns};
 use podlab_session::{Cluster, Session};
+
+use super::ui_command::{TimeCommand, UiCommand};
+use super::{Screen, ScreenName};
+use crate::action::Action;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::widget::{pane, scroll, text};
+use crate::wording::status;
 
 #[derive(Default)]
 pub struct Compare {

@@ -4,13 +4,14 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_session::{Cluster, DnsData, DnsOutcome, NameServerState};
+
+use super::ui_command::UiCommand;
 use super::{Screen, ScreenName, object_actions};
 use crate::action::{Action, View};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::{pane, scroll, text};
-use podlab_session::{Cluster, DnsData, DnsOutcome, NameServerState};
 
 const NAME: usize = 28;
 

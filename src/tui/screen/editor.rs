@@ -5,12 +5,12 @@ use ratatui::layout::Rect;
 use ratatui::widgets::Widget;
 use ratatui_textarea::{CursorMove, DataCursor, Input, Key, TextArea, WrapMode};
 
+use super::ui_command::{EditResult, EditTarget, UiCommand};
 use super::{Cover, PastedKeys, Screen, ScreenName};
 use crate::action::Action;
 use crate::event::{KeyCode, KeyEvent};
 use crate::screen_context::ScreenContext;
 use crate::theme::{Meaning, Theme};
-use crate::ui_command::{EditResult, EditTarget, UiCommand};
 use crate::widget::{pane, text};
 
 /// Spaces per level of indentation.

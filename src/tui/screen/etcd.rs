@@ -5,17 +5,18 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
-use super::{Screen, ScreenName};
-use crate::action::Action;
-use crate::control_plane_problem;
-use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
-use crate::widget::{pane, scroll, text};
 use podlab_engine::SimDuration;
 use podlab_model::coordination::Lease;
 use podlab_model::{Kind, Meta, Resource, time};
 use podlab_session::{Cluster, ControlPlaneNode, ControlPlaneProblem, Payload};
+
+use super::ui_command::UiCommand;
+use super::{Screen, ScreenName};
+use crate::action::Action;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::widget::{pane, scroll, text};
+use crate::wording::control_plane_problem;
 
 /// The number of log entries shown.
 const TAIL: usize = 60;

@@ -3,18 +3,19 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use super::filter::Filter;
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
-use crate::screen_context::ScreenContext;
-use crate::status;
-use crate::theme::Meaning;
-use crate::ui_command::{TimeCommand, UiCommand};
-use crate::widget::grid::{Cell, Grid};
-use crate::widget::{pane, scroll, text};
 use podlab_engine::SimTime;
 use podlab_model::core::Event;
 use podlab_model::{Kind, Meta, ObjectKey, Resource, time};
+
+use super::filter::Filter;
+use super::ui_command::{TimeCommand, UiCommand};
+use super::{Screen, ScreenName, object_actions};
+use crate::action::Action;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::widget::grid::{Cell, Grid};
+use crate::widget::{pane, scroll, text};
+use crate::wording::status;
 
 /// The index of the column with the source of an event, which is shown only on screens of the width
 /// below.

@@ -7,28 +7,25 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
-use super::{Cover, Screen, ScreenName, hall};
-use crate::action::Action;
-use crate::fault_effect;
-use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
-use crate::widget::input::Input;
-use crate::widget::{pane, scroll, text};
 use podlab_model::core::Node;
 use podlab_model::node::NodeExt;
 use podlab_model::{Kind, Meta, Object, Pod, Resource};
-use podlab_session::hall::Part;
 use podlab_session::{Cluster, ComponentName, Fault};
+
+use super::ui_command::UiCommand;
+use super::{Cover, Screen, ScreenName, hall};
+use crate::action::Action;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::widget::input::Input;
+use crate::widget::{pane, scroll, text};
+pub use crate::wording::fault_effect::caption;
+use crate::wording::fault_effect::{self, DISK_MILLIS, STALLING_DISK_MILLIS};
 
 /// The write latency of a slow disk; etcd warns from 100 ms on.
 const SLOW_DISK_MILLIS: u64 = 500;
-/// Longer than any election timeout of etcd.
-const STALLING_DISK_MILLIS: u64 = 3_000;
 /// The lifetime of kubeadm's certificates.
 const CERTIFICATE_DAYS: u16 = 365;
-/// The write latency of a healthy disk.
-const DISK_MILLIS: u64 = 2;
 
 /// The speed of a slow registry: a pull takes twenty times as long.
 const SLOW_REGISTRY_PERCENT: u32 = 5;
@@ -123,50 +120,6 @@ impl FaultPalette {
             options[..=first].rotate_right(1);
         }
         options
-    }
-}
-
-/// The text id of a fault's name.
-#[must_use]
-pub fn caption(fault: &Fault) -> &'static str {
-    match fault {
-        Fault::Heal => "fault-heal",
-        Fault::NodeDown { .. } => "fault-node-down",
-        Fault::NodeShutdown { .. } => "fault-node-shutdown",
-        Fault::NodeUp { .. } => "fault-node-up",
-        Fault::EquipmentDown { .. } => "fault-equipment-down",
-        Fault::EquipmentUp { .. } => "fault-equipment-up",
-        Fault::LossySwitch { .. } => "fault-lossy-switch",
-        Fault::BreakServer { part: Part::Board, .. } => "fault-break-board",
-        Fault::BreakServer { part: Part::Disk, .. } => "fault-break-disk",
-        Fault::Partition { .. } => "fault-partition",
-        Fault::Cordon { .. } => "fault-cordon",
-        Fault::Uncordon { .. } => "fault-uncordon",
-        Fault::FillDisk { .. } => "fault-fill-disk",
-        Fault::FillInodes { .. } => "fault-fill-inodes",
-        Fault::FreeDisk { .. } => "fault-free-disk",
-        Fault::LoseEtcdData { .. } => "fault-lose-etcd-data",
-        Fault::FillEtcd => "fault-fill-etcd",
-        Fault::AgeCertificates { .. } => "fault-age-certificates",
-        Fault::SlowDisk { millis: STALLING_DISK_MILLIS, .. } => "fault-stalling-disk",
-        Fault::SlowDisk { millis, .. } if *millis > DISK_MILLIS => "fault-slow-disk",
-        Fault::SlowDisk { .. } => "fault-quick-disk",
-        Fault::SlowNetwork { .. } => "fault-slow-network",
-        Fault::LossyNetwork { .. } => "fault-lossy-network",
-        Fault::SmallPackets { .. } => "fault-small-packets",
-        Fault::LoseNetworkPlugin { .. } => "fault-lose-plugin",
-        Fault::BreakNetworkPlugin { .. } => "fault-break-plugin",
-        Fault::MendNetworkPlugin { .. } => "fault-mend-plugin",
-        Fault::StopComponent { .. } => "fault-stop",
-        Fault::StartComponent { .. } => "fault-start",
-        Fault::KillContainer { .. } => "fault-kill",
-        Fault::DeletePod { .. } => "fault-delete-pod",
-        Fault::RegistryDown { .. } => "fault-registry-down",
-        Fault::RegistryTimesOut { .. } => "fault-registry-silent",
-        Fault::RegistrySlow { .. } => "fault-registry-slow",
-        Fault::RegistryRateLimited { .. } => "fault-registry-limit",
-        Fault::RegistryPrivate { .. } => "fault-registry-private",
-        Fault::RegistryUp { .. } => "fault-registry-up",
     }
 }
 

@@ -6,13 +6,14 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_session::access::FlowControl;
+
+use super::ui_command::UiCommand;
 use super::{Screen, ScreenName};
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::{gauge, pane, scroll, text};
-use podlab_session::access::FlowControl;
 
 /// Column widths that fill 80 columns; a wider terminal widens the first.
 const WIDTHS: [usize; 5] = [27, 17, 10, 10, 7];

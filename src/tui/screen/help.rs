@@ -4,13 +4,13 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use super::ui_command::UiCommand;
 use super::{Cover, Screen, ScreenName};
 use crate::action::Action;
 use crate::keymap::{self, Danger, Entry, Topic};
-use crate::markdown;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
+use crate::typeset::markdown;
 use crate::widget::{pane, scroll, text};
 
 /// The width of an entry, and of its keys.

@@ -1,9 +1,10 @@
 //! The menu of languages, each in its own name.
 
-use super::menu::Menu;
-use crate::locale::Locale;
-use crate::ui_command::UiCommand;
 use podlab_scenario::Language;
+
+use super::menu::Menu;
+use super::ui_command::UiCommand;
+use crate::locale::Locale;
 
 #[must_use]
 pub fn menu(locale: &Locale) -> Menu {

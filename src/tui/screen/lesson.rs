@@ -3,15 +3,16 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_scenario::LessonAction;
+
 use super::hall::{HallScreen, summary};
 use super::story_pane::StoryPane;
 use super::topology::{Topology, pod_strip};
+use super::ui_command::UiCommand;
 use super::{BESIDE_MIN, Screen, ScreenName, halves};
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
-use crate::ui_command::UiCommand;
 use crate::widget::pane;
-use podlab_scenario::LessonAction;
 
 #[derive(Default)]
 pub struct LessonScreen {

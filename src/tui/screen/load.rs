@@ -4,13 +4,14 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use podlab_session::{Load, LoadStats, Outcome};
+
+use super::ui_command::UiCommand;
 use super::{Screen, ScreenName};
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::{pane, scroll, text};
-use podlab_session::{Load, LoadStats, Outcome};
 
 /// The smallest height of a client.
 const ROWS: u16 = 10;

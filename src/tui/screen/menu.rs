@@ -3,11 +3,11 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use super::ui_command::UiCommand;
 use super::{Cover, Screen, ScreenName};
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::{pane, scroll, text};
 
 pub struct Menu {

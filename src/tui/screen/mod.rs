@@ -4,9 +4,9 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
-use super::action::Action;
-use super::screen_context::ScreenContext;
-use super::ui_command::{EditResult, UiCommand};
+use crate::action::Action;
+use crate::screen::ui_command::{EditResult, UiCommand};
+use crate::screen_context::ScreenContext;
 
 pub mod alerts;
 pub mod command;
@@ -23,7 +23,7 @@ pub mod hall;
 pub mod help;
 pub mod home;
 pub mod inspect;
-pub mod instruction;
+
 pub mod languages;
 pub mod lesson;
 pub mod load;
@@ -49,106 +49,13 @@ pub mod topology;
 pub mod trace;
 pub mod transcript;
 pub mod tree;
+pub mod ui_command;
 pub mod usage;
 pub mod users;
 pub mod why;
 
-/// Identifies a screen in the keymap. Each variant is the screen in the file of that name.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ScreenName {
-    Home,
-    /// In `class`.
-    Roster,
-    Lesson,
-    Tasks,
-    Topology,
-    Hall,
-    Rack,
-    Server,
-    Table,
-    Text,
-    Events,
-    Trace,
-    Scheduler,
-    Etcd,
-    Quota,
-    Users,
-    Flows,
-    Load,
-    Usage,
-    Storage,
-    Releases,
-    Alerts,
-    Termination,
-    Network,
-    Services,
-    Dns,
-    Route,
-    Inspect,
-    Fault,
-    Why,
-    Help,
-    Tree,
-    Compare,
-    Confirm,
-    Namespaces,
-    Menu,
-    Prompt,
-    Command,
-    Filter,
-    Editor,
-}
-
-impl ScreenName {
-    pub const ALL: [Self; 40] = [
-        Self::Home,
-        Self::Roster,
-        Self::Lesson,
-        Self::Tasks,
-        Self::Topology,
-        Self::Hall,
-        Self::Rack,
-        Self::Server,
-        Self::Table,
-        Self::Text,
-        Self::Events,
-        Self::Trace,
-        Self::Scheduler,
-        Self::Etcd,
-        Self::Quota,
-        Self::Users,
-        Self::Flows,
-        Self::Load,
-        Self::Usage,
-        Self::Storage,
-        Self::Releases,
-        Self::Alerts,
-        Self::Termination,
-        Self::Network,
-        Self::Services,
-        Self::Dns,
-        Self::Route,
-        Self::Inspect,
-        Self::Fault,
-        Self::Why,
-        Self::Help,
-        Self::Tree,
-        Self::Compare,
-        Self::Confirm,
-        Self::Namespaces,
-        Self::Menu,
-        Self::Prompt,
-        Self::Command,
-        Self::Filter,
-        Self::Editor,
-    ];
-
-    /// Whether letters are text here and not commands.
-    #[must_use]
-    pub fn takes_text(self) -> bool {
-        matches!(self, Self::Prompt | Self::Command | Self::Filter | Self::Editor | Self::Fault)
-    }
-}
+pub use crate::guidance::instruction;
+pub use crate::screen_name::ScreenName;
 
 /// The smallest width at which the story and the cluster are shown side by side.
 pub const BESIDE_MIN: u16 = 100;

@@ -4,16 +4,17 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_model::core::{Node, Service};
+use podlab_model::{Kind, Meta, ObjectKey, Resource};
+use podlab_session::{Cluster, MachineNetwork};
+
+use super::ui_command::UiCommand;
 use super::{Screen, ScreenName, object_actions};
 use crate::action::{Action, View};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll, text};
-use podlab_model::core::{Node, Service};
-use podlab_model::{Kind, Meta, ObjectKey, Resource};
-use podlab_session::{Cluster, MachineNetwork};
 
 #[derive(Default)]
 pub struct NetworkScreen {

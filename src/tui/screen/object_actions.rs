@@ -11,10 +11,10 @@ use super::services::ServicesScreen;
 use super::termination::TerminationScreen;
 use super::text::{Source, TextScreen};
 use super::tree::Tree;
+use super::ui_command::UiCommand;
 use super::why::WhyScreen;
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
-use crate::ui_command::UiCommand;
 
 /// The commands of an action on the selected object `key`; empty when the action does not concern
 /// objects.

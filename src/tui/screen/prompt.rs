@@ -4,20 +4,20 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::text::{Line, Span};
 
+use podlab_session::{Session, commands};
+
 use super::editor::Editor;
 use super::transcript::Transcript;
+use super::ui_command::{EditTarget, TimeCommand, UiCommand};
 use super::{Cover, Screen, ScreenName, instruction, terminal_io};
 use crate::action::Action;
-use crate::completion;
-use crate::console::Console;
 use crate::event::KeyCode;
+use crate::guidance::{completion, story_commands};
 use crate::screen_context::ScreenContext;
-use crate::story_commands;
+use crate::state::console::Console;
 use crate::theme::Meaning;
-use crate::ui_command::{EditTarget, TimeCommand, UiCommand};
 use crate::widget::input::Input;
 use crate::widget::{pane, scroll, text};
-use podlab_session::{Session, commands};
 
 /// Shown before the typed line.
 pub(super) const PROMPT: &str = "kubectl ";

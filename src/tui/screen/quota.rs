@@ -4,16 +4,17 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
-use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
-use crate::widget::{gauge, pane, scroll, text};
 use podlab_model::core::ResourceQuota;
 use podlab_model::metav1::WireQuantity;
 use podlab_model::{Kind, Meta, Object, Quantity, Resource};
 use podlab_session::RolloutStatus;
+
+use super::ui_command::UiCommand;
+use super::{Screen, ScreenName, object_actions};
+use crate::action::Action;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::widget::{gauge, pane, scroll, text};
 
 /// Column widths.
 const NAME: usize = 26;

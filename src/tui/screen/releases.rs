@@ -5,17 +5,17 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
-use crate::explanation;
-use crate::screen_context::ScreenContext;
-use crate::status;
-use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
-use crate::widget::{pane, scroll, sparkline, text};
 use podlab_model::{Kind, Meta};
 use podlab_session::releases::releases;
 use podlab_session::{Release, RolloutStatus, Version};
+
+use super::ui_command::UiCommand;
+use super::{Screen, ScreenName, object_actions};
+use crate::action::Action;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::widget::{pane, scroll, sparkline, text};
+use crate::wording::{explanation, status};
 
 /// The smallest width of a release.
 const WIDTH_MIN: u16 = 36;

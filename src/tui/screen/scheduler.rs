@@ -6,16 +6,16 @@ use ratatui::layout::Rect;
 use ratatui::style::Style;
 use ratatui::text::{Line, Span};
 
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
-use crate::explanation;
-use crate::screen_context::ScreenContext;
-use crate::status;
-use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
-use crate::widget::{pane, scroll, text};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use podlab_session::{Attempt, AttemptOutcome, Counterfactual, FilterRejection, Verdict};
+
+use super::ui_command::UiCommand;
+use super::{Screen, ScreenName, object_actions};
+use crate::action::Action;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::widget::{pane, scroll, text};
+use crate::wording::{explanation, status};
 
 const LIST_WIDTH: u16 = 30;
 

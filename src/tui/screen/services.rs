@@ -4,17 +4,18 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_explain::{Backend, PortState, ServiceBackends, service_backends};
+use podlab_model::core::Service;
+use podlab_model::{Kind, Meta, ObjectKey, Resource};
+
 use super::route::RouteScreen;
+use super::ui_command::UiCommand;
 use super::{Screen, ScreenName, object_actions};
 use crate::action::{Action, View};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll, text};
-use podlab_explain::{Backend, PortState, ServiceBackends, service_backends};
-use podlab_model::core::Service;
-use podlab_model::{Kind, Meta, ObjectKey, Resource};
 
 #[derive(Default)]
 pub struct ServicesScreen {

@@ -6,15 +6,16 @@ use ratatui::layout::Rect;
 use ratatui::style::Style;
 use ratatui::text::Line;
 
+use podlab_explain::volume_chain::{ChainStart, Stage, VolumeChain, chain_starts};
+use podlab_explain::volume_problem::{Successor, VolumeProblem};
+use podlab_model::{Kind, ObjectKey};
+
+use super::ui_command::UiCommand;
 use super::{Screen, ScreenName, object_actions};
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::{gauge, pane, scroll, text};
-use podlab_explain::volume_chain::{ChainStart, Stage, VolumeChain, chain_starts};
-use podlab_explain::volume_problem::{Successor, VolumeProblem};
-use podlab_model::{Kind, ObjectKey};
 
 /// The rows that the details keep: their frame, five links, the gauge, and five rows of
 /// explanation.

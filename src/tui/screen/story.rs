@@ -4,14 +4,15 @@ use std::ops::Range;
 
 use ratatui::text::{Line, Span};
 
-use crate::markdown;
-use crate::screen_context::{ScreenContext, minutes_and_seconds};
-use crate::theme::Meaning;
-use crate::widget::text;
 use podlab_classroom::handout::is_withheld;
 use podlab_engine::SimDuration;
 use podlab_scenario::spec::{Predict, Step};
 use podlab_scenario::{Answer, GoalState, Lesson, Miss, StepProgress};
+
+use crate::screen_context::{ScreenContext, minutes_and_seconds};
+use crate::theme::Meaning;
+use crate::typeset::markdown;
+use crate::widget::text;
 
 /// Renders the story up to the shown step.
 pub struct Story<'s> {

@@ -5,15 +5,16 @@ use std::ops::Range;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_scenario::Lesson;
+
 use super::story::{self, RenderedStory, Story};
+use super::ui_command::UiCommand;
 use super::{ScreenName, instruction};
 use crate::action::Action;
+use crate::guidance::story_commands;
 use crate::screen_context::ScreenContext;
-use crate::story_commands;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::{pane, scroll, text};
-use podlab_scenario::Lesson;
 
 #[derive(Clone, Copy, Default)]
 pub struct StoryPane {

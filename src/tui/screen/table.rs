@@ -4,18 +4,20 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use podlab_model::{Kind, Object, ObjectKey};
+use podlab_printers::{cells, columns};
+
 use super::filter::Filter;
 use super::namespaces::Namespaces;
+use super::ui_command::UiCommand;
 use super::{Screen, ScreenName, object_actions};
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
-use crate::status;
+use crate::state::access;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll};
-use podlab_model::{Kind, Object, ObjectKey};
-use podlab_printers::{cells, columns};
+use crate::wording::status;
 
 pub struct Table {
     kind: Kind,
@@ -293,7 +295,7 @@ impl Screen for Table {
             // A list that the user may not read is empty too, and has to say so.
             let error = context
                 .cluster()
-                .and_then(|it| super::users::list_error(it, self.kind, self.namespace(context)));
+                .and_then(|it| access::list_error(it, self.kind, self.namespace(context)));
             let id = if self.filter.is_empty() { "table-empty" } else { "filter-no-match" };
             pane::placeholder(
                 buffer,

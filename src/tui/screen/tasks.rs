@@ -4,17 +4,19 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 use ratatui::text::Line;
 
-use super::confirm::Confirm;
-use super::{Screen, ScreenName};
-use crate::action::Action;
-use crate::active_session::ActiveSession;
-use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
-use crate::widget::{pane, scroll, text};
-use crate::{assessment, markdown};
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::{GoalState, LessonAction};
+
+use super::confirm::Confirm;
+use super::ui_command::UiCommand;
+use super::{Screen, ScreenName};
+use crate::action::Action;
+use crate::guidance::assessment;
+use crate::screen_context::ScreenContext;
+use crate::state::active_session::ActiveSession;
+use crate::theme::Meaning;
+use crate::typeset::markdown;
+use crate::widget::{pane, scroll, text};
 
 /// The list begins in the same row for every task that is not longer than this.
 const TASK_ROWS: usize = 4;

@@ -5,17 +5,18 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
-use crate::screen_context::ScreenContext;
-use crate::signal_outcome;
-use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
-use crate::widget::{pane, scroll, termination_lanes, text};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::pod_termination::{counterpart, pod_terminations};
 use podlab_explain::{PodTermination, TerminationEvent, TimedEvent};
 use podlab_model::ObjectKey;
+
+use super::ui_command::UiCommand;
+use super::{Screen, ScreenName, object_actions};
+use crate::action::Action;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::widget::{pane, scroll, termination_lanes, text};
+use crate::wording::signal_outcome;
 
 /// The termination of a Pod; without one, the newest termination.
 #[derive(Default)]

@@ -6,19 +6,20 @@ use ratatui::layout::Rect;
 use ratatui::style::Modifier;
 use ratatui::text::{Line, Span};
 
-use super::filter::Filter;
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
-use crate::line_wrap::{Piece, wrap};
-use crate::markdown::paint_yaml;
-use crate::screen_context::ScreenContext;
-use crate::status;
-use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
-use crate::widget::{pane, scroll, text};
 use podlab_model::{Kind, Object, ObjectKey, yaml};
 use podlab_printers::describe::related_queries;
 use podlab_printers::{Related, describe, manifest};
+
+use super::filter::Filter;
+use super::ui_command::UiCommand;
+use super::{Screen, ScreenName, object_actions};
+use crate::action::Action;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::typeset::line_wrap::{Piece, wrap};
+use crate::typeset::markdown::paint_yaml;
+use crate::widget::{pane, scroll, text};
+use crate::wording::status;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Source {

@@ -5,16 +5,17 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use podlab_engine::{Cause, CauseId};
+use podlab_model::ObjectKey;
+
 use super::filter::Filter;
+use super::ui_command::UiCommand;
 use super::{Screen, ScreenName, object_actions};
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll, text};
-use podlab_engine::{Cause, CauseId};
-use podlab_model::ObjectKey;
 
 /// The largest number of lines; older ones are left out.
 const FOUND_MAX: usize = 2_000;

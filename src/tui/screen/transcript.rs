@@ -5,11 +5,11 @@ use ratatui::text::Line;
 
 use super::prompt::PROMPT;
 use super::terminal_io;
-use crate::active_session::ActiveSession;
-use crate::console::{ConsoleEntry, ConsoleOutput};
+use crate::guidance::waits;
 use crate::screen_context::ScreenContext;
+use crate::state::active_session::ActiveSession;
+use crate::state::console::{ConsoleEntry, ConsoleOutput};
 use crate::theme::Meaning;
-use crate::waits;
 use crate::widget::{output, text};
 
 /// Older commands are not laid out once there are this many lines, for speed.

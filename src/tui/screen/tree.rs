@@ -4,14 +4,15 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
+
+use super::ui_command::UiCommand;
 use super::{Screen, ScreenName, object_actions};
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
-use crate::status;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::{pane, scroll, text};
-use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
+use crate::wording::status;
 
 /// The largest depth of the tree.
 const DEPTH_MAX: usize = 8;

@@ -4,18 +4,19 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_model::core::Node;
+use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource};
+use podlab_session::{Sample, Session};
+
 use super::inspect::InspectScreen;
 use super::quota::milli;
+use super::ui_command::UiCommand;
 use super::{Screen, ScreenName, object_actions};
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::plot::Plot;
 use crate::widget::{pane, scroll, sparkline, text};
-use podlab_model::core::Node;
-use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource};
-use podlab_session::{Sample, Session};
 
 /// Column widths.
 const NAME: usize = 26;

@@ -6,18 +6,20 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
-use super::{Screen, ScreenName};
-use crate::action::Action;
-use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
-use crate::widget::{pane, scroll, text};
 use podlab_model::core::ServiceAccount;
 use podlab_model::rbac::{ClusterRoleBinding, RoleBinding};
 use podlab_model::{Kind, Meta};
 use podlab_session::Cluster;
 use podlab_session::access::kubeconfig::{ADMIN, AuthInfo, CLUSTER};
 use podlab_session::access::{Decision, Opinion, Permission, User};
+
+use super::ui_command::UiCommand;
+use super::{Screen, ScreenName};
+use crate::action::Action;
+use crate::screen_context::ScreenContext;
+use crate::state::access::acting_as;
+use crate::theme::Meaning;
+use crate::widget::{pane, scroll, text};
 
 /// Enough to tell a viewer, a developer, a project admin and an administrator apart.
 const QUESTIONS: [(&str, Kind); 6] = [
@@ -94,23 +96,6 @@ fn subjects(cluster: &Cluster) -> BTreeMap<String, String> {
         found.insert(format!("system:serviceaccount:{namespace}:{name}"), namespace.to_owned());
     }
     found
-}
-
-/// Whom the learner acts as, unless it is the administrator.
-pub(crate) fn acting_as(cluster: &Cluster) -> Option<String> {
-    let config = cluster.kubeconfig();
-    let user = &config.current().user;
-    config.user(user).act_as.or_else(|| (user != ADMIN).then(|| config.current_name().to_owned()))
-}
-
-/// Why the learner may not list a kind.
-pub(super) fn list_error(cluster: &Cluster, kind: Kind, namespace: &str) -> Option<String> {
-    cluster
-        .check_permission(
-            &cluster.kubeconfig().credentials(),
-            Permission { verb: "list", kind, namespace },
-        )
-        .err()
 }
 
 impl Identity {

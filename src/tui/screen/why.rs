@@ -5,21 +5,20 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
-use super::{Cover, Screen, ScreenName};
-use crate::action::Action;
-use crate::cause_sentence::{self, ChainEntry};
-use crate::explanation;
-use crate::screen_context::ScreenContext;
-use crate::signal_outcome;
-use crate::status;
-use crate::theme::Meaning;
-use crate::ui_command::{TimeCommand, UiCommand};
-use crate::widget::{pane, scroll, text};
 use podlab_engine::SimTime;
 use podlab_explain::refusal::Refusal;
 use podlab_explain::why::why;
 use podlab_explain::{Why, WhyLink};
 use podlab_model::{Kind, Object, ObjectKey, Pod};
+
+use super::ui_command::{TimeCommand, UiCommand};
+use super::{Cover, Screen, ScreenName};
+use crate::action::Action;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::widget::{pane, scroll, text};
+use crate::wording::cause_sentence::{self, ChainEntry};
+use crate::wording::{explanation, signal_outcome, status};
 
 pub struct WhyScreen {
     key: ObjectKey,
@@ -38,8 +37,10 @@ impl WhyScreen {
         let locale = context.locale;
         let mut page = Page { context, columns, lines: self.head(&why, context, columns) };
 
-        let problems =
-            crate::control_plane_problem::sentences(locale, &cluster.control_plane_problems());
+        let problems = crate::wording::control_plane_problem::sentences(
+            locale,
+            &cluster.control_plane_problems(),
+        );
         page.section("why-control-plane", Meaning::Bad, problems);
         page.section("why-waits", Meaning::Warning, waiting_reasons(&why, context));
         page.section(

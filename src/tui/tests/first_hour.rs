@@ -1,13 +1,14 @@
 //! Tests of the places where beginners get stuck: questions, stray keys, faults, waits and wide
 //! output.
 
+use podlab_scenario::{Language, LessonAction};
+use podlab_session::attempt::Attempt;
+
 use super::newcomer::{first_lesson, hello};
 use super::{LARGE, SMALL, app, frame, plain, sandbox, seen};
 use crate::app::App;
-use crate::picture;
+use crate::capture::picture;
 use crate::plain::{Block, PlainMode};
-use podlab_scenario::{Language, LessonAction};
-use podlab_session::attempt::Attempt;
 
 const RUN_HELLO: &str = "'run hello --image=nginx:1.27' enter esc";
 

@@ -1,9 +1,10 @@
 //! The hall view: its layers, its zoom and its faults.
 
-use super::{SMALL, app, frame, plain};
-use crate::picture;
 use podlab_scenario::{Language, catalog};
 use podlab_session::Session;
+
+use super::{SMALL, app, frame, plain};
+use crate::capture::picture;
 
 #[test]
 fn the_hall_zooms_to_a_rack_a_server_and_its_pods() {

@@ -7,15 +7,16 @@ use std::sync::LazyLock;
 
 use ratatui::buffer::Buffer;
 
-use super::app::{App, Start};
-use super::lesson_list::LessonList;
-use super::locale::Locale;
-use super::picture;
-use super::screenshot::{Keys, run_keys};
-use super::theme::{Colours, Glyphs, Theme};
 use podlab_engine::SimDuration;
 use podlab_scenario::Language;
 use podlab_session::Session;
+
+use crate::app::{App, Start};
+use crate::capture::picture;
+use crate::capture::screenshot::{Keys, run_keys};
+use crate::locale::Locale;
+use crate::state::lesson_list::LessonList;
+use crate::theme::{Colours, Glyphs, Theme};
 
 mod first_hour;
 mod fit;
@@ -152,7 +153,7 @@ fn chinese_keeps_its_columns() {
         for (name, keys) in SCREENS {
             let shown = picture::text(&frame(&mut sandbox(plain(), language), keys, SMALL));
             assert!(
-                shown.lines().all(|line| super::widget::text::width(line) <= 80),
+                shown.lines().all(|line| crate::widget::text::width(line) <= 80),
                 "{name}\n{shown}"
             );
         }

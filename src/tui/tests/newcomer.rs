@@ -2,12 +2,13 @@
 
 use std::sync::OnceLock;
 
-use super::{LARGE, SMALL, app, frame, plain, sandbox, seen};
-use crate::app::App;
-use crate::event::Event;
-use crate::picture;
 use podlab_scenario::{Language, LessonAction, catalog};
 use podlab_session::Session;
+
+use super::{LARGE, SMALL, app, frame, plain, sandbox, seen};
+use crate::app::App;
+use crate::capture::picture;
+use crate::event::Event;
 
 #[test]
 fn kubectl_typed_before_the_prompt_is_open_opens_it() {

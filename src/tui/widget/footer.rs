@@ -4,14 +4,15 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use podlab_session::Session;
+
 use super::text;
 use crate::action::Action;
-use crate::assessment;
+use crate::guidance::{assessment, instruction};
 use crate::keymap::{self, Danger, Entry};
-use crate::screen::{ScreenName, instruction};
 use crate::screen_context::ScreenContext;
+use crate::screen_name::ScreenName;
 use crate::theme::Meaning;
-use podlab_session::Session;
 
 /// Keys of this rank and above are in the help only.
 const RANK_HELP_ONLY: u8 = 9;

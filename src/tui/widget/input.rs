@@ -2,9 +2,10 @@
 
 use std::ops::Range;
 
-use crate::event::{KeyCode, KeyEvent};
 use unicode_segmentation::UnicodeSegmentation;
 use unicode_width::UnicodeWidthStr;
+
+use crate::event::{KeyCode, KeyEvent};
 
 /// Longer than any name or selector.
 const SEARCH_BYTES_MAX: usize = 1024;

@@ -182,8 +182,9 @@ pub fn split(line: &str, letters: usize) -> (&str, &str) {
 #[must_use]
 pub fn wrap(text: &str, columns: usize) -> Vec<String> {
     let plain = Style::new();
-    let lines =
-        text.lines().flat_map(|line| crate::line_wrap::wrap(&[(line.to_owned(), plain)], columns));
+    let lines = text
+        .lines()
+        .flat_map(|line| crate::typeset::line_wrap::wrap(&[(line.to_owned(), plain)], columns));
     lines.map(|line| line.into_iter().map(|(text, _)| text).collect()).collect()
 }
 

@@ -5,11 +5,12 @@ use ratatui::layout::Rect;
 use ratatui::style::{Modifier, Style};
 use ratatui::text::{Line, Span};
 
+use podlab_engine::SimTime;
+use podlab_session::Session;
+
 use super::text;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use podlab_engine::SimTime;
-use podlab_session::Session;
 
 /// The smallest width of the time line.
 const TRACK_MIN: u16 = 12;

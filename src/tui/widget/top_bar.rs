@@ -7,9 +7,10 @@ use ratatui::text::{Line, Span};
 
 use super::text;
 use crate::action::View;
+use crate::guidance::{tabs, waits};
 use crate::screen_context::ScreenContext;
+use crate::state::access;
 use crate::theme::Meaning;
-use crate::{tabs, waits};
 
 /// Draws the path of the open screens into the first line and the tabs into the second.
 pub fn draw(
@@ -25,7 +26,7 @@ pub fn draw(
         context.style(Meaning::Accent).add_modifier(Modifier::REVERSED),
     ));
 
-    if let Some(user) = context.cluster().and_then(crate::screen::users::acting_as) {
+    if let Some(user) = context.cluster().and_then(access::acting_as) {
         let user = text::cut(user.trim_start_matches("system:serviceaccount:"), 24, "~");
         let badge = context.locale.with("users-badge", &[("user", user.into())]);
         line.push_span(Span::styled(

@@ -1,8 +1,9 @@
 //! The hall's entries in the fault palette.
 
-use crate::screen::fault::FaultOption;
 use podlab_session::Fault;
 use podlab_session::hall::{Hall, Part, ServerState, Unit};
+
+use crate::screen::fault::FaultOption;
 
 /// Source: Jeff Dean's figures for Google, where five racks a year lose half their packets.
 const LOSS_PERCENT: u32 = 50;

@@ -6,11 +6,12 @@ use std::ops::Range;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_session::hall::{Hall, Rack};
+
 use super::layer::{Layer, Readings};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::widget::{scroll, text};
-use podlab_session::hall::{Hall, Rack};
 
 /// For the number of a row's first rack, where cells have no space for their own.
 const MARGIN: u16 = 5;

@@ -4,13 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use ratatui::text::Line;
 
-use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::widget::{gauge, text};
 use podlab_model::core::Node;
 use podlab_model::node::NodeExt;
 use podlab_model::{Kind, Meta, Resource};
 use podlab_session::hall::{Hall, Rack, ServerState, Thermal, Unit};
+
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::widget::{gauge, text};
 
 /// A cell has two digits.
 const FIGURE_MAX: u32 = 99;

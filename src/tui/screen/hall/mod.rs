@@ -13,16 +13,17 @@ pub(super) mod summary;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_session::hall::{Hall, Unit};
+
 use super::fault::FaultPalette;
 use super::{Screen, ScreenName};
 use crate::action::Action;
+use crate::screen::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::{pane, text};
 use floor::Floor;
 use layer::{Layer, Readings};
-use podlab_session::hall::{Hall, Unit};
 use rack::RackScreen;
 
 /// The layers, and the counts of servers and nodes.

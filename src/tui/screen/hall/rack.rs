@@ -4,20 +4,21 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_model::core::Node;
+use podlab_model::{Kind, ObjectKey, Resource};
+use podlab_session::hall::{Server, Unit};
+
 use super::layer::state_meaning;
 use super::server::ServerScreen;
 use super::summary;
 use crate::action::Action;
 use crate::screen::fault::FaultPalette;
+use crate::screen::ui_command::UiCommand;
 use crate::screen::{Screen, ScreenName, object_actions};
 use crate::screen_context::ScreenContext;
-use crate::status;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::{pane, scroll, text};
-use podlab_model::core::Node;
-use podlab_model::{Kind, ObjectKey, Resource};
-use podlab_session::hall::{Server, Unit};
+use crate::wording::status;
 
 /// A summary and an empty line.
 const HEADER_ROWS: u16 = 2;

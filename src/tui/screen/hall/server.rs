@@ -6,16 +6,17 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_model::{Kind, Meta, ObjectKey, Pod};
+
 use super::rack::{draw_list, node_key, server_line};
 use crate::action::Action;
 use crate::screen::fault::FaultPalette;
+use crate::screen::ui_command::UiCommand;
 use crate::screen::{Screen, ScreenName, object_actions};
 use crate::screen_context::ScreenContext;
-use crate::status;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::{pane, scroll, text};
-use podlab_model::{Kind, Meta, ObjectKey, Pod};
+use crate::wording::status;
 
 const NAME_WIDTH: usize = 46;
 

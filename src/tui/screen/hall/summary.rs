@@ -4,12 +4,13 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_model::core::Node;
+use podlab_session::hall::{Hall, Part, Rack, ServerState, Unit};
+
 use super::layer::{Readings, is_ready, state_meaning};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::widget::text;
-use podlab_model::core::Node;
-use podlab_session::hall::{Hall, Part, Rack, ServerState, Unit};
 
 fn line(
     context: &ScreenContext<'_>,

@@ -3,12 +3,13 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 
+use podlab_engine::SimDuration;
+use podlab_scenario::Scenario;
+
 use super::rows::Row;
 use crate::screen_context::{ScreenContext, minutes_and_seconds};
 use crate::theme::Meaning;
 use crate::widget::{pane, text};
-use podlab_engine::SimDuration;
-use podlab_scenario::Scenario;
 
 type Paragraph = (String, Meaning);
 

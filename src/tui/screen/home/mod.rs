@@ -7,16 +7,17 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
-use super::{Screen, ScreenName};
-use crate::action::Action;
-use crate::lesson_list::LessonList;
-use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
-use crate::widget::{pane, scroll, text};
 use podlab_model::KUBERNETES_VERSION;
 use podlab_scenario::draw;
 use podlab_scenario::learning_path::{self, LearningPath};
+
+use super::{Screen, ScreenName};
+use crate::action::Action;
+use crate::screen::ui_command::UiCommand;
+use crate::screen_context::ScreenContext;
+use crate::state::lesson_list::LessonList;
+use crate::theme::Meaning;
+use crate::widget::{pane, scroll, text};
 use rows::{Heading, Row, rows};
 
 /// With fewer rows than this the banner has one line.

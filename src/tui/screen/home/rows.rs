@@ -3,9 +3,10 @@
 
 use std::sync::Arc;
 
-use crate::lesson_list::LessonList;
 use podlab_scenario::Scenario;
 use podlab_scenario::learning_path::{LearningPath, Section};
+
+use crate::state::lesson_list::LessonList;
 
 pub(super) enum Row<'l> {
     /// A heading, the number of its solved lessons, and the number of all.

@@ -6,10 +6,11 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::Style;
 
+use podlab_session::{RequestTrace, Waypoint};
+
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::widget::{pane, text};
-use podlab_session::{RequestTrace, Waypoint};
 
 /// The largest width of a box.
 const BOX_MAX: u16 = 38;

@@ -4,16 +4,17 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
-use super::filter::Filter;
-use super::{Screen, ScreenName};
-use crate::action::{Action, View};
-use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
-use crate::widget::{pane, scroll, text};
 use podlab_model::core::Service;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource};
 use podlab_session::{RequestTrace, TraceSource, TraceTarget};
+
+use super::filter::Filter;
+use super::{Screen, ScreenName};
+use crate::action::{Action, View};
+use crate::screen::ui_command::UiCommand;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::widget::{pane, scroll, text};
 
 mod map;
 

@@ -7,17 +7,20 @@ use ratatui::layout::Rect;
 use ratatui::style::Style;
 use ratatui::text::{Line, Span};
 
-use super::layout::{
-    COMPONENTS, Layout, NodeBox, PodDisplay, TopologyItem, WIDE_ROW, component_cell,
-};
-use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::widget::{gauge, pane, scroll, text};
-use crate::{status, waits};
 use podlab_model::core::Node;
 use podlab_model::resources::pod_requests;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource, Resources};
 use podlab_session::{Cluster, ComponentName, ComponentState};
+
+use super::layout::{
+    COMPONENTS, Layout, NodeBox, PodDisplay, TopologyItem, WIDE_ROW, component_cell,
+};
+use crate::guidance::waits;
+use crate::screen_context::ScreenContext;
+use crate::state::access;
+use crate::theme::Meaning;
+use crate::widget::{gauge, pane, scroll, text};
+use crate::wording::status;
 
 /// Draws the rows of the layout from `top` on.
 pub fn draw(
@@ -193,7 +196,7 @@ fn node_state(context: &ScreenContext<'_>, cluster: &Cluster, name: &str) -> (St
         Some((status, meaning)) => {
             (status.replace(",SchedulingDisabled", context.theme.pick(" ⊘", " x")), meaning)
         }
-        None if crate::screen::users::list_error(cluster, Kind::Node, "").is_some() => {
+        None if access::list_error(cluster, Kind::Node, "").is_some() => {
             (context.text("users-forbidden"), Meaning::Muted)
         }
         None => (context.text("topology-no-node"), Meaning::Warning),

@@ -4,12 +4,13 @@ use std::sync::Arc;
 
 use ratatui::layout::Rect;
 
-use crate::action::Action;
-use crate::screen_context::ScreenContext;
-use crate::status;
-use crate::theme::Meaning;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use podlab_session::{Cluster, ComponentName, Session};
+
+use crate::action::Action;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::wording::status;
 
 /// The smallest width of a node's box.
 const BOX_WIDTH_MIN: u16 = 25;

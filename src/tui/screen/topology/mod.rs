@@ -4,14 +4,15 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_model::{Kind, Object, ObjectKey};
+use podlab_session::{ComponentName, RolloutStatus};
+
 use super::fault::FaultPalette;
 use super::{Screen, ScreenName, object_actions};
 use crate::action::Action;
+use crate::screen::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
-use crate::ui_command::UiCommand;
 use crate::widget::pane;
-use podlab_model::{Kind, Object, ObjectKey};
-use podlab_session::{ComponentName, RolloutStatus};
 
 pub mod draw;
 pub mod layout;

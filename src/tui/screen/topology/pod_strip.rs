@@ -4,11 +4,12 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_model::{Kind, Meta, Pod, Resource};
+
 use crate::screen_context::ScreenContext;
-use crate::status;
 use crate::theme::Meaning;
 use crate::widget::text;
-use podlab_model::{Kind, Meta, Pod, Resource};
+use crate::wording::status;
 
 /// Longer names are shortened in the middle.
 const NAME_MAX: usize = 40;

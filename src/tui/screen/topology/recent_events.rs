@@ -5,13 +5,14 @@ use std::sync::Arc;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use crate::screen::events::seen_at;
-use crate::screen_context::ScreenContext;
-use crate::status;
-use crate::theme::Meaning;
-use crate::widget::text;
 use podlab_model::Meta;
 use podlab_model::core::Event;
+
+use crate::screen::events::seen_at;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::widget::text;
+use crate::wording::status;
 
 /// The largest and smallest number of rows; with less space no events are shown.
 const ROWS_MAX: u16 = 12;

@@ -4,14 +4,15 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use super::TopologyItem;
-use crate::screen_context::ScreenContext;
-use crate::status;
-use crate::theme::Meaning;
-use crate::widget::text;
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, Pod, Resource};
 use podlab_printers::PodSummary;
+
+use super::TopologyItem;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::widget::text;
+use crate::wording::status;
 
 /// `web-1  2/2 Running  10.244.1.3`, with the number of restarts if there were any.
 fn pod(context: &ScreenContext<'_>, pod: &Pod) -> (String, Meaning) {

@@ -1,0 +1,198 @@
+//! Renders a screen without a terminal: the app, driven by a list of keys.
+
+use std::io;
+use std::sync::Arc;
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::Rect;
+
+use podlab_engine::SimDuration;
+use podlab_scenario::{Language, Scenario};
+
+use crate::app::{App, Start};
+use crate::event::{Event, KeyCode, KeyEvent, KeyModifiers};
+use crate::locale::Locale;
+use crate::state::lesson_list::LessonList;
+use crate::theme::Theme;
+
+/// What to show in a screenshot.
+#[derive(Clone, Debug)]
+pub struct Screenshot {
+    /// `None` shows the home screen.
+    pub scenario: Option<Arc<Scenario>>,
+    /// Time after the learner's arrival.
+    pub at: SimDuration,
+    /// The keys to press then, in the format of [`Keys::parse`].
+    pub keys: String,
+    /// Columns and rows.
+    pub size: (u16, u16),
+    pub seed: u64,
+    pub language: Language,
+    pub theme: Theme,
+}
+
+#[derive(Debug, thiserror::Error)]
+pub enum ScreenshotError {
+    #[error(
+        "\"{word}\" is no key; write letters, words in quotes, or enter, esc, tab, space, up, down, left, right, pgup, pgdn, home, end, backspace, ctrl-x, wait:2s"
+    )]
+    Key { word: String },
+    #[error(transparent)]
+    Io(#[from] io::Error),
+}
+
+/// Renders a screen without a terminal.
+///
+/// # Errors
+/// When a key does not exist or the scenario's cluster cannot be built.
+pub fn screenshot(shot: Screenshot) -> Result<Buffer, ScreenshotError> {
+    let keys = Keys::parse(&shot.keys)?;
+    let lesson_list = LessonList::built_in(None).map_err(io::Error::other)?;
+    let mut app = App::new(
+        lesson_list,
+        shot.theme,
+        Locale::new(shot.language),
+        Start { seed: shot.seed, speed: 1_000 },
+    );
+
+    if let Some(scenario) = shot.scenario {
+        app.open(scenario).map_err(io::Error::other)?;
+    }
+    if let Some(session) = app.session_mut() {
+        session.run_for(shot.at);
+        session.pace_mut().pause();
+    }
+
+    app.settle();
+    Ok(run_keys(&mut app, keys, shot.size))
+}
+
+/// A waiting time is simulated in steps of this length.
+const WAIT_STEP_MICROS: u64 = 50_000;
+
+/// Presses the keys and returns the last frame. Wall time passes only during `wait:`.
+pub fn run_keys(app: &mut App, keys: Keys, (width, height): (u16, u16)) -> Buffer {
+    let area = Rect::new(0, 0, width, height);
+    let draw = |app: &mut App| {
+        let mut buffer = Buffer::empty(area);
+        app.draw(area, &mut buffer);
+        buffer
+    };
+
+    app.on(Event::Resize(width, height));
+    let mut frame = draw(app);
+    for step in keys.0 {
+        match step {
+            KeyStep::Key(key) => app.on(Event::Key(key)),
+            KeyStep::Wait(span) => {
+                for _ in 0..span.as_micros() / WAIT_STEP_MICROS {
+                    app.tick(WAIT_STEP_MICROS);
+                }
+                app.tick(span.as_micros() % WAIT_STEP_MICROS);
+            }
+        }
+        app.refuse_shell_request();
+        if app.is_over() {
+            break;
+        }
+        // The editor scrolls while it is drawn, so every key gets its frame.
+        frame = draw(app);
+    }
+    frame
+}
+
+/// A list of keys and waiting times.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Keys(Vec<KeyStep>);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum KeyStep {
+    Key(KeyEvent),
+    Wait(SimDuration),
+}
+
+impl Keys {
+    /// Parses `"g down enter ; 'get pods' enter wait:2s ctrl-c"`: names of keys, letters, texts in
+    /// quotes, spans of wall time.
+    ///
+    /// # Errors
+    /// With the word that is no key.
+    pub fn parse(text: &str) -> Result<Self, ScreenshotError> {
+        let mut steps = Vec::new();
+        let mut rest = text.trim_start();
+        while let Some(first) = rest.chars().next() {
+            let (word, tail) = match first {
+                '\'' | '"' if rest[1..].contains(first) => {
+                    let (word, tail) = rest[1..].split_once(first).unwrap_or_default();
+                    steps.extend(
+                        word.chars().map(|letter| KeyStep::Key(plain(KeyCode::Char(letter)))),
+                    );
+                    ("", tail)
+                }
+                _ => rest.split_once(char::is_whitespace).unwrap_or((rest, "")),
+            };
+            if !word.is_empty() {
+                steps.push(
+                    step(word).ok_or_else(|| ScreenshotError::Key { word: word.to_owned() })?,
+                );
+            }
+            rest = tail.trim_start();
+        }
+        Ok(Self(steps))
+    }
+}
+
+fn plain(code: KeyCode) -> KeyEvent {
+    KeyEvent::new(code, KeyModifiers::NONE)
+}
+
+fn step(word: &str) -> Option<KeyStep> {
+    if let Some(span) = word.strip_prefix("wait:") {
+        return SimDuration::parse(span).map(KeyStep::Wait);
+    }
+    if let Some(letter) = word.strip_prefix("ctrl-").and_then(single_char) {
+        return Some(KeyStep::Key(KeyEvent::new(KeyCode::Char(letter), KeyModifiers::CONTROL)));
+    }
+    let code = match word {
+        "enter" => KeyCode::Enter,
+        "esc" => KeyCode::Esc,
+        "tab" => KeyCode::Tab,
+        "space" => KeyCode::Char(' '),
+        "up" => KeyCode::Up,
+        "down" => KeyCode::Down,
+        "left" => KeyCode::Left,
+        "right" => KeyCode::Right,
+        "pgup" => KeyCode::PageUp,
+        "pgdn" => KeyCode::PageDown,
+        "home" => KeyCode::Home,
+        "end" => KeyCode::End,
+        "backspace" => KeyCode::Backspace,
+        "delete" => KeyCode::Delete,
+        other => KeyCode::Char(single_char(other)?),
+    };
+    Some(KeyStep::Key(plain(code)))
+}
+
+fn single_char(word: &str) -> Option<char> {
+    let mut letters = word.chars();
+    letters.next().filter(|_| letters.next().is_none())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn keys_are_read_as_they_are_said() {
+        let keys = Keys::parse("g ; 'get po' enter ctrl-c wait:2s").unwrap();
+        assert_eq!(keys.0.len(), 11);
+        assert_eq!(
+            keys.0[9],
+            KeyStep::Key(KeyEvent::new(KeyCode::Char('c'), KeyModifiers::CONTROL))
+        );
+        assert_eq!(
+            Keys::parse("entre").unwrap_err().to_string().split(';').next(),
+            Some("\"entre\" is no key")
+        );
+    }
+}

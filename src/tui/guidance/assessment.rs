@@ -1,0 +1,154 @@
+//! Exams and on-call nights in the app: what is not allowed, and their texts as Markdown.
+
+use podlab_engine::SimDuration;
+use podlab_scenario::GoalState;
+use podlab_scenario::assessment::AssessmentKind;
+use podlab_session::{LoadStats, Session};
+
+use crate::action::Action;
+use crate::screen_context::{ScreenContext, minutes_and_seconds};
+
+/// The kind of the assessment that is under way.
+#[must_use]
+pub fn running(session: &Session) -> Option<AssessmentKind> {
+    let lesson = session.present_lesson();
+    lesson.assessment().filter(|_| !lesson.is_finished()).map(|assessment| assessment.kind)
+}
+
+/// The clock of an assessment may only run faster. A paused one is being looked at, not taken.
+#[must_use]
+pub fn forbids(session: &Session, action: &Action) -> bool {
+    let Some(kind) = running(session).filter(|_| !session.pace().is_paused()) else { return false };
+    match action {
+        Action::Why | Action::Fault => kind == AssessmentKind::Exam,
+        Action::Slower => session.pace().speed() <= 1_000,
+        Action::TogglePause
+        | Action::StepEvent
+        | Action::StepSecond
+        | Action::ScrubBack
+        | Action::PreviousAction
+        | Action::Rewind
+        | Action::Fork => true,
+        _ => false,
+    }
+}
+
+#[must_use]
+pub fn time_left(context: &ScreenContext<'_>, session: &Session) -> Option<String> {
+    let limit = running(session).and(session.lesson().assessment())?.time_limit.0;
+    let left = limit.saturating_sub(session.now().since(session.arrived_at()));
+    Some(context.locale.with("exam-time-left", &[("time", minutes_and_seconds(left).into())]))
+}
+
+/// The requests of a task's customers, from the arrival to the end of the assessment.
+fn requests(session: &Session, step: usize) -> Option<(u64, u64)> {
+    let lesson = session.lesson();
+    let name = session.scenario().spec().steps[step].task.as_ref()?.load.as_ref()?;
+    let load = session.cluster().loads().iter().find(|load| *load.spec.name == **name)?;
+    let seconds =
+        lesson.arrived_at().as_secs()..lesson.ended_at().unwrap_or(session.now()).as_secs();
+    let sum = |count: fn(&LoadStats) -> u64| {
+        load.seconds()
+            .filter(|(second, _)| seconds.contains(second))
+            .map(|(_, stats)| count(&stats))
+            .sum()
+    };
+    Some((sum(LoadStats::lost), sum(LoadStats::total)))
+}
+
+/// When a page came, how it stands, and what it has cost.
+#[must_use]
+pub fn incident_state(context: &ScreenContext<'_>, session: &Session, step: usize) -> String {
+    let state = &session.lesson().steps()[step];
+    let Some(paged_at) = state.began_at else { return context.text("night-never-paged") };
+    let (id, until) = match state.goal {
+        GoalState::Reached { at } => ("night-resolved", at),
+        GoalState::Missed { at, .. } => ("night-unresolved", at),
+        GoalState::Holding { .. } => ("night-recovering", session.now()),
+        GoalState::Open | GoalState::Ahead => ("night-firing", session.now()),
+    };
+    let values = [
+        ("paged", minutes_and_seconds(paged_at.since(session.arrived_at())).into()),
+        ("time", minutes_and_seconds(until.since(paged_at)).into()),
+        ("lost", requests(session, step).map_or(0, |(lost, _)| lost).into()),
+    ];
+    context.locale.with(id, &values)
+}
+
+/// The result first, then what to repeat, then each task that has something to teach.
+#[must_use]
+pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
+    let lesson = session.lesson();
+    let spec = session.scenario().spec();
+    let language = context.language();
+    let is_exam =
+        lesson.assessment().is_some_and(|assessment| assessment.kind == AssessmentKind::Exam);
+
+    let mut review = Vec::new();
+    let mut reached = String::new();
+    let mut details = String::new();
+    for (index, goal, state) in lesson.goals() {
+        let step = &spec.steps[index];
+        let is_reached = matches!(state, GoalState::Reached { .. });
+        let title = format!("{}. {}", index + 1, goal.title.get(language));
+        // A solved task of an exam needs no explanation; every incident of a night gets one.
+        if is_exam && is_reached {
+            reached += &format!("- {} (+{})\n", goal.title.get(language), step.points());
+            continue;
+        }
+
+        details += &if is_exam {
+            format!("## {title} (0/{})\n\n{}\n\n", step.points(), step.say.get(language))
+        } else {
+            format!("## {title}\n\n{}\n\n", incident_state(context, session, index))
+        };
+        let Some(task) = &step.task else { continue };
+        details += &format!("{}\n\n", task.explanation.get(language));
+        review.extend(task.review.iter().filter(|_| !is_reached));
+    }
+
+    let lessons = context
+        .lesson_list
+        .scenarios
+        .iter()
+        .filter(|lesson| review.iter().any(|name| *name == lesson.name()));
+    let review: String = lessons
+        .map(|it| format!("- {} (`{}`)\n", it.spec().title.get(language), it.name()))
+        .collect();
+
+    let section = |id: &str, list: String| {
+        if list.is_empty() { list } else { format!("## {}\n\n{list}\n", context.text(id)) }
+    };
+    let review = section("exam-review", review);
+    let reached = section("exam-reached", reached);
+    format!(
+        "**{}**\n\n{review}{reached}{details}{}",
+        verdict(context, session),
+        spec.debrief.get(language)
+    )
+}
+
+fn verdict(context: &ScreenContext<'_>, session: &Session) -> String {
+    let lesson = session.lesson();
+    let score = session.lesson().score();
+    let assessment = lesson.assessment().expect("only assessments have a report");
+    let all = (0..lesson.steps().len()).filter_map(|step| requests(session, step));
+    let (lost, total) = all.fold((0, 0), |sum, (lost, total)| (sum.0 + lost, sum.1 + total));
+    let took = lesson.ended_at().map_or(SimDuration::ZERO, |at| at.since(lesson.arrived_at()));
+
+    let id = match assessment.kind {
+        AssessmentKind::OnCall => "night-verdict",
+        AssessmentKind::Exam if score.percent() >= assessment.pass_mark.into() => "exam-passed",
+        AssessmentKind::Exam => "exam-failed",
+    };
+
+    let values = [
+        ("points", score.points.into()),
+        ("most", score.points_max.into()),
+        ("mark", assessment.pass_mark.into()),
+        ("time", minutes_and_seconds(took).into()),
+        ("lost", lost.into()),
+        ("total", total.into()),
+    ];
+    context.locale.with(id, &values)
+}

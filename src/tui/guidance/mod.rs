@@ -1,0 +1,9 @@
+//! What the app offers the learner at this point of a lesson: the next command, the views of use,
+//! countdowns, and the rules of an exam.
+
+pub mod assessment;
+pub mod completion;
+pub mod instruction;
+pub mod story_commands;
+pub mod tabs;
+pub mod waits;

@@ -1,0 +1,105 @@
+//! The commands in the text of a lesson, which the prompt suggests.
+
+use podlab_scenario::spec::Step;
+use podlab_session::Session;
+
+use crate::screen_context::ScreenContext;
+
+/// The prompt adds this itself, while the story writes it in full.
+const KUBECTL: &str = "kubectl ";
+/// Commands that change nothing.
+const READ_ONLY: [&str; 6] = ["get ", "describe ", "logs ", "events", "top ", "rollout status "];
+const READ_ONLY_DCIM: [&str; 5] =
+    ["dcim status", "dcim racks", "dcim servers", "dcim repairs", "dcim help"];
+const READ_ONLY_IN_CONTAINER: [&str; 6] = [" ls", " cat", " env", " wget", " curl", " ps"];
+
+/// The commands of the present step and of its hints that were taken. Before them come read-only
+/// commands of the previous step that the learner has skipped. Once the goal is reached, only
+/// read-only commands are left.
+#[must_use]
+pub fn all(context: &ScreenContext<'_>) -> Vec<String> {
+    let Some(lesson) = context.session().map(Session::lesson) else { return Vec::new() };
+    let steps = &lesson.scenario().spec().steps;
+    let mut commands = lesson
+        .shown()
+        .checked_sub(1)
+        .map_or_else(Vec::new, |before| skipped_commands(context, &steps[before]));
+
+    commands
+        .extend(steps.get(lesson.shown()).into_iter().flat_map(|step| commands_of(context, step)));
+
+    let hints = lesson.steps().get(lesson.shown()).into_iter().flat_map(|state| &state.hints);
+    commands.extend(hints.flat_map(|hint| {
+        parse_commands(hint.get(context.language()).split('`').skip(1).step_by(2))
+    }));
+
+    if lesson.is_behind() {
+        commands.retain(|command| is_read_only(command));
+    }
+    commands
+}
+
+/// The index of the first command that begins with `typed` and has not been run yet. A command that
+/// changes something is suggested again when the command before it was run again: after a second
+/// delete comes a second create.
+#[must_use]
+pub fn next(context: &ScreenContext<'_>, typed: &str) -> Option<usize> {
+    let commands = all(context);
+    let is_next = |command: &String| command.len() > typed.len() && command.starts_with(typed);
+
+    let last = context
+        .active
+        .and_then(|active| active.console.queued().last().or(active.console.last_run()));
+    let behind =
+        commands.iter().position(|command| Some(command.trim_end()) == last).map(|place| place + 1);
+    let again = behind.filter(|place| {
+        commands.get(*place).is_some_and(|next| is_next(next) && !is_read_only(next))
+    });
+
+    again.or_else(|| {
+        commands.iter().position(|command| is_next(command) && !has_run(context, command))
+    })
+}
+
+fn has_run(context: &ScreenContext<'_>, command: &str) -> bool {
+    let command = command.trim_end();
+    context.active.is_some_and(|it| {
+        it.console.has_run(command) || it.console.queued().any(|line| line == command)
+    })
+}
+
+fn commands_of(context: &ScreenContext<'_>, step: &Step) -> Vec<String> {
+    parse_commands(
+        step.say.get(context.language()).lines().filter_map(|line| line.strip_prefix("    ")),
+    )
+}
+
+/// Whether a line of code in a story is meant for the prompt.
+#[must_use]
+pub fn is_command(line: &str) -> bool {
+    [KUBECTL, "vi ", "cat ", "ssh ", "scp ", "dcim "].iter().any(|word| line.starts_with(word))
+}
+
+fn parse_commands<'l>(lines: impl Iterator<Item = &'l str>) -> Vec<String> {
+    // From an ellipsis on, the learner has to complete the command.
+    let commands = lines.filter(|line| is_command(line)).filter_map(|line| line.split('…').next());
+    commands.map(|line| line.strip_prefix(KUBECTL).unwrap_or(line).to_owned()).collect()
+}
+
+/// The read-only commands of a step after the last one that was run.
+fn skipped_commands(context: &ScreenContext<'_>, step: &Step) -> Vec<String> {
+    let commands = commands_of(context, step);
+    let Some(last) = commands.iter().rposition(|command| has_run(context, command)) else {
+        return Vec::new();
+    };
+    commands.into_iter().skip(last + 1).filter(|command| is_read_only(command)).collect()
+}
+
+fn is_read_only(command: &str) -> bool {
+    let inside = command.strip_prefix("exec ").and_then(|rest| rest.split_once(" --"));
+    let is_safe = |inside: &str| READ_ONLY_IN_CONTAINER.iter().any(|word| inside.starts_with(word));
+    let is_dry = command.contains(" --dry-run");
+    is_dry
+        || READ_ONLY.iter().chain(&READ_ONLY_DCIM).any(|word| command.starts_with(word))
+        || inside.is_some_and(|(_, inside)| is_safe(inside))
+}

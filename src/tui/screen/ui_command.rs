@@ -1,0 +1,74 @@
+//! What screens ask the app to do. Screens never change anything themselves: [`App`](crate::App)
+//! does.
+
+use std::sync::Arc;
+
+use podlab_scenario::learning_path::LearningPath;
+use podlab_scenario::{Language, LessonAction, Scenario};
+use podlab_session::Fault;
+
+use super::Screen;
+pub use crate::action::TimeCommand;
+use crate::action::{ClassCommand, View};
+
+/// What a screen asks the app to do.
+pub enum UiCommand {
+    /// Open a screen in front of this one.
+    Open(Box<dyn Screen>),
+    /// Close this screen.
+    Close,
+    /// Close this screen and send the typed text to the screen behind.
+    CloseWithText(String),
+    /// Send the text typed so far to the screen behind.
+    SendText(String),
+    View(View),
+    /// Go on with the unfinished attempt at a scenario, or else begin one.
+    Play(Arc<Scenario>),
+    Begin(Arc<Scenario>),
+    /// Go on with the unfinished attempt at the scenario of this name.
+    Resume(String),
+    /// Show this task of an exam.
+    SelectTask(usize),
+    /// Order home by this path, or by track.
+    SelectPath(Option<&'static LearningPath>),
+    Class(ClassCommand),
+    Restart,
+    Leave,
+    Quit,
+    /// Run a kubectl line in the prompt.
+    Kubectl(String),
+    /// Send bytes to the terminal of a running kubectl invocation.
+    TypeAtTerminal(u64, Vec<u8>),
+    /// Run a kubectl line after those before it.
+    QueueKubectl(String),
+    /// Add a command of the prompt itself to the console: line and output.
+    AddLocalOutput(String, String),
+    ClearConsole,
+    /// Inject a fault, or repair one.
+    InjectFault(Fault),
+    Time(TimeCommand),
+    Lesson(LessonAction),
+    /// Send Ctrl-C to the running kubectl.
+    Interrupt,
+    FinishEdit(EditResult),
+    NextLanguage,
+    SetLanguage(Language),
+    ShowMessage(String),
+    /// The action is handled: only the state of the screen has changed.
+    Handled,
+}
+
+pub struct EditResult {
+    pub target: EditTarget,
+    /// `None` when the edit was cancelled.
+    pub text: Option<String>,
+}
+
+/// What a text was edited for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum EditTarget {
+    /// For this kubectl invocation, which waits.
+    Invocation(u64),
+    /// For this file of the learner.
+    File(String),
+}

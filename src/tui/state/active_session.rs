@@ -1,0 +1,180 @@
+//! The session that is being played, with its console, caches and fork; and the commands that
+//! change its time.
+
+use podlab_engine::SimDuration;
+use podlab_session::Session;
+
+use super::console::Console;
+use super::object_cache::ObjectCache;
+use crate::action::TimeCommand;
+
+/// The smallest step of `[` and `]`.
+const SCRUB_MIN: SimDuration = SimDuration::from_secs(1);
+/// The number of steps of `[` and `]` from the arrival to the present.
+const SCRUB_STEPS: u64 = 60;
+
+/// The session that is being played, with the state that the app keeps for it.
+pub struct ActiveSession {
+    pub session: Session,
+    /// After a fork: the copy that is not in front.
+    pub other: Option<Session>,
+    /// After a fork: whether the session in front is the fork (B) and not the original (A).
+    pub is_fork: bool,
+    /// The kubectl prompt with its output.
+    pub console: Console,
+    pub object_cache: ObjectCache,
+    /// The selected task of an exam.
+    pub task: usize,
+    epoch: u64,
+}
+
+impl ActiveSession {
+    #[must_use]
+    pub fn new(session: Session) -> Self {
+        let console = Console::of(&session);
+        let mut active = Self {
+            session,
+            other: None,
+            is_fork: false,
+            console,
+            object_cache: ObjectCache::default(),
+            task: 0,
+            epoch: 1,
+        };
+        active.refresh();
+        active
+    }
+
+    /// Takes a later state of a session that is played elsewhere. An instant of the past stays in
+    /// view.
+    pub fn replace(&mut self, mut session: Session) {
+        session.look_as(&self.session);
+        self.console = Console::of(&session);
+        self.session = session;
+        self.epoch += 1;
+        self.refresh();
+    }
+
+    pub fn refresh(&mut self) {
+        self.object_cache.refresh(&self.session, self.epoch);
+    }
+
+    #[must_use]
+    pub fn is_running(&self) -> bool {
+        !self.session.pace().is_paused() && !self.session.is_in_the_past()
+    }
+
+    /// Advances both copies with wall time; returns whether anything happened.
+    pub fn tick(&mut self, wall_micros: u64) -> bool {
+        let happened = self.session.tick(wall_micros);
+        if let Some(other) =
+            self.other.as_mut().filter(|other| other.present() < self.session.present())
+        {
+            other.run_until(self.session.present());
+        }
+        happened
+    }
+
+    /// Executes a time command; returns the text id of a message about it.
+    pub fn apply_time_command(&mut self, command: &TimeCommand) -> Option<&'static str> {
+        match command {
+            TimeCommand::TogglePause => {
+                self.session.look_at_present();
+                self.session.pace_mut().toggle();
+            }
+            TimeCommand::StepEvent | TimeCommand::StepSecond => {
+                self.session.look_at_present();
+                self.session.pace_mut().pause();
+                match command {
+                    TimeCommand::StepEvent => self.session.step_event(),
+                    _ => self.session.run_for(SimDuration::from_secs(1)),
+                }
+                // Lets the other copy of a fork catch up.
+                self.tick(0);
+            }
+            TimeCommand::Faster => self.session.pace_mut().faster(),
+            TimeCommand::Slower => self.session.pace_mut().slower(),
+            TimeCommand::ScrubBack => self.scrub_back(),
+            TimeCommand::ScrubForward => {
+                let at = self.session.now() + self.scrub_width();
+                self.session.look_at(at);
+            }
+            TimeCommand::PreviousAction => {
+                let now = self.session.now();
+                let at = self.session.learner_actions().filter(|at| *at < now).last();
+                self.session.pace_mut().pause();
+                self.session.look_at(at.unwrap_or(self.session.arrived_at()));
+            }
+            TimeCommand::NextAction => {
+                let now = self.session.now();
+                let at = self.session.learner_actions().find(|at| *at > now);
+                self.session.look_at(at.unwrap_or(self.session.present()));
+            }
+            TimeCommand::LookAt(at) => {
+                self.session.pace_mut().pause();
+                self.session.look_at(*at);
+            }
+            TimeCommand::ReturnToPresent => self.session.look_at_present(),
+            TimeCommand::Bookmark => {
+                let name = format!("{}", self.session.bookmarks().len() + 1);
+                self.session.bookmark(&name);
+                return Some("said-bookmark");
+            }
+            TimeCommand::Rewind => return Some(self.rewind()),
+            TimeCommand::Fork => return Some(self.fork()),
+            TimeCommand::SwapBranches => return self.swap(),
+            TimeCommand::DropBranch => {
+                self.is_fork = false;
+                return self.other.take().map(|_| "said-dropped");
+            }
+        }
+        None
+    }
+
+    /// Time is paused while the past is viewed, so that the present is unchanged afterwards.
+    fn scrub_back(&mut self) {
+        self.session.pace_mut().pause();
+        let at = self.session.now().saturating_sub(self.scrub_width());
+        self.session.look_at(at);
+    }
+
+    fn scrub_width(&self) -> SimDuration {
+        let whole = self.session.present().since(self.session.arrived_at());
+        let step = whole / SCRUB_STEPS;
+        // Whole seconds, so that the clock moves evenly.
+        if step < SCRUB_MIN { SCRUB_MIN } else { SimDuration::from_secs(step.as_secs()) }
+    }
+
+    fn rewind(&mut self) -> &'static str {
+        if !self.session.is_in_the_past() {
+            return "said-rewind-where";
+        }
+
+        self.session.rewind(self.session.now());
+        self.epoch += 1;
+        "said-rewound"
+    }
+
+    fn fork(&mut self) -> &'static str {
+        let fork = self.session.fork();
+        self.session.look_at_present();
+
+        self.other = Some(std::mem::replace(&mut self.session, fork));
+        self.is_fork = true;
+        self.epoch += 1;
+        "said-forked"
+    }
+
+    fn swap(&mut self) -> Option<&'static str> {
+        let other = self.other.as_mut()?;
+
+        other.look_at_present();
+        std::mem::swap(&mut self.session, other);
+        self.session.look_at_present();
+        // Both copies keep the pace of the one that was in front.
+        *self.session.pace_mut() = *other.pace();
+        self.is_fork = !self.is_fork;
+        self.epoch += 1;
+        Some("said-swapped")
+    }
+}

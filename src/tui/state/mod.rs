@@ -1,0 +1,11 @@
+//! What the app keeps beside the session: the console, caches, the list of lessons, stored attempts
+//! and messages. Nothing here draws.
+
+pub(crate) mod access;
+pub mod active_session;
+pub mod attempts;
+pub(crate) mod autosave;
+pub mod console;
+pub mod lesson_list;
+pub mod notification;
+pub mod object_cache;

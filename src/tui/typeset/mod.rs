@@ -1,0 +1,6 @@
+//! From text to styled lines of a given width, by the rules of English and Chinese.
+
+pub(crate) mod chinese_emphasis;
+pub mod line_wrap;
+pub mod markdown;
+pub mod markdown_table;

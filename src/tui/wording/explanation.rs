@@ -1,0 +1,270 @@
+//! Describes the data of an explanation (`podlab_explain::why`) in the user's language.
+
+use fluent_bundle::FluentValue;
+
+use podlab_explain::AbsentComponent;
+use podlab_session::{
+    Counterfactual, DeletionCriterion, PreemptionCriterion, PreemptionInfo, RollingUpdateStatus,
+    RolloutStatus,
+};
+
+use crate::locale::Locale;
+use crate::screen_context::ScreenContext;
+
+/// Longer lists end with the number of the remaining names.
+const NAMED_MAX: usize = 3;
+
+/// `a`, `a and b`, `a, b, c and 4 more`.
+fn join_names<T: ToString>(locale: &Locale, names: &[T]) -> String {
+    let named: Vec<String> = names.iter().take(NAMED_MAX).map(ToString::to_string).collect();
+    match (&named[..], names.len().saturating_sub(NAMED_MAX)) {
+        ([first, second], 0) => locale.with(
+            "list-two",
+            &[("first", first.as_str().into()), ("second", second.as_str().into())],
+        ),
+        (_, 0) => named.join(&locale.text("list-comma")),
+        (_, rest) => {
+            let named = named.join(&locale.text("list-comma"));
+            locale.with("list-more", &[("named", named.into()), ("count", rest.into())])
+        }
+    }
+}
+
+/// A component that does not run, although an object waits for it.
+#[must_use]
+pub fn absent_component(locale: &Locale, absent: &AbsentComponent) -> String {
+    match absent {
+        AbsentComponent::Component(component) => {
+            locale.with("absent-component", &[("component", component.as_str().into())])
+        }
+        AbsentComponent::Kubelet(node) => {
+            locale.with("absent-kubelet", &[("node", (**node).into())])
+        }
+        AbsentComponent::Scheduler(name) => {
+            locale.with("absent-scheduler", &[("name", name.as_str().into())])
+        }
+    }
+}
+
+/// What a workload waits for: a sentence, and the Pods concerned.
+#[must_use]
+pub fn rollout_status(context: &ScreenContext<'_>, rollout: &RolloutStatus) -> Vec<String> {
+    let locale = context.locale;
+    let one = |id: &str, values: &[(&'static str, FluentValue<'_>)]| vec![locale.with(id, values)];
+
+    match rollout {
+        RolloutStatus::NotObserved => one("standing-not-observed", &[]),
+        RolloutStatus::Complete => one("standing-complete", &[]),
+        RolloutStatus::Paused => one("standing-paused", &[]),
+        RolloutStatus::Progressing => one("standing-moving", &[]),
+        RolloutStatus::CreateFailed(text) => {
+            one("standing-refused", &[("text", text.as_str().into())])
+        }
+        RolloutStatus::Failed(text) => one("standing-given-up", &[("text", text.as_str().into())]),
+        RolloutStatus::WaitsForOldPods(pods) => {
+            one("standing-old-pods", &[("pods", join_names(locale, pods).into())])
+        }
+        RolloutStatus::WaitsForDeletion(pods) => {
+            one("standing-deletion", &[("pods", join_names(locale, pods).into())])
+        }
+        RolloutStatus::KeptByPartition(number) => {
+            one("standing-partition", &[("number", (*number).into())])
+        }
+        RolloutStatus::SleepsUntil(at) => {
+            one("standing-sleeps", &[("at", context.clock(*at).into())])
+        }
+        RolloutStatus::BacksOff(failures, at) => one(
+            "standing-back-off",
+            &[("failures", (*failures).into()), ("at", context.clock(*at).into())],
+        ),
+        RolloutStatus::WaitsForPod(blocking) => {
+            let values = [
+                ("pod", blocking.pod.as_str().into()),
+                ("reason", blocking.reason.as_str().into()),
+            ];
+            one("standing-pod", &values)
+        }
+        RolloutStatus::WaitsForNewPods(waiting) => new_pods(locale, waiting),
+    }
+}
+
+fn new_pods(locale: &Locale, waiting: &RollingUpdateStatus) -> Vec<String> {
+    let values = [
+        ("updated", waiting.updated.0.into()),
+        ("wanted", waiting.updated.1.into()),
+        ("total", waiting.total.0.into()),
+        ("most", waiting.total.1.into()),
+        ("available", waiting.available.0.into()),
+        ("least", waiting.available.1.into()),
+    ];
+
+    let mut sentences = vec![locale.with("standing-new-pods", &values)];
+    sentences.extend(
+        waiting
+            .pods
+            .iter()
+            .take(NAMED_MAX)
+            .map(|blocking| format!("{}: {}", blocking.pod, blocking.reason)),
+    );
+    if waiting.timed_out {
+        sentences.push(locale.text("standing-timed-out"));
+    }
+    sentences
+}
+
+/// Why a scale-down deletes a Pod before another.
+#[must_use]
+pub fn deletion_order_reason(locale: &Locale, criterion: DeletionCriterion) -> String {
+    locale.text(match criterion {
+        DeletionCriterion::NoNode => "ground-no-node",
+        DeletionCriterion::NotRunning => "ground-not-running",
+        DeletionCriterion::NotReady => "ground-not-ready",
+        DeletionCriterion::DeletionCost => "ground-deletion-cost",
+        DeletionCriterion::SameNode => "ground-same-node",
+        DeletionCriterion::ReadyLater => "ground-ready-later",
+        DeletionCriterion::Restarts => "ground-restarts",
+        DeletionCriterion::Younger => "ground-younger",
+        DeletionCriterion::Chance => "ground-chance",
+    })
+}
+
+/// Which Pods were preempted, and why other nodes were not chosen.
+#[must_use]
+pub fn preemption(locale: &Locale, preemptor: &str, info: &PreemptionInfo) -> Vec<String> {
+    let victims = |victims: &[(String, i32)]| {
+        let sentences: Vec<String> =
+            victims.iter().map(|(pod, priority)| format!("{pod} ({priority})")).collect();
+        join_names(locale, &sentences)
+    };
+
+    let values = [
+        ("preemptor", preemptor.into()),
+        ("priority", info.priority.into()),
+        ("node", (*info.node).into()),
+        ("victims", victims(&info.victims).into()),
+    ];
+    let mut sentences = vec![locale.with("room-made", &values)];
+
+    sentences.extend(info.rivals.iter().take(NAMED_MAX).map(|rival| {
+        let measure = locale.text(match rival.measure {
+            PreemptionCriterion::Budgets => "measure-budgets",
+            PreemptionCriterion::HighestPriority => "measure-highest-priority",
+            PreemptionCriterion::SumOfPriorities => "measure-sum",
+            PreemptionCriterion::Pods => "measure-pods",
+            PreemptionCriterion::RunningTime => "measure-running-time",
+            PreemptionCriterion::Order => "measure-order",
+        });
+        let values = [
+            ("node", (*rival.node).into()),
+            ("victims", victims(&rival.victims).into()),
+            ("measure", measure.into()),
+        ];
+        locale.with("room-rival", &values)
+    }));
+    sentences
+}
+
+/// A change that would let a Pod be scheduled.
+#[must_use]
+pub fn counterfactual(locale: &Locale, one: &Counterfactual) -> String {
+    let with = |id: &str, nodes: String, values: &[(&'static str, String)]| {
+        let mut all = vec![("nodes", FluentValue::from(nodes))];
+        all.extend(values.iter().map(|(name, value)| (*name, FluentValue::from(value.clone()))));
+        locale.with(id, &all)
+    };
+
+    match one {
+        Counterfactual::WithoutGates { gates } => {
+            with("if-no-gates", String::new(), &[("gates", join_names(locale, gates))])
+        }
+        Counterfactual::RequestAtMost { node, amounts } => {
+            let amounts: Vec<_> =
+                amounts.iter().map(|(name, amount)| format!("{name} ≤ {amount}")).collect();
+            with("if-smaller", node.to_string(), &[("amounts", join_names(locale, &amounts))])
+        }
+        Counterfactual::Tolerating { taints, nodes } => with(
+            "if-tolerating",
+            join_names(locale, nodes),
+            &[("taints", join_names(locale, taints))],
+        ),
+        Counterfactual::Uncordoned { node } => with("if-uncordoned", node.to_string(), &[]),
+        Counterfactual::Labelled { node, labels } => {
+            with("if-labelled", node.to_string(), &[("labels", join_names(locale, labels))])
+        }
+        Counterfactual::WithoutSelector { nodes } => {
+            with("if-no-selector", join_names(locale, nodes), &[])
+        }
+        Counterfactual::MaxSkewAtLeast { key, skew, nodes } => with(
+            "if-skewed",
+            join_names(locale, nodes),
+            &[("key", key.clone()), ("skew", skew.to_string())],
+        ),
+        Counterfactual::WithoutPodAffinity { is_anti, key, nodes } => {
+            let id = if *is_anti { "if-no-anti-affinity" } else { "if-no-affinity" };
+            with(id, join_names(locale, nodes), &[("key", key.clone())])
+        }
+        Counterfactual::WithoutHostPorts { ports, nodes } => {
+            with("if-no-ports", join_names(locale, nodes), &[("ports", join_names(locale, ports))])
+        }
+        Counterfactual::AfterDeleting { pod, node } => {
+            with("if-deleted", node.to_string(), &[("pod", pod.clone())])
+        }
+        Counterfactual::PriorityAbove { priority, node, victims } => {
+            let values =
+                [("priority", priority.to_string()), ("victims", join_names(locale, victims))];
+            with("if-more-important", node.to_string(), &values)
+        }
+        Counterfactual::WithClaimsBound { reason, nodes } => {
+            with("if-claims-bound", join_names(locale, nodes), &[("reason", reason.clone())])
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+
+    use super::*;
+    use podlab_scenario::Language;
+    use podlab_session::AlternativeNode;
+
+    fn in_every_language(sentences: impl Fn(&Locale) -> String) -> String {
+        Language::ALL.map(|language| sentences(&Locale::new(language))).join("\n")
+    }
+
+    #[test]
+    fn what_would_help_is_told_in_every_language() {
+        let nodes: Vec<Arc<str>> = ["node-1", "node-2", "node-3", "node-4"].map(Arc::from).into();
+        let one =
+            Counterfactual::Tolerating { taints: vec!["dedicated=db:NoSchedule".into()], nodes };
+        insta::assert_snapshot!(in_every_language(|locale| counterfactual(locale, &one)), @r"
+        it would fit node-1, node-2, node-3 and 1 more if it tolerated dedicated=db:NoSchedule
+        只要容忍 dedicated=db:NoSchedule，就放得進 node-1、node-2、node-3 和另外 1 個
+        只要容忍 dedicated=db:NoSchedule，就放得进 node-1、node-2、node-3 和另外 1 个
+        ");
+    }
+
+    #[test]
+    fn room_is_compared_with_what_it_would_have_cost_elsewhere() {
+        let victim = |name: &str, priority| vec![(name.to_owned(), priority)];
+        let rival = AlternativeNode {
+            node: "node-1".into(),
+            victims: victim("shop/web", 100),
+            measure: PreemptionCriterion::HighestPriority,
+        };
+        let info = PreemptionInfo {
+            node: "node-2".into(),
+            priority: 1000,
+            victims: victim("shop/batch", 0),
+            rivals: vec![rival],
+        };
+        insta::assert_snapshot!(in_every_language(|locale| super::preemption(locale, "shop/pay", &info).join("\n")), @r"
+        shop/batch (0) has to leave node-2 for shop/pay (1000)
+        node-1 would have cost shop/web (100): its most important victim has a higher priority
+        shop/batch (0) 必須離開 node-2，讓位給 shop/pay (1000)
+        node-1 的代價是 shop/web (100)：其中最重要的受害者優先權更高
+        shop/batch (0) 必须离开 node-2，让位给 shop/pay (1000)
+        node-1 的代价是 shop/web (100)：其中最重要的受害者优先级更高
+        ");
+    }
+}

@@ -1,0 +1,9 @@
+//! From the data of a cluster to sentences in the user's language, and to the meaning that gives
+//! them colour and symbol.
+
+pub mod cause_sentence;
+pub(crate) mod control_plane_problem;
+pub mod explanation;
+pub mod fault_effect;
+pub mod signal_outcome;
+pub mod status;
