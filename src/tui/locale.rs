@@ -4,6 +4,7 @@ use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 use unic_langid::LanguageIdentifier;
 
+use podlab_engine::SimDuration;
 use podlab_scenario::Language;
 
 const ENGLISH: &str = include_str!("../../assets/locales/en.ftl");
@@ -29,6 +30,13 @@ impl Locale {
     #[must_use]
     pub fn language(&self) -> Language {
         self.language
+    }
+
+    /// The language after this one, for a key that goes through all of them.
+    pub(crate) fn next_language(&self) -> Language {
+        let all = Language::ALL;
+        let here = all.iter().position(|language| *language == self.language).unwrap_or(0);
+        all[(here + 1) % all.len()]
     }
 
     /// The text of `id`; the id itself when there is none, which a test rules out.
@@ -63,6 +71,12 @@ impl Locale {
         debug_assert!(false, "there is no text \"{id}\"");
         id.to_owned()
     }
+}
+
+/// `83:05`
+#[must_use]
+pub fn minutes_and_seconds(span: SimDuration) -> String {
+    format!("{}:{:02}", span.as_secs() / 60, span.as_secs() % 60)
 }
 
 fn source(language: Language) -> &'static str {

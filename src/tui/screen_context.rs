@@ -3,7 +3,7 @@
 use ratatui::layout::Rect;
 use ratatui::style::Style;
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::SimTime;
 use podlab_model::{Kind, Object};
 use podlab_scenario::Language;
 use podlab_session::hall::Hall;
@@ -11,6 +11,7 @@ use podlab_session::{Cluster, Session};
 
 use crate::class::ClassLink;
 use crate::locale::Locale;
+pub use crate::locale::minutes_and_seconds;
 use crate::screen_name::ScreenName;
 use crate::state::active_session::ActiveSession;
 use crate::state::lesson_list::LessonList;
@@ -84,12 +85,6 @@ impl<'a> ScreenContext<'a> {
     pub fn clock(&self, at: SimTime) -> String {
         clock(at, self.session().map_or(SimTime::ZERO, Session::arrived_at))
     }
-}
-
-/// `83:05`
-#[must_use]
-pub fn minutes_and_seconds(span: SimDuration) -> String {
-    format!("{}:{:02}", span.as_secs() / 60, span.as_secs() % 60)
 }
 
 /// `1:23.456` from `zero` on, `-0:12.000` before it.

@@ -1,7 +1,6 @@
 //! Events that arrive together. The console of Windows, and terminals without bracketed paste, send
 //! a paste as keys.
 
-use super::App;
 use crate::event::{Event, KeyCode};
 use crate::screen::PastedKeys;
 
@@ -9,47 +8,33 @@ use crate::screen::PastedKeys;
 /// as the text is long.
 const LONG_TEXT_BYTES: usize = 64;
 
-impl App {
-    /// Handles events in order. Keys that nobody can have typed so fast count as a paste, where
-    /// that differs from typing only in speed and in the editor's indentation.
-    pub fn on_burst(&mut self, events: impl IntoIterator<Item = impl Into<Event>>) {
-        let events: Vec<Event> =
-            events.into_iter().map(Into::into).filter(|event| *event != Event::Ignored).collect();
-        let mut rest = events.as_slice();
+/// Takes the next event: the first one, or a paste in place of all the keys that it is made of.
+/// `pasted` says which keys the screen in front can take as a paste.
+pub(super) fn take_event(events: &mut &[Event], pasted: PastedKeys) -> Option<Event> {
+    let first = events.first()?;
+    let text = text_at_start(events, pasted);
 
-        while let Some(first) = rest.first() {
-            let (text, count) = self.text_at_start(rest);
-            let has_lines = text.trim_matches(['\r', '\n']).contains(['\r', '\n']);
-            if has_lines || text.len() >= LONG_TEXT_BYTES {
-                self.on(Event::Paste(text));
-                rest = &rest[count..];
-            } else {
-                self.on(first.clone());
-                rest = &rest[1..];
-            }
-        }
+    // One short line may just be fast typing.
+    let has_lines = text.trim_matches(['\r', '\n']).contains(['\r', '\n']);
+    if !has_lines && text.len() < LONG_TEXT_BYTES {
+        *events = &events[1..];
+        return Some(first.clone());
     }
 
-    /// The text that the first events would put into the screen in front, and how many they are.
-    fn text_at_start(&self, events: &[Event]) -> (String, usize) {
-        // The letters after an early command's first one may still turn out to be meant for the
-        // prompt.
-        let taken = if self.early_command.is_some() {
-            PastedKeys::None
-        } else {
-            self.front().pasted_keys()
-        };
-        let mut letters = events.iter().map_while(letter).peekable();
+    *events = &events[text.chars().count()..];
+    Some(Event::Paste(text))
+}
 
-        let text: String = match taken {
-            PastedKeys::None => String::new(),
-            // In an empty prompt these two are commands.
-            PastedKeys::Line if matches!(letters.peek(), Some(' ' | ';')) => String::new(),
-            PastedKeys::Line => letters.take_while(|letter| !letter.is_control()).collect(),
-            PastedKeys::Lines => letters.collect(),
-        };
-        let count = text.chars().count();
-        (text, count)
+/// The text that the first events would put into the screen in front.
+fn text_at_start(events: &[Event], pasted: PastedKeys) -> String {
+    let mut letters = events.iter().map_while(letter).peekable();
+
+    match pasted {
+        PastedKeys::None => String::new(),
+        // In an empty prompt these two are commands.
+        PastedKeys::Line if matches!(letters.peek(), Some(' ' | ';')) => String::new(),
+        PastedKeys::Line => letters.take_while(|letter| !letter.is_control()).collect(),
+        PastedKeys::Lines => letters.collect(),
     }
 }
 

@@ -3,18 +3,24 @@
 
 use podlab_session::complete;
 
-use super::App;
+use super::editing;
+use super::ui::Ui;
 use crate::action::{Action, View};
 use crate::event::{KeyCode, KeyEvent};
 use crate::guidance::completion::OWN_WORDS;
 use crate::keymap;
-use crate::screen::prompt::Prompt;
+use crate::screen::ui_command::UiCommand;
 
 /// After a longer pause, two letters are two keys.
 const PAUSE_MAX_MICROS: u64 = 1_500_000;
 
+#[derive(Default)]
+pub(super) struct EarlyCommand {
+    candidate: Option<Candidate>,
+}
+
 /// The letters so far, and what the app showed before them.
-pub(crate) struct EarlyCommand {
+struct Candidate {
     letters: String,
     view: Option<View>,
     screens: usize,
@@ -23,9 +29,72 @@ pub(crate) struct EarlyCommand {
 }
 
 impl EarlyCommand {
-    pub(crate) fn expires_after(&mut self, wall_micros: u64) -> bool {
-        self.pause_micros = self.pause_micros.saturating_add(wall_micros);
-        self.pause_micros > PAUSE_MAX_MICROS
+    pub(super) fn is_pending(&self) -> bool {
+        self.candidate.is_some()
+    }
+
+    pub(super) fn tick(&mut self, wall_micros: u64) {
+        self.candidate.take_if(|candidate| {
+            candidate.pause_micros = candidate.pause_micros.saturating_add(wall_micros);
+            candidate.pause_micros > PAUSE_MAX_MICROS
+        });
+    }
+
+    /// Returns whether the key has opened the prompt.
+    pub(super) fn take_key(&mut self, ui: &mut Ui, key: &KeyEvent) -> bool {
+        let candidate = self.candidate.take();
+        let front = ui.stack.front().name();
+        let (KeyCode::Char(letter @ 'a'..='z'), false) = (key.code, key.modifiers.ctrl) else {
+            return false;
+        };
+
+        if let Some(mut candidate) = candidate {
+            candidate.letters.push(letter);
+            candidate.pause_micros = 0;
+            let words = first_words(&candidate.letters);
+
+            // If the first letter has opened a screen for text, the others may be meant for it:
+            // only a whole word tells.
+            if words.iter().any(|word| !front.takes_text() || *word == candidate.letters) {
+                candidate.undo_first_letter(ui);
+                ui.stack.open_prompt(&candidate.letters);
+                return true;
+            }
+            self.candidate = (!words.is_empty()).then_some(candidate);
+        }
+
+        if keymap::has_prompt(front) {
+            self.candidate = Some(Candidate {
+                letters: letter.into(),
+                view: ui.stack.view(),
+                screens: ui.stack.screens().len(),
+                invocation: ui.last_invocation(),
+                pause_micros: 0,
+            });
+        }
+        false
+    }
+}
+
+impl Candidate {
+    fn undo_first_letter(&self, ui: &mut Ui) {
+        // `e` starts `kubectl edit`.
+        if self.letters.starts_with('e') && ui.last_invocation() != self.invocation {
+            if ui.is_command_running() {
+                ui.execute(UiCommand::Interrupt);
+            } else {
+                editing::close(ui, None);
+            }
+        }
+
+        ui.stack.truncate(self.screens);
+        if let Some(view) = self.view.filter(|_| self.view != ui.stack.view()) {
+            ui.show(view);
+        }
+        // `g` and `k` have moved the cursor.
+        if self.letters.starts_with(['g', 'k']) {
+            ui.dispatch(&Action::UndoMove);
+        }
     }
 }
 
@@ -35,67 +104,4 @@ fn first_words(letters: &str) -> Vec<String> {
     let others = OWN_WORDS.into_iter().chain(["kubectl", "help"]);
     words.extend(others.filter(|word| word.starts_with(letters)).map(str::to_owned));
     words
-}
-
-impl App {
-    /// Returns whether the key has opened the prompt.
-    pub(crate) fn recognise_command(&mut self, key: &KeyEvent) -> bool {
-        let early = self.early_command.take();
-        let front = self.front().name();
-        let (KeyCode::Char(letter @ 'a'..='z'), false) = (key.code, key.modifiers.ctrl) else {
-            return false;
-        };
-
-        if let Some(mut early) = early {
-            early.letters.push(letter);
-            early.pause_micros = 0;
-            let words = first_words(&early.letters);
-            // If the first letter has opened a screen for text, the others may be meant for it:
-            // only a whole word tells.
-            if words.iter().any(|word| !front.takes_text() || *word == early.letters) {
-                self.undo_first_letter(&early);
-                self.stack.push(Box::new(Prompt::new(&early.letters)));
-                return true;
-            }
-            self.early_command = (!words.is_empty()).then_some(early);
-        }
-
-        if keymap::has_prompt(front) {
-            let view = self.view;
-            let screens = self.stack.len();
-            let invocation = self.last_invocation();
-            self.early_command = Some(EarlyCommand {
-                letters: letter.into(),
-                view,
-                screens,
-                invocation,
-                pause_micros: 0,
-            });
-        }
-        false
-    }
-
-    fn last_invocation(&self) -> Option<u64> {
-        self.active.as_ref()?.console.last_invocation()
-    }
-
-    fn undo_first_letter(&mut self, early: &EarlyCommand) {
-        // `e` starts `kubectl edit`.
-        if early.letters.starts_with('e') && self.last_invocation() != early.invocation {
-            if self.is_command_running() {
-                self.interrupt();
-            } else {
-                self.close_editor(None);
-            }
-        }
-
-        self.stack.truncate(early.screens);
-        if let Some(view) = early.view.filter(|_| early.view != self.view) {
-            self.show(view);
-        }
-        // `g` and `k` have moved the cursor.
-        if early.letters.starts_with(['g', 'k']) {
-            self.dispatch(&Action::UndoMove);
-        }
-    }
 }

@@ -2,166 +2,156 @@
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
+use ratatui::style::Modifier;
 use ratatui::widgets::{Clear, Widget};
 
-use super::App;
+use super::layout::covered;
+use super::ui::Ui;
+use crate::class::Role;
 use crate::guidance::assessment;
-use crate::screen::{BESIDE_MIN, Cover, Screen, ScreenName, halves};
+use crate::screen::{BESIDE_MIN, Cover};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::widget::{footer, text, time_bar, top_bar};
+use crate::widget::{footer, shared_screen, text, time_bar, top_bar};
 
 const MESSAGE_ROWS_MAX: usize = 3;
+const CLASS_ROWS_MAX: usize = 5;
 
-impl App {
-    /// What a screen may read, if the screen `front` is in front.
-    pub(crate) fn context(&self, front: ScreenName) -> ScreenContext<'_> {
-        let body = self.body();
-        ScreenContext {
-            theme: self.theme,
-            locale: &self.locale,
-            lesson_list: &self.lesson_list,
-            active: self.active.as_ref(),
-            class: self.class.as_ref(),
-            body,
-            is_front: true,
-            front,
-        }
+/// Returns the position of the text cursor.
+pub(super) fn draw(ui: &mut Ui, area: Rect, buffer: &mut Buffer) -> Option<Position> {
+    // Clicks and keys are judged by the area of the last frame.
+    ui.area = draw_class(ui, area, buffer)?;
+    if let Some(loading) = &ui.loading {
+        draw_loading(ui, loading.percent(), buffer);
+        return None;
     }
 
-    /// What a screen may read while it is in front.
-    pub(crate) fn context_of(&self, screen: &dyn Screen) -> ScreenContext<'_> {
-        let context = self.context(screen.name());
-        ScreenContext { body: covered(context.body, screen.cover(&context)), ..context }
+    let cursor = draw_app(ui, buffer);
+
+    if let Some(link) = &mut ui.class
+        && let Role::Teacher(teacher) = &mut link.role
+        && let Some(sharing) = &mut teacher.sharing
+    {
+        sharing.drawn = shared_screen::capture(ui.area, buffer);
+    }
+    cursor
+}
+
+/// Draws the bar of the class; returns the area that is left for the app, or `None` if the
+/// teacher's screen has taken it.
+fn draw_class(ui: &Ui, area: Rect, buffer: &mut Buffer) -> Option<Rect> {
+    let Some(link) = &ui.class else { return Some(area) };
+    let mut status = link.status(&ui.locale, ui.session());
+    if let Some((last, _)) = status.last_mut() {
+        *last = format!("ctrl-o {} | {last}", ui.locale.text("key-class-menu"));
     }
 
-    /// The area of the screens, without the bars.
-    fn body(&self) -> Rect {
-        let (top, bottom) = if self.active.is_some() { (2, 2) } else { (0, 1) };
-        let height = self.area.height.saturating_sub(top + bottom);
-        Rect { y: self.area.y + top, height, ..self.area }
+    let columns = usize::from(area.width).saturating_sub(2).max(1);
+    let mut rows = Vec::new();
+    for (line, meaning) in status {
+        rows.extend(text::wrap(&line, columns).into_iter().map(|row| (row, meaning)));
     }
 
-    /// Draws everything; returns the position of the text cursor.
-    pub fn draw(&mut self, area: Rect, buffer: &mut Buffer) -> Option<Position> {
-        self.area = self.draw_class(self.draw_author_pane(area, buffer), buffer)?;
-        if let Some(percent) = self.loading_percent() {
-            self.draw_loading(percent, buffer);
-            return None;
-        }
-
-        let cursor = self.frame(buffer);
-        self.share_frame(buffer);
-        cursor
+    // The bar grows upwards, so that the lasting part of the status is the last to be cut off.
+    let mut rest = area;
+    for (row, meaning) in rows.iter().rev().take(CLASS_ROWS_MAX) {
+        rest.height = rest.height.saturating_sub(1);
+        let row = format!(" {} ", text::fit(row, columns, ""));
+        let style = ui.theme.style(*meaning).add_modifier(Modifier::REVERSED);
+        text::put_at(buffer, area, (0, rest.height), &row, style);
     }
 
-    fn frame(&self, buffer: &mut Buffer) -> Option<Position> {
-        if self.area.width < 20 || self.area.height < 8 {
-            buffer.set_stringn(
-                self.area.x,
-                self.area.y,
-                "80x24, please",
-                usize::from(self.area.width),
-                self.theme.style(Meaning::Warning),
-            );
-            return None;
+    match &link.role {
+        Role::Seat(seat) if let Some(screen) = seat.shared_screen() => {
+            shared_screen::draw(screen, rest, buffer);
+            None
         }
-
-        let context = self.context(self.front().name());
-        // Drawing begins with the last screen that covers everything behind it.
-        let is_whole = |cover| {
-            cover == Cover::Whole || cover == Cover::Beside && context.body.width < BESIDE_MIN
-        };
-        let first =
-            self.stack.iter().rposition(|screen| is_whole(screen.cover(&context))).unwrap_or(0);
-
-        let last = self.front().cover(&context);
-        // The screen behind a bottom pane gets the rows above it, so that both are visible.
-        let taken =
-            if matches!(last, Cover::Bottom(_)) { covered(context.body, last).height } else { 0 };
-        let left = Rect { height: context.body.height - taken, ..context.body };
-
-        let mut cursor = None;
-        let front = self.stack.len() - 1;
-        for (place, screen) in self.stack.iter().enumerate().skip(first) {
-            let cover = screen.cover(&context);
-            // A bottom pane that is not in front would hide the story.
-            let is_between = place < front && matches!(cover, Cover::Bottom(_));
-            if is_between && matches!(last, Cover::Beside | Cover::Bottom(_)) {
-                continue;
-            }
-
-            let body = if matches!(cover, Cover::Bottom(_)) { context.body } else { left };
-            let area = covered(body, cover);
-            let context = ScreenContext { body: area, is_front: place == front, ..context };
-            screen.draw(&context, area, buffer);
-            cursor = screen.cursor(&context, area);
+        Role::Teacher(teacher) if teacher.sharing.is_some() => {
+            Some(rest.intersection(shared_screen::AREA))
         }
-
-        self.bars(&context, buffer);
-        cursor
-    }
-
-    fn bars(&self, context: &ScreenContext<'_>, buffer: &mut Buffer) {
-        let area = self.area;
-        if let Some(session) = self.session() {
-            let title = session.scenario().spec().title.get(context.language());
-            let mut path = vec![
-                assessment::time_left(context, session)
-                    .map_or(title.to_owned(), |left| format!("{title} ({left})")),
-            ];
-            path.extend(self.stack.iter().skip(1).map(|screen| screen.title(context)));
-            top_bar::draw(context, &path, self.view, Rect { height: 2, ..area }, buffer);
-            time_bar::draw(context, Rect { y: area.bottom() - 2, height: 1, ..area }, buffer);
-        }
-
-        let line = Rect { y: area.bottom() - 1, height: 1, ..area };
-        match &self.notification {
-            Some(notification) => {
-                let head = format!(" {} ", context.theme.symbol(notification.meaning));
-                let rows = text::hanging(
-                    &head,
-                    notification.text.lines().next().unwrap_or_default(),
-                    area.width.into(),
-                );
-                // A long message covers the rows above.
-                for (y, row) in
-                    (area.y..area.bottom()).rev().zip(rows.iter().take(MESSAGE_ROWS_MAX).rev())
-                {
-                    let line = Rect { y, ..line };
-                    Clear.render(line, buffer);
-                    buffer.set_style(line, context.style(Meaning::Bar));
-                    text::put_at(buffer, line, (0, 0), row, context.style(notification.meaning));
-                }
-            }
-            None => footer::draw(context, self.front().name(), line, buffer),
-        }
+        _ => Some(rest),
     }
 }
 
-fn covered(body: Rect, cover: Cover) -> Rect {
-    match cover {
-        Cover::Whole => body,
-        Cover::Beside if body.width < BESIDE_MIN => body,
-        Cover::Beside => halves(body).1,
-        // On a small terminal a large box covers everything, to save space.
-        Cover::Box { width, .. } if width > 80 && body.width < 100 => body,
-        Cover::Box { width, height } => {
-            let width = (body.width * width / 100).max(70.min(body.width));
-            let height = (body.height * height / 100).max(12.min(body.height));
-            Rect {
-                x: body.x + (body.width - width) / 2,
-                y: body.y + (body.height - height) / 2,
-                width,
-                height,
-            }
+fn draw_loading(ui: &Ui, percent: u64, buffer: &mut Buffer) {
+    let line = ui.locale.with("attempt-loading", &[("percent", percent.into())]);
+    let column = ui.area.width.saturating_sub(text::width(&line) as u16) / 2;
+    let middle = (column, ui.area.height / 2);
+    text::put_at(buffer, ui.area, middle, &line, ui.theme.style(Meaning::Accent));
+}
+
+fn draw_app(ui: &Ui, buffer: &mut Buffer) -> Option<Position> {
+    let area = ui.area;
+    if area.width < 20 || area.height < 8 {
+        let style = ui.theme.style(Meaning::Warning);
+        buffer.set_stringn(area.x, area.y, "80x24, please", area.width.into(), style);
+        return None;
+    }
+
+    let context = ui.context(ui.stack.front().name());
+    let cursor = draw_screens(ui, &context, buffer);
+    draw_bars(ui, &context, buffer);
+    cursor
+}
+
+fn draw_screens(ui: &Ui, context: &ScreenContext<'_>, buffer: &mut Buffer) -> Option<Position> {
+    let screens = ui.stack.screens();
+    let front = screens.len() - 1;
+    let front_cover = ui.stack.front().cover(context);
+
+    // Drawing begins with the last screen that covers everything behind it.
+    let is_whole =
+        |cover| cover == Cover::Whole || cover == Cover::Beside && context.body.width < BESIDE_MIN;
+    let first = screens.iter().rposition(|screen| is_whole(screen.cover(context))).unwrap_or(0);
+
+    // The screen behind a bottom pane gets the rows above it, so that both are visible.
+    let mut above = context.body;
+    if matches!(front_cover, Cover::Bottom(_)) {
+        above.height -= covered(context.body, front_cover).height;
+    }
+
+    let mut cursor = None;
+    for (place, screen) in screens.iter().enumerate().skip(first) {
+        let cover = screen.cover(context);
+        let is_bottom = matches!(cover, Cover::Bottom(_));
+        // A bottom pane that is not in front would hide the story.
+        if place < front && is_bottom && matches!(front_cover, Cover::Beside | Cover::Bottom(_)) {
+            continue;
         }
-        Cover::Bottom(rows) => {
-            let height = rows.min(body.height);
-            Rect { y: body.bottom() - height, height, ..body }
-        }
-        Cover::Line => {
-            Rect { y: body.bottom().saturating_sub(1), height: body.height.min(1), ..body }
-        }
+
+        let area = covered(if is_bottom { context.body } else { above }, cover);
+        let context = ScreenContext { body: area, is_front: place == front, ..*context };
+        screen.draw(&context, area, buffer);
+        cursor = screen.cursor(&context, area);
+    }
+    cursor
+}
+
+fn draw_bars(ui: &Ui, context: &ScreenContext<'_>, buffer: &mut Buffer) {
+    let area = ui.area;
+    if let Some(session) = ui.session() {
+        let title = session.scenario().spec().title.get(context.language());
+        let time_left = assessment::time_left(context, session);
+        let mut path = vec![time_left.map_or(title.to_owned(), |left| format!("{title} ({left})"))];
+        path.extend(ui.stack.screens().iter().skip(1).map(|screen| screen.title(context)));
+
+        top_bar::draw(context, &path, ui.stack.view(), Rect { height: 2, ..area }, buffer);
+        time_bar::draw(context, Rect { y: area.bottom() - 2, height: 1, ..area }, buffer);
+    }
+
+    let line = Rect { y: area.bottom() - 1, height: 1, ..area };
+    let Some(notification) = ui.notifier.shown() else {
+        return footer::draw(context, context.front, line, buffer);
+    };
+
+    // A long message covers the rows above.
+    let head = format!(" {} ", context.theme.symbol(notification.meaning));
+    let first_line = notification.text.lines().next().unwrap_or_default();
+    let rows = text::hanging(&head, first_line, area.width.into());
+    for (y, row) in (area.y..area.bottom()).rev().zip(rows.iter().take(MESSAGE_ROWS_MAX).rev()) {
+        let line = Rect { y, ..line };
+        Clear.render(line, buffer);
+        buffer.set_style(line, context.style(Meaning::Bar));
+        text::put_at(buffer, line, (0, 0), row, context.style(notification.meaning));
     }
 }

@@ -1,68 +1,67 @@
-//! The app: a stack of screens over a session. Handles events and default actions.
+//! The app: events in, frames out. [`App`] is what an event loop calls; each of its parts has a
+//! file.
+//!
+//! | module | its job |
+//! |---|---|
+//! | `ui` | holds the open session and the screens, and executes what the screens ask for |
+//! | `screen_stack` | which screens are open |
+//! | `notifier` | which message is shown, and what the user has been told |
+//! | `default_action` | what a key does if the screen in front has no use for it |
+//! | `burst` `early_command` | keys that turn out to be a paste, or a command for the prompt |
+//! | `editing` | carries a text to the editor and back |
+//! | `class_sync` `class_command` | follows the server of a class; carries out the class's menu |
+//! | `layout` `frame` | where the bars and screens are; draws them |
+//! | [`author_pane`] | the parts of the goal, for the author of a lesson |
 
 pub mod author_pane;
-pub(crate) mod burst;
-pub(crate) mod early_command;
-pub(crate) mod embedding;
-pub(crate) mod exceeded_limit;
-pub(crate) mod execute;
+mod burst;
+mod class_command;
+mod class_sync;
+mod default_action;
+mod early_command;
+mod editing;
 mod frame;
-pub(crate) mod leaving;
-pub(crate) mod saving;
-pub(crate) mod time_keys;
+mod layout;
+mod notifier;
+mod screen_stack;
+pub(crate) mod ui;
 
 use std::sync::Arc;
 
-use ratatui::layout::Rect;
+use ratatui::buffer::Buffer;
+use ratatui::layout::{Position, Rect};
 
-use podlab_scenario::Scenario;
-use podlab_session::{Session, SessionError};
+use podlab_classroom::seat_client::SeatClient;
+use podlab_classroom::teacher_client::TeacherClient;
+use podlab_scenario::{Language, Scenario};
+use podlab_session::attempt::{Attempt, AttemptStore};
+use podlab_session::{Progress, Session, SessionError};
 
-use crate::action::{Action, View};
-use crate::app::early_command::EarlyCommand;
-use crate::class::ClassLink;
+use crate::action::Action;
+use crate::class::{ClassLink, SaveSeat};
 use crate::event::{Event, KeyCode, KeyEvent};
-use crate::guidance::assessment;
-use crate::host_services::{HostServices, NoHostServices};
+use crate::host_services::{ForegroundProcess, HostServices, NO_HOST};
 use crate::keymap;
 use crate::locale::Locale;
-use crate::screen::ui_command::{EditTarget, UiCommand};
-use crate::screen::{self, Screen, ScreenName};
-use crate::state::active_session::ActiveSession;
-use crate::state::attempts::{Attempts, Opening};
+use crate::screen::PastedKeys;
+use crate::screen::ui_command::UiCommand;
+use crate::state::attempts::Opening;
 use crate::state::lesson_list::LessonList;
-use crate::state::notification::{LessonNotifier, Notification};
+use crate::state::loading::Loading;
 use crate::theme::{Meaning, Theme};
 use crate::widget::top_bar;
+use author_pane::{AuthorMode, AuthorPane};
+use early_command::EarlyCommand;
+use ui::Ui;
+
+/// How often saving is tried again after it has failed, as on a full disk.
+const RETRY_INTERVAL_MICROS: u64 = 1_000_000;
 
 pub struct App {
-    pub(crate) theme: Theme,
-    pub(crate) locale: Locale,
-    pub(crate) lesson_list: LessonList,
-    pub(crate) active: Option<ActiveSession>,
-    pub(crate) sessions_opened: u64,
-    pub(crate) attempts: Attempts,
-    pub(crate) class: Option<ClassLink>,
-    /// The open screens: home, then the view of the session, then what was opened from there. The
-    /// last one is in front.
-    pub(crate) stack: Vec<Box<dyn Screen>>,
-    pub(crate) view: Option<View>,
-    /// The message in the last line.
-    pub(crate) notification: Option<Notification>,
-    /// What the learner has been notified of.
-    pub(crate) notifier: LessonNotifier,
-    /// The last of podlab's own limits that the user has been told of.
-    pub(crate) known_limit: Option<podlab_session::ExceededLimit>,
-    pub(crate) start: Start,
-    pub(crate) early_command: Option<EarlyCommand>,
-    pub(crate) area: Rect,
-    /// The API server for the real kubectl, and the user's shell.
-    pub(crate) host: Box<dyn HostServices>,
-    pub(crate) author: Option<crate::app::author_pane::AuthorPane>,
-    pub(crate) shell_requested: bool,
-    pub(crate) micros_since_retry: u64,
-    pub(crate) is_over: bool,
-    pub(crate) is_dirty: bool,
+    pub(crate) ui: Ui,
+    early_command: EarlyCommand,
+    author: Option<AuthorPane>,
+    micros_since_retry: u64,
 }
 
 /// Settings of new sessions.
@@ -77,369 +76,411 @@ impl App {
     /// The app with the home screen.
     #[must_use]
     pub fn new(lesson_list: LessonList, theme: Theme, locale: Locale, start: Start) -> Self {
-        let home = screen::home::Home::new(&lesson_list);
         Self {
-            theme,
-            locale,
-            lesson_list,
-            active: None,
-            sessions_opened: 0,
-            attempts: Attempts::default(),
-            class: None,
-            stack: vec![Box::new(home)],
-            view: None,
-            notification: None,
-            notifier: LessonNotifier::default(),
-            known_limit: None,
-            start,
-            early_command: None,
-            area: Rect::new(0, 0, 80, 24),
-            host: Box::new(NoHostServices),
+            ui: Ui::new(lesson_list, theme, locale, start),
+            early_command: EarlyCommand::default(),
             author: None,
-            shell_requested: false,
             micros_since_retry: 0,
-            is_over: false,
-            is_dirty: true,
         }
     }
+
+    // The event loop.
+
+    pub fn on(&mut self, event: impl Into<Event>) {
+        let is_loading = self.ui.loading.is_some();
+        match event.into() {
+            Event::Resize(width, height) => self.ui.area = Rect::new(0, 0, width, height),
+            Event::Key(key) if is_loading && (key.code == KeyCode::Esc || key.modifiers.ctrl) => {
+                self.ui.loading = None;
+                self.ui.attempts.cancel_replay();
+            }
+            _ if is_loading => return,
+            Event::Key(key) => self.key(&key),
+            Event::Paste(text) => self.ui.dispatch(&Action::Paste(text)),
+            Event::Click { column, row } => self.click(column, row),
+            Event::ScrollUp => self.ui.dispatch(&Action::Up),
+            Event::ScrollDown => self.ui.dispatch(&Action::Down),
+            Event::Ignored => return,
+        }
+
+        self.ui.is_dirty = true;
+        self.settle();
+    }
+
+    /// Handles events in order. Keys that nobody can have typed so fast count as a paste, where
+    /// that differs from typing only in speed and in the editor's indentation.
+    pub fn on_burst(&mut self, events: impl IntoIterator<Item = impl Into<Event>>) {
+        let events: Vec<Event> =
+            events.into_iter().map(Into::into).filter(|event| *event != Event::Ignored).collect();
+        let mut rest = events.as_slice();
+
+        // Each event may bring another screen to the front.
+        while let Some(event) = burst::take_event(&mut rest, self.pasted_keys()) {
+            self.on(event);
+        }
+    }
+
+    fn pasted_keys(&self) -> PastedKeys {
+        // The letters after an early command's first one may still be meant for the prompt.
+        if self.early_command.is_pending() {
+            PastedKeys::None
+        } else {
+            self.ui.stack.front().pasted_keys()
+        }
+    }
+
+    fn key(&mut self, key: &KeyEvent) {
+        let front = self.ui.stack.front().name();
+        let is_typing = front.takes_text() && !matches!(key.code, KeyCode::Enter | KeyCode::Esc);
+        self.ui.notifier.on_key(is_typing);
+
+        if !class_sync::take_key(&mut self.ui, key)
+            && !self.early_command.take_key(&mut self.ui, key)
+            && let Some(action) = keymap::action(front, key)
+        {
+            self.ui.dispatch(&action);
+        }
+    }
+
+    fn click(&mut self, column: u16, row: u16) {
+        let ui = &mut self.ui;
+        ui.notifier.dismiss();
+
+        // The tabs are in the second row, and take no clicks while a screen is open over the view.
+        if row == 1
+            && ui.stack.is_at_view()
+            && ui.active.is_some()
+            && let context = ui.context(ui.stack.front().name())
+            && let Some(view) = top_bar::view_at(&context, ui.stack.view(), ui.area.width, column)
+        {
+            return ui.show(view);
+        }
+        ui.dispatch(&Action::Click { column, row });
+    }
+
+    /// Advances the session with wall time.
+    pub fn tick(&mut self, wall_micros: u64) {
+        if self.ui.loading.is_some() {
+            return self.ui.advance_loading();
+        }
+
+        // These go on at home and while time is paused.
+        self.retry_saving(wall_micros);
+        self.sync_class(wall_micros);
+
+        let Some(active) = self.ui.active.as_mut().filter(|active| active.is_running()) else {
+            return;
+        };
+        active.tick(wall_micros);
+        self.ui.save_attempt(wall_micros);
+        self.early_command.tick(wall_micros);
+        self.ui.notifier.tick(wall_micros);
+
+        self.ui.is_dirty = true;
+        self.settle();
+    }
+
+    fn retry_saving(&mut self, wall_micros: u64) {
+        if !self.ui.has_failed_to_save() {
+            return;
+        }
+
+        self.micros_since_retry = self.micros_since_retry.saturating_add(wall_micros);
+        if self.micros_since_retry >= RETRY_INTERVAL_MICROS {
+            self.ui.save_attempt(std::mem::take(&mut self.micros_since_retry));
+            self.ui.save_progress_again();
+        }
+    }
+
+    /// Has to be called after every change: updates caches, progress and notifications, opens an
+    /// editor that kubectl waits for, and starts the next queued command.
+    pub fn settle(&mut self) {
+        self.ui.settle();
+    }
+
+    /// Draws everything; returns the position of the text cursor.
+    pub fn draw(&mut self, area: Rect, buffer: &mut Buffer) -> Option<Position> {
+        let area = self.author.as_ref().map_or(area, |pane| pane.draw(&self.ui, area, buffer));
+        frame::draw(&mut self.ui, area, buffer)
+    }
+
+    /// Whether anything has changed since the last call.
+    pub fn take_dirty(&mut self) -> bool {
+        std::mem::take(&mut self.ui.is_dirty)
+    }
+
+    /// Whether the event loop must not wait for the next key.
+    #[must_use]
+    pub fn needs_ticks(&self) -> bool {
+        self.is_running()
+            || self.is_loading()
+            || self.ui.class.is_some()
+            || self.ui.has_failed_to_save()
+    }
+
+    /// Whether simulated time runs.
+    #[must_use]
+    pub fn is_running(&self) -> bool {
+        self.ui.is_running()
+    }
+
+    #[must_use]
+    pub fn is_over(&self) -> bool {
+        self.ui.is_over
+    }
+
+    /// A page cannot end, so there quitting leads home.
+    pub fn go_home_if_over(&mut self) {
+        if std::mem::take(&mut self.ui.is_over) {
+            self.ui.execute(UiCommand::Leave);
+        }
+    }
+
+    // Sessions and attempts.
 
     /// Opens a session and shows its lesson.
     ///
     /// # Errors
     /// When the scenario's cluster cannot be built.
     pub fn open(&mut self, scenario: Arc<Scenario>) -> Result<(), SessionError> {
-        let mut session = Session::open(scenario, self.start.seed)?;
-        session.pace_mut().set_speed(self.start.speed);
-        self.attach(session);
-        Ok(())
+        self.ui.open(scenario)
     }
 
     /// Shows a session that was opened elsewhere.
     pub fn attach(&mut self, session: Session) {
-        self.attach_as(session, Opening::New);
-    }
-
-    pub(crate) fn attach_as(&mut self, mut session: Session, opening: Opening) {
-        self.begin_attempt(&mut session, opening);
-        self.host.close_connections();
-
-        self.notifier = LessonNotifier::of(session.lesson());
-        self.known_limit = session.exceeded_limit().filter(|_| opening != Opening::New);
-        let is_persistent =
-            !self.attempts.is_viewing && self.lesson_list.open_at(session.scenario().name());
-
-        self.sessions_opened += 1;
-        self.active = Some(ActiveSession::new(session));
-        self.is_dirty = true;
-        self.show(View::Lesson);
-
-        if is_persistent {
-            self.save_progress();
-        }
+        self.ui.attach(session, Opening::New);
     }
 
     #[must_use]
     pub fn session(&self) -> Option<&Session> {
-        self.active.as_ref().map(|active| &active.session)
+        self.ui.session()
     }
 
     /// For callers that run the session before the first frame.
     pub fn session_mut(&mut self) -> Option<&mut Session> {
-        self.is_dirty = true;
-        self.active.as_mut().map(|active| &mut active.session)
+        self.ui.session_mut()
     }
 
-    #[must_use]
-    pub fn is_over(&self) -> bool {
-        self.is_over
+    pub fn keep_attempts_in(&mut self, store: Box<dyn AttemptStore>) {
+        self.ui.attempts.keep_in(store, &mut self.ui.lesson_list);
+        self.ui.renew_home();
     }
 
-    /// The screen that gets the keys.
-    pub(crate) fn front(&self) -> &dyn Screen {
-        self.stack.last().expect("home is always open").as_ref()
+    /// Continues the learner's unfinished attempt at the scenario, or else begins one.
+    ///
+    /// # Errors
+    /// When the scenario's cluster cannot be built.
+    pub fn play(&mut self, scenario: Arc<Scenario>) -> Result<(), String> {
+        self.ui.play(scenario)
     }
 
-    /// Whether the event loop must not wait for the next key.
-    #[must_use]
-    pub fn needs_ticks(&self) -> bool {
-        self.is_running() || self.is_loading() || self.class.is_some() || self.has_failed_to_save()
+    /// Continues an attempt whose scenario need not be in the list.
+    ///
+    /// # Errors
+    /// A message for the user.
+    pub fn resume(&mut self, lesson: &str) -> Result<(), String> {
+        self.ui.resume(lesson)
+    }
+
+    /// Replays an attempt during the next ticks, and then shows it.
+    ///
+    /// # Errors
+    /// When the scenario's cluster cannot be built.
+    pub fn load(&mut self, attempt: Attempt, opening: Opening) -> Result<(), String> {
+        let replay = attempt.replay().map_err(|error| error.to_string())?;
+        self.ui.begin_loading(Loading::new(replay, opening, None));
+        Ok(())
     }
 
     /// Whether an attempt is being replayed: then the event loop should not wait at all.
     #[must_use]
     pub fn is_loading(&self) -> bool {
-        self.attempts.loading.is_some() || self.class.as_ref().is_some_and(ClassLink::is_loading)
+        self.ui.loading.is_some() || self.ui.class.as_ref().is_some_and(ClassLink::is_loading)
     }
 
-    /// Whether simulated time runs.
     #[must_use]
-    pub fn is_running(&self) -> bool {
-        self.active.as_ref().is_some_and(ActiveSession::is_running)
+    pub fn loading_percent(&self) -> Option<u64> {
+        self.ui.loading.as_ref().map(Loading::percent)
     }
 
-    /// Whether anything has changed since the last call.
-    pub fn take_dirty(&mut self) -> bool {
-        std::mem::take(&mut self.is_dirty)
+    pub fn finish_loading(&mut self) {
+        while self.ui.loading.is_some() {
+            self.ui.advance_loading();
+        }
     }
 
-    pub fn on(&mut self, event: impl Into<Event>) {
-        match event.into() {
-            Event::Resize(width, height) => self.area = Rect::new(0, 0, width, height),
-            Event::Key(key)
-                if self.attempts.loading.is_some()
-                    && (key.code == KeyCode::Esc || key.modifiers.ctrl) =>
-            {
-                self.cancel_loading();
-            }
-            _ if self.attempts.loading.is_some() => return,
-            Event::Key(key) => self.key(&key),
-            Event::Paste(text) => self.dispatch(&Action::Paste(text)),
-            Event::Click { column, row } => self.click(column, row),
-            Event::ScrollUp => self.dispatch(&Action::Up),
-            Event::ScrollDown => self.dispatch(&Action::Down),
-            Event::Ignored => return,
+    /// Writes the attempt for the last time, without its outdated lines, and progress that could
+    /// not be saved so far.
+    pub fn close_attempt(&mut self) {
+        self.ui.close_attempt();
+    }
+
+    /// Whether the open session is somebody else's.
+    #[must_use]
+    pub fn is_viewing(&self) -> bool {
+        self.ui.attempts.is_viewing && self.ui.active.is_some()
+    }
+
+    /// Whether there is something that the session's journal does not hold: text in the editor, or
+    /// the other half of a fork.
+    #[must_use]
+    pub fn has_unsaved_work(&self) -> bool {
+        self.ui.has_unsaved_work()
+    }
+
+    /// The text of the open editor. The caller of the plain mode lets the user edit it and calls
+    /// [`App::close_editor`].
+    #[must_use]
+    pub fn edited_text(&self) -> Option<String> {
+        self.ui.stack.edited_text()
+    }
+
+    /// `None` cancels the edit.
+    pub fn close_editor(&mut self, text: Option<String>) {
+        editing::close(&mut self.ui, text);
+    }
+
+    /// Whether a kubectl command runs and does not wait for the user.
+    #[must_use]
+    pub fn is_command_running(&self) -> bool {
+        self.ui.is_command_running()
+    }
+
+    // Lessons and language.
+
+    #[must_use]
+    pub fn lesson_list(&self) -> &LessonList {
+        &self.ui.lesson_list
+    }
+
+    /// Lists the user's own lessons at home, and tells of the first that cannot be used.
+    pub fn add_lessons(&mut self, lessons: Vec<Result<Arc<Scenario>, String>>, are_selected: bool) {
+        let ui = &mut self.ui;
+        let added = lessons.into_iter().map(|lesson| ui.lesson_list.add_own(lesson?));
+        let errors: Vec<String> = added.filter_map(Result::err).collect();
+        if let Some(first) = errors.first() {
+            let values =
+                [("count", errors.len().into()), ("error", first.replace("\n ", ";").into())];
+            ui.notifier.show(ui.locale.with("home-unusable", &values), Meaning::Warning);
         }
 
-        self.is_dirty = true;
-        self.settle();
+        ui.renew_home();
+        if are_selected {
+            ui.dispatch(&Action::Top);
+        }
     }
 
-    /// Advances the session with wall time.
-    pub fn tick(&mut self, wall_micros: u64) {
-        if self.attempts.loading.is_some() {
-            return self.advance_loading();
+    pub fn set_progress(&mut self, progress: Progress) {
+        self.ui.lesson_list.progress = progress;
+        self.ui.is_dirty = true;
+        if self.ui.active.is_none() {
+            self.ui.renew_home();
         }
+    }
 
-        self.retry_saving(wall_micros);
-        self.sync_class(wall_micros);
+    #[must_use]
+    pub fn language(&self) -> Language {
+        self.ui.locale.language()
+    }
 
-        let Some(active) = self.active.as_mut().filter(|active| active.is_running()) else {
+    pub fn set_language(&mut self, language: Language) {
+        self.ui.locale = Locale::new(language);
+        self.ui.is_dirty = true;
+    }
+
+    /// Shows the pane for the open session. Leaving the lesson then ends the app, and the session
+    /// stays readable.
+    pub fn show_author_pane(&mut self, mode: AuthorMode) {
+        let Some(session) = self.ui.session() else { return };
+        self.author = Some(AuthorPane::new(mode, session.scenario(), self.author.as_ref()));
+        self.ui.ends_on_leave = true;
+    }
+
+    /// Continues at the same instant with a new text of the scenario. If that does not load, the
+    /// old one keeps running.
+    pub fn reload_scenario(&mut self, text: Result<String, String>) {
+        if let Some(pane) = &mut self.author {
+            pane.reload(&mut self.ui, text);
+        }
+    }
+
+    // The host.
+
+    #[must_use]
+    pub fn with_host(mut self, host: Box<dyn HostServices>) -> Self {
+        self.ui.host = host;
+        self
+    }
+
+    /// Whether the API server runs.
+    #[must_use]
+    pub fn is_serving(&self) -> bool {
+        self.ui.host.kubeconfig().is_some()
+    }
+
+    /// Starts the API server and shows the path of its kubeconfig.
+    pub fn serve(&mut self) {
+        self.ui.serve();
+    }
+
+    /// Answers requests to the API server.
+    pub fn handle_requests(&mut self) {
+        if !self.is_serving() {
             return;
-        };
-
-        active.tick(wall_micros);
-        self.save_attempt(wall_micros);
-        self.early_command.take_if(|early| early.expires_after(wall_micros));
-        self.notification.take_if(|notification| notification.expires_after(wall_micros));
-        self.is_dirty = true;
-        self.settle();
-    }
-
-    /// Has to be called after every change: updates caches, progress and notifications, opens an
-    /// editor that kubectl waits for, and starts the next queued command.
-    pub fn settle(&mut self) {
-        let Some(active) = self.active.as_mut() else { return };
-        active.console.run_queued(&mut active.session);
-        active.refresh();
-
-        let is_progress =
-            !self.attempts.is_viewing && self.lesson_list.record(active.session.lesson());
-        self.notify_lesson_progress();
-        self.notify_exceeded_limit();
-        if is_progress {
-            self.save_progress();
         }
 
-        self.save_attempt(0);
-        self.open_editor();
-    }
-
-    /// Shows a notification when the lesson has progressed and its story is not in front.
-    fn notify_lesson_progress(&mut self) {
-        let Some(active) = self.active.as_ref().filter(|active| !active.session.is_in_the_past())
-        else {
-            return;
-        };
-
-        let lesson = active.session.lesson();
-        let mut notifier = self.notifier.since(lesson, &self.locale);
-        let has_more_to_read = notifier.as_ref().is_some_and(|notification| {
-            notification.meaning == Meaning::Good || lesson.assessment().is_some()
-        });
-
-        let front = self.front().name();
-        if has_more_to_read
-            && lesson.is_finished()
-            && lesson.assessment().is_none()
-            && self.view == Some(View::Lesson)
-        {
-            notifier =
-                Some(Notification::persistent(self.locale.text("said-solved-here"), Meaning::Good));
-        }
-        if let Some(notification) =
-            notifier.filter(|_| !matches!(front, ScreenName::Lesson | ScreenName::Tasks))
-        {
-            self.notification = Some(notification);
-        }
-
-        if has_more_to_read {
-            self.restore_speed();
+        let session = self.ui.active.as_mut().map(|active| &mut active.session);
+        if self.ui.host.handle_requests(session) {
+            self.ui.is_dirty = true;
+            self.settle();
         }
     }
 
-    /// After a goal is reached, returns from a raised speed to the usual one, so that the next step
-    /// is not missed.
-    fn restore_speed(&mut self) {
-        let usual = self.start.speed;
-        if let Some(active) =
-            self.active.as_mut().filter(|active| active.session.pace().speed() > usual)
-        {
-            active.session.pace_mut().set_speed(usual);
+    /// Whether the user has asked for a shell. The caller then releases the terminal and calls
+    /// [`App::start_shell`].
+    pub fn take_shell_request(&mut self) -> bool {
+        std::mem::take(&mut self.ui.shell_requested)
+    }
+
+    /// For callers that have no terminal to release.
+    pub fn refuse_shell_request(&mut self) {
+        if self.take_shell_request() {
+            self.ui.notifier.show(NO_HOST.to_owned(), Meaning::Bad);
         }
     }
 
-    /// Shows a message in the last line until the next key.
-    pub(crate) fn notify(&mut self, text: String, meaning: Meaning) {
-        self.notification = Some(Notification::transient(text, meaning));
+    /// Starts the user's shell, or shows why it cannot.
+    pub fn start_shell(&mut self) -> Option<Box<dyn ForegroundProcess>> {
+        let ui = &mut self.ui;
+        ui.is_dirty = true;
+
+        let greeting = ui.locale.text("shell-greeting");
+        let started = ui.host.start_api_server().and_then(|_| ui.host.start_shell(&greeting));
+        started.map_err(|error| ui.notifier.show(error, Meaning::Bad)).ok()
     }
 
-    fn open_editor(&mut self) {
-        let Some(active) = self.active.as_ref() else { return };
-        let Some(number) = active.console.last_invocation() else { return };
-        let wanted =
-            active.session.cluster().invocation(number).and_then(|running| running.editing());
-        let is_open = self.stack.iter().any(|screen| screen.name() == ScreenName::Editor);
+    // A class.
 
-        if let Some(wanted) =
-            wanted.filter(|_| !is_open && (!self.attempts.is_viewing || self.is_running()))
-        {
-            let editor =
-                screen::editor::Editor::new(EditTarget::Invocation(number), wanted, self.theme);
-            self.stack.push(Box::new(editor));
-        }
+    pub fn join_class(&mut self, client: SeatClient, save: SaveSeat) {
+        class_sync::enter(&mut self.ui, ClassLink::of_seat(client, save));
     }
 
-    fn key(&mut self, key: &KeyEvent) {
-        let name = self.front().name();
-        // While the user types, persistent messages stay until enter or esc.
-        let is_letter = name.takes_text() && !matches!(key.code, KeyCode::Enter | KeyCode::Esc);
-        self.notification.take_if(|notification| !(notification.is_persistent && is_letter));
-
-        if !self.class_key(key)
-            && !self.recognise_command(key)
-            && let Some(action) = keymap::action(name, key)
-        {
-            self.dispatch(&action);
-        }
+    pub fn teach_class(&mut self, client: TeacherClient) {
+        class_sync::enter(&mut self.ui, ClassLink::of_teacher(client));
     }
 
-    fn click(&mut self, column: u16, row: u16) {
-        self.notification = None;
-        let is_view = self.stack.len() == 2 && self.active.is_some();
-        // The tabs are in the second row, and only a view shows them.
-        let tab = (row == 1 && is_view)
-            .then(|| {
-                top_bar::view_at(
-                    &self.context(self.front().name()),
-                    self.view,
-                    self.area.width,
-                    column,
-                )
-            })
-            .flatten();
-        match tab {
-            Some(view) => self.show(view),
-            None => self.dispatch(&Action::Click { column, row }),
-        }
+    /// Records the session, takes the server's answers, follows them, and sends what is due.
+    pub fn sync_class(&mut self, wall_micros: u64) {
+        class_sync::sync(&mut self.ui, wall_micros);
     }
 
-    /// Gives an action to the front screen. If that does not handle it, the default of all screens
-    /// applies.
-    pub(crate) fn dispatch(&mut self, action: &Action) {
-        if self.session().is_some_and(|session| assessment::forbids(session, action)) {
-            return self.notify(self.locale.text("exam-not-now"), Meaning::Warning);
-        }
-
-        let mut front = self.stack.pop().expect("home is always open");
-        // The screen is off the stack while it runs, because its context borrows the app.
-        let commands = front.update(action, &self.context_of(front.as_ref()));
-        let name = front.name();
-        self.stack.push(front);
-
-        if commands.is_empty() {
-            self.handle_default(action, name);
-        }
-        for command in commands {
-            self.execute(command);
-        }
-    }
-
-    fn handle_default(&mut self, action: &Action, name: ScreenName) {
-        match action {
-            Action::Interrupt => self.interrupt(),
-            Action::Quit => self.quit(name),
-            Action::Back
-                if self.stack.len() > 2 || self.active.is_none() && self.stack.len() > 1 =>
-            {
-                self.stack.pop();
-            }
-            Action::Back => self.go_back(),
-            Action::Help => self.stack.push(Box::new(screen::help::Help::new(name))),
-            Action::Language => self.stack.push(Box::new(screen::languages::menu(&self.locale))),
-            Action::View(view) => self.show(*view),
-            Action::Prompt => self.stack.push(Box::new(screen::prompt::Prompt::new(""))),
-            Action::Paste(_) if keymap::has_prompt(name) => {
-                self.handle_default(&Action::Prompt, name);
-                self.dispatch(action);
-            }
-            Action::OwnShell => self.shell_requested = self.active.is_some(),
-            Action::Serve => self.serve(),
-            Action::Termination => self.show(View::Termination),
-            Action::Route => self.show(View::Route),
-            Action::Command => self.stack.push(Box::new(screen::command::CommandLine::default())),
-            Action::Fault => self.stack.push(Box::new(screen::fault::FaultPalette::new(None))),
-            _ => self.handle_time_key(action),
-        }
-    }
-
-    pub(crate) fn interrupt(&mut self) {
-        let running =
-            self.active.as_mut().and_then(|active| active.console.running(&active.session));
-        match (running, self.active.as_mut()) {
-            (Some(number), Some(active)) => {
-                active.console.clear_queue();
-                active.session.interrupt(number);
-            }
-            _ => self.confirm("confirm-quit", UiCommand::Quit),
-        }
-    }
-
-    pub(crate) fn confirm(&mut self, question: &str, command: UiCommand) {
-        let question = self.locale.text(question);
-        self.stack.push(Box::new(screen::confirm::Confirm::new(question, command)));
-    }
-
-    /// Closes everything but home and shows a view.
-    pub(crate) fn show(&mut self, view: View) {
-        self.view = Some(view);
-        self.stack.truncate(1);
-        let has_hall = self.session().is_some_and(|session| session.cluster().hall().is_some());
-        let is_assessment =
-            self.session().is_some_and(|session| session.lesson().assessment().is_some());
-
-        self.stack.push(match view {
-            View::Lesson if is_assessment => Box::new(screen::tasks::TasksScreen::default()),
-            View::Lesson => Box::new(screen::lesson::LessonScreen::default()),
-            View::Topology if has_hall => Box::new(screen::hall::HallScreen::default()),
-            View::Topology => Box::new(screen::topology::Topology::default()),
-            View::Table(kind) => Box::new(screen::table::Table::new(kind)),
-            View::Events => Box::new(screen::events::Events::default()),
-            View::Trace => Box::new(screen::trace::TraceScreen::default()),
-            View::Scheduler => Box::new(screen::scheduler::SchedulerScreen::default()),
-            View::Etcd => Box::new(screen::etcd::EtcdScreen::default()),
-            View::Quota => Box::new(screen::quota::QuotaScreen::default()),
-            View::Users => Box::new(screen::users::UsersScreen::default()),
-            View::Flows => Box::new(screen::flows::FlowsScreen::default()),
-            View::Load => Box::new(screen::load::LoadScreen::default()),
-            View::Usage => Box::new(screen::usage::UsageScreen::default()),
-            View::Storage => Box::new(screen::storage::StorageScreen::default()),
-            View::Releases => Box::new(screen::releases::ReleasesScreen::default()),
-            View::Alerts => Box::new(screen::alerts::AlertsScreen::default()),
-            View::Termination => Box::new(screen::termination::TerminationScreen::default()),
-            View::Network => Box::new(screen::network::NetworkScreen::default()),
-            View::Services => Box::new(screen::services::ServicesScreen::default()),
-            View::Dns => Box::new(screen::dns::DnsScreen::default()),
-            View::Route => Box::new(screen::route::RouteScreen::default()),
-        });
+    /// Whether this is a seat with inputs that the server has not got yet.
+    #[must_use]
+    pub fn has_unsent_inputs(&self) -> bool {
+        self.ui
+            .class
+            .as_ref()
+            .and_then(ClassLink::seat)
+            .is_some_and(|seat| seat.has_unsent_inputs())
     }
 }

@@ -4,21 +4,16 @@ use podlab_classroom::protocol::{SharedScreen, grouped};
 use podlab_classroom::seat_client::SeatClient;
 use podlab_session::Session;
 
-use super::{ClassCommand, Role};
-use crate::app::App;
 use crate::locale::Locale;
-use crate::screen::languages;
-use crate::screen::menu::Menu;
-use crate::screen::ui_command::UiCommand;
 use crate::theme::Meaning;
 
 /// Keeps the text of a saved seat on the device; an error is a message for the user.
 pub type SaveSeat = Box<dyn FnMut(&str) -> Result<(), String>>;
 
-pub(super) struct Seat {
-    pub client: SeatClient,
-    /// Until the teacher shares the screen the next time.
-    pub hides_screen: bool,
+pub(crate) struct Seat {
+    pub(crate) client: SeatClient,
+    /// Whether the learner has put the teacher's screen away, until it is shared the next time.
+    pub(crate) hides_screen: bool,
     save: SaveSeat,
     save_error: Option<String>,
     /// The version of the last message that was put away.
@@ -27,7 +22,33 @@ pub(super) struct Seat {
 }
 
 impl Seat {
-    pub(super) fn shared_screen(&self) -> Option<&SharedScreen> {
+    pub(super) fn new(client: SeatClient, save: SaveSeat) -> Self {
+        Self {
+            client,
+            save,
+            hides_screen: false,
+            save_error: None,
+            read_message: 0,
+            is_paused: false,
+        }
+    }
+
+    /// The sentence with the code by which the learner returns to this seat.
+    pub(crate) fn code_text(&self, locale: &Locale) -> String {
+        locale.with("class-seat-code", &[("code", grouped(self.client.secret()).into())])
+    }
+
+    pub(crate) fn has_unsent_inputs(&self) -> bool {
+        !self.client.state.has_ended
+            && self.client.attempt.as_ref().is_some_and(|attempt| !attempt.is_handed_in())
+    }
+
+    /// Takes the teacher's last message out of the bar.
+    pub(crate) fn dismiss_message(&mut self) {
+        self.read_message = self.client.state.message.as_ref().map_or(0, |(version, _)| *version);
+    }
+
+    pub(crate) fn shared_screen(&self) -> Option<&SharedScreen> {
         self.client.state.screen.as_ref().filter(|_| !self.hides_screen)
     }
 
@@ -78,66 +99,5 @@ impl Seat {
         lines.extend(self.save_error.clone().map(|error| (error, Meaning::Bad)));
         lines.push((locale.with(id, &[("name", state.name.as_str().into())]), meaning));
         lines
-    }
-}
-
-impl App {
-    pub fn join_class(&mut self, client: SeatClient, save: SaveSeat) {
-        let seat = Seat {
-            client,
-            save,
-            hides_screen: false,
-            save_error: None,
-            read_message: 0,
-            is_paused: false,
-        };
-        self.enter_class(Role::Seat(Box::new(seat)));
-    }
-
-    /// Whether this is a seat with inputs that the server has not got yet.
-    #[must_use]
-    pub fn has_unsent_inputs(&self) -> bool {
-        let Some(Role::Seat(seat)) = self.class.as_ref().map(|link| &link.role) else {
-            return false;
-        };
-        !seat.client.state.has_ended
-            && seat.client.attempt.as_ref().is_some_and(|attempt| !attempt.is_handed_in())
-    }
-
-    /// For the plain mode: the code of this seat, and the teacher's screen as text.
-    pub(crate) fn seat_texts(&self) -> Option<(String, Option<String>)> {
-        let Role::Seat(seat) = &self.class.as_ref()?.role else { return None };
-        let code =
-            self.locale.with("class-seat-code", &[("code", grouped(seat.client.secret()).into())]);
-        Some((code, seat.shared_screen().map(super::shared_screen::plain_text)))
-    }
-
-    pub(super) fn seat_command(&mut self, command: &ClassCommand) {
-        let Some((code, _)) = self.seat_texts() else { return };
-        let is_following = self.link().followed.is_some();
-        let Role::Seat(seat) = &mut self.link().role else { return };
-        let is_hand_up = seat.client.state.is_hand_up;
-        match command {
-            ClassCommand::ToggleHand => seat.client.set_hand(!is_hand_up),
-            ClassCommand::Claim => seat.client.claim(),
-            ClassCommand::Menu => {
-                seat.read_message =
-                    seat.client.state.message.as_ref().map_or(0, |(version, _)| *version);
-                let hand = if is_hand_up { "class-lower-hand" } else { "class-raise-hand" };
-                let claim =
-                    is_following.then_some(("class-claim", UiCommand::Class(ClassCommand::Claim)));
-                let items = claim.into_iter().chain([
-                    (hand, UiCommand::Class(ClassCommand::ToggleHand)),
-                    ("class-language", UiCommand::Open(Box::new(languages::menu(&self.locale)))),
-                    ("class-quit", UiCommand::Quit),
-                ]);
-                let items = items.map(|(id, command)| (self.locale.text(id), command)).collect();
-                self.stack.push(Box::new(
-                    Menu::new(self.locale.text("class-title"), items).with_note(code),
-                ));
-            }
-            // The teacher's keys, on the screen of a seat that waits for its lesson.
-            _ => {}
-        }
     }
 }

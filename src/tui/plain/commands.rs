@@ -11,12 +11,12 @@ use crate::action::{Action, View};
 use crate::app::App;
 use crate::capture::picture;
 use crate::capture::screenshot::{Keys, run_keys};
-use crate::class::ClassCommand;
+use crate::class::{ClassCommand, ClassLink};
 use crate::guidance::assessment;
-use crate::screen::prompt::Prompt;
 use crate::screen::ui_command::{TimeCommand, UiCommand};
 use crate::screen::why::WhyScreen;
 use crate::screen::{ScreenName, fault};
+use crate::widget::shared_screen;
 
 /// The longest `wait`. No input is read meanwhile.
 const WAIT_MAX: SimDuration = SimDuration::from_secs(600);
@@ -31,13 +31,13 @@ impl PlainMode {
         let line = line.trim();
         let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
         let terminal =
-            app.active.as_ref().and_then(|active| active.console.at_terminal(&active.session));
+            app.ui.active.as_ref().and_then(|active| active.console.at_terminal(&active.session));
 
         let stays_on_screen =
             std::mem::replace(&mut self.is_on_screen, word == "keys") && word == "keys";
         // Every line starts from the lesson, except that `keys` goes on where `keys` has left off.
-        if app.active.is_some() && !stays_on_screen {
-            app.show(View::Lesson);
+        if app.ui.active.is_some() && !stays_on_screen {
+            app.ui.show(View::Lesson);
         }
 
         let mut blocks = Vec::new();
@@ -45,37 +45,43 @@ impl PlainMode {
             // While a shell has the terminal, every line is its input; `stop` is ctrl-c.
             _ if let Some(invocation) = terminal => {
                 let keys = if line == "stop" { "\x03".to_owned() } else { format!("{line}\r") };
-                app.execute(UiCommand::TypeAtTerminal(invocation, keys.into_bytes()));
+                app.ui.execute(UiCommand::TypeAtTerminal(invocation, keys.into_bytes()));
             }
             ("", _) => {}
-            ("help" | "?", "") => blocks = from_markdown(&app.locale.text("plain-help")),
-            ("quit", "") => app.execute(UiCommand::Quit),
+            ("help" | "?", "") => blocks = from_markdown(&app.ui.locale.text("plain-help")),
+            ("quit", "") => app.ui.execute(UiCommand::Quit),
             ("home" | "language", "") => {
-                app.execute(if word == "home" {
+                app.ui.execute(if word == "home" {
                     UiCommand::Leave
                 } else {
                     UiCommand::NextLanguage
                 });
                 self.place = None;
             }
-            ("hand", "") if app.class.is_some() => app.class_command(ClassCommand::ToggleHand),
-            ("claim", "") if app.class.is_some() => app.class_command(ClassCommand::Claim),
-            ("look", "") if let Some((_, screen)) = app.seat_texts() => {
-                blocks.extend(screen.map(Block::Code))
+            ("hand", "") if app.ui.class.is_some() => {
+                app.ui.execute(UiCommand::Class(ClassCommand::ToggleHand))
             }
-            ("keys", keys) if app.class.is_some() => blocks.push(press_keys(app, keys)),
-            _ if app.active.is_none() && app.class.is_some() => blocks.push(press_keys(app, "")),
-            _ if app.active.is_none() => match app.lesson_list.find(line) {
-                Err(_) if app.lesson_list.unfinished(line).is_some() => {
-                    app.execute(UiCommand::Resume(line.to_owned()))
+            ("claim", "") if app.ui.class.is_some() => {
+                app.ui.execute(UiCommand::Class(ClassCommand::Claim))
+            }
+            ("look", "") if let Some(seat) = app.ui.class.as_ref().and_then(ClassLink::seat) => {
+                blocks.extend(seat.shared_screen().map(shared_screen::plain_text).map(Block::Code))
+            }
+            ("keys", keys) if app.ui.class.is_some() => blocks.push(press_keys(app, keys)),
+            _ if app.ui.active.is_none() && app.ui.class.is_some() => {
+                blocks.push(press_keys(app, ""))
+            }
+            _ if app.ui.active.is_none() => match app.ui.lesson_list.find(line) {
+                Err(_) if app.ui.lesson_list.unfinished(line).is_some() => {
+                    app.ui.execute(UiCommand::Resume(line.to_owned()))
                 }
-                Ok(scenario) => app.execute(UiCommand::Play(scenario)),
+                Ok(scenario) => app.ui.execute(UiCommand::Play(scenario)),
                 Err(error) => blocks.push(Block::Text(error)),
             },
-            ("restart", "") => app.execute(UiCommand::Restart),
-            ("finish", "") => app.execute(UiCommand::Lesson(LessonAction::HandIn)),
+            ("restart", "") => app.ui.execute(UiCommand::Restart),
+            ("finish", "") => app.ui.execute(UiCommand::Lesson(LessonAction::HandIn)),
             _ if is_forbidden(session(app), word) => {
-                blocks.push(Block::Text(app.locale.text("exam-not-now")))
+                blocks.push(Block::Text(app.ui.locale.text("exam-not-now")))
             }
             ("story", "") => self.printed_parts.clear(),
             ("keys", keys) => blocks.push(press_keys(app, keys)),
@@ -110,42 +116,45 @@ fn session_command(app: &mut App, word: &str, rest: &str) -> Option<String> {
     let options = lesson.shown_question().map_or(0, |question| question.options.len());
 
     match (word, rest) {
-        ("next", "") if options > 0 => return Some(app.locale.text("plain-answer-first")),
+        ("next", "") if options > 0 => return Some(app.ui.locale.text("plain-answer-first")),
         ("next", "") if let Some(next) = lesson.next_action() => {
-            app.execute(UiCommand::Lesson(next))
+            app.ui.execute(UiCommand::Lesson(next))
         }
         ("next", "") if lesson.is_sandbox() || lesson.is_finished() => {}
-        ("next", "") => return Some(app.locale.text("plain-goal-first")),
+        ("next", "") => return Some(app.ui.locale.text("plain-goal-first")),
         ("hint", "") if lesson.hints_left() == 0 || lesson.is_behind() => {
-            return Some(app.locale.text("lesson-no-hints"));
+            return Some(app.ui.locale.text("lesson-no-hints"));
         }
-        ("hint", "") => app.execute(UiCommand::Lesson(LessonAction::Hint)),
+        ("hint", "") => app.ui.execute(UiCommand::Lesson(LessonAction::Hint)),
         (number, "") | ("answer", number) if let Ok(number) = number.parse::<usize>() => {
             if !(1..=options).contains(&number) {
-                return Some(app.locale.text("plain-no-option"));
+                return Some(app.ui.locale.text("plain-no-option"));
             }
             let answer = lesson.answer_action(number - 1);
-            app.execute(UiCommand::Lesson(answer));
+            app.ui.execute(UiCommand::Lesson(answer));
         }
-        ("stop", "") if app.is_command_running() => app.interrupt(),
+        ("stop", "") if app.is_command_running() => app.ui.execute(UiCommand::Interrupt),
         ("stop", "") => {}
         _ if change_time(app, word, rest) => return Some(clock(app)),
         _ => {
             // A command that never ends, such as `get pods -w`, gives way to the next one.
-            let is_queued =
-                app.active.as_ref().is_some_and(|active| active.console.is_busy(&active.session));
+            let is_queued = app
+                .ui
+                .active
+                .as_ref()
+                .is_some_and(|active| active.console.is_busy(&active.session));
             if app.is_command_running() && !is_queued {
-                app.interrupt();
+                app.ui.execute(UiCommand::Interrupt);
             }
 
             // The line goes through the prompt, so that `ls`, `cat` and `vi` work as on the
             // screens.
-            app.stack.push(Box::new(Prompt::new("")));
-            app.dispatch(&Action::Paste(format!("{word} {rest}")));
-            app.dispatch(&Action::Enter);
+            app.ui.stack.open_prompt("");
+            app.ui.dispatch(&Action::Paste(format!("{word} {rest}")));
+            app.ui.dispatch(&Action::Enter);
 
             if is_queued {
-                return Some(app.locale.text("plain-queued"));
+                return Some(app.ui.locale.text("plain-queued"));
             }
             return (!app.is_running()).then(|| clock(app));
         }
@@ -165,9 +174,9 @@ fn change_time(app: &mut App, word: &str, rest: &str) -> bool {
         ("wait", Some(span)) => session.run_for(span.min(WAIT_MAX)),
         ("rewind", Some(span)) => {
             session.look_at(session.present().saturating_sub(span));
-            app.apply_time_command(&TimeCommand::Rewind);
+            app.ui.execute(UiCommand::Time(TimeCommand::Rewind));
             // Its message names keys of the screens.
-            app.notification = None;
+            app.ui.notifier.dismiss();
         }
         _ => return false,
     }
@@ -175,9 +184,9 @@ fn change_time(app: &mut App, word: &str, rest: &str) -> bool {
 }
 
 fn clock(app: &App) -> String {
-    let context = app.context(ScreenName::Lesson);
+    let context = app.ui.context(ScreenName::Lesson);
     let id = if app.is_running() { "plain-time" } else { "plain-time-paused" };
-    app.locale.with(id, &[("time", context.clock(context.now()).into())])
+    app.ui.locale.with(id, &[("time", context.clock(context.now()).into())])
 }
 
 fn press_keys(app: &mut App, keys: &str) -> Block {
@@ -200,7 +209,7 @@ fn press_keys(app: &mut App, keys: &str) -> Block {
 
 /// Explains `KIND/NAME [-n NAMESPACE]`. If there is no such object, the Pods are offered.
 fn why(app: &App, object: &str) -> Vec<Block> {
-    let context = app.context(ScreenName::Lesson);
+    let context = app.ui.context(ScreenName::Lesson);
     let cluster = context.cluster().expect("a session is open");
 
     let (object, namespace) = object.split_once(" -n ").unwrap_or((object, cluster.namespace()));
@@ -222,13 +231,13 @@ fn why(app: &App, object: &str) -> Vec<Block> {
 /// Injects the fault of the palette that has exactly this name, or else lists those that contain
 /// the words.
 fn inject_fault(app: &mut App, words: &str) -> Vec<Block> {
-    let context = app.context(ScreenName::Lesson);
+    let context = app.ui.context(ScreenName::Lesson);
     let mut names = Vec::new();
     for option in fault::FaultPalette::filtered(words).options(&context) {
         let caption = context.text(fault::caption(&option.fault));
         let name = format!("{caption} {}", option.target).trim().to_owned();
         if name.eq_ignore_ascii_case(words) {
-            app.execute(UiCommand::InjectFault(option.fault));
+            app.ui.execute(UiCommand::InjectFault(option.fault));
             return Vec::new();
         }
         let offer =

@@ -13,8 +13,8 @@ mod tests;
 use std::collections::BTreeSet;
 
 use crate::app::App;
-use crate::app::exceeded_limit;
-use crate::screen::ui_command::{EditResult, UiCommand};
+use crate::wording::exceeded_limit;
+
 use crate::screen::{ScreenName, terminal_io};
 use crate::state::active_session::ActiveSession;
 use crate::state::console::ConsoleOutput;
@@ -51,23 +51,26 @@ impl PlainMode {
             return Vec::new();
         }
 
-        let place =
-            if app.active.is_some() { Place::Session(app.sessions_opened) } else { Place::Home };
+        let place = if app.ui.active.is_some() {
+            Place::Session(app.ui.sessions_opened)
+        } else {
+            Place::Home
+        };
         let is_new = self.place != Some(place);
         if is_new {
             *self = Self { place: Some(place), ..Self::default() };
         }
 
         // Persistent messages point to the story, which is printed here anyway.
-        let message = app.notification.take().filter(|notification| !notification.is_persistent);
+        let message = app.ui.notifier.dismiss().filter(|notification| !notification.is_persistent);
         let mut blocks: Vec<Block> =
             message.map(|message| Block::Text(message.text)).into_iter().collect();
         blocks.extend(self.new_class_status(app));
 
-        let context = app.context(ScreenName::Lesson);
-        let Some(active) = &app.active else {
+        let context = app.ui.context(ScreenName::Lesson);
+        let Some(active) = &app.ui.active else {
             blocks.extend(
-                (is_new && app.class.is_none())
+                (is_new && app.ui.class.is_none())
                     .then(|| story::home(&context))
                     .into_iter()
                     .flatten(),
@@ -91,7 +94,7 @@ impl PlainMode {
             blocks.push(Block::Text(exceeded_limit::plain_text(
                 exceeded,
                 &active.session,
-                &app.locale,
+                &app.ui.locale,
             )));
         }
         self.printed_limits = limits.len();
@@ -99,11 +102,15 @@ impl PlainMode {
     }
 
     fn new_class_status(&mut self, app: &App) -> Vec<Block> {
-        let mut status: Vec<String> =
-            app.class_status().into_iter().map(|(line, _)| line).collect();
-        status.extend(
-            app.seat_texts().map(|(code, _)| format!("{} {code}", app.locale.text("plain-class"))),
-        );
+        let Some(link) = &app.ui.class else { return Vec::new() };
+        let locale = &app.ui.locale;
+
+        let lines = link.status(locale, app.session()).into_iter();
+        let mut status: Vec<String> = lines.map(|(line, _)| line).collect();
+        if let Some(seat) = link.seat() {
+            status.push(format!("{} {}", locale.text("plain-class"), seat.code_text(locale)));
+        }
+
         let before = std::mem::replace(&mut self.printed_class_status, status.clone());
         status.into_iter().filter(|line| !before.contains(line)).map(Block::Text).collect()
     }
@@ -146,31 +153,5 @@ impl PlainMode {
             self.printed_output = Some((number, output.len()));
         }
         blocks
-    }
-}
-
-impl App {
-    /// The text of the open editor. The caller of the plain mode lets the user edit it and calls
-    /// [`App::close_editor`].
-    #[must_use]
-    pub fn edited_text(&self) -> Option<String> {
-        self.front().unsaved_edit()?.text
-    }
-
-    /// `None` cancels the edit.
-    pub fn close_editor(&mut self, text: Option<String>) {
-        if let Some(edit) = self.front().unsaved_edit() {
-            self.execute(UiCommand::FinishEdit(EditResult { text, ..edit }));
-            self.settle();
-        }
-    }
-
-    /// Whether a kubectl command runs and does not wait for the user.
-    #[must_use]
-    pub fn is_command_running(&self) -> bool {
-        let Some(ActiveSession { console, session, .. }) = &self.active else { return false };
-        console.running(session).is_some()
-            && console.at_terminal(session).is_none()
-            && self.edited_text().is_none()
     }
 }

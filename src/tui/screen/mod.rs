@@ -9,6 +9,7 @@ use crate::screen::ui_command::{EditResult, UiCommand};
 use crate::screen_context::ScreenContext;
 
 pub mod alerts;
+pub(crate) mod class;
 pub mod command;
 pub mod compare;
 pub mod confirm;

@@ -1,21 +1,15 @@
-//! The app's attempts: keeps the open one, goes on with a kept one, shows somebody else's.
-
-use std::sync::Arc;
-
-use ratatui::buffer::Buffer;
+//! The learner's stored attempts: writes the open one, and finds those that can be continued.
 
 use podlab_engine::SimDuration;
 use podlab_scenario::{Scenario, catalog};
 use podlab_session::Session;
 use podlab_session::attempt::{
-    Attempt, AttemptStore, Ending, Position, Recovery, Replay, Summary, complete_lines,
+    Attempt, AttemptStore, Ending, Position, Recovery, Summary, complete_lines,
 };
 
 use super::autosave::Autosave;
-use crate::app::App;
-use crate::screen_context::minutes_and_seconds;
-use crate::theme::Meaning;
-use crate::widget::text;
+use super::lesson_list::LessonList;
+use super::loading::Loading;
 
 /// An app that is cut off has not saved up to 0.4 s. They are replayed too, so that if they are
 /// what ended it, the store sees that.
@@ -27,92 +21,77 @@ pub enum Opening {
     New,
     /// The learner's latest attempt at its lesson.
     Continued,
-    /// Somebody's attempt, shown at this instant or at its end. It is not kept and is no progress.
+    /// Somebody's attempt, shown at this instant or at its end. It is not stored and is no
+    /// progress.
     Viewed(Option<SimDuration>),
 }
 
 #[derive(Default)]
 pub(crate) struct Attempts {
     store: Option<Box<dyn AttemptStore>>,
-    /// Of the open session, if it is kept.
+    /// Writes the open session, if that is stored.
     autosave: Option<Autosave>,
+    /// Whether the open session is somebody else's.
     pub(crate) is_viewing: bool,
-    /// While it is there, ticks advance it and the app takes no keys but `esc`.
-    pub(crate) loading: Option<(Replay, Opening)>,
-    /// The text id of the message at the end of the loading, if it is not the usual one.
-    greeting: Option<&'static str>,
 }
 
 /// The learner's latest attempt at a lesson.
-struct KeptAttempt {
+struct StoredAttempt {
     attempt: Attempt,
     text: String,
 }
 
-impl App {
-    pub fn keep_attempts_in(&mut self, store: Box<dyn AttemptStore>) {
+impl Attempts {
+    /// Uses this store from now on, and tells the list of the attempts in it.
+    pub(crate) fn keep_in(&mut self, store: Box<dyn AttemptStore>, lesson_list: &mut LessonList) {
         for lesson in store.lessons().into_iter().rev() {
             // A damaged attempt gets its message when the lesson is opened.
-            let summary = store
-                .latest(&lesson)
-                .ok()
-                .flatten()
-                .and_then(|text| Summary::of(complete_lines(&text)));
-            self.lesson_list.set_attempt(&lesson, summary);
+            let text = store.latest(&lesson).ok().flatten();
+            let summary = text.and_then(|text| Summary::of(complete_lines(&text)));
+            lesson_list.set_attempt(&lesson, summary);
         }
-
-        self.attempts.store = Some(store);
-        self.stack[0] = self.home_screen();
+        self.store = Some(store);
     }
 
-    /// Goes on with the learner's unfinished attempt at the scenario, or else begins one.
-    ///
-    /// # Errors
-    /// When the scenario's cluster cannot be built.
-    pub fn play(&mut self, scenario: Arc<Scenario>) -> Result<(), String> {
+    /// Begins to replay the unfinished attempt at a scenario, if it fits the scenario and the seed.
+    pub(crate) fn continue_at(
+        &mut self,
+        scenario: &Scenario,
+        seed: u64,
+    ) -> Result<Option<Loading>, String> {
         // An author who has edited a file wants to see the change. An update of podlab must not
         // cost a learner anything.
         let is_built_in = catalog::FILES.iter().any(|(_, text)| **text == *scenario.text);
-        let fits = |kept: &Attempt| {
-            kept.header.seed == self.start.seed
-                && (is_built_in || kept.scenario.text == scenario.text)
+        let fits = |attempt: &Attempt| {
+            attempt.header.seed == seed && (is_built_in || attempt.scenario.text == scenario.text)
         };
 
-        let resumed = match self.unfinished_attempt(scenario.name()) {
-            Ok(Some(kept)) if fits(&kept.attempt) => {
-                self.go_on_with(scenario.name(), kept).map(|()| true)
-            }
-            other => other.map(|_| false),
-        };
-
-        if resumed != Ok(true) {
-            self.open(scenario).map_err(|error| error.to_string())?;
-        }
-        if let Err(error) = resumed {
-            self.notify(
-                self.locale.with("attempt-unreadable", &[("error", error.into())]),
-                Meaning::Warning,
-            );
-        }
-        Ok(())
+        let stored = self.unfinished(scenario.name())?.filter(|stored| fits(&stored.attempt));
+        stored.map(|stored| self.replay(scenario.name(), stored)).transpose()
     }
 
-    /// Goes on with an attempt whose scenario need not be in the list.
-    ///
-    /// # Errors
-    /// A message for the user.
-    pub fn resume(&mut self, lesson: &str) -> Result<(), String> {
-        match self.unfinished_attempt(lesson)? {
-            Some(kept) => self.go_on_with(lesson, kept),
-            None => self.play(self.lesson_list.find(lesson)?),
-        }
+    /// Begins to replay the unfinished attempt at a lesson, with the attempt's own scenario and
+    /// seed.
+    pub(crate) fn continue_latest(&mut self, lesson: &str) -> Result<Option<Loading>, String> {
+        self.unfinished(lesson)?.map(|stored| self.replay(lesson, stored)).transpose()
     }
 
-    fn go_on_with(&mut self, lesson: &str, kept: KeptAttempt) -> Result<(), String> {
-        let store = self.attempts.store.as_mut().expect("the attempt comes from it");
-        let KeptAttempt { mut attempt, text } = kept;
+    fn unfinished(&self, lesson: &str) -> Result<Option<StoredAttempt>, String> {
+        let Some(store) = &self.store else { return Ok(None) };
+        let Some(text) = store.latest(lesson)? else { return Ok(None) };
 
-        let greeting = match store.begin_replay(lesson, &text) {
+        let lines = complete_lines(&text);
+        if Summary::of(lines).is_some_and(|summary| summary.finished) {
+            return Ok(None);
+        }
+        Ok(Some(StoredAttempt { attempt: Attempt::parse(lesson, lines)?, text }))
+    }
+
+    fn replay(&mut self, lesson: &str, stored: StoredAttempt) -> Result<Loading, String> {
+        let store = self.store.as_mut().expect("the attempt comes from it");
+        let StoredAttempt { mut attempt, text } = stored;
+
+        let warning = match store.begin_replay(lesson, &text) {
             Ending::Closed => None,
             Ending::StillOpen => Some("attempt-copied"),
             Ending::CutOff => {
@@ -120,7 +99,7 @@ impl App {
                 None
             }
             // The attempt's own copy of the scenario does not even start. The lesson may have been
-            // mended since.
+            // fixed since.
             Ending::Crashed(crash) if crash.position == Position::default() => {
                 store.cancel_replay();
                 return Err("podlab has crashed at its very beginning".to_owned());
@@ -136,173 +115,60 @@ impl App {
             .inspect_err(|_| store.cancel_replay())
             .map_err(|error| error.to_string())?;
         replay.set_witness(store.witness());
-        self.begin_loading(replay, Opening::Continued, greeting);
-        Ok(())
+        Ok(Loading::new(replay, Opening::Continued, warning))
     }
 
-    fn unfinished_attempt(&self, lesson: &str) -> Result<Option<KeptAttempt>, String> {
-        let Some(store) = &self.attempts.store else { return Ok(None) };
-        let Some(text) = store.latest(lesson)? else { return Ok(None) };
-        let lines = complete_lines(&text);
-        if Summary::of(lines).is_some_and(|summary| summary.finished) {
-            return Ok(None);
-        }
-        Ok(Some(KeptAttempt { attempt: Attempt::parse(lesson, lines)?, text }))
-    }
-
-    /// Replays an attempt during the next ticks, and then shows it.
-    ///
-    /// # Errors
-    /// When the scenario's cluster cannot be built.
-    pub fn load(&mut self, attempt: Attempt, opening: Opening) -> Result<(), String> {
-        self.begin_loading(attempt.replay().map_err(|error| error.to_string())?, opening, None);
-        Ok(())
-    }
-
-    fn begin_loading(&mut self, replay: Replay, opening: Opening, greeting: Option<&'static str>) {
-        self.attempts.loading = Some((replay, opening));
-        self.attempts.greeting = greeting;
-        self.is_dirty = true;
-        self.advance_loading();
-    }
-
-    pub(crate) fn cancel_loading(&mut self) {
-        self.attempts.loading = None;
-        if let Some(store) = &mut self.attempts.store {
+    pub(crate) fn cancel_replay(&mut self) {
+        if let Some(store) = &mut self.store {
             store.cancel_replay();
         }
     }
 
-    #[must_use]
-    pub fn loading_percent(&self) -> Option<u64> {
-        self.attempts.loading.as_ref().map(|(replay, _)| replay.percent())
-    }
+    /// Stores this session from now on, unless it is only viewed. The one before must be closed.
+    pub(crate) fn begin(&mut self, session: &mut Session, opening: Opening) {
+        self.is_viewing = matches!(opening, Opening::Viewed(_));
 
-    pub fn finish_loading(&mut self) {
-        while self.attempts.loading.is_some() {
-            self.advance_loading();
-        }
-    }
-
-    pub(crate) fn advance_loading(&mut self) {
-        let before = self.loading_percent();
-        let finished = self.attempts.loading.take_if(|(replay, _)| !replay.advance());
-        self.is_dirty |= before != self.loading_percent();
-        let Some((replay, opening)) = finished else { return };
-
-        let diverged = replay.diverged_after();
-        let mut session = replay.finish();
-        session.cancel_all_requests();
-        session.pace_mut().set_speed(self.start.speed);
-        if let Opening::Viewed(at) = opening {
-            session.pace_mut().pause();
-            session.look_at(at.map_or(session.present(), |at| session.arrived_at() + at));
-        }
-
-        let (id, time, meaning) = match (diverged, opening) {
-            _ if let Some(id) = self.attempts.greeting.take() => {
-                (id, session.elapsed(), Meaning::Warning)
-            }
-            (Some(at), _) => ("attempt-diverged", at, Meaning::Warning),
-            (None, Opening::Viewed(_)) => ("attempt-viewed", session.elapsed(), Meaning::Accent),
-            (None, _) => ("attempt-continued", session.elapsed(), Meaning::Accent),
-        };
-
-        // The file that was recorded by another version stays as it is, for grading.
-        self.attach_as(
-            session,
-            if diverged.is_some() && opening == Opening::Continued {
-                Opening::New
-            } else {
-                opening
-            },
-        );
-        if opening != Opening::New {
-            self.notify(
-                self.locale.with(id, &[("time", minutes_and_seconds(time).into())]),
-                meaning,
-            );
-        }
-
-        self.settle();
-    }
-
-    pub(crate) fn draw_loading(&self, percent: u64, buffer: &mut Buffer) {
-        let line = self.locale.with("attempt-loading", &[("percent", percent.into())]);
-        let column = self.area.width.saturating_sub(text::width(&line) as u16) / 2;
-        text::put_at(
-            buffer,
-            self.area,
-            (column, self.area.height / 2),
-            &line,
-            self.theme.style(Meaning::Accent),
-        );
-    }
-
-    pub(crate) fn begin_attempt(&mut self, session: &mut Session, opening: Opening) {
-        self.close_attempt();
-        let Attempts { store, autosave, is_viewing, .. } = &mut self.attempts;
-        *is_viewing = matches!(opening, Opening::Viewed(_));
-        if let Some(store) = store.as_mut().filter(|_| !*is_viewing) {
+        if !self.is_viewing
+            && let Some(store) = &mut self.store
+        {
             store.begin(session.scenario().name(), opening == Opening::Continued);
             session.set_witness(store.witness());
-            *autosave = Some(Autosave::default());
+            self.autosave = Some(Autosave::default());
         }
     }
 
-    pub(crate) fn save_attempt(&mut self, wall_micros: u64) {
-        let Attempts { store: Some(store), autosave: Some(autosave), .. } = &mut self.attempts
-        else {
-            return;
-        };
-        if let Some(error) = self
-            .active
-            .as_ref()
-            .and_then(|active| autosave.save(&active.session, &mut **store, wall_micros))
-        {
-            self.notify(
-                self.locale.with("attempt-not-saved", &[("error", error.into())]),
-                Meaning::Bad,
-            );
-        }
+    /// Returns the error if writing has begun to fail.
+    pub(crate) fn save(&mut self, session: &Session, wall_micros: u64) -> Option<String> {
+        let store = self.store.as_mut()?;
+        self.autosave.as_mut()?.save(session, &mut **store, wall_micros)
     }
 
-    /// Writes the attempt for the last time, without its outdated lines, and progress that could
-    /// not be saved so far.
-    pub fn close_attempt(&mut self) {
-        if self.lesson_list.save_error().is_some() {
-            self.save_progress();
-        }
-        let (Some(autosave), Some(active)) = (&mut self.attempts.autosave, &self.active) else {
-            return;
-        };
+    /// Writes the open attempt for the last time; returns the error if that fails.
+    pub(crate) fn close(
+        &mut self,
+        session: &Session,
+        lesson_list: &mut LessonList,
+    ) -> Option<String> {
+        self.autosave.take()?;
+        let store = self.store.as_mut()?;
 
-        let session = &active.session;
-        let lesson = active.session.present_lesson();
+        let lesson = session.present_lesson();
         let summary =
             Summary { at: session.elapsed(), step: lesson.shown(), finished: lesson.is_finished() };
-        self.lesson_list.set_attempt(session.scenario().name(), Some(summary));
-        // A new `Autosave` writes the whole attempt anew.
-        *autosave = Autosave::default();
-        self.save_attempt(0);
+        lesson_list.set_attempt(session.scenario().name(), Some(summary));
 
-        self.attempts.autosave = None;
-        if let Some(store) = &mut self.attempts.store {
-            store.end();
-        }
+        // A new `Autosave` writes the whole attempt anew, without its outdated lines.
+        let error = Autosave::default().save(session, &mut **store, 0);
+        store.end();
+        error
     }
 
-    pub(crate) fn has_attempt_failed_to_save(&self) -> bool {
-        self.attempts.autosave.as_ref().is_some_and(|autosave| autosave.has_failed)
+    pub(crate) fn has_failed_to_save(&self) -> bool {
+        self.autosave.as_ref().is_some_and(|autosave| autosave.has_failed)
     }
 
-    pub(crate) fn is_attempt_kept(&self) -> bool {
-        self.attempts.autosave.as_ref().is_some_and(|autosave| !autosave.has_failed)
-    }
-
-    /// Whether the open session is somebody else's.
-    #[must_use]
-    pub fn is_viewing(&self) -> bool {
-        self.attempts.is_viewing && self.active.is_some()
+    /// Whether the open session is stored, and the last write has succeeded.
+    pub(crate) fn is_saved(&self) -> bool {
+        self.autosave.as_ref().is_some_and(|autosave| !autosave.has_failed)
     }
 }

@@ -10,18 +10,18 @@ const CLOCK_INTERVAL_MICROS: u64 = 400_000;
 const OUTDATED_BYTES_MIN: usize = 16 * 1024;
 
 #[derive(Default)]
-pub(crate) struct Autosave {
+pub(super) struct Autosave {
     recorder: Recorder,
     /// The attempt without its clock line.
     text: String,
     outdated_bytes: usize,
     unsaved_micros: u64,
-    pub(crate) has_failed: bool,
+    pub(super) has_failed: bool,
 }
 
 impl Autosave {
     /// Returns the error if writing has begun to fail. It is tried again with every change.
-    pub(crate) fn save(
+    pub(super) fn save(
         &mut self,
         session: &Session,
         store: &mut dyn AttemptStore,

@@ -4,8 +4,9 @@
 pub(crate) mod access;
 pub mod active_session;
 pub mod attempts;
-pub(crate) mod autosave;
+mod autosave;
 pub mod console;
 pub mod lesson_list;
+pub(crate) mod loading;
 pub mod notification;
 pub mod object_cache;

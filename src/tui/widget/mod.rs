@@ -8,6 +8,7 @@ pub mod output;
 pub mod pane;
 pub mod plot;
 pub mod scroll;
+pub(crate) mod shared_screen;
 pub mod sparkline;
 pub mod terminal_buffer;
 pub mod termination_lanes;

@@ -7,6 +7,7 @@ use podlab_session::{Cluster, ComponentName, Fault};
 use super::status;
 use crate::locale::Locale;
 use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
 
 /// So many Pods are named; the rest are counted.
 const NAMED_MAX: usize = 2;
@@ -114,6 +115,17 @@ fn pods_on(context: &ScreenContext<'_>, node: &str) -> Option<String> {
         if names.is_empty() { "effect-no-pods" } else { "effect-pods" },
         &[("pods", list.into())],
     ))
+}
+
+/// The message after a fault was injected, or repaired.
+pub(crate) fn injected(locale: &Locale, fault: &Fault) -> (String, Meaning) {
+    let name = format!("{} {}", locale.text(caption(fault)), fault.target());
+    let done = format!("{} {}", locale.text("said-fault"), name.trim_end());
+
+    match undo(locale, fault) {
+        Some(undo) => (format!("{done}. {undo}"), Meaning::Warning),
+        None => (done, Meaning::Accent),
+    }
 }
 
 /// How to undo a fault; `None` for a repair.

@@ -3,6 +3,7 @@
 
 pub mod cause_sentence;
 pub(crate) mod control_plane_problem;
+pub(crate) mod exceeded_limit;
 pub mod explanation;
 pub mod fault_effect;
 pub mod signal_outcome;

@@ -5,8 +5,7 @@ use ratatui::layout::{Position, Rect};
 
 use podlab_classroom::protocol::Order;
 
-use super::ClassCommand;
-use crate::action::Action;
+use crate::action::{Action, ClassCommand};
 use crate::screen::ui_command::UiCommand;
 use crate::screen::{Cover, Screen, ScreenName};
 use crate::screen_context::ScreenContext;
@@ -17,13 +16,13 @@ use crate::widget::{pane, text};
 /// Three rows of a seat's bar.
 const COLUMNS_MAX: usize = 200;
 
-pub(super) struct MessageLine {
+pub(crate) struct MessageLine {
     recipients: String,
     input: Input,
 }
 
 impl MessageLine {
-    pub(super) fn new(recipients: String) -> Self {
+    pub(crate) fn new(recipients: String) -> Self {
         Self { recipients, input: Input::default() }
     }
 

@@ -6,12 +6,12 @@ use ratatui::style::{Modifier, Style};
 
 use podlab_classroom::protocol::{SharedScreen, StyledText};
 
-use crate::widget::text;
+use super::text;
 
 /// What every seat has room for: 80×24 without the bar of the class.
-pub(super) const AREA: Rect = Rect::new(0, 0, 80, 23);
+pub(crate) const AREA: Rect = Rect::new(0, 0, 80, 23);
 
-pub(super) fn capture(area: Rect, buffer: &Buffer) -> SharedScreen {
+pub(crate) fn capture(area: Rect, buffer: &Buffer) -> SharedScreen {
     let row = |y: u16| {
         let mut pieces = Vec::<StyledText>::new();
         let mut x = area.x;
@@ -38,7 +38,7 @@ pub(super) fn capture(area: Rect, buffer: &Buffer) -> SharedScreen {
     (area.y..area.bottom()).map(row).collect()
 }
 
-pub(super) fn draw(screen: &SharedScreen, area: Rect, buffer: &mut Buffer) {
+pub(crate) fn draw(screen: &SharedScreen, area: Rect, buffer: &mut Buffer) {
     let span = |StyledText(text, foreground, background, modifier): &StyledText| {
         let style = Style::new()
             .fg(foreground.parse().unwrap_or_default())
@@ -50,7 +50,7 @@ pub(super) fn draw(screen: &SharedScreen, area: Rect, buffer: &mut Buffer) {
     text::put_lines(buffer, area, &lines);
 }
 
-pub(super) fn plain_text(screen: &SharedScreen) -> String {
+pub(crate) fn plain_text(screen: &SharedScreen) -> String {
     let row = |row: &Vec<StyledText>| {
         row.iter().map(|piece| piece.0.replace(char::is_control, " ")).collect::<String>()
     };

@@ -8,9 +8,9 @@ use podlab_classroom::protocol::SeatId;
 use podlab_classroom::teacher_client::Need;
 use podlab_engine::SimDuration;
 
-use super::teacher::Teacher;
-use super::{ClassCommand, ClassLink};
 use crate::action::Action;
+use crate::class::teacher::Teacher;
+use crate::class::{ClassCommand, ClassLink};
 use crate::screen::ui_command::UiCommand;
 use crate::screen::{Screen, ScreenName};
 use crate::screen_context::{ScreenContext, minutes_and_seconds};

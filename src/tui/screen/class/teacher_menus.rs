@@ -5,8 +5,8 @@ use std::sync::Arc;
 use podlab_classroom::protocol::{Instruction, Order, grouped};
 use podlab_session::{ComponentName, Fault, Input, Session};
 
-use super::ClassCommand;
-use super::teacher::Teacher;
+use crate::action::ClassCommand;
+use crate::class::teacher::Teacher;
 use crate::locale::Locale;
 use crate::screen::confirm::Confirm;
 use crate::screen::menu::Menu;
@@ -27,7 +27,7 @@ fn present_lesson(teacher: &Teacher) -> usize {
     teacher.first_target().map_or(teacher.client.class.lesson, |seat| seat.lesson)
 }
 
-pub(super) fn main(
+pub(crate) fn main(
     teacher: &Teacher,
     locale: &Locale,
     session: Option<&Session>,
@@ -86,7 +86,7 @@ pub(super) fn main(
 }
 
 /// The next lesson is selected.
-pub(super) fn lessons(teacher: &Teacher, locale: &Locale) -> Menu {
+pub(crate) fn lessons(teacher: &Teacher, locale: &Locale) -> Menu {
     let titles = teacher
         .client
         .lessons
@@ -102,7 +102,7 @@ pub(super) fn lessons(teacher: &Teacher, locale: &Locale) -> Menu {
 
 /// The faults of the open session, the latest first; then those that apply to any cluster of the
 /// lesson.
-pub(super) fn faults(teacher: &Teacher, locale: &Locale, session: Option<&Session>) -> Menu {
+pub(crate) fn faults(teacher: &Teacher, locale: &Locale, session: Option<&Session>) -> Menu {
     let inputs = session.into_iter().flat_map(Session::learner_inputs).map(|entry| &entry.input);
     let mut faults: Vec<Fault> = inputs
         .filter_map(

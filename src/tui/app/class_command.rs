@@ -1,0 +1,61 @@
+//! Carries out the commands in the menus of a seat and of the teacher.
+
+use podlab_classroom::protocol::Order;
+
+use super::ui::Ui;
+use crate::action::ClassCommand;
+use crate::class::Role;
+use crate::screen::class::message::MessageLine;
+use crate::screen::class::{seat_menu, teacher_menus};
+use crate::theme::Meaning;
+
+pub(super) fn execute(ui: &mut Ui, command: ClassCommand) {
+    let Ui { class: Some(link), active, locale, stack, notifier, .. } = ui else { return };
+    let session = active.as_ref().map(|active| &active.session);
+
+    // The command may end the playing here, and the server needs the session up to now.
+    link.record_now(session);
+    if command == ClassCommand::FollowAgain {
+        return link.follow_again();
+    }
+    let is_following = link.is_following();
+    let is_on_own_copy = link.is_on_own_copy(session);
+
+    match &mut link.role {
+        Role::Seat(seat) => match command {
+            ClassCommand::ToggleHand => seat.client.set_hand(!seat.client.state.is_hand_up),
+            ClassCommand::Claim => seat.client.claim(),
+            ClassCommand::Menu => {
+                seat.dismiss_message();
+                stack.push(Box::new(seat_menu::menu(seat, locale, is_following)));
+            }
+            // The teacher's keys, on the screen of a seat that waits for its lesson.
+            _ => {}
+        },
+        Role::Teacher(teacher) => match command {
+            ClassCommand::Menu => {
+                stack.push(Box::new(teacher_menus::main(teacher, locale, session, is_on_own_copy)))
+            }
+            ClassCommand::ChooseFault => {
+                stack.push(Box::new(teacher_menus::faults(teacher, locale, session)))
+            }
+            ClassCommand::ChooseLesson => {
+                stack.push(Box::new(teacher_menus::lessons(teacher, locale)))
+            }
+            ClassCommand::WriteMessage => {
+                stack.push(Box::new(MessageLine::new(teacher.targets_text(locale))))
+            }
+            ClassCommand::Watch(seat) => teacher.watch(seat),
+            ClassCommand::Mark(seat) => teacher.toggle_mark(seat),
+            ClassCommand::TogglePause => teacher.order(Order::Pause(!teacher.are_targets_paused())),
+            ClassCommand::Order(order) => {
+                teacher.order(order);
+                let values = [("name", teacher.targets_text(locale).into())];
+                notifier.show(locale.with("class-sent", &values), Meaning::Good);
+            }
+            ClassCommand::ToggleSharing => teacher.toggle_sharing(),
+            ClassCommand::End => teacher.client.end(),
+            ClassCommand::FollowAgain | ClassCommand::ToggleHand | ClassCommand::Claim => {}
+        },
+    }
+}

@@ -1,0 +1,165 @@
+//! Keeps the app in step with its class: sends what happens here, and follows what the server says.
+
+use podlab_classroom::attempt_copy::{AttemptCopy, Update};
+use podlab_classroom::protocol::{AttemptId, Instruction};
+use podlab_engine::SimDuration;
+use podlab_session::Session;
+
+use super::ui::Ui;
+use crate::action::{ClassCommand, TimeCommand};
+use crate::class::{ClassLink, Role};
+use crate::event::{KeyCode, KeyEvent};
+use crate::screen::ScreenName;
+use crate::screen::ui_command::UiCommand;
+use crate::state::attempts::Opening;
+use crate::theme::Meaning;
+use crate::wording::fault_effect;
+
+pub(super) fn enter(ui: &mut Ui, link: ClassLink) {
+    ui.class = Some(link);
+    ui.stack.truncate(1);
+    ui.renew_home();
+    sync(ui, 0);
+}
+
+pub(super) fn sync(ui: &mut Ui, wall_micros: u64) {
+    let Some(class) = &mut ui.class else { return };
+
+    // The session is recorded first, because an update may replace it.
+    let session = ui.active.as_ref().map(|active| &active.session);
+    let has_recorded = class.record(session, wall_micros);
+    let has_news = class.receive();
+    ui.is_dirty |= has_news || class.loading_percent.take().is_some();
+
+    if let Some((id, update)) =
+        class.attempt().and_then(|attempt| Some((attempt.id(), attempt.update()?)))
+    {
+        apply_update(ui, id, update);
+    }
+    if let Role::Teacher(teacher) = &mut link(ui).role
+        && teacher.follow_renumbering()
+    {
+        ui.notifier.show(ui.locale.text("class-fell-back"), Meaning::Warning);
+    }
+
+    while let Some(instruction) = link(ui).attempt().and_then(AttemptCopy::take_instruction) {
+        follow_instruction(ui, instruction);
+        if let Some(class) = &mut ui.class {
+            class.record_now(ui.active.as_ref().map(|active| &active.session));
+        }
+    }
+
+    if let Some(class) = &mut ui.class {
+        let session = ui.active.as_mut().map(|active| &mut active.session);
+        class.send(session, has_recorded || has_news, wall_micros);
+    }
+}
+
+/// Returns whether the key was for the class.
+pub(super) fn take_key(ui: &mut Ui, key: &KeyEvent) -> bool {
+    let Some(class) = &mut ui.class else { return false };
+
+    // The teacher's screen hides the app, so no key may reach that.
+    if let Role::Seat(seat) = &mut class.role
+        && seat.shared_screen().is_some()
+    {
+        seat.hides_screen = key.code == KeyCode::Esc || key.modifiers.ctrl;
+        return true;
+    }
+
+    let is_for_menu = key.code == KeyCode::Char('o') && key.modifiers.ctrl;
+    if is_for_menu {
+        let is_open = ui.stack.front().name() == ScreenName::Menu;
+        ui.execute(if is_open { UiCommand::Close } else { UiCommand::Class(ClassCommand::Menu) });
+    }
+    is_for_menu
+}
+
+fn link(ui: &mut Ui) -> &mut ClassLink {
+    ui.class.as_mut().expect("the app is in a class")
+}
+
+fn apply_update(ui: &mut Ui, id: AttemptId, update: Update) {
+    ui.is_dirty = true;
+
+    match update {
+        Update::Loading(percent) => link(ui).loading_percent = Some(percent),
+        Update::Damaged(error) => {
+            let text = ui.locale.with("class-damaged", &[("error", error.into())]);
+            ui.notifier.show(text, Meaning::Bad);
+        }
+        Update::Texts(scenario) => {
+            if let Some(session) = ui.session_mut() {
+                session.set_texts(scenario);
+            }
+        }
+        Update::Play(session) => play(ui, id, *session),
+        Update::Show(session) => follow(ui, id, *session),
+    }
+}
+
+/// Takes over a session, to be played here.
+fn play(ui: &mut Ui, id: AttemptId, mut session: Session) {
+    link(ui).begin_playing(id);
+    session.cancel_all_requests();
+    session.pace_mut().resume();
+    ui.attach(session, Opening::Continued);
+
+    if link(ui).attempt().is_some_and(AttemptCopy::take_dropped_input) {
+        ui.notifier.show(ui.locale.text("class-input-dropped"), Meaning::Warning);
+    }
+}
+
+/// Shows the latest state of a session that another client plays.
+fn follow(ui: &mut Ui, id: AttemptId, mut session: Session) {
+    // Whoever tries something on a copy is not interrupted by news of the original.
+    let is_same_attempt = link(ui).shows(id);
+    if is_same_attempt && ui.class.as_ref().is_some_and(|link| link.is_on_own_copy(ui.session())) {
+        return;
+    }
+
+    link(ui).begin_following(id, &session);
+    session.pace_mut().pause();
+    let before = ui.last_invocation();
+    match ui.active.as_mut().filter(|_| is_same_attempt) {
+        Some(active) => active.replace(session),
+        None => ui.attach(session, Opening::Viewed(None)),
+    }
+    ui.attempts.is_viewing = true;
+
+    // The onlooker sees commands as the one who types them does.
+    let is_at_story = matches!(ui.stack.front().name(), ScreenName::Lesson | ScreenName::Tasks);
+    if ui.last_invocation() != before && is_at_story {
+        ui.stack.open_prompt("");
+    }
+}
+
+fn follow_instruction(ui: &mut Ui, instruction: Instruction) {
+    let session = ui.session_mut().expect("instructions go to a session that is played");
+
+    let text = match instruction {
+        Instruction::Fault(fault) => {
+            let caption = fault_effect::caption(&fault);
+            let target = fault.target();
+            // This seat's cluster may lack the target.
+            let Ok(()) = session.fault(fault) else { return };
+
+            let name = format!("{} {target}", ui.locale.text(caption));
+            ui.locale.with("class-fault", &[("fault", name.into())])
+        }
+        Instruction::RestartStep => {
+            let lesson = session.present_lesson();
+            let begun = lesson.steps().iter().take(lesson.current() + 1);
+            let began_at = begun.filter_map(|step| step.began_at).next_back();
+
+            // Inputs of that very instant stay, so the step before remains done.
+            session.run_for(SimDuration::from_micros(1));
+            session.look_at(began_at.unwrap_or(session.arrived_at()));
+            ui.execute(UiCommand::Time(TimeCommand::Rewind));
+            ui.locale.text("class-set-back")
+        }
+    };
+
+    ui.settle();
+    ui.notifier.show(text, Meaning::Warning);
+}

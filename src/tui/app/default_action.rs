@@ -1,0 +1,109 @@
+//! What an action does on every screen that does not handle it itself.
+
+use super::ui::Ui;
+use crate::action::{Action, TimeCommand, View};
+use crate::screen::command::CommandLine;
+use crate::screen::confirm::Confirm;
+use crate::screen::fault::FaultPalette;
+use crate::screen::help::Help;
+use crate::screen::prompt::Prompt;
+use crate::screen::ui_command::UiCommand;
+use crate::screen::{ScreenName, languages};
+
+pub(super) fn command(ui: &Ui, action: &Action) -> Option<UiCommand> {
+    Some(match action {
+        Action::Interrupt => UiCommand::Interrupt,
+        Action::Quit => quit(ui),
+        Action::Back => back(ui)?,
+        Action::View(view) => UiCommand::View(*view),
+        Action::Termination => UiCommand::View(View::Termination),
+        Action::Route => UiCommand::View(View::Route),
+        Action::Help => UiCommand::Open(Box::new(Help::new(ui.stack.front().name()))),
+        Action::Language => UiCommand::Open(Box::new(languages::menu(&ui.locale))),
+        Action::Prompt => UiCommand::Open(Box::new(Prompt::new(""))),
+        Action::Command => UiCommand::Open(Box::new(CommandLine::default())),
+        Action::Fault => UiCommand::Open(Box::new(FaultPalette::new(None))),
+        _ => UiCommand::Time(time_command(action)?),
+    })
+}
+
+/// Asks the question with this text id before the command is executed.
+pub(super) fn confirm(ui: &Ui, question: &str, command: UiCommand) -> UiCommand {
+    UiCommand::Open(Box::new(Confirm::new(ui.locale.text(question), command)))
+}
+
+fn time_command(action: &Action) -> Option<TimeCommand> {
+    Some(match action {
+        Action::TogglePause => TimeCommand::TogglePause,
+        Action::StepEvent => TimeCommand::StepEvent,
+        Action::StepSecond => TimeCommand::StepSecond,
+        Action::Faster => TimeCommand::Faster,
+        Action::Slower => TimeCommand::Slower,
+        Action::ScrubBack => TimeCommand::ScrubBack,
+        Action::ScrubForward => TimeCommand::ScrubForward,
+        Action::PreviousAction => TimeCommand::PreviousAction,
+        Action::NextAction => TimeCommand::NextAction,
+        Action::Rewind => TimeCommand::Rewind,
+        Action::Bookmark => TimeCommand::Bookmark,
+        Action::Fork => TimeCommand::Fork,
+        _ => return None,
+    })
+}
+
+/// `esc` never leaves the lesson, since people press it several times in a row.
+fn back(ui: &Ui) -> Option<UiCommand> {
+    let Some(session) = ui.session() else {
+        return (ui.stack.screens().len() > 1).then_some(UiCommand::Close);
+    };
+
+    Some(if ui.stack.is_over_view() {
+        UiCommand::Close
+    } else if session.is_in_the_past() {
+        UiCommand::Time(TimeCommand::ReturnToPresent)
+    } else if ui.stack.view() == Some(View::Lesson) {
+        UiCommand::ShowMessage(ui.locale.text("said-leave"))
+    } else {
+        UiCommand::View(View::Lesson)
+    })
+}
+
+fn quit(ui: &Ui) -> UiCommand {
+    if matches!(ui.stack.front().name(), ScreenName::Home | ScreenName::Roster) {
+        return UiCommand::Quit;
+    }
+    // As in a pager, `q` closes a text or a box in front of the view.
+    if ui.stack.is_over_view() {
+        return UiCommand::Close;
+    }
+
+    match loss_on_leaving(ui) {
+        Some(question) => confirm(ui, question, UiCommand::Leave),
+        None => UiCommand::Leave,
+    }
+}
+
+/// The text id of the question to ask, if leaving would lose something.
+fn loss_on_leaving(ui: &Ui) -> Option<&'static str> {
+    let session = ui.session()?;
+    if ui.has_unsaved_work() {
+        return Some("confirm-unsaved");
+    }
+    if ui.attempts.is_viewing || ui.class.is_some() {
+        return None;
+    }
+
+    let lesson = session.lesson();
+    let is_under_way = if lesson.is_sandbox() {
+        session.learner_actions().next().is_some() || session.files() != session.scenario().files()
+    } else {
+        !lesson.is_solved() && !lesson.is_finished()
+    };
+
+    if ui.attempts.is_saved() {
+        // A newcomer may have pressed the key by accident, and does not know yet that nothing is
+        // lost.
+        (is_under_way && ui.lesson_list.is_first_attempt()).then_some("confirm-first-leave")
+    } else {
+        is_under_way.then_some("confirm-leave")
+    }
+}

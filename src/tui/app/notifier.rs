@@ -1,0 +1,138 @@
+//! The message at the bottom of the screen, and what the user has been told, so that nothing is
+//! told twice.
+
+use std::fmt::Display;
+
+use podlab_session::{ExceededLimit, Session};
+
+use super::screen_stack::ScreenStack;
+use crate::action::{Action, View};
+use crate::guidance::assessment;
+use crate::locale::Locale;
+use crate::screen::ScreenName;
+use crate::state::attempts::Opening;
+use crate::state::notification::{LessonNotifier, Notification};
+use crate::theme::Meaning;
+use crate::wording::exceeded_limit;
+
+#[derive(Default)]
+pub(crate) struct Notifier {
+    /// A new message replaces it.
+    shown: Option<Notification>,
+    lesson: LessonNotifier,
+    /// The last of podlab's own limits that the user has been told of.
+    known_limit: Option<ExceededLimit>,
+}
+
+impl Notifier {
+    pub(super) fn shown(&self) -> Option<&Notification> {
+        self.shown.as_ref()
+    }
+
+    /// Shows a message until the next key.
+    pub(super) fn show(&mut self, text: String, meaning: Meaning) {
+        self.shown = Some(Notification::transient(text, meaning));
+    }
+
+    /// Shows a message that stays while the user types.
+    pub(super) fn show_persistent(&mut self, text: String, meaning: Meaning) {
+        self.shown = Some(Notification::persistent(text, meaning));
+    }
+
+    pub(super) fn show_error(&mut self, result: Result<(), impl Display>) {
+        if let Err(error) = result {
+            self.show(error.to_string(), Meaning::Bad);
+        }
+    }
+
+    pub(crate) fn dismiss(&mut self) -> Option<Notification> {
+        self.shown.take()
+    }
+
+    pub(super) fn on_key(&mut self, is_typing: bool) {
+        self.shown.take_if(|shown| !(shown.is_persistent && is_typing));
+    }
+
+    pub(super) fn tick(&mut self, wall_micros: u64) {
+        self.shown.take_if(|shown| shown.expires_after(wall_micros));
+    }
+
+    /// Takes what has happened in a session so far as known.
+    pub(super) fn begin(&mut self, session: &Session, opening: Opening) {
+        self.lesson = LessonNotifier::of(session.lesson());
+        // A new session may have met a limit while its scenario was set up, and that is news.
+        self.known_limit = session.exceeded_limit().filter(|_| opening != Opening::New);
+    }
+
+    /// Tells of progress in the lesson, unless its story is in front and shows it. Returns whether
+    /// the story has more to read now.
+    pub(super) fn report_progress(
+        &mut self,
+        session: &Session,
+        stack: &ScreenStack,
+        locale: &Locale,
+    ) -> bool {
+        if session.is_in_the_past() {
+            return false;
+        }
+
+        let lesson = session.lesson();
+        let Some(mut news) = self.lesson.since(lesson, locale) else { return false };
+        let is_assessment = lesson.assessment().is_some();
+        let has_more_to_read = news.meaning == Meaning::Good || is_assessment;
+
+        // With the lesson right behind the front screen, the way to the debrief is another.
+        if has_more_to_read
+            && lesson.is_finished()
+            && !is_assessment
+            && stack.view() == Some(View::Lesson)
+        {
+            news = Notification::persistent(locale.text("said-solved-here"), Meaning::Good);
+        }
+        if !matches!(stack.front().name(), ScreenName::Lesson | ScreenName::Tasks) {
+            self.shown = Some(news);
+        }
+        has_more_to_read
+    }
+
+    /// Pauses when the cluster has met one of podlab's own limits, and offers the way back.
+    pub(super) fn report_limit(
+        &mut self,
+        session: &mut Session,
+        is_viewing: bool,
+        locale: &Locale,
+    ) {
+        let latest = session.exceeded_limit();
+        let known = std::mem::replace(&mut self.known_limit, latest);
+
+        // After a rewind the latest is one that the user has heard of before.
+        let Some(exceeded) = latest.filter(|latest| known.is_none_or(|known| known.at < latest.at))
+        else {
+            return;
+        };
+        let mut text = exceeded_limit::describe(&exceeded, locale);
+
+        // The clock of an exam does not stop, nor that of somebody else's session. The limit holds
+        // all the same.
+        if !is_viewing && !assessment::forbids(session, &Action::TogglePause) {
+            session.pace_mut().pause();
+            text = format!("{text} {}", locale.text("limit-paused"));
+        }
+        self.show_persistent(text, Meaning::Bad);
+    }
+
+    pub(super) fn report_unsaved_attempt(&mut self, error: Option<String>, locale: &Locale) {
+        if let Some(error) = error {
+            self.show(locale.with("attempt-not-saved", &[("error", error.into())]), Meaning::Bad);
+        }
+    }
+
+    /// Tells that the progress can no longer be saved, or that it is saved again.
+    pub(super) fn report_progress_saving(&mut self, error: Option<&str>, locale: &Locale) {
+        match error {
+            Some(error) => self
+                .show(locale.with("progress-not-saved", &[("error", error.into())]), Meaning::Bad),
+            None => self.show(locale.text("progress-saved"), Meaning::Good),
+        }
+    }
+}

@@ -1,0 +1,135 @@
+//! The open screens: home, then the view of the session, then what was opened from there.
+
+use podlab_session::Session;
+
+use crate::action::View;
+use crate::class::ClassLink;
+use crate::screen::{self, Screen, ScreenName};
+use crate::state::lesson_list::LessonList;
+
+/// Home and a view.
+const VIEW_DEPTH: usize = 2;
+
+pub(crate) struct ScreenStack {
+    /// The last one is in front, and gets the keys.
+    screens: Vec<Box<dyn Screen>>,
+    view: Option<View>,
+}
+
+impl ScreenStack {
+    pub(super) fn new(home: Box<dyn Screen>) -> Self {
+        Self { screens: vec![home], view: None }
+    }
+
+    pub(super) fn screens(&self) -> &[Box<dyn Screen>] {
+        &self.screens
+    }
+
+    pub(super) fn front(&self) -> &dyn Screen {
+        self.screens.last().expect("home is always open").as_ref()
+    }
+
+    pub(super) fn view(&self) -> Option<View> {
+        self.view
+    }
+
+    /// Whether exactly one screen is open over home. In a session, that is its view.
+    pub(super) fn is_at_view(&self) -> bool {
+        self.screens.len() == VIEW_DEPTH
+    }
+
+    /// Whether a screen is open over the view.
+    pub(super) fn is_over_view(&self) -> bool {
+        self.screens.len() > VIEW_DEPTH
+    }
+
+    pub(super) fn has(&self, name: ScreenName) -> bool {
+        self.screens.iter().any(|screen| screen.name() == name)
+    }
+
+    /// The text of the editor, if that is in front.
+    pub(super) fn edited_text(&self) -> Option<String> {
+        self.front().unsaved_edit()?.text
+    }
+
+    pub(super) fn set_home(&mut self, home: Box<dyn Screen>) {
+        self.screens[0] = home;
+    }
+
+    pub(super) fn push(&mut self, screen: Box<dyn Screen>) {
+        self.screens.push(screen);
+    }
+
+    /// Opens the prompt with the beginning of a line.
+    pub(crate) fn open_prompt(&mut self, line: &str) {
+        self.push(Box::new(screen::prompt::Prompt::new(line)));
+    }
+
+    pub(super) fn pop(&mut self) -> Option<Box<dyn Screen>> {
+        self.screens.pop()
+    }
+
+    pub(super) fn remove(&mut self, name: ScreenName) {
+        self.screens.retain(|screen| screen.name() != name);
+    }
+
+    pub(super) fn truncate(&mut self, depth: usize) {
+        self.screens.truncate(depth);
+    }
+
+    pub(super) fn return_to_view(&mut self) {
+        self.truncate(VIEW_DEPTH);
+    }
+
+    /// Sends typed text to the screen that has this many others in front of it.
+    pub(super) fn send_text(&mut self, text: &str, in_front: usize) {
+        if let Some(screen) = self.screens.iter_mut().nth_back(in_front) {
+            screen.receive_text(text);
+        }
+    }
+
+    /// Closes everything but home and shows a view.
+    pub(super) fn show(&mut self, view: View, session: Option<&Session>) {
+        self.view = Some(view);
+        self.truncate(1);
+        self.push(screen_of(view, session));
+    }
+}
+
+/// In a class, the list of seats takes the place of the list of lessons.
+pub(super) fn home(lesson_list: &LessonList, class: Option<&ClassLink>) -> Box<dyn Screen> {
+    match class {
+        Some(_) => Box::new(screen::class::roster::Roster::default()),
+        None => Box::new(screen::home::Home::new(lesson_list)),
+    }
+}
+
+fn screen_of(view: View, session: Option<&Session>) -> Box<dyn Screen> {
+    let has_hall = session.is_some_and(|session| session.cluster().hall().is_some());
+    let is_assessment = session.is_some_and(|session| session.lesson().assessment().is_some());
+
+    match view {
+        View::Lesson if is_assessment => Box::new(screen::tasks::TasksScreen::default()),
+        View::Lesson => Box::new(screen::lesson::LessonScreen::default()),
+        View::Topology if has_hall => Box::new(screen::hall::HallScreen::default()),
+        View::Topology => Box::new(screen::topology::Topology::default()),
+        View::Table(kind) => Box::new(screen::table::Table::new(kind)),
+        View::Events => Box::new(screen::events::Events::default()),
+        View::Trace => Box::new(screen::trace::TraceScreen::default()),
+        View::Scheduler => Box::new(screen::scheduler::SchedulerScreen::default()),
+        View::Etcd => Box::new(screen::etcd::EtcdScreen::default()),
+        View::Quota => Box::new(screen::quota::QuotaScreen::default()),
+        View::Users => Box::new(screen::users::UsersScreen::default()),
+        View::Flows => Box::new(screen::flows::FlowsScreen::default()),
+        View::Load => Box::new(screen::load::LoadScreen::default()),
+        View::Usage => Box::new(screen::usage::UsageScreen::default()),
+        View::Storage => Box::new(screen::storage::StorageScreen::default()),
+        View::Releases => Box::new(screen::releases::ReleasesScreen::default()),
+        View::Alerts => Box::new(screen::alerts::AlertsScreen::default()),
+        View::Termination => Box::new(screen::termination::TerminationScreen::default()),
+        View::Network => Box::new(screen::network::NetworkScreen::default()),
+        View::Services => Box::new(screen::services::ServicesScreen::default()),
+        View::Dns => Box::new(screen::dns::DnsScreen::default()),
+        View::Route => Box::new(screen::route::RouteScreen::default()),
+    }
+}

@@ -1,0 +1,453 @@
+//! The open session and the screens over it. Screens only ask for changes; they happen here.
+
+use std::sync::Arc;
+
+use ratatui::layout::Rect;
+
+use podlab_scenario::{Language, Scenario};
+use podlab_session::{Fault, Session, SessionError};
+
+use super::notifier::Notifier;
+use super::screen_stack::{ScreenStack, home};
+use super::{Start, class_command, default_action, editing, layout};
+use crate::action::{Action, ClassCommand, TimeCommand, View};
+use crate::class::ClassLink;
+use crate::guidance::assessment;
+use crate::host_services::{HostServices, NoHostServices};
+use crate::keymap;
+use crate::locale::Locale;
+use crate::screen::ScreenName;
+use crate::screen::compare::Compare;
+use crate::screen::ui_command::UiCommand;
+use crate::screen_context::ScreenContext;
+use crate::state::active_session::ActiveSession;
+use crate::state::attempts::{Attempts, Opening};
+use crate::state::console::{ConsoleOutput, Origin};
+use crate::state::lesson_list::LessonList;
+use crate::state::loading::Loading;
+use crate::theme::{Meaning, Theme};
+use crate::wording::fault_effect;
+
+pub(crate) struct Ui {
+    pub(crate) theme: Theme,
+    pub(crate) locale: Locale,
+    pub(crate) lesson_list: LessonList,
+    pub(crate) active: Option<ActiveSession>,
+    pub(crate) sessions_opened: u64,
+    pub(crate) class: Option<ClassLink>,
+    pub(crate) stack: ScreenStack,
+    pub(crate) notifier: Notifier,
+    pub(super) attempts: Attempts,
+    /// While it is there, ticks advance it and the app takes no keys but those that cancel it.
+    pub(super) loading: Option<Loading>,
+    /// The API server for the real kubectl, and the user's shell.
+    pub(super) host: Box<dyn HostServices>,
+    pub(super) area: Rect,
+    pub(super) shell_requested: bool,
+    /// For an author, who has no home to return to.
+    pub(super) ends_on_leave: bool,
+    pub(super) is_over: bool,
+    pub(super) is_dirty: bool,
+    start: Start,
+}
+
+impl Ui {
+    pub(super) fn new(lesson_list: LessonList, theme: Theme, locale: Locale, start: Start) -> Self {
+        Self {
+            stack: ScreenStack::new(home(&lesson_list, None)),
+            theme,
+            locale,
+            lesson_list,
+            active: None,
+            sessions_opened: 0,
+            class: None,
+            notifier: Notifier::default(),
+            attempts: Attempts::default(),
+            loading: None,
+            host: Box::new(NoHostServices),
+            area: Rect::new(0, 0, 80, 24),
+            shell_requested: false,
+            ends_on_leave: false,
+            is_over: false,
+            is_dirty: true,
+            start,
+        }
+    }
+
+    pub(crate) fn session(&self) -> Option<&Session> {
+        self.active.as_ref().map(|active| &active.session)
+    }
+
+    pub(super) fn session_mut(&mut self) -> Option<&mut Session> {
+        self.is_dirty = true;
+        self.active.as_mut().map(|active| &mut active.session)
+    }
+
+    pub(super) fn is_running(&self) -> bool {
+        self.active.as_ref().is_some_and(ActiveSession::is_running)
+    }
+
+    pub(super) fn last_invocation(&self) -> Option<u64> {
+        self.active.as_ref()?.console.last_invocation()
+    }
+
+    pub(super) fn is_command_running(&self) -> bool {
+        let Some(ActiveSession { console, session, .. }) = &self.active else { return false };
+        console.running(session).is_some()
+            && console.at_terminal(session).is_none()
+            && self.stack.edited_text().is_none()
+    }
+
+    pub(super) fn has_unsaved_work(&self) -> bool {
+        self.stack.edited_text().is_some()
+            || self.active.as_ref().is_some_and(|active| active.other.is_some())
+    }
+
+    /// What a screen may read, if the screen `front` is in front.
+    pub(crate) fn context(&self, front: ScreenName) -> ScreenContext<'_> {
+        ScreenContext {
+            theme: self.theme,
+            locale: &self.locale,
+            lesson_list: &self.lesson_list,
+            active: self.active.as_ref(),
+            class: self.class.as_ref(),
+            body: layout::body(self.area, self.active.is_some()),
+            is_front: true,
+            front,
+        }
+    }
+
+    /// Gives an action to the front screen. If that does not handle it, the default of all screens
+    /// applies.
+    pub(crate) fn dispatch(&mut self, action: &Action) {
+        if self.session().is_some_and(|session| assessment::forbids(session, action)) {
+            return self.notifier.show(self.locale.text("exam-not-now"), Meaning::Warning);
+        }
+
+        // The screen is off the stack while it runs, because its context borrows all of `self`.
+        let mut front = self.stack.pop().expect("home is always open");
+        let name = front.name();
+        let mut context = self.context(name);
+        context.body = layout::covered(context.body, front.cover(&context));
+        let mut commands = front.update(action, &context);
+        self.stack.push(front);
+
+        match action {
+            _ if !commands.is_empty() => {}
+            Action::OwnShell => self.shell_requested = self.active.is_some(),
+            Action::Serve => self.serve(),
+            Action::Paste(_) if keymap::has_prompt(name) => {
+                self.stack.open_prompt("");
+                self.dispatch(action);
+            }
+            _ => commands.extend(default_action::command(self, action)),
+        }
+        for command in commands {
+            self.execute(command);
+        }
+    }
+
+    pub(crate) fn execute(&mut self, command: UiCommand) {
+        match command {
+            UiCommand::Handled => {}
+            UiCommand::Open(screen) => self.stack.push(screen),
+            // Closing the view of a session shows the lesson, not home.
+            UiCommand::Close if self.active.is_some() && !self.stack.is_over_view() => {
+                self.show(View::Lesson)
+            }
+            UiCommand::Close => drop(self.stack.pop()),
+            UiCommand::CloseWithText(text) => {
+                self.stack.pop();
+                self.stack.send_text(&text, 0);
+            }
+            UiCommand::SendText(text) => self.stack.send_text(&text, 1),
+            UiCommand::View(view) => self.show(view),
+            UiCommand::ShowMessage(text) => self.notifier.show(text, Meaning::Accent),
+            UiCommand::SelectPath(path) => self.lesson_list.path = path,
+            UiCommand::SetLanguage(language) => self.choose_language(language),
+            UiCommand::NextLanguage => self.choose_language(self.locale.next_language()),
+            UiCommand::Class(command) => class_command::execute(self, command),
+            UiCommand::Quit => self.is_over = true,
+
+            UiCommand::Play(scenario) => {
+                let result = self.play(scenario);
+                self.notifier.show_error(result);
+            }
+            UiCommand::Resume(lesson) => {
+                let result = self.resume(&lesson);
+                self.notifier.show_error(result);
+            }
+            UiCommand::Begin(scenario) => {
+                let result = self.open(scenario);
+                self.notifier.show_error(result);
+            }
+            UiCommand::Restart => {
+                if let Some(session) = self.session() {
+                    self.execute(UiCommand::Begin(Arc::clone(session.scenario())));
+                }
+            }
+            UiCommand::Leave if self.ends_on_leave => self.is_over = true,
+            UiCommand::Leave => self.leave(),
+
+            UiCommand::Kubectl(line) => self.kubectl(line),
+            UiCommand::Interrupt => self.interrupt(),
+            UiCommand::InjectFault(fault) => self.inject(fault),
+            UiCommand::FinishEdit(edited) => editing::finish(self, edited),
+            UiCommand::Time(command) => self.change_time(&command),
+            UiCommand::SelectTask(task) => self.in_session(|active| active.task = task),
+            UiCommand::Lesson(action) => self.in_session(|active| active.session.perform(action)),
+            UiCommand::ClearConsole => self.in_session(|active| active.console.clear()),
+            UiCommand::TypeAtTerminal(number, bytes) => {
+                self.in_session(|active| active.session.type_at_terminal(number, bytes))
+            }
+            UiCommand::QueueKubectl(line) => {
+                self.in_session(|active| active.console.enqueue(line, Origin::Pasted))
+            }
+            UiCommand::AddLocalOutput(line, text) => self.in_session(|active| {
+                let step = active.session.lesson().shown();
+                active.console.push(&line, ConsoleOutput::Text(text), step);
+            }),
+        }
+    }
+
+    fn in_session(&mut self, change: impl FnOnce(&mut ActiveSession)) {
+        if let Some(active) = &mut self.active {
+            change(active);
+        }
+    }
+
+    /// See [`App::settle`](super::App::settle).
+    pub(super) fn settle(&mut self) {
+        let Some(active) = &mut self.active else { return };
+        active.console.run_queued(&mut active.session);
+        active.refresh();
+
+        let is_viewing = self.attempts.is_viewing;
+        let session = &mut active.session;
+        let is_progress = !is_viewing && self.lesson_list.record(session.lesson());
+
+        // A raised speed returns to the usual one, so that the next step is not missed.
+        let has_more_to_read = self.notifier.report_progress(session, &self.stack, &self.locale);
+        if has_more_to_read && session.pace().speed() > self.start.speed {
+            session.pace_mut().set_speed(self.start.speed);
+        }
+        self.notifier.report_limit(session, is_viewing, &self.locale);
+
+        if is_progress {
+            self.save_progress();
+        }
+        self.save_attempt(0);
+        editing::open_if_awaited(self);
+    }
+
+    pub(crate) fn show(&mut self, view: View) {
+        self.stack.show(view, self.active.as_ref().map(|active| &active.session));
+    }
+
+    /// A new home screen selects the next lesson.
+    pub(super) fn renew_home(&mut self) {
+        self.stack.set_home(home(&self.lesson_list, self.class.as_ref()));
+    }
+
+    pub(super) fn open(&mut self, scenario: Arc<Scenario>) -> Result<(), SessionError> {
+        let mut session = Session::open(scenario, self.start.seed)?;
+        session.pace_mut().set_speed(self.start.speed);
+        self.attach(session, Opening::New);
+        Ok(())
+    }
+
+    pub(super) fn attach(&mut self, mut session: Session, opening: Opening) {
+        self.close_attempt();
+        self.attempts.begin(&mut session, opening);
+        self.host.close_connections();
+        self.notifier.begin(&session, opening);
+        let is_progress =
+            !self.attempts.is_viewing && self.lesson_list.open_at(session.scenario().name());
+
+        self.sessions_opened += 1;
+        self.active = Some(ActiveSession::new(session));
+        self.is_dirty = true;
+        self.show(View::Lesson);
+
+        if is_progress {
+            self.save_progress();
+        }
+    }
+
+    pub(super) fn play(&mut self, scenario: Arc<Scenario>) -> Result<(), String> {
+        let unreadable = match self.attempts.continue_at(&scenario, self.start.seed) {
+            Ok(Some(loading)) => {
+                self.begin_loading(loading);
+                return Ok(());
+            }
+            other => other.err(),
+        };
+
+        // A damaged attempt must not keep the learner from the lesson.
+        self.open(scenario).map_err(|error| error.to_string())?;
+        if let Some(error) = unreadable {
+            let text = self.locale.with("attempt-unreadable", &[("error", error.into())]);
+            self.notifier.show(text, Meaning::Warning);
+        }
+        Ok(())
+    }
+
+    pub(super) fn resume(&mut self, lesson: &str) -> Result<(), String> {
+        let Some(loading) = self.attempts.continue_latest(lesson)? else {
+            return self.play(self.lesson_list.find(lesson)?);
+        };
+        self.begin_loading(loading);
+        Ok(())
+    }
+
+    pub(super) fn begin_loading(&mut self, loading: Loading) {
+        self.loading = Some(loading);
+        self.is_dirty = true;
+        self.advance_loading();
+    }
+
+    pub(super) fn advance_loading(&mut self) {
+        let before = self.loading.as_ref().map(Loading::percent);
+        let finished = self.loading.take_if(|loading| !loading.advance());
+        self.is_dirty |= before != self.loading.as_ref().map(Loading::percent);
+        let Some(loading) = finished else { return };
+
+        let loaded = loading.finish(self.start.speed, &self.locale);
+        self.attach(loaded.session, loaded.opening);
+        if let Some((text, meaning)) = loaded.message {
+            self.notifier.show(text, meaning);
+        }
+        self.settle();
+    }
+
+    fn leave(&mut self) {
+        let session = self.active.as_ref().map(|active| &active.session);
+        if self.class.as_mut().is_some_and(|link| !link.leave_session(session)) {
+            return class_command::execute(self, ClassCommand::Menu);
+        }
+
+        self.close_attempt();
+        self.active = None;
+        self.stack = ScreenStack::new(home(&self.lesson_list, self.class.as_ref()));
+    }
+
+    pub(super) fn save_attempt(&mut self, wall_micros: u64) {
+        let Some(active) = &self.active else { return };
+        let error = self.attempts.save(&active.session, wall_micros);
+        self.notifier.report_unsaved_attempt(error, &self.locale);
+    }
+
+    pub(super) fn close_attempt(&mut self) {
+        self.save_progress_again();
+
+        let Some(active) = &self.active else { return };
+        let error = self.attempts.close(&active.session, &mut self.lesson_list);
+        self.notifier.report_unsaved_attempt(error, &self.locale);
+    }
+
+    fn save_progress(&mut self) {
+        let had_failed = self.lesson_list.save_error().is_some();
+        self.lesson_list.merge_and_save();
+
+        // The user hears of the first failure, and of the success that ends a series of them.
+        let error = self.lesson_list.save_error();
+        if had_failed != error.is_some() {
+            self.notifier.report_progress_saving(error, &self.locale);
+            self.is_dirty = true;
+        }
+    }
+
+    /// Saves the progress if the last try has failed.
+    pub(super) fn save_progress_again(&mut self) {
+        if self.lesson_list.save_error().is_some() {
+            self.save_progress();
+        }
+    }
+
+    pub(super) fn has_failed_to_save(&self) -> bool {
+        self.lesson_list.save_error().is_some() || self.attempts.has_failed_to_save()
+    }
+
+    fn choose_language(&mut self, language: Language) {
+        self.locale = Locale::new(language);
+        self.lesson_list.choose_language(language);
+        self.save_progress();
+    }
+
+    /// Runs or queues a kubectl line and shows the prompt with its output.
+    fn kubectl(&mut self, line: String) {
+        let Some(active) = &mut self.active else { return };
+        active.session.look_at_present();
+        active.console.enqueue(line, Origin::Typed);
+        active.console.run_queued(&mut active.session);
+
+        if self.stack.front().name() != ScreenName::Prompt {
+            self.stack.open_prompt("");
+        }
+        // kubectl answers while time is paused, but controllers do not react. The user has to know.
+        if active.session.pace().is_paused() {
+            self.notifier.show_persistent(self.locale.text("said-still"), Meaning::Warning);
+        }
+    }
+
+    fn interrupt(&mut self) {
+        if let Some(active) = &mut self.active
+            && let Some(number) = active.console.running(&active.session)
+        {
+            active.console.clear_queue();
+            active.session.interrupt(number);
+        } else {
+            self.execute(default_action::confirm(self, "confirm-quit", UiCommand::Quit));
+        }
+    }
+
+    fn inject(&mut self, fault: Fault) {
+        let Some(ActiveSession { session, .. }) = &mut self.active else { return };
+        let (text, meaning) = fault_effect::injected(&self.locale, &fault);
+
+        session.look_at_present();
+        match session.cluster().preview(&fault).and_then(|_| session.fault(fault)) {
+            Ok(()) => self.notifier.show(text, meaning),
+            error => self.notifier.show_error(error),
+        }
+    }
+
+    fn change_time(&mut self, command: &TimeCommand) {
+        let Some(active) = &mut self.active else { return };
+
+        // A second fork would replace the first, so the key only shows the comparison.
+        let is_second_fork = *command == TimeCommand::Fork && active.other.is_some();
+        if !is_second_fork && let Some(id) = active.apply_time_command(command) {
+            self.notifier.show(self.locale.text(id), Meaning::Accent);
+        }
+
+        // Clients of the API server have seen a state that no longer exists.
+        if matches!(
+            command,
+            TimeCommand::Rewind | TimeCommand::SwapBranches | TimeCommand::DropBranch
+        ) {
+            self.host.close_connections();
+        }
+
+        match command {
+            TimeCommand::Rewind => {
+                active.console.discard_undone(&active.session, &self.locale.text("prompt-undone"))
+            }
+            TimeCommand::Fork if self.stack.front().name() != ScreenName::Compare => {
+                self.stack.push(Box::new(Compare::default()))
+            }
+            TimeCommand::DropBranch => self.stack.return_to_view(),
+            _ => {}
+        }
+    }
+
+    pub(super) fn serve(&mut self) {
+        match self.host.start_api_server() {
+            Ok(path) => {
+                let values = [("path", path.display().to_string().into())];
+                self.notifier.show(self.locale.with("said-serving", &values), Meaning::Good);
+            }
+            Err(error) => self.notifier.show(error, Meaning::Bad),
+        }
+    }
+}

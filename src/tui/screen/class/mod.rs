@@ -1,0 +1,6 @@
+//! The screens and menus of a class.
+
+pub(crate) mod message;
+pub(crate) mod roster;
+pub(crate) mod seat_menu;
+pub(crate) mod teacher_menus;
