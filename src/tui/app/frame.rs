@@ -14,7 +14,6 @@ use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::widget::{footer, shared_screen, text, time_bar, top_bar};
 
-const MESSAGE_ROWS_MAX: usize = 3;
 const CLASS_ROWS_MAX: usize = 5;
 
 /// Returns the position of the text cursor.
@@ -139,19 +138,20 @@ fn draw_bars(ui: &Ui, context: &ScreenContext<'_>, buffer: &mut Buffer) {
         time_bar::draw(context, Rect { y: area.bottom() - 2, height: 1, ..area }, buffer);
     }
 
-    let line = Rect { y: area.bottom() - 1, height: 1, ..area };
-    let Some(notification) = ui.notifier.shown() else {
-        return footer::draw(context, context.front, line, buffer);
-    };
+    let last_line = Rect { y: area.bottom() - 1, height: 1, ..area };
+    let own_rows = ui.layout().message;
+    if ui.notifier.shown().is_none() || !own_rows.is_empty() {
+        footer::draw(context, context.front, last_line, buffer);
+    }
+    draw_message(ui, if own_rows.is_empty() { last_line } else { own_rows }, buffer);
+}
 
-    // A long message covers the rows above.
-    let head = format!(" {} ", context.theme.symbol(notification.meaning));
-    let first_line = notification.text.lines().next().unwrap_or_default();
-    let rows = text::hanging(&head, first_line, area.width.into());
-    for (y, row) in (area.y..area.bottom()).rev().zip(rows.iter().take(MESSAGE_ROWS_MAX).rev()) {
-        let line = Rect { y, ..line };
-        Clear.render(line, buffer);
-        buffer.set_style(line, context.style(Meaning::Bar));
-        text::put_at(buffer, line, (0, 0), row, context.style(notification.meaning));
+fn draw_message(ui: &Ui, area: Rect, buffer: &mut Buffer) {
+    let Some(message) = ui.notifier.shown() else { return };
+
+    Clear.render(area, buffer);
+    buffer.set_style(area, ui.theme.style(Meaning::Bar));
+    for (row, line) in (0..).zip(ui.notifier.rows(ui.theme, area.width)) {
+        text::put_at(buffer, area, (0, row), &line, ui.theme.style(message.meaning));
     }
 }

@@ -1,13 +1,32 @@
-//! Where the screens are on the terminal.
+//! Where the screens and a long message are on the terminal.
 
 use ratatui::layout::Rect;
 
 use crate::screen::{BESIDE_MIN, Cover, halves};
 
-/// The area of the screens, without the bars.
-pub(super) fn body(area: Rect, has_session: bool) -> Rect {
-    let (top, bottom) = if has_session { (2, 2) } else { (0, 1) };
-    Rect { y: area.y + top, height: area.height.saturating_sub(top + bottom), ..area }
+/// The rows that the screens keep, however long a message is.
+const BODY_ROWS_MIN: u16 = 4;
+
+/// The rows between the bars at the top and those at the bottom.
+pub(super) struct Layout {
+    /// The area of the screens.
+    pub(super) body: Rect,
+    /// The rows of a long message, below the screens. Without any, the message is shown in the
+    /// last line, instead of the key hints.
+    pub(super) message: Rect,
+}
+
+impl Layout {
+    pub(super) fn new(area: Rect, has_session: bool, message_rows: usize) -> Self {
+        let (top, bottom) = if has_session { (2, 2) } else { (0, 1) };
+        let height = area.height.saturating_sub(top + bottom);
+
+        let fitting = message_rows.min(height.saturating_sub(BODY_ROWS_MIN).into()) as u16;
+        let message_rows = if fitting > 1 { fitting } else { 0 };
+
+        let body = Rect { y: area.y + top, height: height - message_rows, ..area };
+        Self { body, message: Rect { y: body.bottom(), height: message_rows, ..area } }
+    }
 }
 
 /// The part of the body that a screen covers.

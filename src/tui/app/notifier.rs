@@ -12,8 +12,11 @@ use crate::locale::Locale;
 use crate::screen::ScreenName;
 use crate::state::attempts::Opening;
 use crate::state::notification::{LessonNotifier, Notification};
-use crate::theme::Meaning;
+use crate::theme::{Meaning, Theme};
+use crate::widget::text;
 use crate::wording::exceeded_limit;
+
+const ROWS_MAX: usize = 3;
 
 #[derive(Default)]
 pub(crate) struct Notifier {
@@ -29,13 +32,24 @@ impl Notifier {
         self.shown.as_ref()
     }
 
+    /// The first line of the message, behind its symbol and wrapped to this width.
+    pub(super) fn rows(&self, theme: Theme, width: u16) -> Vec<String> {
+        let Some(shown) = &self.shown else { return Vec::new() };
+        let head = format!(" {} ", theme.symbol(shown.meaning));
+        let first_line = shown.text.lines().next().unwrap_or_default();
+
+        let mut rows = text::hanging(&head, first_line, width.into());
+        rows.truncate(ROWS_MAX);
+        rows
+    }
+
     /// Shows a message until the next key.
     pub(super) fn show(&mut self, text: String, meaning: Meaning) {
         self.shown = Some(Notification::transient(text, meaning));
     }
 
     /// Shows a message that stays while the user types.
-    pub(super) fn show_persistent(&mut self, text: String, meaning: Meaning) {
+    pub(crate) fn show_persistent(&mut self, text: String, meaning: Meaning) {
         self.shown = Some(Notification::persistent(text, meaning));
     }
 

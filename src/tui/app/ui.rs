@@ -7,9 +7,10 @@ use ratatui::layout::Rect;
 use podlab_scenario::{Language, Scenario};
 use podlab_session::{Fault, Session, SessionError};
 
+use super::layout::{Layout, covered};
 use super::notifier::Notifier;
 use super::screen_stack::{ScreenStack, home};
-use super::{Start, class_command, default_action, editing, layout};
+use super::{Start, class_command, default_action, editing};
 use crate::action::{Action, ClassCommand, TimeCommand, View};
 use crate::class::ClassLink;
 use crate::guidance::assessment;
@@ -103,6 +104,11 @@ impl Ui {
             || self.active.as_ref().is_some_and(|active| active.other.is_some())
     }
 
+    pub(super) fn layout(&self) -> Layout {
+        let message = self.notifier.rows(self.theme, self.area.width);
+        Layout::new(self.area, self.active.is_some(), message.len())
+    }
+
     /// What a screen may read, if the screen `front` is in front.
     pub(crate) fn context(&self, front: ScreenName) -> ScreenContext<'_> {
         ScreenContext {
@@ -111,7 +117,7 @@ impl Ui {
             lesson_list: &self.lesson_list,
             active: self.active.as_ref(),
             class: self.class.as_ref(),
-            body: layout::body(self.area, self.active.is_some()),
+            body: self.layout().body,
             is_front: true,
             front,
         }
@@ -128,7 +134,7 @@ impl Ui {
         let mut front = self.stack.pop().expect("home is always open");
         let name = front.name();
         let mut context = self.context(name);
-        context.body = layout::covered(context.body, front.cover(&context));
+        context.body = covered(context.body, front.cover(&context));
         let mut commands = front.update(action, &context);
         self.stack.push(front);
 

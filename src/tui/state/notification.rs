@@ -1,4 +1,4 @@
-//! Messages in the last line, such as those about the progress of the lesson while its story is not
+//! Messages at the bottom, such as those about the progress of the lesson while its story is not
 //! in front.
 
 use podlab_scenario::assessment::AssessmentKind;
@@ -8,7 +8,7 @@ use podlab_scenario::{GoalState, Language, Lesson};
 use crate::locale::Locale;
 use crate::theme::Meaning;
 
-/// A message in the last line, instead of the key hints.
+/// A message: in the last line instead of the key hints, or above the bars if it is long.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Notification {
     pub text: String,

@@ -21,6 +21,7 @@ use crate::theme::{Colours, Glyphs, Theme};
 mod first_hour;
 mod fit;
 mod hall;
+mod message;
 mod newcomer;
 mod story;
 mod users;

@@ -1,0 +1,57 @@
+//! A message of several rows, such as that of a reached limit, covers nothing.
+
+use podlab_scenario::Language;
+
+use super::{LARGE, SMALL, frame, plain, sandbox};
+use crate::app::App;
+use crate::capture::picture;
+use crate::theme::{Colours, Meaning, Theme};
+
+/// The sandbox with its prompt open, and the message that 10,000 Pods would bring.
+fn at_the_limit(theme: Theme, language: Language) -> App {
+    let mut app = sandbox(theme, language);
+    frame(&mut app, ";", SMALL);
+
+    let locale = &app.ui.locale;
+    let what = locale.with("limit-pods", &[("max", "10330".into())]);
+    let reached = locale.with("limit-reached", &[("what", what.into())]);
+    let text = format!("{reached} {}", locale.text("limit-paused"));
+    app.ui.notifier.show_persistent(text, Meaning::Bad);
+    app
+}
+
+#[test]
+fn the_message_of_a_limit_leaves_prompt_clock_and_keys_in_view() {
+    let shown =
+        |size| picture::text(&frame(&mut at_the_limit(plain(), Language::English), "", size));
+
+    insta::assert_snapshot!("limit-80x24", shown(SMALL));
+    insta::assert_snapshot!("limit-120x36", shown(LARGE));
+}
+
+#[test]
+fn the_bars_below_a_long_message_are_as_without_it() {
+    let bars = |app: &mut App| -> Vec<String> {
+        picture::text(&frame(app, "", SMALL)).lines().skip(22).map(str::to_owned).collect()
+    };
+
+    for language in Language::ALL {
+        let mut app = at_the_limit(plain(), language);
+        let with_message = bars(&mut app);
+        app.ui.notifier.dismiss();
+        assert_eq!(with_message, bars(&mut app), "{language}");
+    }
+}
+
+#[test]
+fn every_row_of_a_long_message_has_the_background_of_a_bar() {
+    let theme = Theme { colours: Colours::True, ..plain() };
+    let buffer = frame(&mut at_the_limit(theme, Language::English), "", SMALL);
+
+    for row in 19..22 {
+        assert!(
+            (0..80).all(|column| Some(buffer[(column, row)].bg) == theme.style(Meaning::Bar).bg),
+            "row {row}"
+        );
+    }
+}
