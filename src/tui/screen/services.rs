@@ -211,7 +211,7 @@ impl Screen for ServicesScreen {
         let services = services(context);
         let keys: Vec<ObjectKey> = services.iter().map(|service| key(service)).collect();
         let cursor = self.cursor(&keys);
-        let height = (services.len() as u16 + 3).min(area.height / 2).max(4);
+        let height = (services.len() as u16 + 3).min(area.height / 2).max(4).min(area.height);
         let inside = pane::frame(
             buffer,
             Rect { height, ..area },

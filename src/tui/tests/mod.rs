@@ -116,6 +116,17 @@ fn every_screen_draws_at_both_sizes_and_says_how_to_leave() {
 }
 
 #[test]
+fn every_screen_draws_behind_the_prompt_of_a_low_terminal() {
+    for (_, keys) in SCREENS {
+        let mut app = sandbox(plain(), Language::English);
+        frame(&mut app, &format!("{keys} ;"), SMALL);
+        for height in 8..17 {
+            frame(&mut app, "", (80, height));
+        }
+    }
+}
+
+#[test]
 fn screens_stay_as_they_were_seen() {
     // Screens with many times and numbers have no snapshots, since every changed delay would break
     // them.
