@@ -16,9 +16,15 @@ use crate::wording::status;
 
 /// The largest depth of the tree.
 const DEPTH_MAX: usize = 8;
-const KINDS: [Kind; 6] = [
+/// The kinds among which owners and dependents are looked for.
+const KINDS: [Kind; 11] = [
     Kind::Deployment,
     Kind::ReplicaSet,
+    Kind::ReplicationController,
+    Kind::StatefulSet,
+    Kind::DaemonSet,
+    Kind::CronJob,
+    Kind::Job,
     Kind::Pod,
     Kind::Service,
     Kind::EndpointSlice,

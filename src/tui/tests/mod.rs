@@ -179,6 +179,12 @@ fn a_pod_can_be_deleted_from_the_table() {
 }
 
 #[test]
+fn the_owner_tree_leads_from_a_pod_to_its_job() {
+    let shown = seen("; 'create job a --image=nginx' enter esc > > 3 o", LARGE);
+    assert!(shown.contains(" Job a ") && shown.contains("└─ Pod a-"), "{shown}");
+}
+
+#[test]
 fn the_end_of_a_pod_is_told_moment_by_moment() {
     let deletes = "; 'delete pod --all --wait=false' enter esc > > > > > > t";
     let shown = seen(deletes, LARGE);
