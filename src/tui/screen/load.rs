@@ -58,8 +58,11 @@ fn draw_client(
     buffer: &mut Buffer,
 ) {
     let spec = &load.spec;
-    let caption =
-        format!("{}  http://{}:{}{}  {}/s", spec.name, spec.host, spec.port, spec.path, spec.rate);
+    let scheme = if spec.is_secure { "https" } else { "http" };
+    let caption = format!(
+        "{}  {scheme}://{}:{}{}  {}/s",
+        spec.name, spec.host, spec.port, spec.path, spec.rate
+    );
     let inside = pane::frame(buffer, area, context.theme, &caption, focus);
 
     let available = inside.height.saturating_sub(WORDS).max(1);

@@ -237,6 +237,17 @@ fn a_request_is_drawn_from_machine_to_machine_and_told_hop_by_hop() {
 }
 
 #[test]
+fn a_load_is_shown_with_its_scheme() {
+    let text =
+        LessonList::sandbox().unwrap().text.replace("http://web.default", "https://web.default");
+    let mut app = app(Language::English, plain());
+    app.open(podlab_scenario::load("secure.yaml", &text).unwrap().into()).unwrap();
+
+    let shown = picture::text(&frame(&mut app, "9", SMALL));
+    assert!(shown.contains("https://web.default:443/"), "{shown}");
+}
+
+#[test]
 fn looking_back_changes_nothing_and_rewinding_does() {
     let mut app = sandbox(plain(), Language::English);
     let before = app.session().unwrap().present();
