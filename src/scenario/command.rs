@@ -96,6 +96,7 @@ impl Command {
                 Ok(Self::Write { name: rest.to_owned(), text: format!("{}\n", body.trim_end()) })
             }
             "sleep" => Err("there is no command `sleep`; write it like `wait 30s`".into()),
+            // At the prompt the word `kubectl` is implied, in a script it is not.
             verb if podlab_kubectl::commands::names().any(|name| name == verb) => {
                 Err(format!("write `kubectl {first}`"))
             }

@@ -121,6 +121,7 @@ fn night(seed: u64) -> Arc<Scenario> {
         decode_asset(&NIGHT.replace("${number}", &seed.to_string()));
 
     let nights_per_round = (tasks.len() / TEAMS.len()) as u64;
+    // All nights of a round share one order of the pool, and each takes its own part.
     let round = seed.wrapping_sub(1) / nights_per_round;
     let place = seed.wrapping_sub(1) % nights_per_round;
 

@@ -236,6 +236,7 @@ impl<'p> TypeCheck<'p> {
             .collect();
 
         for (name, shape) in &bound {
+            // A stack for each name, since an inner macro may reuse the name of an outer one.
             self.variables.entry(name.clone()).or_default().push(shape.clone());
         }
         for part in [&loops.loop_cond, &loops.loop_step, &loops.result] {

@@ -73,6 +73,7 @@ impl Lint<'_> {
             .trim_end_matches(|letter: char| letter.is_ascii_digit())
             .strip_suffix('-')
             .unwrap_or(name);
+        // Generated names join known ones, as `data-web` does for a claim.
         let is_composed = stem.split('-').all(|part| known.contains(part));
         if known.contains(name)
             || known.contains(stem)
