@@ -247,6 +247,7 @@ pub fn to_csv(grades: &[Grade]) -> String {
     for grade in grades {
         let before: [&dyn ToString; 5] =
             [&grade.person, &grade.lesson, &grade.solved, &grade.points, &grade.points_max];
+        // An attempt without goals, such as one that could not be read, still gets a row.
         for cells in
             grade.goals.iter().map(goal_cells).chain(grade.goals.is_empty().then(Default::default))
         {

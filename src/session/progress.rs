@@ -89,6 +89,7 @@ impl Progress {
         let record = self.scenarios.entry(name.to_owned()).or_default();
         record.steps_done = record.steps_done.max(steps_done);
         if is_solved {
+            // Until it is solved for the first time, the stored 0 is no result.
             record.hints = if record.is_solved { record.hints.min(hints) } else { hints };
             record.is_solved = true;
             record.best_seconds =

@@ -95,6 +95,7 @@ impl Script {
                 _ => None,
             }));
 
+            // No cluster watches podlab's own limits here, so the script's run does it.
             if ledger.is_due(&machine) {
                 let news = ledger
                     .measure(&mut machine, now)

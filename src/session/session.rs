@@ -422,6 +422,7 @@ impl Session {
 
         self.tell_position(until);
         self.cluster.run_until(until);
+        // Files that kubectl has written appear in the learner's directory.
         for (name, text) in self.cluster.take_written() {
             self.write_file(&name, &text);
         }

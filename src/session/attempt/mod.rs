@@ -84,6 +84,7 @@ impl Attempt {
         for input in self.entries.iter_mut().filter_map(|entry| entry.input.as_mut()) {
             match input {
                 Input::Api { request, .. } => {
+                    // What follows the name tells of the version and the operating system.
                     request.agent = request.agent.split('/').next().unwrap_or_default().into()
                 }
                 Input::Forward { request: Some(request), .. } => {

@@ -67,6 +67,7 @@ impl Replay {
             self.apply(entry);
         }
 
+        // The last entry is the end of the attempt, and time must not run past it.
         if !self.entries.is_empty() {
             self.session.advance(self.instant(until));
         }
@@ -118,6 +119,7 @@ impl Replay {
         let session = &mut self.session;
         session.advance(at);
 
+        // Once the histories differ, later checksums say nothing.
         match entry.history.filter(|_| !self.has_diverged) {
             Some(recorded) if recorded == self.fingerprint.before(&session.cluster, at) => {
                 self.agrees_until = entry.at
