@@ -208,6 +208,7 @@ fn terminations_in_trace(cluster: &Cluster) -> Vec<PodTermination> {
         let mut termination = match open.remove(path) {
             Some(termination) => termination,
             None => {
+                // A late event whose beginning is no longer in the trace is dropped.
                 let Some(pod) = ObjectKey::from_path(path).filter(|_| begins) else { continue };
                 PodTermination {
                     pod,
@@ -255,6 +256,7 @@ fn split_pod_path(object: &str) -> Option<(&str, &str)> {
 fn termination_event(cause: &Cause, container: &str) -> Option<TerminationEvent> {
     let container: Arc<str> = container.into();
     Some(match cause.verb {
+        // The final delete of the kubelet only removes the object; it begins nothing.
         "delete" if !cause.actor.starts_with("kubelet") => {
             TerminationEvent::Deleted { by: Arc::clone(&cause.actor) }
         }

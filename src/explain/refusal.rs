@@ -58,6 +58,7 @@ fn all<R: Resource>(cluster: &Cluster, namespace: &str) -> Vec<std::sync::Arc<R>
 fn quota(cluster: &Cluster, namespace: &str, message: &str) -> Option<Refusal> {
     let (name, resources) = match between(message, "exceeded quota: ", ",") {
         Some(name) => (name, between(message, "requested: ", ", used:")?),
+        // The other refusal of a quota: the Pod lacks a request or limit that it counts.
         None => {
             (between(message, "failed quota: ", ":")?, between(message, "must specify ", "\n")?)
         }
@@ -176,6 +177,7 @@ fn webhook_location(cluster: &Cluster, client: &WebhookClientConfig) -> String {
     });
     let endpoints = own.flat_map(|slice| slice.endpoints.iter().flatten());
     let ready = endpoints
+        // An endpoint without the condition counts as ready.
         .filter(|one| one.conditions.as_ref().is_none_or(|it| it.ready != Some(false)))
         .count();
     format!("served by services/{}/{}, {ready} ready endpoints", service.namespace, service.name)

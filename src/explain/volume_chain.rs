@@ -209,6 +209,7 @@ impl<'a> VolumeChain<'a> {
     fn inline_link(&self) -> Option<Link> {
         let (_, volume) = self.user.filter(|_| self.claim_name.is_none())?;
         let fields = serde_json::to_value(volume).ok()?;
+        // Besides its name, a volume has one field, which is its type.
         let type_ = fields.as_object()?.keys().find(|field| *field != "name")?;
         Some(link(type_, [Some(volume.name.as_str()), fields[type_]["medium"].as_str()]))
     }
