@@ -119,6 +119,7 @@ fn characters(out: &mut String, buffer: &Buffer, row: u16) {
     let y = u32::from(row) * CELL_HEIGHT + BASE_LINE;
     for (column, cell) in row_cells(buffer, row) {
         let symbol = cell.symbol();
+        // A space is invisible unless it is underlined; its background is drawn already.
         if symbol.trim().is_empty() && !cell.modifier.contains(Modifier::UNDERLINED) {
             continue;
         }

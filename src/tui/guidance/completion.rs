@@ -54,6 +54,7 @@ pub fn completions(before: &str, context: &ScreenContext<'_>) -> (String, Vec<St
         _ => complete(before, before.len(), namespace, &lister),
     };
 
+    // `docker` is only answered with an explanation, so it is not offered.
     if words.is_empty() {
         completions
             .extend(OWN_WORDS.into_iter().filter(|word| *word != "docker").map(str::to_owned));
@@ -83,6 +84,7 @@ fn objects<'a>(context: &ScreenContext<'a>, kind: Kind, words: &[&str]) -> Vec<&
 /// The containers of the Pod, or of the Pods of the workload, that one of `words` names.
 fn containers(context: &ScreenContext<'_>, words: &[&str]) -> Vec<String> {
     let names = words.iter().filter_map(|word| word.rsplit('/').next());
+    // The Pods of a workload begin with its name and a dash.
     let is_named = |pod: &&Arc<Pod>| {
         names
             .clone()

@@ -30,6 +30,7 @@ pub fn all(context: &ScreenContext<'_>) -> Vec<String> {
 
     let hints = lesson.steps().get(lesson.shown()).into_iter().flat_map(|state| &state.hints);
     commands.extend(hints.flat_map(|hint| {
+        // Every second piece stands between back-quotes.
         parse_commands(hint.get(context.language()).split('`').skip(1).step_by(2))
     }));
 
@@ -70,6 +71,7 @@ fn has_run(context: &ScreenContext<'_>, command: &str) -> bool {
 
 fn commands_of(context: &ScreenContext<'_>, step: &Step) -> Vec<String> {
     parse_commands(
+        // In Markdown, a line that is indented by four spaces is code.
         step.say.get(context.language()).lines().filter_map(|line| line.strip_prefix("    ")),
     )
 }

@@ -41,5 +41,6 @@ fn texts_so_far(lesson: &Lesson) -> impl Iterator<Item = &str> {
     });
     texts
         .chain(lesson.is_finished().then_some(&spec.debrief))
+        // The names that are looked for are English, whatever the learner reads.
         .map(|text| text.get(Language::English))
 }

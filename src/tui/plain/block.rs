@@ -67,6 +67,7 @@ pub(super) fn from_markdown(markdown: &str) -> Vec<Block> {
         Parser::new_ext(&with_separators(markdown), Options::ENABLE_TABLES).map(without_separators)
     {
         match event {
+            // `<none>` looks like HTML, and is meant as text.
             Event::Text(piece) | Event::Html(piece) | Event::InlineHtml(piece) => text += &piece,
             Event::Code(code) => text += &format!("`{code}`"),
             // Chinese has no spaces between words.

@@ -72,6 +72,7 @@ impl PlainMode {
                 blocks.push(press_keys(app, ""))
             }
             _ if app.ui.active.is_none() => match app.ui.lesson_list.find(line) {
+                // An attempt holds its own scenario, so it can be continued without the file.
                 Err(_) if app.ui.lesson_list.unfinished(line).is_some() => {
                     app.ui.execute(UiCommand::Resume(line.to_owned()))
                 }

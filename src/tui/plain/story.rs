@@ -190,6 +190,7 @@ pub(super) fn home(context: &ScreenContext<'_>) -> Vec<Block> {
 
     let mut others =
         other_entries(context).into_iter().map(|(line, label)| Block::Choice { line, label });
+    // If there is an attempt to continue, it is the first of these, and goes to the top.
     blocks.extend(list.last_unfinished().and_then(|_| others.next()));
     for track in list.tracks() {
         blocks.push(Block::Heading(track_title(context, track.name)));

@@ -61,6 +61,7 @@ fn row(object: &Object, cluster: &Cluster) -> String {
 /// columns of other objects.
 fn states(cluster: &Cluster) -> States {
     let mut states = States::new();
+    // Read from the cluster and not from the cache, which holds only the branch in front.
     for pod in cluster.all::<Pod>().into_iter().filter(|pod| !status::is_static_pod(pod)) {
         let (status, meaning) = status::pod_status(&pod);
         let node = if pod.node_name().is_empty() {
@@ -215,6 +216,7 @@ impl Screen for Compare {
 
         let caption =
             |name: &str, session: &Session| format!("{name}  {}", context.clock(session.now()));
+        // A stays on the left; the focus shows which branch gets the keys.
         let a = caption("A", if active.is_fork { other } else { &active.session });
         let b = caption("B", if active.is_fork { &active.session } else { other });
         let (state_a, state_b) = if active.is_fork { (&there, &here) } else { (&here, &there) };

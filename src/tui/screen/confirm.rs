@@ -40,6 +40,7 @@ impl Screen for Confirm {
         match (action, self.command.take()) {
             (Action::Enter, Some(command)) => vec![UiCommand::Close, command],
             (Action::Back | Action::Interrupt | Action::Quit, _) => vec![UiCommand::Close],
+            // Every other key is swallowed, so that nothing happens behind the question.
             (_, command) => {
                 self.command = command;
                 vec![UiCommand::Handled]

@@ -46,6 +46,7 @@ fn server(
             ("cached", share(counters.cache_hits).to_string().into()),
         ],
     );
+    // A few milliseconds are normal, and not worth a warning.
     let waits = if wait >= 5 {
         context.locale.with("dns-wait", &[("millis", wait.to_string().into())])
     } else {

@@ -91,6 +91,7 @@ impl Editor {
         self.area.move_cursor(CursorMove::Head);
         self.area.start_selection();
         self.area.move_cursor(CursorMove::End);
+        // One further takes the line break too.
         self.area.move_cursor(CursorMove::Forward);
         self.area.cut();
     }

@@ -122,6 +122,7 @@ impl Screen for FlowsScreen {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let height = usize::from(pane::inside(context.body).height);
+        // There is no cursor here: the keys move the first visible line.
         let positions = lines(context).len().saturating_sub(height) + 1;
         let Some(top) = scroll::moved(self.top, action, positions, height) else {
             return Vec::new();

@@ -93,6 +93,7 @@ fn columns_of(
     let rows = keys.len().div_ceil(per_row);
     let line = |row: usize| {
         let mut line = Line::default();
+        // The keys are read column by column.
         for (captions, entry) in (0..per_row).filter_map(|column| keys.get(column * rows + row)) {
             let meaning =
                 if entry.danger == Danger::Changes { Meaning::Warning } else { Meaning::Text };

@@ -68,6 +68,7 @@ impl Screen for LessonScreen {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let (story, cluster) = self.halves(context.body);
+        // `g` and `k` scroll, but may turn out to be the first letter of a command.
         let before = std::mem::replace(&mut self.story_before, self.story);
         match action {
             Action::UndoMove => self.story = before,
@@ -137,6 +138,7 @@ impl Screen for LessonScreen {
         let focus = |half: Half| pane::Focus::here_if(self.half == half);
         if let Some(area) = story {
             self.story.draw(context, area, focus(Half::Story), buffer);
+            // On a narrow terminal, a strip in the frame stands in for the topology.
             if cluster.is_none() {
                 match context.hall() {
                     Some(hall) => summary::draw_strip(context, hall, area, buffer),

@@ -109,6 +109,7 @@ fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
             context.locale.with("network-policies-held", &[("count", policies.to_string().into())]),
             Meaning::Good,
         ),
+        // Policies exist, but no network plugin enforces them.
         (_, false) => (
             context
                 .locale

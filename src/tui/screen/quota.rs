@@ -76,6 +76,7 @@ fn lines(
 /// The workloads that get no Pods because of this quota, with the error messages.
 fn refused(context: &ScreenContext<'_>, quota: &ResourceQuota) -> Vec<(String, String)> {
     let Some(cluster) = context.cluster() else { return Vec::new() };
+    // The comma keeps the quota `a` from matching the message of `ab`.
     let by_it = format!("exceeded quota: {},", quota.metadata.name());
     let kinds = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
     let in_namespace = kinds.into_iter().flat_map(|kind| context.objects(kind)).map(Object::key);

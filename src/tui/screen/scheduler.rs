@@ -51,6 +51,7 @@ impl SchedulerScreen {
         };
 
         let mut pods: Vec<&Pod> = pods.filter(wanted).collect();
+        // Within each group, the newest first.
         pods.sort_by_key(|pod| {
             (!pod.node_name().is_empty(), std::cmp::Reverse(pod.metadata.created_at()))
         });

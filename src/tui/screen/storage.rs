@@ -226,6 +226,7 @@ impl Screen for StorageScreen {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let starts = starts(context);
+        // The list may have become shorter since the last key.
         self.cursor = self.cursor.min(starts.len().saturating_sub(1));
         if let Some(cursor) =
             scroll::moved(self.cursor, action, starts.len(), usize::from(context.body.height) / 3)
@@ -259,6 +260,7 @@ impl Screen for StorageScreen {
             );
         };
 
+        // The frame and the captions take three rows.
         let wanted = u16::try_from(starts.len() + 3).unwrap_or(u16::MAX);
         let height = wanted.min(area.height.saturating_sub(DETAILS_MIN).max(5)).min(area.height);
         let list =

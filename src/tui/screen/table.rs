@@ -160,6 +160,7 @@ fn sort_key(object: &Object, column: usize, context: &ScreenContext<'_>) -> (u64
         return (u64::MAX - object.created_at().as_micros(), String::new());
     }
     let cell = cells(object, context.now()).get(column).cloned().unwrap_or_default();
+    // A cell such as `3 (5m ago)` or `1/2` counts as its first number.
     let digits: String = cell.chars().take_while(char::is_ascii_digit).collect();
     (digits.parse().unwrap_or(0), cell)
 }

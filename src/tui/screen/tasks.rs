@@ -153,6 +153,7 @@ impl Screen for TasksScreen {
             return vec![UiCommand::Open(Box::new(confirm))];
         }
 
+        // In an exam the arrows choose the task, and only the page keys scroll.
         if kind == Some(AssessmentKind::Exam)
             && !matches!(action, Action::PageUp | Action::PageDown)
         {

@@ -172,6 +172,7 @@ impl Screen for TextScreen {
         let here = if self.follows { rows.len().saturating_sub(height) } else { self.top };
         if let Some(top) = scroll::scrolled(here, action, rows.len(), height) {
             self.top = top;
+            // Going to the end follows a growing log again; any other move stops that.
             self.follows = *action == Action::Bottom;
             return vec![UiCommand::Handled];
         }

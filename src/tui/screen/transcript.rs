@@ -33,6 +33,7 @@ impl Transcript {
         let Some(active) = context.active else { return Self::default() };
         let mut entries = Vec::new();
         let mut count = 0;
+        // From the newest backwards, so that the old ones are those left out.
         for entry in active.console.shown().iter().rev() {
             let lines = entry_lines(context, active, entry, columns);
             count += lines.len();
@@ -137,6 +138,7 @@ fn entry_lines(
     let has_terminal = code.is_none() && active.console.at_terminal(&active.session).is_some();
     let rows = if has_terminal || terminal_io::uses_terminal_codes(printed) {
         terminal_io::lines(
+            // A running shell keeps its empty last line: the cursor is there.
             printed.strip_suffix('\n').filter(|_| !has_terminal).unwrap_or(printed),
             columns,
         )

@@ -84,6 +84,7 @@ impl Console {
 
     /// Starts queued lines as far as the commands before them have ended.
     pub fn run_queued(&mut self, session: &mut Session) {
+        // A command would end the view of the past, so the queue waits meanwhile.
         while !session.is_in_the_past()
             && !self.is_busy(session)
             && let Some((line, _)) = self.queued.pop_front()

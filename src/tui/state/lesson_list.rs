@@ -69,6 +69,7 @@ impl LessonList {
     /// When another of the user's lessons has its name.
     pub fn add_own(&mut self, lesson: Arc<Scenario>) -> Result<(), String> {
         match self.scenarios[..self.own].iter().find(|other| other.name() == lesson.name()) {
+            // The same file may be found twice.
             Some(other) if other.text == lesson.text => return Ok(()),
             Some(other) => {
                 return Err(format!(

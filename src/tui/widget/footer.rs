@@ -48,6 +48,7 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
 
     let mut put = |key: &str, hint: &str, meaning: Meaning| {
         let size = text::width(key) + text::width(hint) + 3;
+        // A hint that does not fit is skipped, and a shorter one may still follow.
         if size <= available {
             available -= size;
             line.push_span(Span::styled(format!(" {key}"), context.style(Meaning::Key)));

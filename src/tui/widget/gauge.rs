@@ -5,6 +5,7 @@ use crate::theme::{Meaning, Theme};
 /// A bar of this many columns, filled by the share of `used` in `hard`.
 #[must_use]
 pub fn bar(theme: Theme, used: u64, hard: u64, columns: usize) -> String {
+    // Block characters come in eighths of a column.
     let eighths = if hard == 0 {
         0
     } else {

@@ -19,6 +19,7 @@ pub fn fitted(output: &str, columns: usize, locale: &Locale) -> Vec<String> {
     while !rest.is_empty() {
         let table = Table::parse(rest);
         let (block, after) = rest.split_at(table.as_ref().map_or(1, |table| table.rows.len()));
+        // A table that fits stays exactly as kubectl has printed it.
         match table.filter(|_| block.iter().any(|line| text::width(line) > columns)) {
             Some(table) => fitted.extend(table.lines(columns, locale)),
             None => fitted.extend(block.iter().flat_map(|line| wrapped(line, columns))),
@@ -51,6 +52,7 @@ impl<'t> Table<'t> {
         let [header, second, ..] = *lines else { return None };
         let is_capitals =
             header.starts_with(char::is_uppercase) && !header.contains(char::is_lowercase);
+        // Columns are found by byte offsets, which are columns only in ASCII.
         if !header.is_ascii() || !(is_capitals || second.trim_start().starts_with("----")) {
             return None;
         }

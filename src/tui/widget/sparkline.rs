@@ -21,6 +21,7 @@ pub fn bar_rows(theme: Theme, values: &[u64], most: u64, rows: u64) -> Vec<Strin
 fn row(theme: Theme, values: &[u64], most: u64, rows: u64, number: u64) -> Vec<&'static str> {
     let bars = if theme.glyphs == Glyphs::Ascii { ASCII } else { BARS };
     let symbol = |value: &u64| {
+        // Rounded up, so that only zero is blank.
         let height = if most == 0 { 0 } else { (value.min(&most) * 8 * rows).div_ceil(most) };
         match height.saturating_sub(8 * number).min(8) as usize {
             0 => " ",

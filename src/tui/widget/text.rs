@@ -76,6 +76,7 @@ pub fn fit(text: &str, columns: usize, ellipsis: &str) -> String {
 /// Shortens a text in the middle, for names of Pods, which differ at both ends.
 #[must_use]
 pub fn squeeze(text: &str, columns: usize, ellipsis: &str) -> String {
+    // With very few columns, neither end would say anything.
     if text.width() <= columns || columns < 6 {
         return cut(text, columns, ellipsis);
     }

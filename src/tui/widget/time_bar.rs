@@ -19,6 +19,7 @@ pub fn draw(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
     let (Some(active), Some(session)) = (context.active, context.session()) else { return };
     buffer.set_style(area, context.style(Meaning::Bar));
 
+    // A followed session is paused here, but shows another client's present.
     let is_live =
         !session.is_in_the_past() && context.class.is_some_and(|link| link.follows(session));
     let (symbol, word, meaning) = if is_live {

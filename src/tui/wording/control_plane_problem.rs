@@ -38,6 +38,7 @@ fn sentence(locale: &Locale, problem: &Problem) -> String {
         Problem::CannotStart { error, .. } => {
             ("problem-cannot-start", vec![("error", error.clone())])
         }
+        // The file is renewed, but the component still runs with the old certificate.
         Problem::ExpiredCertificate { is_renewed: true, .. } => {
             ("problem-not-reloaded", Vec::new())
         }

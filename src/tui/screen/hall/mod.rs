@@ -65,6 +65,7 @@ impl HallScreen {
         }
 
         let mut header = vec![summary::servers(context, hall), summary::nodes(context, &readings)];
+        // In a lesson, tab goes to the other half, so the layers cannot be switched there.
         if area.width == context.body.width && context.front != ScreenName::Lesson {
             header.insert(0, self.layer.tabs(context));
         }

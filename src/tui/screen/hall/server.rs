@@ -79,6 +79,7 @@ impl Screen for ServerScreen {
             }
             _ => object_actions::commands(
                 action,
+                // Without a Pod, the keys apply to the node.
                 &pod.unwrap_or_else(|| node_key(&hall.servers[self.server])),
                 context,
             ),

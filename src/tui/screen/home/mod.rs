@@ -61,6 +61,7 @@ impl Home {
     fn banner(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) -> u16 {
         let tagline = context.text("home-tagline");
         let version = format!("Kubernetes {KUBERNETES_VERSION}");
+        // The large banner is made of block characters.
         if area.height < BANNER_ROWS_MIN || context.theme.glyphs == crate::theme::Glyphs::Ascii {
             let line = Line::from(vec![
                 Span::styled(" podlab ", context.style(Meaning::Accent)),
@@ -287,6 +288,7 @@ impl Screen for Home {
             Action::NextPane => {
                 self.cursor = 0;
                 Ok(UiCommand::SelectPath(
+                    // After the last path comes `None`: the list by track.
                     paths().skip_while(|path| !is_shown(list, *path)).nth(1).flatten(),
                 ))
             }
@@ -302,6 +304,7 @@ impl Screen for Home {
         let rest = Rect { height: rest.height.saturating_sub(1), ..rest };
 
         let rows = rows(context.lesson_list, context.lesson_list.path);
+        // The description stands beside the list if there is room, else below it.
         if area.width >= 100 {
             let list = Rect { width: area.width * 3 / 5, ..rest };
             self.draw_list(context, &rows, list, buffer);

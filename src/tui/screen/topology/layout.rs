@@ -148,6 +148,7 @@ impl<'a> Layout<'a> {
             .unzip();
 
         let columns = column_count(&pods_by_node, width, area.height.saturating_sub(self.height));
+        // Each edge is computed from the whole width, so that no columns are left over.
         let edge = |column: u16| (u32::from(column) * u32::from(width) / u32::from(columns)) as u16;
         let box_width = width / columns;
         let all_lines = shown.len() <= NODES_WITH_LINES_MAX;
@@ -159,6 +160,7 @@ impl<'a> Layout<'a> {
         for (names, row) in
             shown.chunks(usize::from(columns)).zip(pods_by_node.chunks(usize::from(columns)))
         {
+            // All boxes of a row have the same height and the same display.
             let has_lines = all_lines && row.iter().all(|pods| pods.len() <= lines_max);
             let pod_display = if has_lines { PodDisplay::Lines } else { PodDisplay::Symbols };
             let size = |pods: &&[Arc<Pod>]| match pod_display {

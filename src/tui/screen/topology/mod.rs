@@ -42,6 +42,8 @@ impl Topology {
         let layout = Layout::new(context, inside);
         let selected = layout.selected(self.selected.as_ref());
         selection::draw(context, selected, area, buffer);
+        // Without the focus nothing is highlighted, but the summary above still shows what keys
+        // like `w` apply to.
         let selected = selected.filter(|_| focus == pane::Focus::Here);
         draw::draw(context, &layout, selected, layout.top(selected, inside.height), inside, buffer);
         recent_events::draw(context, layout.height, inside, buffer);
