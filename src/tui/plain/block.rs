@@ -6,8 +6,8 @@ use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 use serde::Serialize;
 use unicode_width::UnicodeWidthChar;
 
-use crate::chinese_emphasis::{with_separators, without_separators};
-use crate::story_commands;
+use crate::guidance::story_commands;
+use crate::typeset::chinese_emphasis::{with_separators, without_separators};
 
 /// A piece of output. Its texts come from scenarios and containers and are never markup.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -67,6 +67,7 @@ pub(super) fn from_markdown(markdown: &str) -> Vec<Block> {
         Parser::new_ext(&with_separators(markdown), Options::ENABLE_TABLES).map(without_separators)
     {
         match event {
+            // `<none>` looks like HTML, and is meant as text.
             Event::Text(piece) | Event::Html(piece) | Event::InlineHtml(piece) => text += &piece,
             Event::Code(code) => text += &format!("`{code}`"),
             // Chinese has no spaces between words.

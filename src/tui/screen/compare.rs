@@ -6,17 +6,18 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
-use super::{Screen, ScreenName};
-use crate::action::Action;
-use crate::screen_context::ScreenContext;
-use crate::status;
-use crate::theme::Meaning;
-use crate::ui_command::{TimeCommand, UiCommand};
-use crate::widget::{pane, scroll, text};
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use podlab_printers::{cells, columns};
 use podlab_session::{Cluster, Session};
+
+use super::ui_command::{TimeCommand, UiCommand};
+use super::{Screen, ScreenName};
+use crate::action::Action;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::widget::{pane, scroll, text};
+use crate::wording::status;
 
 #[derive(Default)]
 pub struct Compare {
@@ -60,6 +61,7 @@ fn row(object: &Object, cluster: &Cluster) -> String {
 /// columns of other objects.
 fn states(cluster: &Cluster) -> States {
     let mut states = States::new();
+    // Read from the cluster and not from the cache, which holds only the branch in front.
     for pod in cluster.all::<Pod>().into_iter().filter(|pod| !status::is_static_pod(pod)) {
         let (status, meaning) = status::pod_status(&pod);
         let node = if pod.node_name().is_empty() {
@@ -134,7 +136,7 @@ fn column(
             .cloned()
             .unwrap_or_else(|| (context.text("compare-absent"), Meaning::Gone));
         let symbol = if *differs { context.theme.pick("≠", "!") } else { " " };
-        let ellipsis = context.theme.pick("…", "~");
+        let ellipsis = context.theme.ellipsis();
 
         // The name gets at least half of the line.
         let state = text::cut(&state, usize::from(inside.width / 2).max(10), ellipsis);
@@ -214,11 +216,11 @@ impl Screen for Compare {
 
         let caption =
             |name: &str, session: &Session| format!("{name}  {}", context.clock(session.now()));
+        // A stays on the left; the focus shows which branch gets the keys.
         let a = caption("A", if active.is_fork { other } else { &active.session });
         let b = caption("B", if active.is_fork { &active.session } else { other });
         let (state_a, state_b) = if active.is_fork { (&there, &here) } else { (&here, &there) };
-        let focus =
-            |is_here: bool| if is_here { pane::Focus::Here } else { pane::Focus::Elsewhere };
+        let focus = pane::Focus::here_if;
         column(context, &a, (&rows, state_a), (top, focus(!active.is_fork)), left, buffer);
         column(context, &b, (&rows, state_b), (top, focus(active.is_fork)), right, buffer);
     }

@@ -3,18 +3,19 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use super::filter::Filter;
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
-use crate::screen_context::ScreenContext;
-use crate::status;
-use crate::theme::Meaning;
-use crate::ui_command::{TimeCommand, UiCommand};
-use crate::widget::grid::{Cell, Grid};
-use crate::widget::{pane, scroll, text};
 use podlab_engine::SimTime;
 use podlab_model::core::Event;
 use podlab_model::{Kind, Meta, ObjectKey, Resource, time};
+
+use super::filter::Filter;
+use super::ui_command::{TimeCommand, UiCommand};
+use super::{Screen, ScreenName, object_actions};
+use crate::action::Action;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::widget::grid::{Cell, Grid};
+use crate::widget::{pane, scroll, text};
+use crate::wording::status;
 
 /// The index of the column with the source of an event, which is shown only on screens of the width
 /// below.
@@ -99,7 +100,7 @@ pub fn seen_at(context: &ScreenContext<'_>, event: &Event) -> SimTime {
 }
 
 fn last_seen(event: &Event) -> SimTime {
-    // A series is the most recent; of the other two, an Event has one, by the API that wrote it.
+    // `eventTime` is when it was first seen, so it counts only without the other two.
     let series =
         event.series.as_ref().and_then(|series| series.last_observed_time.as_ref()).map(|at| at.0);
     let at = series
@@ -189,7 +190,9 @@ impl Screen for Events {
         let mut captions: Vec<String> = captions.iter().map(|id| context.text(id)).collect();
         if inside.width < WITH_SOURCE_MIN {
             captions.remove(SOURCE);
-            rows.iter_mut().for_each(|row| drop(row.remove(SOURCE)));
+            for row in &mut rows {
+                row.remove(SOURCE);
+            }
         }
 
         let selected = (!events.is_empty()).then_some(cursor - first);

@@ -6,13 +6,14 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_session::access::FlowControl;
+
+use super::ui_command::UiCommand;
 use super::{Screen, ScreenName};
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::{gauge, pane, scroll, text};
-use podlab_session::access::FlowControl;
 
 /// Column widths that fill 80 columns; a wider terminal widens the first.
 const WIDTHS: [usize; 5] = [27, 17, 10, 10, 7];
@@ -28,7 +29,7 @@ fn row(context: &ScreenContext<'_>, cells: [String; 5], meaning: Meaning) -> Lin
     let cells: Vec<_> = cells
         .iter()
         .zip(widths)
-        .map(|(cell, width)| text::fit(cell, width, context.theme.pick("…", "~")))
+        .map(|(cell, width)| text::fit(cell, width, context.theme.ellipsis()))
         .collect();
     text::line(format!(" {}", cells.join(" ")), context.style(meaning))
 }
@@ -121,6 +122,7 @@ impl Screen for FlowsScreen {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let height = usize::from(pane::inside(context.body).height);
+        // There is no cursor here: the keys move the first visible line.
         let positions = lines(context).len().saturating_sub(height) + 1;
         let Some(top) = scroll::moved(self.top, action, positions, height) else {
             return Vec::new();
@@ -133,8 +135,6 @@ impl Screen for FlowsScreen {
         let inside =
             pane::frame(buffer, area, context.theme, &self.title(context), pane::Focus::Here);
         let lines = lines(context);
-        let top = self.top.min(lines.len().saturating_sub(usize::from(inside.height)));
-        text::put_lines(buffer, inside, &lines[top..]);
-        scroll::bar(buffer, inside, context.theme, top, lines.len());
+        scroll::draw_lines(buffer, inside, context.theme, self.top, &lines);
     }
 }

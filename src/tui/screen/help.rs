@@ -4,13 +4,13 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use super::ui_command::UiCommand;
 use super::{Cover, Screen, ScreenName};
 use crate::action::Action;
 use crate::keymap::{self, Danger, Entry, Topic};
-use crate::markdown;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
+use crate::typeset::markdown;
 use crate::widget::{pane, scroll, text};
 
 /// The width of an entry, and of its keys.
@@ -93,12 +93,13 @@ fn columns_of(
     let rows = keys.len().div_ceil(per_row);
     let line = |row: usize| {
         let mut line = Line::default();
+        // The keys are read column by column.
         for (captions, entry) in (0..per_row).filter_map(|column| keys.get(column * rows + row)) {
             let meaning =
                 if entry.danger == Danger::Changes { Meaning::Warning } else { Meaning::Text };
             line.push_span(Span::styled(format!("{captions:>KEY$} "), context.style(Meaning::Key)));
             let hint =
-                text::fit(&context.text(entry.hint), ENTRY - KEY - 1, context.theme.pick("…", "~"));
+                text::fit(&context.text(entry.hint), ENTRY - KEY - 1, context.theme.ellipsis());
             line.push_span(Span::styled(hint, context.style(meaning)));
         }
         line

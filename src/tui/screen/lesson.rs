@@ -3,15 +3,16 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_scenario::LessonAction;
+
 use super::hall::{HallScreen, summary};
 use super::story_pane::StoryPane;
 use super::topology::{Topology, pod_strip};
+use super::ui_command::UiCommand;
 use super::{BESIDE_MIN, Screen, ScreenName, halves};
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
-use crate::ui_command::UiCommand;
 use crate::widget::pane;
-use podlab_scenario::LessonAction;
 
 #[derive(Default)]
 pub struct LessonScreen {
@@ -67,6 +68,7 @@ impl Screen for LessonScreen {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let (story, cluster) = self.halves(context.body);
+        // `g` and `k` scroll, but may turn out to be the first letter of a command.
         let before = std::mem::replace(&mut self.story_before, self.story);
         match action {
             Action::UndoMove => self.story = before,
@@ -133,10 +135,10 @@ impl Screen for LessonScreen {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let (story, cluster) = self.halves(area);
-        let focus =
-            |half: Half| if self.half == half { pane::Focus::Here } else { pane::Focus::Elsewhere };
+        let focus = |half: Half| pane::Focus::here_if(self.half == half);
         if let Some(area) = story {
             self.story.draw(context, area, focus(Half::Story), buffer);
+            // On a narrow terminal, a strip in the frame stands in for the topology.
             if cluster.is_none() {
                 match context.hall() {
                     Some(hall) => summary::draw_strip(context, hall, area, buffer),

@@ -4,13 +4,14 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use podlab_session::{Load, LoadStats, Outcome};
+
+use super::ui_command::UiCommand;
 use super::{Screen, ScreenName};
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::{pane, scroll, text};
-use podlab_session::{Load, LoadStats, Outcome};
 
 /// The smallest height of a client.
 const ROWS: u16 = 10;
@@ -57,8 +58,11 @@ fn draw_client(
     buffer: &mut Buffer,
 ) {
     let spec = &load.spec;
-    let caption =
-        format!("{}  http://{}:{}{}  {}/s", spec.name, spec.host, spec.port, spec.path, spec.rate);
+    let scheme = if spec.is_secure { "https" } else { "http" };
+    let caption = format!(
+        "{}  {scheme}://{}:{}{}  {}/s",
+        spec.name, spec.host, spec.port, spec.path, spec.rate
+    );
     let inside = pane::frame(buffer, area, context.theme, &caption, focus);
 
     let available = inside.height.saturating_sub(WORDS).max(1);
@@ -210,7 +214,9 @@ fn draw_time_axis(context: &ScreenContext<'_>, axis: Rect, buffer: &mut Buffer) 
     }
 
     let [.., (sign, meaning)] = signs(context);
-    marks.into_iter().for_each(|column| put(column, sign, meaning));
+    for column in marks {
+        put(column, sign, meaning);
+    }
 }
 
 impl Screen for LoadScreen {
@@ -254,8 +260,7 @@ impl Screen for LoadScreen {
         for (row, (index, load)) in (0..).zip(loads.iter().enumerate().skip(first).take(shown)) {
             let y = area.y + row * rows;
             let client = Rect { y, height: rows.min(area.bottom() - y), ..area };
-            let focus =
-                if index == self.cursor { pane::Focus::Here } else { pane::Focus::Elsewhere };
+            let focus = pane::Focus::here_if(index == self.cursor);
             draw_client(context, load, client, focus, buffer);
         }
     }

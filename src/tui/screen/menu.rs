@@ -3,11 +3,11 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use super::ui_command::UiCommand;
 use super::{Cover, Screen, ScreenName};
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::{pane, scroll, text};
 
 pub struct Menu {
@@ -66,8 +66,7 @@ impl Screen for Menu {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let item = |(index, (label, _)): (usize, &(String, UiCommand))| {
-            let pointer =
-                if index == self.cursor { context.theme.symbol(Meaning::Selected) } else { " " };
+            let pointer = context.theme.pointer(index == self.cursor);
             let meaning = if index == self.cursor { Meaning::Selected } else { Meaning::Text };
             text::line(format!(" {pointer} {label} "), context.style(meaning))
         };

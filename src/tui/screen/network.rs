@@ -4,16 +4,17 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_model::core::{Node, Service};
+use podlab_model::{Kind, Meta, ObjectKey, Resource};
+use podlab_session::{Cluster, MachineNetwork};
+
+use super::ui_command::UiCommand;
 use super::{Screen, ScreenName, object_actions};
 use crate::action::{Action, View};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll, text};
-use podlab_model::core::{Node, Service};
-use podlab_model::{Kind, Meta, ObjectKey, Resource};
-use podlab_session::{Cluster, MachineNetwork};
 
 #[derive(Default)]
 pub struct NetworkScreen {
@@ -108,6 +109,7 @@ fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
             context.locale.with("network-policies-held", &[("count", policies.to_string().into())]),
             Meaning::Good,
         ),
+        // Policies exist, but no network plugin enforces them.
         (_, false) => (
             context
                 .locale
@@ -144,14 +146,12 @@ fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
             (context.text("network-built-in-dns"), Meaning::Muted)
         }
         (0, _) => (context.text("dns-nobody"), Meaning::Bad),
-        (all, ready) if servers.iter().any(|one| one.pod.name.starts_with("kube-dns")) => (
-            format!("SkyDNS {ready}/{all}"),
-            if ready == all { Meaning::Good } else { Meaning::Warning },
-        ),
-        (all, ready) => (
-            format!("CoreDNS {ready}/{all}"),
-            if ready == all { Meaning::Good } else { Meaning::Warning },
-        ),
+        (all, ready) => {
+            let is_legacy = servers.iter().any(|server| server.pod.name.starts_with("kube-dns"));
+            let program = if is_legacy { "SkyDNS" } else { "CoreDNS" };
+            let meaning = if ready == all { Meaning::Good } else { Meaning::Warning };
+            (format!("{program} {ready}/{all}"), meaning)
+        }
     };
 
     vec![

@@ -4,16 +4,17 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
-use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
-use crate::widget::{gauge, pane, scroll, text};
 use podlab_model::core::ResourceQuota;
 use podlab_model::metav1::WireQuantity;
 use podlab_model::{Kind, Meta, Object, Quantity, Resource};
 use podlab_session::RolloutStatus;
+
+use super::ui_command::UiCommand;
+use super::{Screen, ScreenName, object_actions};
+use crate::action::Action;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::widget::{gauge, pane, scroll, text};
 
 /// Column widths.
 const NAME: usize = 26;
@@ -37,7 +38,7 @@ fn lines(
     columns: usize,
 ) -> Vec<Line<'static>> {
     let name = format!("{}/{}", quota.metadata.namespace(), quota.metadata.name());
-    let symbol = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
+    let symbol = context.theme.pointer(is_selected);
     let style = context.style(if is_selected { Meaning::Selected } else { Meaning::Accent });
     let mut lines = vec![text::line(format!("{symbol} {name}"), style)];
 
@@ -75,6 +76,7 @@ fn lines(
 /// The workloads that get no Pods because of this quota, with the error messages.
 fn refused(context: &ScreenContext<'_>, quota: &ResourceQuota) -> Vec<(String, String)> {
     let Some(cluster) = context.cluster() else { return Vec::new() };
+    // The comma keeps the quota `a` from matching the message of `ab`.
     let by_it = format!("exceeded quota: {},", quota.metadata.name());
     let kinds = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
     let in_namespace = kinds.into_iter().flat_map(|kind| context.objects(kind)).map(Object::key);
@@ -132,8 +134,6 @@ impl Screen for QuotaScreen {
             pane::placeholder(buffer, inside, context.theme, &context.text("quota-none"));
         }
 
-        let top = start.min(all.len().saturating_sub(usize::from(inside.height)));
-        text::put_lines(buffer, inside, &all[top..]);
-        scroll::bar(buffer, inside, context.theme, top, all.len());
+        scroll::draw_lines(buffer, inside, context.theme, start, &all);
     }
 }

@@ -4,17 +4,18 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_explain::{Backend, PortState, ServiceBackends, service_backends};
+use podlab_model::core::Service;
+use podlab_model::{Kind, Meta, ObjectKey, Resource};
+
 use super::route::RouteScreen;
+use super::ui_command::UiCommand;
 use super::{Screen, ScreenName, object_actions};
 use crate::action::{Action, View};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll, text};
-use podlab_explain::{Backend, PortState, ServiceBackends, service_backends};
-use podlab_model::core::Service;
-use podlab_model::{Kind, Meta, ObjectKey, Resource};
 
 #[derive(Default)]
 pub struct ServicesScreen {
@@ -112,7 +113,7 @@ fn pod_lines(context: &ScreenContext<'_>, one: &Backend) -> Vec<Line<'static>> {
         });
     }
 
-    let ellipsis = context.theme.pick("…", "~");
+    let ellipsis = context.theme.ellipsis();
     let words = words.join(" · ");
     let style = context.style(if meaning == Meaning::Good { Meaning::Muted } else { Meaning::Bad });
     let mut first = vec![
@@ -210,7 +211,7 @@ impl Screen for ServicesScreen {
         let services = services(context);
         let keys: Vec<ObjectKey> = services.iter().map(|service| key(service)).collect();
         let cursor = self.cursor(&keys);
-        let height = (services.len() as u16 + 3).min(area.height / 2).max(4);
+        let height = (services.len() as u16 + 3).min(area.height / 2).max(4).min(area.height);
         let inside = pane::frame(
             buffer,
             Rect { height, ..area },

@@ -6,15 +6,16 @@ use ratatui::layout::Rect;
 use ratatui::style::Style;
 use ratatui::text::Line;
 
+use podlab_explain::volume_chain::{ChainStart, Stage, VolumeChain, chain_starts};
+use podlab_explain::volume_problem::{Successor, VolumeProblem};
+use podlab_model::{Kind, ObjectKey};
+
+use super::ui_command::UiCommand;
 use super::{Screen, ScreenName, object_actions};
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::{gauge, pane, scroll, text};
-use podlab_explain::volume_chain::{ChainStart, Stage, VolumeChain, chain_starts};
-use podlab_explain::volume_problem::{Successor, VolumeProblem};
-use podlab_model::{Kind, ObjectKey};
 
 /// The rows that the details keep: their frame, five links, the gauge, and five rows of
 /// explanation.
@@ -107,10 +108,7 @@ fn row(
     let problem = chain.problem();
     let overall = problem.as_ref().map_or(Meaning::Good, meaning);
 
-    let mut pieces = vec![(
-        if is_selected { theme.symbol(Meaning::Selected) } else { " " }.to_owned(),
-        Style::new(),
-    )];
+    let mut pieces = vec![(theme.pointer(is_selected).to_owned(), Style::new())];
     for stage in Stage::ALL {
         let is_broken = problem.as_ref().is_some_and(|problem| problem.stage() == stage);
         pieces.push(match is_broken || stage == Stage::Pod {
@@ -119,13 +117,15 @@ fn row(
         });
         let name = chain.link(stage).map_or_else(|| "-".to_owned(), |link| link.name);
         pieces.push((
-            text::fit(&name, cell, theme.pick("…", "~")),
+            text::fit(&name, cell, theme.ellipsis()),
             context.style(if is_broken { overall } else { Meaning::Text }),
         ));
     }
 
     if is_selected {
-        pieces.iter_mut().for_each(|(_, style)| *style = theme.on_selected(*style));
+        for (_, style) in &mut pieces {
+            *style = theme.on_selected(*style);
+        }
     }
     text::spans(pieces)
 }
@@ -162,12 +162,9 @@ fn link_line(
             text::fit(&caption(context, stage), CAPTION, ""),
             context.style(broken.unwrap_or(Meaning::Muted)),
         ),
+        (context.theme.pointer(is_selected).to_owned(), context.style(Meaning::Accent)),
         (
-            if is_selected { context.theme.symbol(Meaning::Selected) } else { " " }.to_owned(),
-            context.style(Meaning::Accent),
-        ),
-        (
-            text::squeeze(&name, room, context.theme.pick("…", "~")),
+            text::squeeze(&name, room, context.theme.ellipsis()),
             context.style(if is_selected { Meaning::Accent } else { Meaning::Text }),
         ),
         (format!("  {facts}"), context.style(Meaning::Muted)),
@@ -229,6 +226,7 @@ impl Screen for StorageScreen {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let starts = starts(context);
+        // The list may have become shorter since the last key.
         self.cursor = self.cursor.min(starts.len().saturating_sub(1));
         if let Some(cursor) =
             scroll::moved(self.cursor, action, starts.len(), usize::from(context.body.height) / 3)
@@ -262,6 +260,7 @@ impl Screen for StorageScreen {
             );
         };
 
+        // The frame and the captions take three rows.
         let wanted = u16::try_from(starts.len() + 3).unwrap_or(u16::MAX);
         let height = wanted.min(area.height.saturating_sub(DETAILS_MIN).max(5)).min(area.height);
         let list =

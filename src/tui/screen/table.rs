@@ -4,18 +4,20 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use podlab_model::{Kind, Object, ObjectKey};
+use podlab_printers::{cells, columns};
+
 use super::filter::Filter;
 use super::namespaces::Namespaces;
+use super::ui_command::UiCommand;
 use super::{Screen, ScreenName, object_actions};
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
-use crate::status;
+use crate::state::access;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll};
-use podlab_model::{Kind, Object, ObjectKey};
-use podlab_printers::{cells, columns};
+use crate::wording::status;
 
 pub struct Table {
     kind: Kind,
@@ -158,6 +160,7 @@ fn sort_key(object: &Object, column: usize, context: &ScreenContext<'_>) -> (u64
         return (u64::MAX - object.created_at().as_micros(), String::new());
     }
     let cell = cells(object, context.now()).get(column).cloned().unwrap_or_default();
+    // A cell such as `3 (5m ago)` or `1/2` counts as its first number.
     let digits: String = cell.chars().take_while(char::is_ascii_digit).collect();
     (digits.parse().unwrap_or(0), cell)
 }
@@ -293,7 +296,7 @@ impl Screen for Table {
             // A list that the user may not read is empty too, and has to say so.
             let error = context
                 .cluster()
-                .and_then(|it| super::users::list_error(it, self.kind, self.namespace(context)));
+                .and_then(|it| access::list_error(it, self.kind, self.namespace(context)));
             let id = if self.filter.is_empty() { "table-empty" } else { "filter-no-match" };
             pane::placeholder(
                 buffer,

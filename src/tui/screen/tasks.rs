@@ -4,17 +4,19 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 use ratatui::text::Line;
 
-use super::confirm::Confirm;
-use super::{Screen, ScreenName};
-use crate::action::Action;
-use crate::active_session::ActiveSession;
-use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
-use crate::widget::{pane, scroll, text};
-use crate::{assessment, markdown};
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::{GoalState, LessonAction};
+
+use super::confirm::Confirm;
+use super::ui_command::UiCommand;
+use super::{Screen, ScreenName};
+use crate::action::Action;
+use crate::guidance::assessment;
+use crate::screen_context::ScreenContext;
+use crate::state::active_session::ActiveSession;
+use crate::theme::Meaning;
+use crate::typeset::markdown;
+use crate::widget::{pane, scroll, text};
 
 /// The list begins in the same row for every task that is not longer than this.
 const TASK_ROWS: usize = 4;
@@ -63,7 +65,7 @@ fn exam_lines(
         let pointer = if index == active.task { context.theme.symbol(meaning) } else { " " };
         let points =
             context.locale.with("exam-points", &[("points", spec.steps[index].points().into())]);
-        let title = text::fit(goal.title.get(language), 44, context.theme.pick("…", "~"));
+        let title = text::fit(goal.title.get(language), 44, context.theme.ellipsis());
         lines.push(text::line(
             format!("{pointer} {:>2}. {title} {points} ", index + 1),
             context.style(meaning),
@@ -151,6 +153,7 @@ impl Screen for TasksScreen {
             return vec![UiCommand::Open(Box::new(confirm))];
         }
 
+        // In an exam the arrows choose the task, and only the page keys scroll.
         if kind == Some(AssessmentKind::Exam)
             && !matches!(action, Action::PageUp | Action::PageDown)
         {

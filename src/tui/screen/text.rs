@@ -6,19 +6,20 @@ use ratatui::layout::Rect;
 use ratatui::style::Modifier;
 use ratatui::text::{Line, Span};
 
-use super::filter::Filter;
-use super::{Screen, ScreenName, object_actions};
-use crate::action::Action;
-use crate::line_wrap::{Piece, wrap};
-use crate::markdown::paint_yaml;
-use crate::screen_context::ScreenContext;
-use crate::status;
-use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
-use crate::widget::{pane, scroll, text};
 use podlab_model::{Kind, Object, ObjectKey, yaml};
 use podlab_printers::describe::related_queries;
 use podlab_printers::{Related, describe, manifest};
+
+use super::filter::Filter;
+use super::ui_command::UiCommand;
+use super::{Screen, ScreenName, object_actions};
+use crate::action::Action;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::typeset::line_wrap::{Piece, wrap};
+use crate::typeset::markdown::paint_yaml;
+use crate::widget::{pane, scroll, text};
+use crate::wording::status;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Source {
@@ -93,13 +94,7 @@ impl TextScreen {
 
     fn find(&mut self, rows: &[Vec<Piece>], from: usize) {
         let wanted = self.found.to_lowercase();
-        let holds = |row: &Vec<Piece>| {
-            row.iter()
-                .map(|(text, _)| text.as_str())
-                .collect::<String>()
-                .to_lowercase()
-                .contains(&wanted)
-        };
+        let holds = |row: &Vec<Piece>| contains(row, &wanted);
         // The search wraps around to the beginning.
         let after = (from..rows.len()).find(|index| holds(&rows[*index]));
         if let Some(index) = after.or_else(|| rows.iter().position(holds)) {
@@ -107,6 +102,12 @@ impl TextScreen {
             self.follows = false;
         }
     }
+}
+
+/// Whether a row has this lower-case text in any case, also across its pieces.
+fn contains(row: &[Piece], wanted: &str) -> bool {
+    let text: String = row.iter().map(|(text, _)| text.as_str()).collect();
+    text.to_lowercase().contains(wanted)
 }
 
 /// The output of `kubectl describe`.
@@ -171,6 +172,7 @@ impl Screen for TextScreen {
         let here = if self.follows { rows.len().saturating_sub(height) } else { self.top };
         if let Some(top) = scroll::scrolled(here, action, rows.len(), height) {
             self.top = top;
+            // Going to the end follows a growing log again; any other move stops that.
             self.follows = *action == Action::Bottom;
             return vec![UiCommand::Handled];
         }
@@ -200,15 +202,6 @@ impl Screen for TextScreen {
         let last = rows.len().saturating_sub(height);
 
         let found = self.found.to_lowercase();
-        let is_found = |row: &[Piece]| {
-            !found.is_empty()
-                && row
-                    .iter()
-                    .map(|(text, _)| text.as_str())
-                    .collect::<String>()
-                    .to_lowercase()
-                    .contains(&found)
-        };
 
         let top = if self.follows { last } else { self.top.min(last) };
 
@@ -221,7 +214,7 @@ impl Screen for TextScreen {
                 line.push_span(Span::styled(shown, *style));
             }
             text::put(buffer, inside, number, &line);
-            if is_found(row) {
+            if !found.is_empty() && contains(row, &found) {
                 let marked = Rect { y: inside.y + number, height: 1, ..inside };
                 buffer.set_style(marked, context.style(Meaning::Selected));
             }

@@ -7,19 +7,21 @@ use std::sync::LazyLock;
 
 use ratatui::buffer::Buffer;
 
-use super::app::{App, Start};
-use super::lesson_list::LessonList;
-use super::locale::Locale;
-use super::picture;
-use super::screenshot::{Keys, run_keys};
-use super::theme::{Colours, Glyphs, Theme};
 use podlab_engine::SimDuration;
 use podlab_scenario::Language;
 use podlab_session::Session;
 
+use crate::app::{App, Start};
+use crate::capture::picture;
+use crate::capture::screenshot::{Keys, run_keys};
+use crate::locale::Locale;
+use crate::state::lesson_list::LessonList;
+use crate::theme::{Colours, Glyphs, Theme};
+
 mod first_hour;
 mod fit;
 mod hall;
+mod message;
 mod newcomer;
 mod story;
 mod users;
@@ -114,6 +116,17 @@ fn every_screen_draws_at_both_sizes_and_says_how_to_leave() {
 }
 
 #[test]
+fn every_screen_draws_behind_the_prompt_of_a_low_terminal() {
+    for (_, keys) in SCREENS {
+        let mut app = sandbox(plain(), Language::English);
+        frame(&mut app, &format!("{keys} ;"), SMALL);
+        for height in 8..17 {
+            frame(&mut app, "", (80, height));
+        }
+    }
+}
+
+#[test]
 fn screens_stay_as_they_were_seen() {
     // Screens with many times and numbers have no snapshots, since every changed delay would break
     // them.
@@ -152,7 +165,7 @@ fn chinese_keeps_its_columns() {
         for (name, keys) in SCREENS {
             let shown = picture::text(&frame(&mut sandbox(plain(), language), keys, SMALL));
             assert!(
-                shown.lines().all(|line| super::widget::text::width(line) <= 80),
+                shown.lines().all(|line| crate::widget::text::width(line) <= 80),
                 "{name}\n{shown}"
             );
         }
@@ -163,6 +176,12 @@ fn chinese_keeps_its_columns() {
 fn a_pod_can_be_deleted_from_the_table() {
     let shown = seen("3 ctrl-d enter", LARGE);
     assert!(shown.contains("deleted"), "{shown}");
+}
+
+#[test]
+fn the_owner_tree_leads_from_a_pod_to_its_job() {
+    let shown = seen("; 'create job a --image=nginx' enter esc > > 3 o", LARGE);
+    assert!(shown.contains(" Job a ") && shown.contains("└─ Pod a-"), "{shown}");
 }
 
 #[test]
@@ -215,6 +234,17 @@ fn a_request_is_drawn_from_machine_to_machine_and_told_hop_by_hop() {
     );
     let shown = seen("T enter '9' enter", LARGE);
     assert!(shown.contains("lost at"), "{shown}");
+}
+
+#[test]
+fn a_load_is_shown_with_its_scheme() {
+    let text =
+        LessonList::sandbox().unwrap().text.replace("http://web.default", "https://web.default");
+    let mut app = app(Language::English, plain());
+    app.open(podlab_scenario::load("secure.yaml", &text).unwrap().into()).unwrap();
+
+    let shown = picture::text(&frame(&mut app, "9", SMALL));
+    assert!(shown.contains("https://web.default:443/"), "{shown}");
 }
 
 #[test]

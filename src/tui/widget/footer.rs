@@ -4,14 +4,15 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use podlab_session::Session;
+
 use super::text;
 use crate::action::Action;
-use crate::assessment;
+use crate::guidance::{assessment, instruction};
 use crate::keymap::{self, Danger, Entry};
-use crate::screen::{ScreenName, instruction};
 use crate::screen_context::ScreenContext;
+use crate::screen_name::ScreenName;
 use crate::theme::Meaning;
-use podlab_session::Session;
 
 /// Keys of this rank and above are in the help only.
 const RANK_HELP_ONLY: u8 = 9;
@@ -28,24 +29,12 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
     let is_past = context.session().is_some_and(Session::is_in_the_past);
     // While time is paused, the key to resume comes first.
     let is_paused = !is_past && context.session().is_some_and(|session| session.pace().is_paused());
-    // While a goal is open, enter does nothing.
-    let lesson = context.session().map(Session::lesson).filter(|_| screen == ScreenName::Lesson);
-    let has_goal = lesson.is_some_and(|it| !instruction::awaits_key(it));
-    let has_no_hint = lesson.is_some_and(|it| it.hints_left() == 0 || it.is_behind());
-    // A shell in a container has its own history and commands.
     let is_in_shell = screen == ScreenName::Prompt
         && context.active.is_some_and(|it| it.console.is_in_shell(&it.session));
 
+    // A shell in a container has its own history and commands.
     let is_idle = |entry: &&Entry| {
-        has_goal && entry.action == Action::Enter
-            || screen == ScreenName::Lesson && entry.action == Action::Back
-            || context.session().is_some_and(|session| assessment::forbids(session, &entry.action))
-            || entry.action == Action::HandIn
-                && context.session().and_then(assessment::running).is_none()
-            || screen == ScreenName::Roster
-                && entry.action != Action::Quit
-                && context.class.is_some_and(|it| it.teacher().is_none())
-            || has_no_hint && entry.action == Action::Hint
+        is_useless(context, screen, &entry.action)
             || is_in_shell && matches!(entry.hint, "key-from-story" | "key-clear")
     };
 
@@ -59,6 +48,7 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
 
     let mut put = |key: &str, hint: &str, meaning: Meaning| {
         let size = text::width(key) + text::width(hint) + 3;
+        // A hint that does not fit is skipped, and a shorter one may still follow.
         if size <= available {
             available -= size;
             line.push_span(Span::styled(format!(" {key}"), context.style(Meaning::Key)));
@@ -82,4 +72,27 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
     }
 
     text::put(buffer, area, 0, &line);
+}
+
+/// Whether an action would do nothing now, so that its key needs no hint.
+fn is_useless(context: &ScreenContext<'_>, screen: ScreenName, action: &Action) -> bool {
+    let session = context.session();
+    if session.is_some_and(|session| assessment::forbids(session, action)) {
+        return true;
+    }
+
+    // A seat sees the roster while it waits for its lesson, but the keys there are the teacher's.
+    let is_seat = context.class.is_some_and(|link| link.teacher().is_none());
+    if screen == ScreenName::Roster && is_seat && *action != Action::Quit {
+        return true;
+    }
+
+    let lesson = session.map(Session::lesson).filter(|_| screen == ScreenName::Lesson);
+    match action {
+        Action::Enter => lesson.is_some_and(|lesson| !instruction::awaits_key(lesson)),
+        Action::Back => screen == ScreenName::Lesson,
+        Action::Hint => lesson.is_some_and(|lesson| lesson.hints_left() == 0 || lesson.is_behind()),
+        Action::HandIn => session.and_then(assessment::running).is_none(),
+        _ => false,
+    }
 }

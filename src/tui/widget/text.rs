@@ -76,6 +76,7 @@ pub fn fit(text: &str, columns: usize, ellipsis: &str) -> String {
 /// Shortens a text in the middle, for names of Pods, which differ at both ends.
 #[must_use]
 pub fn squeeze(text: &str, columns: usize, ellipsis: &str) -> String {
+    // With very few columns, neither end would say anything.
     if text.width() <= columns || columns < 6 {
         return cut(text, columns, ellipsis);
     }
@@ -182,8 +183,9 @@ pub fn split(line: &str, letters: usize) -> (&str, &str) {
 #[must_use]
 pub fn wrap(text: &str, columns: usize) -> Vec<String> {
     let plain = Style::new();
-    let lines =
-        text.lines().flat_map(|line| crate::line_wrap::wrap(&[(line.to_owned(), plain)], columns));
+    let lines = text
+        .lines()
+        .flat_map(|line| crate::typeset::line_wrap::wrap(&[(line.to_owned(), plain)], columns));
     lines.map(|line| line.into_iter().map(|(text, _)| text).collect()).collect()
 }
 

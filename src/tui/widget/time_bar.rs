@@ -5,11 +5,12 @@ use ratatui::layout::Rect;
 use ratatui::style::{Modifier, Style};
 use ratatui::text::{Line, Span};
 
+use podlab_engine::SimTime;
+use podlab_session::Session;
+
 use super::text;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use podlab_engine::SimTime;
-use podlab_session::Session;
 
 /// The smallest width of the time line.
 const TRACK_MIN: u16 = 12;
@@ -18,6 +19,7 @@ pub fn draw(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
     let (Some(active), Some(session)) = (context.active, context.session()) else { return };
     buffer.set_style(area, context.style(Meaning::Bar));
 
+    // A followed session is paused here, but shows another client's present.
     let is_live =
         !session.is_in_the_past() && context.class.is_some_and(|link| link.follows(session));
     let (symbol, word, meaning) = if is_live {

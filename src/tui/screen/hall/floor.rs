@@ -6,11 +6,12 @@ use std::ops::Range;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_session::hall::{Hall, Rack};
+
 use super::layer::{Layer, Readings};
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::widget::{scroll, text};
-use podlab_session::hall::{Hall, Rack};
 
 /// For the number of a row's first rack, where cells have no space for their own.
 const MARGIN: u16 = 5;
@@ -86,7 +87,7 @@ impl<'h> Floor<'h> {
             }
 
             let is_selected = position == self.cursor;
-            let pointer = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
+            let pointer = context.theme.pointer(is_selected);
             let pieces = [(pointer.to_owned(), Meaning::Accent)].into_iter();
             let pieces = pieces.chain(self.content(context, readings, layer, rack)).map(
                 |(piece, meaning)| {

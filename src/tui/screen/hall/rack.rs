@@ -4,20 +4,21 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_model::core::Node;
+use podlab_model::{Kind, ObjectKey, Resource};
+use podlab_session::hall::{Server, Unit};
+
 use super::layer::state_meaning;
 use super::server::ServerScreen;
 use super::summary;
 use crate::action::Action;
 use crate::screen::fault::FaultPalette;
+use crate::screen::ui_command::UiCommand;
 use crate::screen::{Screen, ScreenName, object_actions};
 use crate::screen_context::ScreenContext;
-use crate::status;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::{pane, scroll, text};
-use podlab_model::core::Node;
-use podlab_model::{Kind, ObjectKey, Resource};
-use podlab_session::hall::{Server, Unit};
+use crate::wording::status;
 
 /// A summary and an empty line.
 const HEADER_ROWS: u16 = 2;
@@ -70,14 +71,11 @@ pub(super) fn draw_list(
     let first = scroll::first(cursor, count, list.height.into());
     for (row, (index, mut line)) in (0..list.height).zip(lines.into_iter().enumerate().skip(first))
     {
-        line.spans.insert(
-            0,
-            if index == cursor { context.theme.symbol(Meaning::Selected) } else { " " }.into(),
-        );
+        line.spans.insert(0, context.theme.pointer(index == cursor).into());
         if index == cursor {
-            line.spans
-                .iter_mut()
-                .for_each(|span| span.style = context.theme.on_selected(span.style));
+            for span in &mut line.spans {
+                span.style = context.theme.on_selected(span.style);
+            }
         }
         text::put(buffer, list, row, &line);
     }

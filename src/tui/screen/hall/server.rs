@@ -6,16 +6,17 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_model::{Kind, Meta, ObjectKey, Pod};
+
 use super::rack::{draw_list, node_key, server_line};
 use crate::action::Action;
 use crate::screen::fault::FaultPalette;
+use crate::screen::ui_command::UiCommand;
 use crate::screen::{Screen, ScreenName, object_actions};
 use crate::screen_context::ScreenContext;
-use crate::status;
 use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
 use crate::widget::{pane, scroll, text};
-use podlab_model::{Kind, Meta, ObjectKey, Pod};
+use crate::wording::status;
 
 const NAME_WIDTH: usize = 46;
 
@@ -43,7 +44,7 @@ impl ServerScreen {
 fn pod_line(context: &ScreenContext<'_>, pod: &Pod) -> Line<'static> {
     let (status, meaning) = status::pod_status(pod);
     let name = format!("{}/{}", pod.metadata.namespace(), pod.metadata.name());
-    let name = text::squeeze(&name, NAME_WIDTH, context.theme.pick("…", "~"));
+    let name = text::squeeze(&name, NAME_WIDTH, context.theme.ellipsis());
     text::spans(vec![
         (format!(" {name:NAME_WIDTH$} "), context.style(Meaning::Text)),
         (format!("{} {status}", context.theme.symbol(meaning)), context.style(meaning)),
@@ -78,6 +79,7 @@ impl Screen for ServerScreen {
             }
             _ => object_actions::commands(
                 action,
+                // Without a Pod, the keys apply to the node.
                 &pod.unwrap_or_else(|| node_key(&hall.servers[self.server])),
                 context,
             ),

@@ -7,16 +7,17 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
-use super::{Screen, ScreenName};
-use crate::action::Action;
-use crate::lesson_list::LessonList;
-use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
-use crate::widget::{pane, scroll, text};
 use podlab_model::KUBERNETES_VERSION;
 use podlab_scenario::draw;
 use podlab_scenario::learning_path::{self, LearningPath};
+
+use super::{Screen, ScreenName};
+use crate::action::Action;
+use crate::screen::ui_command::UiCommand;
+use crate::screen_context::ScreenContext;
+use crate::state::lesson_list::LessonList;
+use crate::theme::Meaning;
+use crate::widget::{pane, scroll, text};
 use rows::{Heading, Row, rows};
 
 /// With fewer rows than this the banner has one line.
@@ -60,6 +61,7 @@ impl Home {
     fn banner(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) -> u16 {
         let tagline = context.text("home-tagline");
         let version = format!("Kubernetes {KUBERNETES_VERSION}");
+        // The large banner is made of block characters.
         if area.height < BANNER_ROWS_MIN || context.theme.glyphs == crate::theme::Glyphs::Ascii {
             let line = Line::from(vec![
                 Span::styled(" podlab ", context.style(Meaning::Accent)),
@@ -218,7 +220,7 @@ fn draw_entry(
 
     let available =
         usize::from(area.width).saturating_sub(text::width(&stars) + text::width(&minutes) + 9);
-    let title = text::fit(&row_title(context, entry), available, context.theme.pick("…", "~"));
+    let title = text::fit(&row_title(context, entry), available, context.theme.ellipsis());
 
     let is_solved = list.is_solved(&name) && !matches!(entry, Row::Continue(_));
     let is_begun = list.unfinished(&name).is_some()
@@ -236,7 +238,7 @@ fn draw_entry(
         buffer.set_style(line, context.style(Meaning::Selected));
     }
 
-    let pointer = if is_selected { context.theme.symbol(Meaning::Selected) } else { " " };
+    let pointer = context.theme.pointer(is_selected);
     let line = Line::from(vec![
         Span::styled(format!(" {pointer} "), base),
         Span::styled(format!("{symbol} "), if is_selected { base } else { context.style(meaning) }),
@@ -286,6 +288,7 @@ impl Screen for Home {
             Action::NextPane => {
                 self.cursor = 0;
                 Ok(UiCommand::SelectPath(
+                    // After the last path comes `None`: the list by track.
                     paths().skip_while(|path| !is_shown(list, *path)).nth(1).flatten(),
                 ))
             }
@@ -301,6 +304,7 @@ impl Screen for Home {
         let rest = Rect { height: rest.height.saturating_sub(1), ..rest };
 
         let rows = rows(context.lesson_list, context.lesson_list.path);
+        // The description stands beside the list if there is room, else below it.
         if area.width >= 100 {
             let list = Rect { width: area.width * 3 / 5, ..rest };
             self.draw_list(context, &rows, list, buffer);

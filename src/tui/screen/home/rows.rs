@@ -3,12 +3,13 @@
 
 use std::sync::Arc;
 
-use crate::lesson_list::LessonList;
 use podlab_scenario::Scenario;
 use podlab_scenario::learning_path::{LearningPath, Section};
 
+use crate::state::lesson_list::LessonList;
+
 pub(super) enum Row<'l> {
-    /// With how many of its lessons are solved, of how many.
+    /// A heading, the number of its solved lessons, and the number of all.
     Heading(Heading<'l>, usize, usize),
     /// The name of the lesson that was played last and is not finished.
     Continue(&'l str),

@@ -4,16 +4,17 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
-use super::filter::Filter;
-use super::{Screen, ScreenName};
-use crate::action::{Action, View};
-use crate::screen_context::ScreenContext;
-use crate::theme::Meaning;
-use crate::ui_command::UiCommand;
-use crate::widget::{pane, scroll, text};
 use podlab_model::core::Service;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource};
 use podlab_session::{RequestTrace, TraceSource, TraceTarget};
+
+use super::filter::Filter;
+use super::{Screen, ScreenName};
+use crate::action::{Action, View};
+use crate::screen::ui_command::UiCommand;
+use crate::screen_context::ScreenContext;
+use crate::theme::Meaning;
+use crate::widget::{pane, scroll, text};
 
 mod map;
 
@@ -51,6 +52,7 @@ impl RouteScreen {
     fn senders(context: &ScreenContext<'_>) -> Vec<TraceSource> {
         let pods = context.objects(Kind::Pod).iter().filter_map(Pod::of);
         let running = pods.filter(|pod| pod.status.phase.as_deref() == Some("Running"));
+        // The Pods of the system would only be in the way when tab goes through the senders.
         let of_learner = running.filter(|pod| pod.metadata.namespace() != "kube-system");
         let pods = of_learner.map(|pod| {
             TraceSource::Pod(pod.metadata.namespace().into(), pod.metadata.name().into())
@@ -112,7 +114,7 @@ fn shown(source: &TraceSource) -> String {
 fn hops(context: &ScreenContext<'_>, trace: &RequestTrace, columns: usize) -> Vec<Line<'static>> {
     const HOP: usize = 9;
     const PLACE: usize = 20;
-    let ellipsis = context.theme.pick("…", "~");
+    let ellipsis = context.theme.ellipsis();
 
     let mut lines = Vec::new();
     for (index, hop) in trace.hops.iter().enumerate() {
@@ -133,10 +135,9 @@ fn hops(context: &ScreenContext<'_>, trace: &RequestTrace, columns: usize) -> Ve
         }
     }
 
-    let (symbol, meaning) =
-        if trace.arrives { (Meaning::Good, Meaning::Good) } else { (Meaning::Bad, Meaning::Bad) };
+    let meaning = if trace.arrives { Meaning::Good } else { Meaning::Bad };
     lines.push(Line::default());
-    let end = format!("{} {}", context.theme.symbol(symbol), trace.end);
+    let end = format!("{} {}", context.theme.symbol(meaning), trace.end);
     lines.extend(
         text::wrap(&end, columns.max(20))
             .into_iter()
@@ -205,8 +206,6 @@ impl Screen for RouteScreen {
         let below =
             Rect { y: inside.y + height, height: inside.height.saturating_sub(height), ..inside };
         let lines = hops(context, &trace, usize::from(below.width));
-        let top = self.top.min(lines.len().saturating_sub(usize::from(below.height)));
-        text::put_lines(buffer, below, &lines[top..]);
-        scroll::bar(buffer, below, context.theme, top, lines.len());
+        scroll::draw_lines(buffer, below, context.theme, self.top, &lines);
     }
 }

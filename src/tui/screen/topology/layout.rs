@@ -4,12 +4,13 @@ use std::sync::Arc;
 
 use ratatui::layout::Rect;
 
+use podlab_model::{Kind, Meta, ObjectKey, Pod};
+use podlab_session::{Cluster, ComponentName, Session};
+
 use crate::action::Action;
 use crate::screen_context::ScreenContext;
-use crate::status;
 use crate::theme::Meaning;
-use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource};
-use podlab_session::{Cluster, ComponentName, Session};
+use crate::wording::status;
 
 /// The smallest width of a node's box.
 const BOX_WIDTH_MIN: u16 = 25;
@@ -147,6 +148,7 @@ impl<'a> Layout<'a> {
             .unzip();
 
         let columns = column_count(&pods_by_node, width, area.height.saturating_sub(self.height));
+        // Each edge is computed from the whole width, so that no columns are left over.
         let edge = |column: u16| (u32::from(column) * u32::from(width) / u32::from(columns)) as u16;
         let box_width = width / columns;
         let all_lines = shown.len() <= NODES_WITH_LINES_MAX;
@@ -158,6 +160,7 @@ impl<'a> Layout<'a> {
         for (names, row) in
             shown.chunks(usize::from(columns)).zip(pods_by_node.chunks(usize::from(columns)))
         {
+            // All boxes of a row have the same height and the same display.
             let has_lines = all_lines && row.iter().all(|pods| pods.len() <= lines_max);
             let pod_display = if has_lines { PodDisplay::Lines } else { PodDisplay::Symbols };
             let size = |pods: &&[Arc<Pod>]| match pod_display {
@@ -195,11 +198,8 @@ impl<'a> Layout<'a> {
             let pods = node_box.pods.iter().enumerate().filter(|_| with_pods);
             for (index, pod) in pods {
                 if let Some(cell) = node_box.cell(index) {
-                    let key = ObjectKey::new(
-                        Kind::Pod,
-                        Pod::meta(pod).namespace.clone().unwrap_or_default(),
-                        Pod::meta(pod).name.clone().unwrap_or_default(),
-                    );
+                    let key =
+                        ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
                     let priority = Priority {
                         is_unhealthy: status::pod_status(pod).1 != Meaning::Good,
                         is_lesson_target: lesson.is_some_and(|lesson| lesson.is_about(pod)),
@@ -230,7 +230,7 @@ impl<'a> Layout<'a> {
     }
 
     fn area_of(&self, item: &TopologyItem) -> Option<Rect> {
-        self.items.iter().find(|(node_box, _)| node_box == item).map(|(_, area)| *area)
+        self.items.iter().find(|(other, _)| other == item).map(|(_, area)| *area)
     }
 
     /// The item at a position of the layout.

@@ -4,14 +4,15 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use podlab_model::{Kind, Object, ObjectKey};
+use podlab_session::{ComponentName, RolloutStatus};
+
 use super::fault::FaultPalette;
 use super::{Screen, ScreenName, object_actions};
 use crate::action::Action;
+use crate::screen::ui_command::UiCommand;
 use crate::screen_context::ScreenContext;
-use crate::ui_command::UiCommand;
 use crate::widget::pane;
-use podlab_model::{Kind, Object, ObjectKey};
-use podlab_session::{ComponentName, RolloutStatus};
 
 pub mod draw;
 pub mod layout;
@@ -41,6 +42,8 @@ impl Topology {
         let layout = Layout::new(context, inside);
         let selected = layout.selected(self.selected.as_ref());
         selection::draw(context, selected, area, buffer);
+        // Without the focus nothing is highlighted, but the summary above still shows what keys
+        // like `w` apply to.
         let selected = selected.filter(|_| focus == pane::Focus::Here);
         draw::draw(context, &layout, selected, layout.top(selected, inside.height), inside, buffer);
         recent_events::draw(context, layout.height, inside, buffer);

@@ -4,11 +4,12 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_model::{Kind, Meta, Pod, Resource};
+
 use crate::screen_context::ScreenContext;
-use crate::status;
 use crate::theme::Meaning;
 use crate::widget::text;
-use podlab_model::{Kind, Meta, Pod, Resource};
+use crate::wording::status;
 
 /// Longer names are shortened in the middle.
 const NAME_MAX: usize = 40;
@@ -18,7 +19,7 @@ const REST: usize = 6;
 /// The short text for a Pod.
 fn pod_label(context: &ScreenContext<'_>, pod: &Pod) -> (String, Meaning) {
     let (status, meaning) = status::pod_status(pod);
-    let name = text::pod_name(pod.metadata.name(), NAME_MAX, context.theme.pick("…", "~"));
+    let name = text::pod_name(pod.metadata.name(), NAME_MAX, context.theme.ellipsis());
     let status = if meaning == Meaning::Good { String::new() } else { format!(" {status}") };
     (format!("{} {name}{status}", context.theme.symbol(meaning)), meaning)
 }

@@ -1,0 +1,107 @@
+//! A command that is typed before the prompt is open. Its first letter acts as a key; when the next
+//! ones show that it began a command, that is undone and the prompt opens.
+
+use podlab_session::complete;
+
+use super::editing;
+use super::ui::Ui;
+use crate::action::{Action, View};
+use crate::event::{KeyCode, KeyEvent};
+use crate::guidance::completion::OWN_WORDS;
+use crate::keymap;
+use crate::screen::ui_command::UiCommand;
+
+/// After a longer pause, two letters are two keys.
+const PAUSE_MAX_MICROS: u64 = 1_500_000;
+
+#[derive(Default)]
+pub(super) struct EarlyCommand {
+    candidate: Option<Candidate>,
+}
+
+/// The letters so far, and what the app showed before them.
+struct Candidate {
+    letters: String,
+    view: Option<View>,
+    screens: usize,
+    invocation: Option<u64>,
+    pause_micros: u64,
+}
+
+impl EarlyCommand {
+    pub(super) fn is_pending(&self) -> bool {
+        self.candidate.is_some()
+    }
+
+    pub(super) fn tick(&mut self, wall_micros: u64) {
+        self.candidate.take_if(|candidate| {
+            candidate.pause_micros = candidate.pause_micros.saturating_add(wall_micros);
+            candidate.pause_micros > PAUSE_MAX_MICROS
+        });
+    }
+
+    /// Returns whether the key has opened the prompt.
+    pub(super) fn take_key(&mut self, ui: &mut Ui, key: &KeyEvent) -> bool {
+        let candidate = self.candidate.take();
+        let front = ui.stack.front().name();
+        let (KeyCode::Char(letter @ 'a'..='z'), false) = (key.code, key.modifiers.ctrl) else {
+            return false;
+        };
+
+        if let Some(mut candidate) = candidate {
+            candidate.letters.push(letter);
+            candidate.pause_micros = 0;
+            let words = first_words(&candidate.letters);
+
+            // If the first letter has opened a screen for text, the others may be meant for it:
+            // only a whole word tells.
+            if words.iter().any(|word| !front.takes_text() || *word == candidate.letters) {
+                candidate.undo_first_letter(ui);
+                ui.stack.open_prompt(&candidate.letters);
+                return true;
+            }
+            self.candidate = (!words.is_empty()).then_some(candidate);
+        }
+
+        if keymap::has_prompt(front) {
+            self.candidate = Some(Candidate {
+                letters: letter.into(),
+                view: ui.stack.view(),
+                screens: ui.stack.screens().len(),
+                invocation: ui.last_invocation(),
+                pause_micros: 0,
+            });
+        }
+        false
+    }
+}
+
+impl Candidate {
+    fn undo_first_letter(&self, ui: &mut Ui) {
+        // `e` starts `kubectl edit`.
+        if self.letters.starts_with('e') && ui.last_invocation() != self.invocation {
+            if ui.is_command_running() {
+                ui.execute(UiCommand::Interrupt);
+            } else {
+                editing::close(ui, None);
+            }
+        }
+
+        ui.stack.truncate(self.screens);
+        if let Some(view) = self.view.filter(|_| self.view != ui.stack.view()) {
+            ui.show(view);
+        }
+        // `g` and `k` have moved the cursor.
+        if self.letters.starts_with(['g', 'k']) {
+            ui.dispatch(&Action::UndoMove);
+        }
+    }
+}
+
+/// The first words of commands that begin with `letters`.
+fn first_words(letters: &str) -> Vec<String> {
+    let mut words = complete(letters, letters.len(), "", &|_, _| Vec::new());
+    let others = OWN_WORDS.into_iter().chain(["kubectl", "help"]);
+    words.extend(others.filter(|word| word.starts_with(letters)).map(str::to_owned));
+    words
+}

@@ -1,0 +1,486 @@
+//! The app: events in, frames out. [`App`] is what an event loop calls; each of its parts has a
+//! file.
+//!
+//! | module | its job |
+//! |---|---|
+//! | `ui` | holds the open session and the screens, and executes what the screens ask for |
+//! | `screen_stack` | which screens are open |
+//! | `notifier` | which message is shown, and what the user has been told |
+//! | `default_action` | what a key does if the screen in front has no use for it |
+//! | `burst` `early_command` | keys that turn out to be a paste, or a command for the prompt |
+//! | `editing` | carries a text to the editor and back |
+//! | `class_sync` `class_command` | follows the server of a class; carries out the class's menu |
+//! | `layout` `frame` | where the bars and screens are; draws them |
+//! | [`author_pane`] | the parts of the goal, for the author of a lesson |
+
+pub mod author_pane;
+mod burst;
+mod class_command;
+mod class_sync;
+mod default_action;
+mod early_command;
+mod editing;
+mod frame;
+mod layout;
+mod notifier;
+mod screen_stack;
+pub(crate) mod ui;
+
+use std::sync::Arc;
+
+use ratatui::buffer::Buffer;
+use ratatui::layout::{Position, Rect};
+
+use podlab_classroom::seat_client::SeatClient;
+use podlab_classroom::teacher_client::TeacherClient;
+use podlab_scenario::{Language, Scenario};
+use podlab_session::attempt::{Attempt, AttemptStore};
+use podlab_session::{Progress, Session, SessionError};
+
+use crate::action::Action;
+use crate::class::{ClassLink, SaveSeat};
+use crate::event::{Event, KeyCode, KeyEvent};
+use crate::host_services::{ForegroundProcess, HostServices, NO_HOST};
+use crate::keymap;
+use crate::locale::Locale;
+use crate::screen::PastedKeys;
+use crate::screen::ui_command::UiCommand;
+use crate::state::attempts::Opening;
+use crate::state::lesson_list::LessonList;
+use crate::state::loading::Loading;
+use crate::theme::{Meaning, Theme};
+use crate::widget::top_bar;
+use author_pane::{AuthorMode, AuthorPane};
+use early_command::EarlyCommand;
+use ui::Ui;
+
+/// How often saving is tried again after it has failed, as on a full disk.
+const RETRY_INTERVAL_MICROS: u64 = 1_000_000;
+
+pub struct App {
+    pub(crate) ui: Ui,
+    early_command: EarlyCommand,
+    author: Option<AuthorPane>,
+    micros_since_retry: u64,
+}
+
+/// Settings of new sessions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Start {
+    pub seed: u64,
+    /// In thousandths of real time.
+    pub speed: u64,
+}
+
+impl App {
+    /// The app with the home screen.
+    #[must_use]
+    pub fn new(lesson_list: LessonList, theme: Theme, locale: Locale, start: Start) -> Self {
+        Self {
+            ui: Ui::new(lesson_list, theme, locale, start),
+            early_command: EarlyCommand::default(),
+            author: None,
+            micros_since_retry: 0,
+        }
+    }
+
+    // The event loop.
+
+    pub fn on(&mut self, event: impl Into<Event>) {
+        let is_loading = self.ui.loading.is_some();
+        match event.into() {
+            Event::Resize(width, height) => self.ui.area = Rect::new(0, 0, width, height),
+            Event::Key(key) if is_loading && (key.code == KeyCode::Esc || key.modifiers.ctrl) => {
+                self.ui.loading = None;
+                self.ui.attempts.cancel_replay();
+            }
+            _ if is_loading => return,
+            Event::Key(key) => self.key(&key),
+            Event::Paste(text) => self.ui.dispatch(&Action::Paste(text)),
+            Event::Click { column, row } => self.click(column, row),
+            Event::ScrollUp => self.ui.dispatch(&Action::Up),
+            Event::ScrollDown => self.ui.dispatch(&Action::Down),
+            Event::Ignored => return,
+        }
+
+        self.ui.is_dirty = true;
+        self.settle();
+    }
+
+    /// Handles events in order. Keys that nobody can have typed so fast count as a paste, where
+    /// that differs from typing only in speed and in the editor's indentation.
+    pub fn on_burst(&mut self, events: impl IntoIterator<Item = impl Into<Event>>) {
+        let events: Vec<Event> =
+            events.into_iter().map(Into::into).filter(|event| *event != Event::Ignored).collect();
+        let mut rest = events.as_slice();
+
+        // Each event may bring another screen to the front.
+        while let Some(event) = burst::take_event(&mut rest, self.pasted_keys()) {
+            self.on(event);
+        }
+    }
+
+    fn pasted_keys(&self) -> PastedKeys {
+        // The letters after an early command's first one may still be meant for the prompt.
+        if self.early_command.is_pending() {
+            PastedKeys::None
+        } else {
+            self.ui.stack.front().pasted_keys()
+        }
+    }
+
+    fn key(&mut self, key: &KeyEvent) {
+        let front = self.ui.stack.front().name();
+        let is_typing = front.takes_text() && !matches!(key.code, KeyCode::Enter | KeyCode::Esc);
+        self.ui.notifier.on_key(is_typing);
+
+        if !class_sync::take_key(&mut self.ui, key)
+            && !self.early_command.take_key(&mut self.ui, key)
+            && let Some(action) = keymap::action(front, key)
+        {
+            self.ui.dispatch(&action);
+        }
+    }
+
+    fn click(&mut self, column: u16, row: u16) {
+        let ui = &mut self.ui;
+        ui.notifier.dismiss();
+
+        // The tabs are in the second row, and take no clicks while a screen is open over the view.
+        if row == 1
+            && ui.stack.is_at_view()
+            && ui.active.is_some()
+            && let context = ui.context(ui.stack.front().name())
+            && let Some(view) = top_bar::view_at(&context, ui.stack.view(), ui.area.width, column)
+        {
+            return ui.show(view);
+        }
+        ui.dispatch(&Action::Click { column, row });
+    }
+
+    /// Advances the session with wall time.
+    pub fn tick(&mut self, wall_micros: u64) {
+        if self.ui.loading.is_some() {
+            return self.ui.advance_loading();
+        }
+
+        // These go on at home and while time is paused.
+        self.retry_saving(wall_micros);
+        self.sync_class(wall_micros);
+
+        let Some(active) = self.ui.active.as_mut().filter(|active| active.is_running()) else {
+            return;
+        };
+        active.tick(wall_micros);
+        self.ui.save_attempt(wall_micros);
+        self.early_command.tick(wall_micros);
+        self.ui.notifier.tick(wall_micros);
+
+        self.ui.is_dirty = true;
+        self.settle();
+    }
+
+    fn retry_saving(&mut self, wall_micros: u64) {
+        if !self.ui.has_failed_to_save() {
+            return;
+        }
+
+        self.micros_since_retry = self.micros_since_retry.saturating_add(wall_micros);
+        if self.micros_since_retry >= RETRY_INTERVAL_MICROS {
+            self.ui.save_attempt(std::mem::take(&mut self.micros_since_retry));
+            self.ui.save_progress_again();
+        }
+    }
+
+    /// Has to be called after every change: updates caches, progress and notifications, opens an
+    /// editor that kubectl waits for, and starts the next queued command.
+    pub fn settle(&mut self) {
+        self.ui.settle();
+    }
+
+    /// Draws everything; returns the position of the text cursor.
+    pub fn draw(&mut self, area: Rect, buffer: &mut Buffer) -> Option<Position> {
+        let area = self.author.as_ref().map_or(area, |pane| pane.draw(&self.ui, area, buffer));
+        frame::draw(&mut self.ui, area, buffer)
+    }
+
+    /// Whether anything has changed since the last call.
+    pub fn take_dirty(&mut self) -> bool {
+        std::mem::take(&mut self.ui.is_dirty)
+    }
+
+    /// Whether the event loop must not wait for the next key.
+    #[must_use]
+    pub fn needs_ticks(&self) -> bool {
+        self.is_running()
+            || self.is_loading()
+            || self.ui.class.is_some()
+            || self.ui.has_failed_to_save()
+    }
+
+    /// Whether simulated time runs.
+    #[must_use]
+    pub fn is_running(&self) -> bool {
+        self.ui.is_running()
+    }
+
+    #[must_use]
+    pub fn is_over(&self) -> bool {
+        self.ui.is_over
+    }
+
+    /// A page cannot end, so there quitting leads home.
+    pub fn go_home_if_over(&mut self) {
+        if std::mem::take(&mut self.ui.is_over) {
+            self.ui.execute(UiCommand::Leave);
+        }
+    }
+
+    // Sessions and attempts.
+
+    /// Opens a session and shows its lesson.
+    ///
+    /// # Errors
+    /// When the scenario's cluster cannot be built.
+    pub fn open(&mut self, scenario: Arc<Scenario>) -> Result<(), SessionError> {
+        self.ui.open(scenario)
+    }
+
+    /// Shows a session that was opened elsewhere.
+    pub fn attach(&mut self, session: Session) {
+        self.ui.attach(session, Opening::New);
+    }
+
+    #[must_use]
+    pub fn session(&self) -> Option<&Session> {
+        self.ui.session()
+    }
+
+    /// For callers that run the session before the first frame.
+    pub fn session_mut(&mut self) -> Option<&mut Session> {
+        self.ui.session_mut()
+    }
+
+    pub fn keep_attempts_in(&mut self, store: Box<dyn AttemptStore>) {
+        self.ui.attempts.keep_in(store, &mut self.ui.lesson_list);
+        self.ui.renew_home();
+    }
+
+    /// Continues the learner's unfinished attempt at the scenario, or else begins one.
+    ///
+    /// # Errors
+    /// When the scenario's cluster cannot be built.
+    pub fn play(&mut self, scenario: Arc<Scenario>) -> Result<(), String> {
+        self.ui.play(scenario)
+    }
+
+    /// Continues an attempt whose scenario need not be in the list.
+    ///
+    /// # Errors
+    /// A message for the user.
+    pub fn resume(&mut self, lesson: &str) -> Result<(), String> {
+        self.ui.resume(lesson)
+    }
+
+    /// Replays an attempt during the next ticks, and then shows it.
+    ///
+    /// # Errors
+    /// When the scenario's cluster cannot be built.
+    pub fn load(&mut self, attempt: Attempt, opening: Opening) -> Result<(), String> {
+        let replay = attempt.replay().map_err(|error| error.to_string())?;
+        self.ui.begin_loading(Loading::new(replay, opening, None));
+        Ok(())
+    }
+
+    /// Whether an attempt is being replayed: then the event loop should not wait at all.
+    #[must_use]
+    pub fn is_loading(&self) -> bool {
+        self.ui.loading.is_some() || self.ui.class.as_ref().is_some_and(ClassLink::is_loading)
+    }
+
+    #[must_use]
+    pub fn loading_percent(&self) -> Option<u64> {
+        self.ui.loading.as_ref().map(Loading::percent)
+    }
+
+    pub fn finish_loading(&mut self) {
+        while self.ui.loading.is_some() {
+            self.ui.advance_loading();
+        }
+    }
+
+    /// Writes the attempt for the last time, without its outdated lines, and progress that could
+    /// not be saved so far.
+    pub fn close_attempt(&mut self) {
+        self.ui.close_attempt();
+    }
+
+    /// Whether the open session is somebody else's.
+    #[must_use]
+    pub fn is_viewing(&self) -> bool {
+        self.ui.attempts.is_viewing && self.ui.active.is_some()
+    }
+
+    /// Whether there is something that the session's journal does not hold: text in the editor, or
+    /// the other half of a fork.
+    #[must_use]
+    pub fn has_unsaved_work(&self) -> bool {
+        self.ui.has_unsaved_work()
+    }
+
+    /// The text of the open editor. The caller of the plain mode lets the user edit it and calls
+    /// [`App::close_editor`].
+    #[must_use]
+    pub fn edited_text(&self) -> Option<String> {
+        self.ui.stack.edited_text()
+    }
+
+    /// `None` cancels the edit.
+    pub fn close_editor(&mut self, text: Option<String>) {
+        editing::close(&mut self.ui, text);
+    }
+
+    /// Whether a kubectl command runs and does not wait for the user.
+    #[must_use]
+    pub fn is_command_running(&self) -> bool {
+        self.ui.is_command_running()
+    }
+
+    // Lessons and language.
+
+    #[must_use]
+    pub fn lesson_list(&self) -> &LessonList {
+        &self.ui.lesson_list
+    }
+
+    /// Lists the user's own lessons at home, and tells of the first that cannot be used.
+    pub fn add_lessons(&mut self, lessons: Vec<Result<Arc<Scenario>, String>>, are_selected: bool) {
+        let ui = &mut self.ui;
+        let added = lessons.into_iter().map(|lesson| ui.lesson_list.add_own(lesson?));
+        let errors: Vec<String> = added.filter_map(Result::err).collect();
+        if let Some(first) = errors.first() {
+            let values =
+                [("count", errors.len().into()), ("error", first.replace("\n ", ";").into())];
+            ui.notifier.show(ui.locale.with("home-unusable", &values), Meaning::Warning);
+        }
+
+        ui.renew_home();
+        if are_selected {
+            ui.dispatch(&Action::Top);
+        }
+    }
+
+    pub fn set_progress(&mut self, progress: Progress) {
+        self.ui.lesson_list.progress = progress;
+        self.ui.is_dirty = true;
+        if self.ui.active.is_none() {
+            self.ui.renew_home();
+        }
+    }
+
+    #[must_use]
+    pub fn language(&self) -> Language {
+        self.ui.locale.language()
+    }
+
+    pub fn set_language(&mut self, language: Language) {
+        self.ui.locale = Locale::new(language);
+        self.ui.is_dirty = true;
+    }
+
+    /// Shows the pane for the open session. Leaving the lesson then ends the app, and the session
+    /// stays readable.
+    pub fn show_author_pane(&mut self, mode: AuthorMode) {
+        let Some(session) = self.ui.session() else { return };
+        self.author = Some(AuthorPane::new(mode, session.scenario(), self.author.as_ref()));
+        self.ui.ends_on_leave = true;
+    }
+
+    /// Continues at the same instant with a new text of the scenario. If that does not load, the
+    /// old one keeps running.
+    pub fn reload_scenario(&mut self, text: Result<String, String>) {
+        if let Some(pane) = &mut self.author {
+            pane.reload(&mut self.ui, text);
+        }
+    }
+
+    // The host.
+
+    #[must_use]
+    pub fn with_host(mut self, host: Box<dyn HostServices>) -> Self {
+        self.ui.host = host;
+        self
+    }
+
+    /// Whether the API server runs.
+    #[must_use]
+    pub fn is_serving(&self) -> bool {
+        self.ui.host.kubeconfig().is_some()
+    }
+
+    /// Starts the API server and shows the path of its kubeconfig.
+    pub fn serve(&mut self) {
+        self.ui.serve();
+    }
+
+    /// Answers requests to the API server.
+    pub fn handle_requests(&mut self) {
+        if !self.is_serving() {
+            return;
+        }
+
+        let session = self.ui.active.as_mut().map(|active| &mut active.session);
+        if self.ui.host.handle_requests(session) {
+            self.ui.is_dirty = true;
+            self.settle();
+        }
+    }
+
+    /// Whether the user has asked for a shell. The caller then releases the terminal and calls
+    /// [`App::start_shell`].
+    pub fn take_shell_request(&mut self) -> bool {
+        std::mem::take(&mut self.ui.shell_requested)
+    }
+
+    /// For callers that have no terminal to release.
+    pub fn refuse_shell_request(&mut self) {
+        if self.take_shell_request() {
+            self.ui.notifier.show(NO_HOST.to_owned(), Meaning::Bad);
+        }
+    }
+
+    /// Starts the user's shell, or shows why it cannot.
+    pub fn start_shell(&mut self) -> Option<Box<dyn ForegroundProcess>> {
+        let ui = &mut self.ui;
+        ui.is_dirty = true;
+
+        let greeting = ui.locale.text("shell-greeting");
+        let started = ui.host.start_api_server().and_then(|_| ui.host.start_shell(&greeting));
+        started.map_err(|error| ui.notifier.show(error, Meaning::Bad)).ok()
+    }
+
+    // A class.
+
+    pub fn join_class(&mut self, client: SeatClient, save: SaveSeat) {
+        class_sync::enter(&mut self.ui, ClassLink::of_seat(client, save));
+    }
+
+    pub fn teach_class(&mut self, client: TeacherClient) {
+        class_sync::enter(&mut self.ui, ClassLink::of_teacher(client));
+    }
+
+    /// Records the session, takes the server's answers, follows them, and sends what is due.
+    pub fn sync_class(&mut self, wall_micros: u64) {
+        class_sync::sync(&mut self.ui, wall_micros);
+    }
+
+    /// Whether this is a seat with inputs that the server has not got yet.
+    #[must_use]
+    pub fn has_unsent_inputs(&self) -> bool {
+        self.ui
+            .class
+            .as_ref()
+            .and_then(ClassLink::seat)
+            .is_some_and(|seat| seat.has_unsent_inputs())
+    }
+}
