@@ -42,7 +42,8 @@ impl Cluster {
         nodes.iter().find(|node| node.is_server_running()).unwrap_or(&nodes[0])
     }
 
-    /// Those of the context of that name, or else those of `kubectl --as=NAME`.
+    /// The credentials of the context with that name or, if there is none, those of
+    /// `kubectl --as=NAME`.
     #[must_use]
     pub fn credentials_of(&self, name: &str) -> Credentials {
         match self.kubeconfig().contexts().get(name) {
@@ -54,7 +55,7 @@ impl Cluster {
         }
     }
 
-    /// Whom the server takes a client for.
+    /// The user as which the API server authenticates a client.
     ///
     /// # Errors
     /// The server's message.
@@ -96,8 +97,8 @@ impl Cluster {
         node.server.opinions(&permission.attributes(user), node.etcd.store())
     }
 
-    /// Stays the same while [`Self::visible_objects`] do. A write of another kind may change what a
-    /// user is allowed to list.
+    /// A revision that changes whenever [`Self::visible_objects`] may have changed. A write of
+    /// another kind may change what a user is allowed to list.
     #[must_use]
     pub fn visible_revision(&self, kind: Kind) -> u64 {
         if sees_everything(&self.kubeconfig().credentials()) {

@@ -6,10 +6,10 @@ use std::sync::Arc;
 
 use podlab_apiserver::{ApiServer, User};
 use podlab_client::{EffectBuffer, Identity};
-use podlab_controllers::{self, ControllerManager};
+use podlab_controllers::ControllerManager;
 use podlab_engine::trace::Recording;
 use podlab_engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Trace};
-use podlab_etcd::{Member, MemberId, QUOTA_DEFAULT, Settings, Store};
+use podlab_etcd::{Member, MemberId, Settings, Store};
 use podlab_kubelet::{Kubelet, KubeletConfig, NodeNetwork};
 use podlab_machine::{Catalogue, Machine, fs};
 use podlab_model::jwt::Key;
@@ -37,6 +37,7 @@ use crate::signal::Signal;
 use crate::spec::{ClusterSpec, NodePool, SpecError};
 use crate::state::Cluster;
 use crate::storage::Storage;
+use ::podlab_controllers;
 
 /// When the hooks of kube-apiserver run after its start, and when the other components come up.
 const HOOKS_DELAY: SimDuration = SimDuration::from_millis(5);
@@ -150,8 +151,7 @@ impl Cluster {
             let server = server.with_feature_gates(self.spec.feature_gates);
 
             let mut etcd = Member::bootstrap(ids[index], &ids, Store::new(), settings, self.seed);
-            // The spec has been validated.
-            etcd.set_quota(self.spec.etcd_quota_bytes().unwrap_or(QUOTA_DEFAULT));
+            etcd.set_quota(self.spec.etcd_quota_bytes().expect("the spec has been validated"));
 
             self.control_plane.nodes.push(ControlPlaneNode {
                 name: name.as_str().into(),

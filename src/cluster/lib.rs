@@ -16,6 +16,7 @@ pub mod access;
 pub mod actor;
 mod addon;
 pub mod boot;
+mod compat;
 mod control_plane;
 pub mod explain;
 pub mod external;

@@ -94,9 +94,9 @@ impl ClusterSpec {
     #[must_use]
     pub fn kubeconfig(&self) -> Kubeconfig {
         let mut config = Kubeconfig::admin("default");
-        self.users
-            .iter()
-            .for_each(|user| config.add(&user.name, user.auth_info(), user.namespace()));
+        for user in &self.users {
+            config.add(&user.name, user.auth_info(), user.namespace());
+        }
         config
     }
 

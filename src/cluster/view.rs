@@ -34,20 +34,10 @@ impl Cluster {
         &self.control_plane.nodes
     }
 
-    #[deprecated(note = "renamed to `control_plane_nodes`")]
-    pub fn masters(&self) -> &[ControlPlaneNode] {
-        self.control_plane_nodes()
-    }
-
     /// The machines with a kubelet.
     #[must_use]
     pub fn nodes(&self) -> &[Arc<ClusterNode>] {
         &self.nodes
-    }
-
-    #[deprecated(note = "renamed to `nodes`")]
-    pub fn workers(&self) -> &[Arc<ClusterNode>] {
-        self.nodes()
     }
 
     /// The state of kube-proxy and DNS.

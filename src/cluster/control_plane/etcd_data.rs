@@ -85,7 +85,8 @@ impl Cluster {
         if pod.flag("force-new-cluster").is_some_and(|value| value != "false") {
             let group = self.control_plane.etcd_peers.new_group();
             let peer = self.control_plane.etcd_peers.get_mut(id);
-            (peer.group, peer.is_removed) = (group, false);
+            peer.group = group;
+            peer.is_removed = false;
             self.control_plane[host].etcd_group = group;
             self.control_plane[host].etcd.force_new_cluster();
         }
@@ -175,13 +176,13 @@ impl Cluster {
 
         let running =
             nodes.iter().filter(|node| self.reachable_member(host, node.etcd.id()).is_some());
-        let asked = running.max_by_key(|node| (node.etcd.is_leader(), node.etcd.raft().applied()));
-        let asked = asked.ok_or(
+        let source = running.max_by_key(|node| (node.etcd.is_leader(), node.etcd.raft().applied()));
+        let source = source.ok_or(
             "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs",
         )?;
 
         let address = control_plane_address(host).to_string();
-        match asked
+        match source
             .etcd
             .raft()
             .configuration()

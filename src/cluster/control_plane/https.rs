@@ -85,32 +85,27 @@ impl Cluster {
         let user_agent = header(request, "user-agent").to_owned();
         let encoding = Encoding::json(&query, &user_agent);
 
-        let result = match path::parse(path) {
-            None => self.serve_document(request, path, encoding),
-            Some(target) => match self.api_request(
-                &Route { credentials: credentials(request), target, query, user_agent },
-                request,
-            ) {
-                Ok((request, format)) => {
-                    let actor = self.https_actor(server);
-                    let call_id = self.send_as(actor, cause, request);
-                    self.control_plane
-                        .https_clients
-                        .waiting
-                        .insert((actor, call_id), (connection, format));
-                    return;
-                }
-                Err(status) => Err(status),
-            },
+        let Some(target) = path::parse(path) else {
+            let result = self.serve_document(request, path, encoding);
+            return self.send_https(connection, result.unwrap_or_else(|it| failure(&it, encoding)));
         };
 
-        self.send_https(connection, result.unwrap_or_else(|status| failure(&status, encoding)));
+        let route = Route { credentials: credentials(request), target, query, user_agent };
+        match self.api_request(&route, request) {
+            Ok((request, format)) => {
+                let actor = self.https_actor(server);
+                let call_id = self.send_as(actor, cause, request);
+                let clients = &mut self.control_plane.https_clients;
+                clients.waiting.insert((actor, call_id), (connection, format));
+            }
+            Err(status) => self.send_https(connection, failure(&status, encoding)),
+        }
     }
 
     pub(crate) fn finish_https(&mut self, actor: ActorId, incoming: Option<Incoming>) {
-        let Some(Incoming::Response { ticket, outcome }) = incoming else { return };
+        let Some(Incoming::Response { ticket: call_id, outcome }) = incoming else { return };
         let Some((connection, format)) =
-            self.control_plane.https_clients.waiting.remove(&(actor, ticket))
+            self.control_plane.https_clients.waiting.remove(&(actor, call_id))
         else {
             return;
         };

@@ -11,10 +11,9 @@ fn table(header: &str, rows: impl Iterator<Item = String>) -> String {
     let lines: Vec<String> = [header.to_owned()].into_iter().chain(rows).collect();
     let mut widths = vec![0; header.split('\t').count()];
     for line in &lines {
-        widths
-            .iter_mut()
-            .zip(line.split('\t'))
-            .for_each(|(width, cell)| *width = cell.len().max(*width));
+        for (width, cell) in widths.iter_mut().zip(line.split('\t')) {
+            *width = cell.len().max(*width);
+        }
     }
 
     let aligned = |line: &String| {
@@ -49,7 +48,7 @@ impl Hall {
         let servers = listed(
             self.state_counts().iter().map(|(state, count)| format!("{count} {}", state.as_str())),
         );
-        let masters = (1..)
+        let control_planes = (1..)
             .zip(&self.spec.control_plane_racks)
             .map(|(n, rack)| format!("master-{n} in rack-{rack}"));
 
@@ -58,7 +57,7 @@ impl Hall {
             format!("Switched off:\t{}", units(&self.switched_off)),
         ];
         if !self.spec.control_plane_racks.is_empty() {
-            rows.push(format!("Control plane:\t{}", listed(masters)));
+            rows.push(format!("Control plane:\t{}", listed(control_planes)));
         }
         if let (Some(registry), Some(is_up)) = (&self.spec.registry, self.registry_is_up) {
             rows.push(format!(

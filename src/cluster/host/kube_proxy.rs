@@ -12,7 +12,7 @@ use super::only_modelled;
 use crate::index::NodeIndex;
 use crate::state::Cluster;
 
-/// That of Ubuntu 24.04.
+/// The version in Ubuntu 24.04.
 const IPTABLES_VERSION: &str = "v1.8.10 (nf_tables)";
 const LONG_OPTIONS: [(&str, &str); 4] =
     [("--table", "-t"), ("--list", "-L"), ("--list-rules", "-S"), ("--numeric", "-n")];

@@ -16,10 +16,12 @@ use podlab_monitoring::{Batch, MetricsServer, Point};
 
 use crate::actor::{ActorId, Role};
 use crate::index::{MetricsServerIndex, NodeIndex};
+use crate::networking::connection_path::PathEnd;
 use crate::state::Cluster;
+use ::podlab_apiserver;
 
 /// The component name in the image catalogue.
-const COMPONENT: &str = "metrics-server";
+pub(crate) const COMPONENT: &str = "metrics-server";
 const KUBELET_PORT: u16 = 10250;
 
 /// A metrics server that runs, or has run, in a container.
@@ -33,41 +35,13 @@ pub(crate) struct MetricsProcess {
 }
 
 impl Cluster {
-    /// Starts the add-on logic for a container that runs a known component.
-    pub(crate) fn on_container_started(
+    pub(crate) fn start_metrics_server(
         &mut self,
         node_index: NodeIndex,
         container: ContainerId,
         cause: CauseId,
     ) {
-        let entry = &self.nodes[node_index];
-        match entry.machine.component_of(container) {
-            Some(COMPONENT) => {}
-            Some(crate::monitoring::heapster::COMPONENT) => {
-                return self.start_heapster(node_index, container);
-            }
-            Some(crate::monitoring::prometheus::COMPONENT) => {
-                return self.start_prometheus(node_index, container);
-            }
-            Some(component)
-                if crate::networking::addons::COMPONENTS.contains(&component)
-                    || crate::networking::dns::COMPONENTS.contains(&component) =>
-            {
-                let component = component.to_owned();
-                return self.start_network_addon(node_index, container, &component, cause);
-            }
-            Some(component) if crate::storage::COMPONENTS.contains(&component) => {
-                return self.start_storage_addon(node_index, container, cause);
-            }
-            Some(crate::networking::kube_proxy::COMPONENT) => {
-                return self.on_kube_proxy_started(node_index, container);
-            }
-            Some(agent) if crate::networking::plugins::COMPONENTS.contains(&agent) => {
-                return self.on_plugin_started(node_index, container, cause);
-            }
-            _ => return,
-        }
-        let Some(running) = entry.machine.container(container) else { return };
+        let Some(running) = self.nodes[node_index].machine.container(container) else { return };
         let server = MetricsServer::new(running.argv.iter().map(String::as_str));
         let role = Role::MetricsServer(self.monitoring.metrics_servers.next_index());
         let Some((actor, _)) = self.add_pod_actor(node_index, container, role, COMPONENT) else {
@@ -240,7 +214,7 @@ impl Cluster {
                     (ip, port).into(),
                     &mut self.networking.random.clone(),
                 );
-                matches!(path.end, crate::networking::connection_path::PathEnd::Arrives(..))
+                matches!(path.end, PathEnd::Arrives(..))
             });
             self.nodes.is_running(process.node_index, process.container) && is_reachable
         };

@@ -26,9 +26,8 @@ pub(crate) struct Monitoring {
 
 impl Monitoring {
     fn end_pages(&mut self, now: SimTime) {
-        self.pages
-            .iter_mut()
-            .filter(|page| page.is_firing())
-            .for_each(|page| page.ended_at = Some(now));
+        for page in self.pages.iter_mut().filter(|page| page.is_firing()) {
+            page.ended_at = Some(now);
+        }
     }
 }

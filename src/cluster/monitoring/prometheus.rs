@@ -5,9 +5,10 @@
 //! exporter `podlab/front-door` represents the external load balancer: it counts the outcomes of
 //! each load client's requests.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{CauseId, SimDuration, SimTime};
 use podlab_machine::ContainerId;
 use podlab_machine::program::prometheus::monitor::ScrapeResult;
 use podlab_machine::program::prometheus::series::{NAME, labels};
@@ -96,7 +97,9 @@ impl Cluster {
         let Some((lines, alerts, interval, bytes)) = result else { return };
 
         log_lines.extend(lines);
-        log_lines.iter().for_each(|line| machine.write_component_log(now, container, line));
+        for line in &log_lines {
+            machine.write_component_log(now, container, line);
+        }
         machine.set_component_memory(now, container, bytes);
         self.schedule_machine_wake(node_index);
 
@@ -115,13 +118,7 @@ impl Cluster {
             match self.monitoring.pages.iter_mut().find(is_same) {
                 Some(page) => *page = alert,
                 None => {
-                    self.record(
-                        podlab_engine::CauseId::NONE,
-                        "Prometheus",
-                        "call",
-                        &alert.name,
-                        &alert.summary,
-                    );
+                    self.record(CauseId::NONE, "Prometheus", "call", &alert.name, &alert.summary);
                     self.monitoring.pages.push(alert);
                 }
             }
@@ -149,17 +146,18 @@ impl Cluster {
             return Vec::new();
         }
 
-        let main = machine.read_matching_files(now, container, &file).pop().unwrap_or_default();
+        let (_, main) =
+            machine.read_matching_files(now, container, &file).pop().unwrap_or_default();
         // The configuration names the rule files, so read all that match before loading it.
         let patterns = machine
-            .with_monitor(now, container, |monitor| monitor.rule_files(&main.1))
+            .with_monitor(now, container, |monitor| monitor.rule_files(&main))
             .unwrap_or_default();
         let texts = patterns
             .iter()
             .flat_map(|pattern| machine.read_matching_files(now, container, pattern))
             .collect();
         let log_lines = machine
-            .with_monitor(now, container, |monitor| monitor.load((&file, &main.1), texts, now));
+            .with_monitor(now, container, |monitor| monitor.load((&file, &main), texts, now));
 
         self.monitoring.prometheuses[index].hangups = Some(current_hangups);
         log_lines.unwrap_or_default()
@@ -312,7 +310,7 @@ fn code(outcome: Outcome) -> &'static str {
 fn edge_exporter_samples(load: &Load, by_customer: Option<SimTime>) -> Vec<(Labels, f64)> {
     let service = load.spec.host.split('.').next().unwrap_or_default();
     let stats = load.total();
-    let mut samples: std::collections::BTreeMap<Labels, f64> = std::collections::BTreeMap::new();
+    let mut samples: BTreeMap<Labels, f64> = BTreeMap::new();
     for outcome in Outcome::ALL {
         let pairs =
             labels([(NAME, "http_requests_total"), ("service", service), ("code", code(outcome))]);

@@ -5,7 +5,9 @@ use std::sync::Arc;
 
 use podlab_client::Component;
 use podlab_engine::CauseId;
+use podlab_kubelet::pod::worker::PodWorker;
 use podlab_machine::ContainerId;
+use podlab_model::{Meta, Pod};
 use podlab_network::{HaProxy, HttpBalancer, IngressNginx, MetalLb, Traefik};
 
 use crate::actor::{ActorId, Role};
@@ -157,7 +159,7 @@ impl Cluster {
             self.nodes[node_index].machine.container(container).map(|one| Arc::clone(&one.argv));
         let argv = argv.unwrap_or_default();
         let arguments = || argv.iter().map(String::as_str);
-        let namespace = podlab_model::Meta::namespace(&pod.metadata);
+        let namespace = pod.metadata.namespace();
         let program = match component {
             "metallb-controller" => Program::MetalLb(Box::default()),
             "ingress-nginx" => {
@@ -236,12 +238,10 @@ impl Cluster {
         container: ContainerId,
         role: Role,
         agent: &str,
-    ) -> Option<(ActorId, Arc<podlab_model::Pod>)> {
-        use podlab_model::Meta;
+    ) -> Option<(ActorId, Arc<Pod>)> {
         let entry = &self.nodes[node_index];
-        let owns_container = |pod: &&podlab_kubelet::pod::worker::PodWorker| {
-            pod.slots.iter().any(|slot| slot.current == Some(container))
-        };
+        let owns_container =
+            |pod: &&PodWorker| pod.slots.iter().any(|slot| slot.current == Some(container));
         let pod = entry
             .kubelet
             .workers()
@@ -260,7 +260,8 @@ impl Cluster {
         let actor = self.add_actor(role, name, agent, &host, &user, &groups);
         let now = self.now;
         let entry = &mut self.actors[actor];
-        (entry.is_up, entry.started_at) = (true, now);
+        entry.is_up = true;
+        entry.started_at = now;
         Some((actor, pod))
     }
 }

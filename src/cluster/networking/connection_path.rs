@@ -209,12 +209,8 @@ impl Cluster {
         if let Some(node) = self.networking.services.node_by_ip(ip) {
             return Some(Arc::clone(node));
         }
-        if self.control_plane.find_by_ip(ip).is_some() {
-            return self
-                .control_plane
-                .nodes
-                .get(self.control_plane.find_by_ip(ip)?)
-                .map(|control_plane| Arc::clone(&control_plane.name));
+        if let Some(control_plane) = self.control_plane.find_by_ip(ip) {
+            return Some(Arc::clone(&self.control_plane[control_plane].name));
         }
         self.announcing_node(ip)
     }

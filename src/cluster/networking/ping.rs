@@ -35,13 +35,9 @@ impl Cluster {
                 (Arc::clone(&self.control_plane[control_plane].name), true)
             }
             // A control plane node replies even though nothing listens on the port.
-            PathEnd::Refused if self.control_plane.find_by_ip(to).is_some() => {
-                match self.control_plane.find_by_ip(to) {
-                    Some(control_plane) => {
-                        (Arc::clone(&self.control_plane[control_plane].name), true)
-                    }
-                    None => return,
-                }
+            PathEnd::Refused => {
+                let Some(control_plane) = self.control_plane.find_by_ip(to) else { return };
+                (Arc::clone(&self.control_plane[control_plane].name), true)
             }
             PathEnd::NoRoute(_) => {
                 return self.send_result(origin, OutgoingResult::NoRoute, ARP_TIMEOUT);

@@ -40,9 +40,14 @@ struct ProxiedRequest {
 
 impl InFlightRequests {
     pub(crate) fn mark_connected(&mut self, id: u64, attempt: u32) {
-        if let Some(proxied) = self.requests.get_mut(&id).filter(|one| one.attempt == attempt) {
+        if let Some(proxied) = self.in_attempt(id, attempt) {
             proxied.is_connected = true;
         }
+    }
+
+    /// The request, unless it has been answered or has moved on to another endpoint.
+    fn in_attempt(&mut self, id: u64, attempt: u32) -> Option<&mut ProxiedRequest> {
+        self.requests.get_mut(&id).filter(|proxied| proxied.attempt == attempt)
     }
 }
 
@@ -145,8 +150,11 @@ impl Cluster {
         }
 
         let to = proxied.remaining.remove(0);
-        (proxied.attempt, proxied.last_endpoint) = (proxied.attempt + 1, Some(to));
-        (proxied.is_connected, proxied.awaits_response) = (false, false);
+        proxied.attempt += 1;
+        proxied.last_endpoint = Some(to);
+        proxied.is_connected = false;
+        proxied.awaits_response = false;
+
         let cause = proxied.cause;
         let attempt = proxied.attempt;
         let addon_index = proxied.addon_index;
@@ -169,14 +177,7 @@ impl Cluster {
 
     /// Called twice per attempt: for the connect timeout, then for the read timeout.
     pub(crate) fn on_upstream_timeout(&mut self, id: u64, attempt: u32) {
-        let Some(proxied) = self
-            .networking
-            .addons
-            .in_flight
-            .requests
-            .get_mut(&id)
-            .filter(|one| one.attempt == attempt)
-        else {
+        let Some(proxied) = self.networking.addons.in_flight.in_attempt(id, attempt) else {
             return;
         };
 
@@ -196,14 +197,7 @@ impl Cluster {
 
     pub(crate) fn on_upstream_response(&mut self, id: u64, attempt: u32, result: OutgoingResult) {
         // The answer to an earlier attempt comes too late.
-        if self
-            .networking
-            .addons
-            .in_flight
-            .requests
-            .get(&id)
-            .is_none_or(|one| one.attempt != attempt)
-        {
+        if self.networking.addons.in_flight.in_attempt(id, attempt).is_none() {
             return;
         }
 

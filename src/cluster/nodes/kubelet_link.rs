@@ -7,14 +7,17 @@ use podlab_apiserver::{Body, CallId, Payload, Reason, Request, Status};
 use podlab_client::{Ctx, Incoming, StreamChunk};
 use podlab_engine::{CauseId, SimDuration};
 use podlab_kubelet::{Host, Kubelet, StreamId};
-use podlab_machine::{MachineEvent, MachineEventKind};
+use podlab_machine::{ContainerId, MachineEvent, MachineEventKind};
 
 use crate::actor::ActorId;
 use crate::control_plane::etcd_link::update_wake_if_earlier;
 use crate::external::streams::StreamTarget;
 use crate::index::NodeIndex;
+use crate::monitoring::{heapster, metrics_server, prometheus};
+use crate::networking::{addons, dns, kube_proxy, plugins};
 use crate::signal::Signal;
 use crate::state::Cluster;
+use crate::storage;
 
 /// The receiver of a kubelet stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -168,6 +171,27 @@ impl Cluster {
                 Some(event)
             }
             _ => Some(event),
+        }
+    }
+
+    /// Starts the logic of an add-on if the container runs a known component.
+    fn on_container_started(&mut self, node: NodeIndex, container: ContainerId, cause: CauseId) {
+        match self.nodes[node].machine.component_of(container) {
+            Some(metrics_server::COMPONENT) => self.start_metrics_server(node, container, cause),
+            Some(heapster::COMPONENT) => self.start_heapster(node, container),
+            Some(prometheus::COMPONENT) => self.start_prometheus(node, container),
+            Some(kube_proxy::COMPONENT) => self.on_kube_proxy_started(node, container),
+            Some(name) if addons::COMPONENTS.contains(&name) || dns::COMPONENTS.contains(&name) => {
+                let name = name.to_owned();
+                self.start_network_addon(node, container, &name, cause);
+            }
+            Some(name) if storage::COMPONENTS.contains(&name) => {
+                self.start_storage_addon(node, container, cause)
+            }
+            Some(name) if plugins::COMPONENTS.contains(&name) => {
+                self.on_plugin_started(node, container, cause)
+            }
+            _ => {}
         }
     }
 

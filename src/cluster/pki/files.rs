@@ -148,7 +148,9 @@ impl ClusterNode {
             self.write_certificate(authority.file, &certificate, now);
         }
 
-        LEAVES.iter().for_each(|leaf| self.issue_certificate(leaf, now));
+        for leaf in &LEAVES {
+            self.issue_certificate(leaf, now);
+        }
     }
 
     pub(crate) fn install_kubelet_certificate(&mut self, now: SimTime) {

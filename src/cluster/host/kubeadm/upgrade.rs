@@ -22,7 +22,7 @@ use crate::state::Cluster;
 const TIMEOUT: SimDuration = SimDuration::from_secs(300);
 const NO_KUBECONFIG: &str = "couldn't create a Kubernetes client from file \"/etc/kubernetes/admin.conf\": failed to load admin kubeconfig";
 
-fn go_on(stage: u32, text: String) -> HostReply {
+fn next_stage(stage: u32, text: String) -> HostReply {
     HostReply { next_stage: Some(stage), ..HostReply::done(text) }
 }
 
@@ -133,7 +133,7 @@ impl Cluster {
             if !options.is_confirmed && !options.is_forced {
                 return Err("podlab's kubeadm cannot ask whether to proceed; add --yes".into());
             }
-            return Ok(go_on(1, text + self.renew_for_upgrade(node, options)?));
+            return Ok(next_stage(1, text + self.renew_for_upgrade(node, options)?));
         }
         if let Some(reply) = self.upgrade_static_pod(node, host, target, call)? {
             return Ok(reply);
@@ -156,7 +156,7 @@ impl Cluster {
         }
         let reply = match self.control_plane_of(node) {
             Some(_) if call.stage == 0 => {
-                Some(go_on(1, self.renew_for_upgrade(node, options)?.to_owned()))
+                Some(next_stage(1, self.renew_for_upgrade(node, options)?.to_owned()))
             }
             Some(host) => self.upgrade_static_pod(node, host, self.control_plane.version, call)?,
             None => None,
@@ -189,7 +189,7 @@ impl Cluster {
         let Some(&component) = COMPONENTS.get(call.stage as usize) else { return Ok(None) };
         let name = component.as_str();
         if self.runs_version(component, host, target) {
-            return Ok(Some(go_on(
+            return Ok(Some(next_stage(
                 call.stage + 1,
                 format!("[upgrade/staticpods] Component {name:?} upgraded successfully!\n"),
             )));
@@ -204,7 +204,7 @@ impl Cluster {
             &static_pods::manifest(component, target, &self.spec),
             &mut self.nodes[node].machine,
         );
-        Ok(Some(go_on(call.stage, String::new())))
+        Ok(Some(next_stage(call.stage, String::new())))
     }
 
     fn runs_version(
