@@ -83,19 +83,21 @@ impl Cluster {
         match fault {
             Fault::NodeDown { node } | Fault::NodeShutdown { node } | Fault::NodeUp { node } => {
                 self.check_machine_exists(node)?;
-                if matches!(fault, Fault::NodeUp { .. }) {
-                    self.check_can_start(node)?;
+                if let (Fault::NodeUp { .. }, Some(hall)) = (fault, self.hall()) {
+                    hall.check_can_start(node)?;
                 }
                 let pods = self.pods_on(node).len();
                 Ok(format!("{node} with {pods} Pods"))
             }
             Fault::EquipmentDown { unit } | Fault::EquipmentUp { unit } => {
-                Ok(self.find_equipment(unit)?.1)
+                self.require_hall()?.preview_failure(unit)
             }
             Fault::LossySwitch { rack, .. } => {
-                Ok(self.find_equipment(&format!("switch-{rack}"))?.1)
+                self.require_hall()?.preview_failure(&format!("switch-{rack}"))
             }
-            Fault::BreakServer { node, .. } => self.find_sound_server(node).map(|_| fault.target()),
+            Fault::BreakServer { node, .. } => {
+                self.require_hall()?.find_sound_server(node).map(|_| fault.target())
+            }
             Fault::Cordon { node }
             | Fault::Uncordon { node }
             | Fault::FillDisk { node }
@@ -166,14 +168,17 @@ impl Cluster {
             Fault::NodeShutdown { node } => self.shut_down(node, cause),
             Fault::NodeUp { node } => self.power_on(node),
             Fault::EquipmentDown { unit } => {
-                self.fail_equipment(self.find_equipment(unit)?.0, cause)
+                let unit = self.require_hall()?.find_equipment(unit)?;
+                self.change_hall(cause, |hall, _| hall.fail(unit));
             }
             Fault::EquipmentUp { unit } => {
-                self.repair_equipment(self.find_equipment(unit)?.0, cause)
+                self.repair_equipment(self.require_hall()?.find_equipment(unit)?, cause)
             }
             Fault::LossySwitch { rack, percent } => self.set_switch_loss(*rack, *percent, cause),
             Fault::BreakServer { node, part } => {
-                self.fail_server(self.find_sound_server(node)?, *part, cause)
+                let server = self.require_hall()?.find_sound_server(node)?;
+                let now = self.now;
+                self.change_hall(cause, |hall, nodes| hall.break_server(server, *part, nodes, now));
             }
             Fault::KillContainer { namespace, pod, container } => {
                 self.kill_container(namespace, pod, container.as_deref(), cause)?;

@@ -4,10 +4,10 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use podlab_engine::{CauseId, SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime};
 
 use super::{Hall, Part, TicketState, Unit};
-use crate::state::Cluster;
+use crate::nodes::Nodes;
 
 const USAGE: &str = "\
 dcim is podlab's own tool for the hall's hardware.
@@ -26,43 +26,91 @@ TARGET: a server, a UNIT for the servers behind it, or all";
 const REBOOT_TIME: SimDuration = SimDuration::from_secs(15);
 const ORDER_MAX: u32 = 1_000;
 
-impl Cluster {
-    pub(crate) fn dcim(&mut self, args: &[String], cause: CauseId) -> Result<String, String> {
-        let hall = self.require_hall().map_err(|error| error.to_string())?;
-        let now = self.now;
-        let args: Vec<&str> = args.iter().map(String::as_str).collect();
-        match &args[..] {
-            [] | ["help"] | [.., "-h" | "--help"] => Ok(format!("{USAGE}\n")),
-            ["status"] => Ok(hall.status_report()),
-            ["racks"] => Ok(hall.rack_report()),
-            ["servers"] => Ok(hall.server_report(0..hall.servers.len())),
-            ["servers", targets @ ..] => Ok(hall.server_report(hall.find_targets(targets)?)),
-            ["repairs"] => Ok(hall.repair_report(now)),
-            ["repair", server] => self.change_hall(cause, |_, hall| hall.queue_repair(server)),
+/// A command line of `dcim`.
+pub(super) enum Command<'a> {
+    Show(Report<'a>),
+    Change(Change<'a>),
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Report<'a> {
+    Help,
+    Status,
+    Racks,
+    Servers(&'a [&'a str]),
+    Repairs,
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Change<'a> {
+    Repair(&'a str),
+    AutoRepair(bool),
+    Order(Part, &'a str),
+    Power { units: &'a [&'a str], on: bool },
+    Patch { kernel: &'a str, targets: &'a [&'a str] },
+}
+
+impl<'a> Command<'a> {
+    pub(super) fn parse(args: &'a [&'a str]) -> Result<Self, String> {
+        Ok(match args {
+            [] | ["help"] | [.., "-h" | "--help"] => Self::Show(Report::Help),
+            ["status"] => Self::Show(Report::Status),
+            ["racks"] => Self::Show(Report::Racks),
+            ["servers"] => Self::Show(Report::Servers(&["all"])),
+            ["servers", targets @ ..] => Self::Show(Report::Servers(targets)),
+            ["repairs"] => Self::Show(Report::Repairs),
+            ["repair", server] => Self::Change(Change::Repair(server)),
             ["auto-repair", state @ ("on" | "off")] => {
-                self.change_hall(cause, |_, hall| hall.repairs.is_automatic = *state == "on");
-                Ok(format!("auto-repair is {state}\n"))
+                Self::Change(Change::AutoRepair(*state == "on"))
             }
-            ["order", "board" | "boards", count] => {
-                self.change_hall(cause, |_, it| it.order(Part::Board, count, now))
-            }
-            ["order", "disk" | "disks", count] => {
-                self.change_hall(cause, |_, it| it.order(Part::Disk, count, now))
-            }
+            ["order", "board" | "boards", count] => Self::Change(Change::Order(Part::Board, count)),
+            ["order", "disk" | "disks", count] => Self::Change(Change::Order(Part::Disk, count)),
             ["power", state @ ("on" | "off"), units @ ..] if !units.is_empty() => {
-                self.change_hall(cause, |_, hall| hall.switch(units, *state == "on"))
+                Self::Change(Change::Power { units, on: *state == "on" })
             }
-            ["patch", kernel, targets @ ..] if !targets.is_empty() => self
-                .change_hall(cause, |cluster, hall| cluster.install_kernel(hall, kernel, targets)),
-            _ => Err(format!("cannot read \"{}\"\n{USAGE}", args.join(" "))),
+            ["patch", kernel, targets @ ..] if !targets.is_empty() => {
+                Self::Change(Change::Patch { kernel, targets })
+            }
+            _ => return Err(format!("cannot read \"{}\"\n{USAGE}", args.join(" "))),
+        })
+    }
+}
+
+impl Hall {
+    pub(super) fn show(&self, report: Report<'_>, now: SimTime) -> Result<String, String> {
+        Ok(match report {
+            Report::Help => format!("{USAGE}\n"),
+            Report::Status => self.status_report(),
+            Report::Racks => self.rack_report(),
+            Report::Servers(targets) => self.server_report(self.find_targets(targets)?),
+            Report::Repairs => self.repair_report(now),
+        })
+    }
+
+    pub(super) fn execute(
+        &mut self,
+        change: Change<'_>,
+        nodes: &mut Nodes,
+        now: SimTime,
+    ) -> Result<String, String> {
+        match change {
+            Change::Repair(server) => self.queue_repair(server),
+            Change::AutoRepair(is_on) => {
+                self.repairs.is_automatic = is_on;
+                Ok(format!("auto-repair is {}\n", if is_on { "on" } else { "off" }))
+            }
+            Change::Order(part, count) => self.order(part, count, now),
+            Change::Power { units, on } => self.switch(units, on),
+            Change::Patch { kernel, targets } => self.install_kernel(kernel, targets, nodes, now),
         }
     }
 
     fn install_kernel(
         &mut self,
-        hall: &mut Hall,
         kernel: &str,
         targets: &[&str],
+        nodes: &mut Nodes,
+        now: SimTime,
     ) -> Result<String, String> {
         if !kernel.starts_with(|first: char| first.is_ascii_digit())
             || !kernel.contains('.')
@@ -71,14 +119,14 @@ impl Cluster {
             return Err(format!("\"{kernel}\" is no kernel version; write it like 6.8.0-51"));
         }
 
-        let targets = hall.find_targets(targets)?.into_iter();
+        let targets = self.find_targets(targets)?.into_iter();
         let (on, off): (Vec<usize>, Vec<usize>) =
-            targets.partition(|index| hall.servers[*index].state.is_on());
+            targets.partition(|index| self.servers[*index].state.is_on());
         for index in &on {
-            let server = &mut hall.servers[*index];
+            let server = &mut self.servers[*index];
             server.kernel = kernel.into();
-            server.boots_at = Some(self.now + REBOOT_TIME);
-            let config = Arc::make_mut(&mut self.nodes[server.node].config);
+            server.boots_at = Some(now + REBOOT_TIME);
+            let config = Arc::make_mut(&mut nodes[server.node].config);
             Arc::make_mut(&mut config.info).kernel = kernel.into();
         }
 
@@ -89,9 +137,7 @@ impl Cluster {
         };
         Ok(format!("servers rebooting into {kernel}: {}\n{skipped}", on.len()))
     }
-}
 
-impl Hall {
     fn find_targets(&self, targets: &[&str]) -> Result<BTreeSet<usize>, String> {
         let mut servers = BTreeSet::new();
         for target in targets {

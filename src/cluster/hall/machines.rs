@@ -1,29 +1,83 @@
-//! Applies the state of the hall to the cluster's machines: their power, speed and network.
+//! What the state of the hall means for each machine, and how the hall moves on in time.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_engine::CauseId;
+use podlab_engine::SimTime;
 use podlab_machine::{ContainerState, Machine};
 
-use super::heat::THROTTLE_PERCENT;
 use super::{Hall, Part, ServerState, TICK, Ticket, TicketState, Unit};
 use crate::networking::Isolation;
-use crate::signal::Signal;
-use crate::state::Cluster;
+use crate::nodes::Nodes;
 
-fn load_percent(machine: &Machine) -> u32 {
-    let running =
-        machine.containers().filter(|container| container.state == ContainerState::Running);
-    let requested =
-        running.map(|container| container.config.cpu_request_milli).fold(0, u64::saturating_add);
-    (requested.saturating_mul(100) / machine.config().cpu_milli.max(1)).min(100) as u32
+/// A control plane node that stands in the hall.
+#[derive(Clone, Debug)]
+pub(super) struct ControlPlaneServer {
+    pub(super) name: Arc<str>,
+    /// The position in [`Hall::racks`].
+    pub(super) rack: usize,
+    pub(super) state: ServerState,
+}
+
+pub(super) struct StateChange {
+    pub(super) name: Arc<str>,
+    pub(super) old: ServerState,
+    pub(super) new: ServerState,
+}
+
+/// What the cluster has to do to its machines after a change in the hall.
+#[derive(Default)]
+pub(super) struct Settled {
+    /// Control plane nodes first.
+    pub(super) changes: Vec<StateChange>,
+    /// All machines that are cut off, and not only new ones.
+    pub(super) isolated: BTreeMap<Arc<str>, Isolation>,
+}
+
+impl Settled {
+    fn add(
+        &mut self,
+        name: &Arc<str>,
+        old: ServerState,
+        new: ServerState,
+        isolation: Option<Isolation>,
+    ) {
+        if old != new {
+            self.changes.push(StateChange { name: Arc::clone(name), old, new });
+        }
+        if let Some(isolation) = isolation {
+            self.isolated.insert(Arc::clone(name), isolation);
+        }
+    }
 }
 
 impl Hall {
-    fn control_plane_states(&self) -> Vec<ServerState> {
-        let racks = self.spec.control_plane_racks.iter().filter_map(|number| self.rack(*number));
-        racks.map(|rack| self.state_in(rack)).collect()
+    /// Derives the state of every machine from the equipment.
+    pub(super) fn settle(&mut self, nodes: &Nodes) -> Settled {
+        self.trip_without_feed();
+        let mut settled = Settled::default();
+
+        for index in 0..self.control_planes.len() {
+            let server = &self.control_planes[index];
+            let new = self.state_in(&self.racks[server.rack]);
+            settled.add(&server.name, server.state, new, self.isolation(new));
+            self.control_planes[index].state = new;
+        }
+
+        for index in 0..self.servers.len() {
+            let server = &self.servers[index];
+            let possible = self.state_of(server);
+
+            // A machine that somebody has switched off stays off. One that the hall has stopped
+            // starts again by itself.
+            let could_run = server.state.is_on() || server.state == ServerState::Off;
+            let is_switched_off = could_run && possible.is_on() && !nodes[server.node].is_on;
+            let new = if is_switched_off { ServerState::Off } else { possible };
+
+            settled.add(&server.name, server.state, new, self.isolation(possible));
+            self.servers[index].state = new;
+        }
+        settled
     }
 
     fn isolation(&self, state: ServerState) -> Option<Isolation> {
@@ -32,106 +86,64 @@ impl Hall {
             _ => (!self.works(Unit::Uplink)).then_some(Isolation::WithinHall),
         }
     }
-}
 
-impl Cluster {
-    #[must_use]
-    pub fn hall(&self) -> Option<&Hall> {
-        self.hall.as_deref()
+    /// Advances reboots, temperatures, wear and repairs by one [`TICK`].
+    pub(super) fn tick(&mut self, nodes: &mut Nodes, now: SimTime) {
+        for server in &mut self.servers {
+            server.load = load_percent(&nodes[server.node].machine);
+            server.boots_at.take_if(|at| *at <= now);
+        }
+        self.advance_temperatures();
+
+        let running = (0..self.servers.len()).filter(|index| self.servers[*index].state.is_on());
+        let seconds = TICK.as_secs() * u64::from(self.spec.ageing);
+        for (server, part) in self.wear.advance(running.collect(), seconds) {
+            self.break_server(server, part, nodes, now);
+        }
+
+        for ticket in self.repairs.advance(&self.spec.repair, now) {
+            self.servers[ticket.server].is_broken = false;
+        }
     }
 
-    pub(crate) fn build_hall(&mut self) {
-        let Some(spec) = &self.spec.hall else { return };
-        self.hall = Some(Box::new(Hall::new(spec, &self.nodes, self.seed)));
-        self.schedule_after(TICK, Signal::HallTick);
+    fn advance_temperatures(&mut self) {
+        for index in 0..self.racks.len() {
+            let is_cooled = self.works(Unit::Cooling(self.racks[index].cooling_zone));
+            let rack = &mut self.racks[index];
+            let servers = &self.servers[rack.servers.clone()];
+
+            rack.load =
+                servers.iter().map(|server| server.load).sum::<u32>() / self.spec.servers_per_rack;
+            rack.air
+                .advance(is_cooled, servers.iter().map(|it| it.state.is_on().then_some(it.load)));
+            rack.thermal = rack.air.effect(rack.thermal);
+        }
     }
 
-    /// Changes the hall, and then every machine whose state follows from the change.
-    pub(super) fn change_hall<R>(
+    pub(crate) fn break_server(
         &mut self,
-        cause: CauseId,
-        change: impl FnOnce(&mut Self, &mut Hall) -> R,
-    ) -> R {
-        let mut hall = self.hall.take().expect("callers check that there is a hall");
-        let control_planes = hall.control_plane_states();
-        let result = change(self, &mut hall);
-        hall.trip_without_feed();
-        let mut isolated = BTreeMap::new();
-        for (index, (old, new)) in
-            control_planes.into_iter().zip(hall.control_plane_states()).enumerate()
-        {
-            let name = Arc::clone(&self.control_plane_nodes()[index].name);
-            self.change_state(&name, old, new, cause);
-            isolated.extend(hall.isolation(new).map(|isolation| (name, isolation)));
-        }
-        for index in 0..hall.servers.len() {
-            let server = &hall.servers[index];
-            let mut new = hall.state_of(server);
-            let could_run = server.state.is_on() || server.state == ServerState::Off;
-            isolated
-                .extend(hall.isolation(new).map(|isolation| (Arc::clone(&server.name), isolation)));
-            if could_run && new.is_on() && !self.nodes[server.node].is_on {
-                new = ServerState::Off;
-            }
-            self.change_state(&server.name, server.state, new, cause);
-            hall.servers[index].state = new;
-        }
-        if self.networking.isolate(isolated, self.now) {
-            self.time_out_partitioned_connections();
-        }
-        self.sync_registry(&mut hall, cause);
-        self.hall = Some(hall);
-        result
-    }
-
-    fn change_state(&mut self, name: &str, old: ServerState, new: ServerState, cause: CauseId) {
-        if old == new {
-            return;
-        }
-        let cause = self.record(cause, "hall", "report", name, new.as_str());
-        if let Some(node) = self.nodes.find(name) {
-            let percent = if new == ServerState::Throttled { THROTTLE_PERCENT } else { 0 };
-            self.nodes[node].machine.throttle_cpu(self.now, percent);
-        }
-        if !new.is_on() && self.is_on(name) {
-            self.power_off(name, cause);
-        } else if new.is_on() && !old.is_on() {
-            self.power_on(name);
-        }
-    }
-
-    pub(crate) fn on_hall_tick(&mut self) {
-        self.schedule_after(TICK, Signal::HallTick);
-        self.change_hall(CauseId::NONE, |cluster, hall| {
-            for server in &mut hall.servers {
-                server.load = load_percent(&cluster.nodes[server.node].machine);
-                server.boots_at.take_if(|at| *at <= cluster.now);
-            }
-            hall.advance_temperatures();
-            let running = (0..hall.servers.len())
-                .filter(|index| hall.servers[*index].state.is_on())
-                .collect();
-            for (server, part) in
-                hall.wear.advance(running, TICK.as_secs() * u64::from(hall.spec.ageing))
-            {
-                cluster.break_server(hall, server, part);
-            }
-            for ticket in hall.repairs.advance(&hall.spec.repair, cluster.now) {
-                hall.servers[ticket.server].is_broken = false;
-            }
-        });
-    }
-
-    pub(super) fn break_server(&mut self, hall: &mut Hall, server: usize, part: Part) {
-        hall.servers[server].is_broken = true;
-        hall.repairs.tickets.push(Ticket {
+        server: usize,
+        part: Part,
+        nodes: &mut Nodes,
+        now: SimTime,
+    ) {
+        self.servers[server].is_broken = true;
+        self.repairs.tickets.push(Ticket {
             server,
             part,
-            failed_at: self.now,
+            failed_at: now,
             state: TicketState::Unreported,
         });
         if part == Part::Disk {
-            self.nodes[hall.servers[server].node].machine.remove_all_images();
+            nodes[self.servers[server].node].machine.remove_all_images();
         }
     }
+}
+
+fn load_percent(machine: &Machine) -> u32 {
+    let running =
+        machine.containers().filter(|container| container.state == ContainerState::Running);
+    let requested =
+        running.map(|container| container.config.cpu_request_milli).fold(0, u64::saturating_add);
+    (requested.saturating_mul(100) / machine.config().cpu_milli.max(1)).min(100) as u32
 }

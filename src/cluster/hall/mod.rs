@@ -1,15 +1,17 @@
 //! The room in which the servers stand: power, cooling, switches, hardware failures and their
 //! repair.
 //!
-//! [`Hall`] holds the state of the equipment and derives each server's state from it; `machines`
-//! applies that to the cluster. Kubernetes sees only node labels and missing heartbeats.
+//! [`Hall`] holds the state of the equipment and derives each server's state from it. It is given
+//! the nodes and the time, and knows nothing else of the cluster; `link` applies the result.
+//! Kubernetes sees only node labels and missing heartbeats.
 //!
 //! Reading order: `spec`, `unit`, `rack`, this file, `heat`, `wear`, `repair`, `machines`,
-//! `registry`, `faults`, `dcim`, `reports`.
+//! `registry`, `faults`, `dcim`, `reports`, `link`.
 
 mod dcim;
 mod faults;
 mod heat;
+mod link;
 mod machines;
 mod rack;
 mod registry;
@@ -23,14 +25,15 @@ use std::collections::BTreeSet;
 
 use podlab_engine::{Seed, SimDuration};
 
+use crate::hall::machines::ControlPlaneServer;
+use crate::nodes::Nodes;
+use wear::Wear;
+
 pub use heat::Thermal;
 pub use rack::{Rack, Server, ServerState};
 pub use repair::{Part, RepairQueue, Ticket, TicketState};
 pub use spec::{HallSpec, RegistrySpec, RepairSpec};
 pub use unit::Unit;
-
-use crate::nodes::Nodes;
-use wear::Wear;
 
 /// How often temperatures, wear and repairs advance.
 const TICK: SimDuration = SimDuration::from_secs(5);
@@ -46,21 +49,38 @@ pub struct Hall {
     /// Equipment that works once it is switched on.
     pub switched_off: BTreeSet<Unit>,
     pub repairs: RepairQueue,
+    /// In the order of their names.
+    control_planes: Vec<ControlPlaneServer>,
     /// `None` until the hall's own registry has run for the first time.
     registry_is_up: Option<bool>,
     wear: Wear,
 }
 
 impl Hall {
-    fn new(spec: &HallSpec, nodes: &Nodes, seed: Seed) -> Self {
+    fn new(
+        spec: &HallSpec,
+        control_planes: impl Iterator<Item = String>,
+        nodes: &Nodes,
+        seed: Seed,
+    ) -> Self {
         let mut servers = Vec::new();
         for (rack, pool) in spec.pools().enumerate() {
             let indices =
                 pool.names().map(|name| nodes.find(&name).expect("every pool has been built"));
             servers.extend(indices.map(|node| Server::new(rack, node, &nodes[node])));
         }
+
+        let control_planes = control_planes.zip(&spec.control_plane_racks).map(|(name, number)| {
+            ControlPlaneServer {
+                name: name.into(),
+                rack: (number - spec.first_rack) as usize,
+                state: ServerState::Running,
+            }
+        });
+
         Self {
             spec: spec.clone(),
+            control_planes: control_planes.collect(),
             racks: spec.racks().collect(),
             servers,
             failed: BTreeSet::new(),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use podlab_engine::SimTime;
 
-use super::heat::{SUPPLY_AIR, Thermal};
+use super::heat::{Air, Thermal};
 use super::{HallSpec, Unit};
 use crate::index::NodeIndex;
 use crate::nodes::node::ClusterNode;
@@ -24,8 +24,7 @@ pub struct Rack {
     pub load: u32,
     /// Packets that its switch loses, in percent.
     pub loss: u32,
-    /// Of the air that the servers draw in.
-    pub(super) millidegrees: i64,
+    pub(super) air: Air,
 }
 
 impl Rack {
@@ -43,13 +42,13 @@ impl Rack {
             thermal: Thermal::Normal,
             load: 0,
             loss: 0,
-            millidegrees: SUPPLY_AIR,
+            air: Air::default(),
         }
     }
 
     #[must_use]
     pub fn celsius(&self) -> i64 {
-        self.millidegrees / 1_000
+        self.air.celsius()
     }
 
     /// The equipment that serves it.

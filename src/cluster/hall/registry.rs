@@ -1,11 +1,10 @@
 //! An image registry that runs in the cluster that it serves.
 
-use podlab_engine::CauseId;
 use podlab_machine::cri::RegistryState;
 use podlab_machine::{ContainerState, Machine};
 
 use super::Hall;
-use crate::state::Cluster;
+use crate::nodes::Nodes;
 
 fn runs_container_of(machine: &Machine, namespace: &str) -> bool {
     let sandboxes = machine.sandboxes().filter(|sandbox| *sandbox.config.namespace == *namespace);
@@ -14,23 +13,24 @@ fn runs_container_of(machine: &Machine, namespace: &str) -> bool {
         .any(|it| it.state == ContainerState::Running)
 }
 
-impl Cluster {
-    pub(super) fn sync_registry(&mut self, hall: &mut Hall, cause: CauseId) {
-        let Some(registry) = &hall.spec.registry else { return };
-        let mut servers = hall.servers.iter().filter(|server| server.state.is_up());
+impl Hall {
+    /// Makes the registry answer, or not, on every machine. If that has changed, returns its host
+    /// name and `up` or `down`.
+    pub(super) fn sync_registry(&mut self, nodes: &mut Nodes) -> Option<(&str, &'static str)> {
+        let registry = self.spec.registry.as_ref()?;
+        let mut servers = self.servers.iter().filter(|server| server.state.is_up());
         let is_up = servers
-            .any(|server| runs_container_of(&self.nodes[server.node].machine, &registry.namespace));
+            .any(|server| runs_container_of(&nodes[server.node].machine, &registry.namespace));
         // Until its first start, the name points to the registry from which the hall was installed.
-        if is_up == hall.registry_is_up.unwrap_or(false) {
-            return;
+        if is_up == self.registry_is_up.unwrap_or(false) {
+            return None;
         }
 
-        hall.registry_is_up = Some(is_up);
-        let (state, text) =
-            if is_up { (RegistryState::Reachable, "up") } else { (RegistryState::Down, "down") };
-        self.record(cause, "hall", "report", &registry.host, text);
-        for node in self.nodes.indices() {
-            self.nodes[node].machine.registries_mut().insert(registry.host.as_str().into(), state);
+        self.registry_is_up = Some(is_up);
+        let state = if is_up { RegistryState::Reachable } else { RegistryState::Down };
+        for node in nodes.indices() {
+            nodes[node].machine.registries_mut().insert(registry.host.as_str().into(), state);
         }
+        Some((&registry.host, if is_up { "up" } else { "down" }))
     }
 }
