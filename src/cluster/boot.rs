@@ -22,6 +22,7 @@ use crate::control_plane::{ControlPlane, static_pods};
 use crate::external::ExternalClients;
 use crate::fast_start::FastStart;
 use crate::host::Hosts;
+use crate::host::ssh::Sessions;
 use crate::index::{ControlPlaneIndex, IndexVec, NodeIndex};
 use crate::kubectl::Kubectl;
 use crate::limits::Limits;
@@ -69,6 +70,7 @@ impl Cluster {
             hall: None,
             pki: Pki::new(spec.start_time()),
             hosts: Hosts::default(),
+            ssh: Sessions::default(),
             networking: Networking::new(&spec, seed),
             monitoring: Monitoring::default(),
             storage: Storage::new(signing_key(&spec, seed), &spec.disks),
@@ -393,7 +395,7 @@ impl Cluster {
 
     /// Starts a fresh kubelet, which recovers the running containers from its machine.
     pub(crate) fn boot_kubelet(&mut self, node_index: NodeIndex) {
-        self.prepare_kubelet(node_index);
+        self.hosts.prepare_kubelet(&mut self.nodes[node_index], self.now);
         let config = Arc::clone(&self.nodes[node_index].config);
         self.nodes[node_index].kubelet = Kubelet::new(config);
         let id = self.nodes[node_index].actor;

@@ -10,6 +10,7 @@ use crate::external::ExternalClients;
 use crate::fast_start::FastStart;
 use crate::hall::Hall;
 use crate::host::Hosts;
+use crate::host::ssh::Sessions;
 use crate::index::IndexVec;
 use crate::kubectl::Kubectl;
 use crate::limits::Limits;
@@ -36,6 +37,7 @@ pub struct Cluster {
     pub(crate) hall: Option<Box<Hall>>,
     pub(crate) pki: Pki,
     pub(crate) hosts: Hosts,
+    pub(crate) ssh: Sessions,
     pub(crate) networking: Networking,
     pub(crate) monitoring: Monitoring,
     pub(crate) storage: Storage,

@@ -8,6 +8,7 @@ use podlab_machine::Signal as UnixSignal;
 use podlab_machine::cri::{ContainerState, RegistryState};
 
 use crate::fault::{ComponentName, Fault, FaultError};
+use crate::host::systemd::Systemd;
 use crate::index::{ControlPlaneIndex, NodeIndex};
 use crate::nodes::Nodes;
 use crate::state::Cluster;
@@ -352,7 +353,10 @@ impl Cluster {
     }
 
     pub(crate) fn stop_component(&mut self, component: ComponentName, host: &str, cause: CauseId) {
-        self.set_service_running(component, host, false);
+        if let Some(node) = self.nodes.find(host) {
+            Systemd::of(&mut self.nodes[node].machine).set_running(component, false, self.now);
+        }
+
         match (component, self.find_control_plane_node(host), self.nodes.find(host)) {
             (ComponentName::Kubelet, _, Some(node)) => self.stop_actor(self.nodes[node].actor),
             (ComponentName::KubeProxy, _, Some(node)) => {
@@ -368,7 +372,10 @@ impl Cluster {
     }
 
     pub(crate) fn start_component(&mut self, component: ComponentName, host: &str) {
-        self.set_service_running(component, host, true);
+        if let Some(node) = self.nodes.find(host) {
+            Systemd::of(&mut self.nodes[node].machine).set_running(component, true, self.now);
+        }
+
         match (component, self.find_control_plane_node(host), self.nodes.find(host)) {
             (ComponentName::Kubelet, _, Some(node))
                 if !self.actors[self.nodes[node].actor].is_up =>

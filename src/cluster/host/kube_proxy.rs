@@ -4,13 +4,13 @@
 use podlab_engine::SimTime;
 use podlab_machine::data::host::HostReply;
 use podlab_model::time;
+use podlab_network::Network;
 use podlab_network::proxy::iptables::{RuleSet, Table};
 use podlab_network::proxy::ports::ProgrammedPort;
 use podlab_network::proxy::{Mode, ipvs};
 
-use super::only_modelled;
-use crate::index::NodeIndex;
-use crate::state::Cluster;
+use super::{journal, only_modelled};
+use crate::nodes::node::ClusterNode;
 
 /// The version in Ubuntu 24.04.
 const IPTABLES_VERSION: &str = "v1.8.10 (nf_tables)";
@@ -46,19 +46,24 @@ impl<'a> Options<'a> {
     }
 }
 
-impl Cluster {
+/// The kube-proxy of one machine, for reading.
+pub(super) struct KubeProxy<'a> {
+    pub(super) network: &'a Network,
+    pub(super) node: &'a ClusterNode,
+    pub(super) now: SimTime,
+}
+
+impl KubeProxy<'_> {
     /// `None` if kube-proxy runs in another mode.
-    fn ports_in_mode(&self, node: NodeIndex, mode: Mode) -> Option<Vec<ProgrammedPort>> {
-        let network = &self.networking.services;
-        (network.proxy().mode == mode)
-            .then(|| network.programmed_ports(&self.nodes[node].name, self.now))
+    fn ports_in_mode(&self, mode: Mode) -> Option<Vec<ProgrammedPort>> {
+        let network = self.network;
+        (network.proxy().mode == mode).then(|| network.programmed_ports(&self.node.name, self.now))
     }
 
-    fn iptables_tables(&self, node: NodeIndex, only: Option<&str>) -> Vec<Table> {
-        let range = self.networking.services.pod_range(&self.nodes[node].name);
-        let rules = self
-            .ports_in_mode(node, Mode::Iptables)
-            .map(|ports| RuleSet::new(&ports, range.as_deref()));
+    fn iptables_tables(&self, only: Option<&str>) -> Vec<Table> {
+        let range = self.network.pod_range(&self.node.name);
+        let rules =
+            self.ports_in_mode(Mode::Iptables).map(|ports| RuleSet::new(&ports, range.as_deref()));
         let RuleSet { filter, nat } = rules.unwrap_or_default();
         [filter, nat]
             .into_iter()
@@ -66,10 +71,9 @@ impl Cluster {
             .collect()
     }
 
-    pub(super) fn iptables_save(&self, node: NodeIndex, args: &[&str]) -> HostReply {
+    pub(super) fn iptables_save(&self, args: &[&str]) -> HostReply {
         let options = Options::parse(args, "t").filter(|options| options.chain.is_none());
-        let tables =
-            options.map(|options| self.iptables_tables(node, options.table)).unwrap_or_default();
+        let tables = options.map(|options| self.iptables_tables(options.table)).unwrap_or_default();
         if tables.is_empty() {
             return only_modelled("iptables-save [-t nat|filter]");
         }
@@ -84,14 +88,14 @@ impl Cluster {
         HostReply::done(tables.iter().map(save).collect::<String>())
     }
 
-    pub(super) fn iptables(&self, node: NodeIndex, args: &[&str]) -> HostReply {
+    pub(super) fn iptables(&self, args: &[&str]) -> HostReply {
         let usage = || only_modelled("iptables [-t nat|filter] [-n] -L|-S [CHAIN]");
         let Some(options) =
             Options::parse(args, "LSntw").filter(|options| options.letters.contains(['L', 'S']))
         else {
             return usage();
         };
-        let Some(table) = self.iptables_tables(node, options.table.or(Some("filter"))).pop() else {
+        let Some(table) = self.iptables_tables(options.table.or(Some("filter"))).pop() else {
             return usage();
         };
 
@@ -104,24 +108,24 @@ impl Cluster {
         }
     }
 
-    pub(super) fn ipvsadm(&self, node: NodeIndex, args: &[&str]) -> HostReply {
+    pub(super) fn ipvsadm(&self, args: &[&str]) -> HostReply {
         if Options::parse(args, "Lln").is_none_or(|options| options.chain.is_some()) {
             return only_modelled("ipvsadm -ln");
         }
-        let ports = self.ports_in_mode(node, Mode::Ipvs).unwrap_or_default();
-        HostReply::done(ipvs::list(&ports, self.nodes[node].config.address))
+        let ports = self.ports_in_mode(Mode::Ipvs).unwrap_or_default();
+        HostReply::done(ipvs::list(&ports, self.node.config.address))
     }
 
     /// The lines of `--v=4` about the last change to each Service. They are derived when asked for,
     /// because keeping them would cost every node a line for every change.
-    pub(super) fn kube_proxy_log(&self, node: NodeIndex) -> Vec<String> {
-        let Some(service) = self.nodes[node].machine.host_system().kube_proxy else {
+    pub(super) fn log(&self) -> Vec<String> {
+        let Some(service) = self.node.machine.host_system().kube_proxy else {
             return Vec::new();
         };
-        let network = &self.networking.services;
-        let name = &self.nodes[node].name;
+        let network = self.network;
+        let name = &self.node.name;
         let line = |at: SimTime, text: String| {
-            self.journal_line(node, at.max(service.started_at), "kube-proxy", &text)
+            journal::line(name, at.max(service.started_at), "kube-proxy", &text)
         };
 
         let mut lines = vec![line(
@@ -144,8 +148,7 @@ impl Cluster {
 
         let stopped_at = network.proxy_stopped_at(name).filter(|_| !service.is_running);
         lines.extend(
-            stopped_at
-                .map(|at| self.journal_line(node, at, "systemd", "Stopped kube-proxy.service.")),
+            stopped_at.map(|at| journal::line(name, at, "systemd", "Stopped kube-proxy.service.")),
         );
         lines
     }

@@ -1,118 +1,110 @@
 //! Administering a machine: logging in with `ssh`, and the tools that act on its packages, kubelet
 //! and control plane.
 //!
-//! Reading order: `ssh`, `scp`, `systemd`, `kube_proxy`, `apt`, `kubeadm`.
+//! Each tool is given the machine and what else it reads, and none knows the cluster. `link` and
+//! `ssh_link` carry calls to them, and apply what they ask for.
+//!
+//! Reading order: this file, `systemd`, `journal`, `kube_proxy`, `apt`, `kubeadm`, `link`; `ssh`,
+//! `scp`, `ssh_link`.
 
 mod apt;
+mod journal;
 mod kube_proxy;
 mod kubeadm;
+mod link;
 mod scp;
 pub(crate) mod ssh;
-mod systemd;
+mod ssh_link;
+pub(crate) mod systemd;
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
+use std::sync::Arc;
 
-use podlab_engine::{CauseId, SimDuration};
-use podlab_machine::cri::{HttpResponse, OutgoingResult};
-use podlab_machine::data::host::{HostCall, HostReply};
+use podlab_engine::SimTime;
+use podlab_machine::data::host::HostReply;
+use podlab_machine::kernel::host_system::{HAIRPIN_MODE, SystemService};
+use podlab_model::yaml;
 
-use crate::actor::ActorId;
-use crate::control_plane::etcd_data::DATA_DIR;
-use crate::index::NodeIndex;
-use crate::networking::traffic::Origin;
-use crate::spec::NodePool;
-use crate::state::Cluster;
+use crate::host::apt::Packages;
+use crate::host::journal::Journal;
+use crate::nodes::node::ClusterNode;
 
-/// What a tool takes for each stage; also how often kubeadm looks at a component that it waits for.
-const STAGE_TIME: SimDuration = SimDuration::from_millis(500);
+const KUBELET_CONFIGURATION: &str = "/var/lib/kubelet/config.yaml";
 
+/// What the machines have besides their files: packages, and the state and journal of the kubelet's
+/// service.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Hosts {
-    /// Only machines that differ from a fresh installation.
-    changed: BTreeMap<NodeIndex, Host>,
-    /// By the actor of the `ssh` command.
-    sessions: BTreeMap<ActorId, ssh::Session>,
+    /// By name; only machines that differ from a fresh installation.
+    changed: BTreeMap<Arc<str>, Host>,
 }
 
 #[derive(Clone, Debug)]
 struct Host {
-    packages: apt::Packages,
+    packages: Packages,
     /// As the running kubelet has read it.
     rotates_certificate: bool,
-    journal: VecDeque<String>,
+    journal: Journal,
+}
+
+impl Host {
+    fn new(node: &ClusterNode) -> Self {
+        let service = node.machine.host_system().kubelet.expect("installed with the machine");
+        let mut journal = Journal::default();
+        // Of the flags that a kubelet logs, the page "Debug Services" looks for this one.
+        let flag = format!("FLAG: --hairpin-mode=\"{HAIRPIN_MODE}\"");
+        journal.push(journal::line(&node.name, service.started_at, "kubelet", &flag));
+
+        Self { packages: Packages::new(node.config.version), rotates_certificate: true, journal }
+    }
+}
+
+impl Hosts {
+    fn host(&mut self, node: &ClusterNode) -> &mut Host {
+        self.changed.entry(Arc::clone(&node.name)).or_insert_with(|| Host::new(node))
+    }
+
+    fn install_kubelet_configuration(
+        &mut self,
+        node: &mut ClusterNode,
+        rotates: bool,
+        now: SimTime,
+    ) {
+        let text = format!(
+            "# podlab reads only rotateCertificates from this file.\napiVersion: kubelet.config.k8s.io/v1beta1\n\
+             kind: KubeletConfiguration\nrotateCertificates: {rotates}\n"
+        );
+        node.write_file(KUBELET_CONFIGURATION, &text, now);
+        if !rotates {
+            self.host(node).rotates_certificate = false;
+        }
+    }
+
+    /// A restart runs the installed package with the present configuration.
+    pub(crate) fn prepare_kubelet(&mut self, node: &mut ClusterNode, now: SimTime) {
+        node.machine.host_system_mut().kubelet =
+            Some(SystemService { started_at: now, is_running: true });
+
+        let text = node.read_file(KUBELET_CONFIGURATION);
+        let documents = text.and_then(|text| yaml::read(KUBELET_CONFIGURATION, &text).ok());
+        let host = self.host(node);
+        host.rotates_certificate =
+            documents.iter().flatten().any(|document| document.value["rotateCertificates"] == true);
+
+        let version = host.packages.version("kubelet");
+        Arc::make_mut(&mut node.config).version = version;
+        self.log_kubelet(node, now, &format!("\"Kubelet version\" kubeletVersion=\"{version}\""));
+    }
+
+    pub(crate) fn rotates_certificate(&self, node: &ClusterNode) -> bool {
+        self.changed.get(&node.name).is_none_or(|host| host.rotates_certificate)
+    }
+
+    pub(crate) fn log_kubelet(&mut self, node: &ClusterNode, now: SimTime, text: &str) {
+        self.host(node).journal.push(journal::line(&node.name, now, "kubelet", text));
+    }
 }
 
 fn only_modelled(usage: &str) -> HostReply {
     HostReply::failed(1, &format!("podlab models only: {usage}"))
-}
-
-impl Cluster {
-    fn host(&mut self, node: NodeIndex) -> &mut Host {
-        if !self.hosts.changed.contains_key(&node) {
-            let packages = apt::Packages::new(self.nodes[node].config.version);
-            let journal = VecDeque::from([self.kubelet_flags_line(node)]);
-            self.hosts.changed.insert(node, Host { packages, rotates_certificate: true, journal });
-        }
-        self.hosts.changed.get_mut(&node).expect("inserted above")
-    }
-
-    /// Names the devices that the network plugin of a machine creates.
-    pub(crate) fn install_network_devices(&mut self, node: NodeIndex) {
-        if let Some(plugin) = self.networking.fabric.plugin(&self.nodes[node].name) {
-            let system = self.nodes[node].machine.host_system_mut();
-            (system.veth_prefix, system.bridge) = (plugin.model().host_side, plugin.model().bridge);
-        }
-    }
-
-    /// What `kubeadm init` and `kubeadm join` leave on a machine, apart from the manifests.
-    pub(crate) fn install_host_files(&mut self, node: NodeIndex, pool: &NodePool) {
-        self.install_services(node);
-        self.install_network_devices(node);
-        self.install_kubelet_configuration(
-            node,
-            pool.kubelet.as_ref().is_none_or(|kubelet| kubelet.rotate_certificates),
-        );
-        self.nodes[node].install_kubelet_certificate(self.now);
-        if let Some(host) = self.control_plane_of(node) {
-            self.nodes[node].install_control_plane_certificates(self.now);
-            self.write_etcd_data(host, node, DATA_DIR);
-        }
-    }
-
-    /// Stands for inotify.
-    pub(crate) fn notice_changed_files(&mut self, node: NodeIndex) {
-        self.check_manifests(node);
-        self.reload_serving_certificate(node);
-    }
-
-    pub(crate) fn on_host_call(
-        &mut self,
-        origin: Origin,
-        node: NodeIndex,
-        call: &HostCall,
-        cause: CauseId,
-    ) {
-        let args: Vec<&str> = call.args.iter().map(String::as_str).collect();
-        let reply = match call.tool.as_str() {
-            "kubeadm" => self.kubeadm(node, &args, call),
-            "systemctl" => self.systemctl(node, &args, cause),
-            "journalctl" => self.journalctl(node, &args),
-            "iptables" => self.iptables(node, &args),
-            "iptables-save" => self.iptables_save(node, &args),
-            "ipvsadm" => self.ipvsadm(node, &args),
-            "kubelet" if args == ["--version"] => HostReply::done(format!(
-                "Kubernetes {}\n",
-                self.host(node).packages.version("kubelet")
-            )),
-            "kubelet" => only_modelled("kubelet --version; systemctl starts the kubelet"),
-            _ => self.host(node).packages.run(&call.tool, &args),
-        };
-        self.notice_changed_files(node);
-        let body = serde_json::to_vec(&reply).expect("plain data is valid JSON");
-        self.send_result(
-            origin,
-            OutgoingResult::Http(HttpResponse::plain(200, Vec::new(), body.into())),
-            STAGE_TIME,
-        );
-    }
 }

@@ -124,7 +124,7 @@ impl Cluster {
         }
 
         // Somebody who is logged in may have edited a manifest or a certificate.
-        if self.hosts.has_session_on(index) {
+        if self.ssh.has_any_on(index) {
             self.notice_changed_files(index);
         }
 

@@ -128,8 +128,11 @@ impl Cluster {
     fn log_rejection(&mut self, id: ActorId, error: &str) {
         let (component, host) = match self.actors[id].role {
             Role::Kubelet(node) => {
-                return self
-                    .log_kubelet(node, &format!("\"Failed to update lease\" err={error:?}"));
+                return self.hosts.log_kubelet(
+                    &self.nodes[node],
+                    self.now,
+                    &format!("\"Failed to update lease\" err={error:?}"),
+                );
             }
             Role::Scheduler(host) => (ComponentName::KubeScheduler, host),
             Role::ControllerManager(host) => (ComponentName::KubeControllerManager, host),
@@ -187,7 +190,9 @@ impl Cluster {
     fn rotate_if_due(&mut self, node: NodeIndex, in_the_past: bool) {
         let holder = Holder::Client(self.nodes[node].actor);
         let now = unix_seconds(self.now);
-        while self.pki.expiry(holder) - ROTATION_MARGIN <= now && self.rotates_certificate(node) {
+        while self.pki.expiry(holder) - ROTATION_MARGIN <= now
+            && self.hosts.rotates_certificate(&self.nodes[node])
+        {
             let at = if in_the_past { self.pki.expiry(holder) - ROTATION_MARGIN } else { now };
             let has_server = self
                 .control_plane
@@ -201,8 +206,7 @@ impl Cluster {
             let new = files::CA.issue(&old.subject, at);
             self.nodes[node].write_certificate(files::KUBELET_CURRENT, &new, self.now);
             self.pki.load(holder, Some(&new));
-            self.log_kubelet(
-                node,
+            self.hosts.log_kubelet(&self.nodes[node], self.now,
                 "\"Certificate rotation detected, shutting down client connections to start using new credentials\"",
             );
         }

@@ -4,14 +4,21 @@ mod certs;
 mod policy;
 mod upgrade;
 
+use std::sync::Arc;
+
+use podlab_engine::SimTime;
 use podlab_machine::data::host::{HostCall, HostReply};
+use podlab_model::version::Version;
 use podlab_printers::tabwriter::{self, Spacing};
 
 use super::only_modelled;
+use crate::control_plane::node::ControlPlaneNode;
+use crate::fault::ComponentName;
 use crate::index::NodeIndex;
-use crate::state::Cluster;
+use crate::nodes::Nodes;
+use crate::spec::ClusterSpec;
 
-const USAGE: &str = "
+pub(super) const USAGE: &str = "
   kubeadm certs check-expiration
   kubeadm certs renew all|NAME
   kubeadm kubeconfig user --client-name NAME [--org GROUP]
@@ -21,7 +28,7 @@ const USAGE: &str = "
   kubeadm version [-o short]";
 
 #[derive(Default)]
-struct Options<'a> {
+pub(super) struct Options<'a> {
     words: Vec<&'a str>,
     client_name: Option<&'a str>,
     groups: Vec<&'a str>,
@@ -32,7 +39,7 @@ struct Options<'a> {
 }
 
 impl<'a> Options<'a> {
-    fn parse(args: &[&'a str]) -> Option<Self> {
+    pub(super) fn parse(args: &[&'a str]) -> Option<Self> {
         let mut options = Self::default();
         let mut args = args.iter().copied();
         while let Some(arg) = args.next() {
@@ -60,10 +67,34 @@ fn table(text: &str) -> String {
     tabwriter::align(text, Spacing { width_min: 10, padding: 3 })
 }
 
-impl Cluster {
-    pub(super) fn kubeadm(&mut self, node: NodeIndex, args: &[&str], call: &HostCall) -> HostReply {
-        let Some(options) = Options::parse(args) else { return only_modelled(USAGE) };
-        let own = self.host(node).packages.version("kubeadm");
+/// One run of kubeadm on one machine.
+pub(super) struct Kubeadm<'a> {
+    /// Of its package.
+    pub(super) version: Version,
+    pub(super) node: NodeIndex,
+    pub(super) nodes: &'a mut Nodes,
+    pub(super) control_planes: &'a [ControlPlaneNode],
+    /// `kubernetesVersion` of the `ClusterConfiguration`, which `upgrade apply` sets.
+    pub(super) cluster_version: &'a mut Version,
+    pub(super) spec: &'a ClusterSpec,
+    pub(super) health: Health,
+    pub(super) now: SimTime,
+}
+
+/// What kubeadm finds out by asking the API and the container runtime.
+pub(super) struct Health {
+    /// Why the API cannot be read.
+    pub(super) api_error: Option<String>,
+    /// The control plane nodes whose Node is not ready.
+    pub(super) not_ready: Vec<Arc<str>>,
+    /// The components that run on this machine.
+    pub(super) running: Vec<ComponentName>,
+}
+
+impl Kubeadm<'_> {
+    pub(super) fn run(&mut self, options: &Options<'_>, call: &HostCall) -> HostReply {
+        let own = self.version;
+        let node = self.node;
 
         let result = match options.words[..] {
             ["version"] if options.is_short => Ok(HostReply::done(format!("{own}\n"))),
@@ -78,20 +109,19 @@ impl Cluster {
                 certs::renew(&mut self.nodes[node], name, self.now).map(HostReply::done)
             }
             ["kubeconfig", "user"] => {
-                certs::user_kubeconfig(&self.nodes[node], &options, self.now).map(HostReply::done)
+                certs::user_kubeconfig(&self.nodes[node], options, self.now).map(HostReply::done)
             }
-            ["upgrade", "plan"] => self.plan_upgrade(node, own, own).map(HostReply::done),
-            ["upgrade", "plan", target] => target
-                .parse()
-                .and_then(|target| self.plan_upgrade(node, own, target))
-                .map(HostReply::done),
+            ["upgrade", "plan"] => self.plan_upgrade(own).map(HostReply::done),
+            ["upgrade", "plan", target] => {
+                target.parse().and_then(|target| self.plan_upgrade(target)).map(HostReply::done)
+            }
             ["upgrade", "apply"] => {
                 Err("missing one or more required arguments. Required arguments: [version]".into())
             }
-            ["upgrade", "apply", target] => target
-                .parse()
-                .and_then(|target| self.apply_upgrade(node, own, target, &options, call)),
-            ["upgrade", "node"] => self.upgrade_node(node, &options, call),
+            ["upgrade", "apply", target] => {
+                target.parse().and_then(|target| self.apply_upgrade(target, options, call))
+            }
+            ["upgrade", "node"] => self.upgrade_node(options, call),
             _ => return only_modelled(USAGE),
         };
 

@@ -1,0 +1,160 @@
+//! Connects the tools of a machine to the cluster: gives each what it reads, and applies what it
+//! asks for.
+
+use std::sync::Arc;
+
+use podlab_engine::{CauseId, SimDuration};
+use podlab_machine::cri::{HttpResponse, OutgoingResult};
+use podlab_machine::data::host::{HostCall, HostReply};
+use podlab_model::core::Node;
+use podlab_model::{Kind, ObjectKey, Resource as _};
+
+use super::kube_proxy::KubeProxy;
+use super::kubeadm::{self, Health, Kubeadm};
+use super::systemd::{Action, Systemd};
+use super::{journal, only_modelled};
+use crate::addon::Addon;
+use crate::control_plane::etcd_data::DATA_DIR;
+use crate::control_plane::static_pods::COMPONENTS;
+use crate::fault::ComponentName;
+use crate::index::NodeIndex;
+use crate::networking::traffic::Origin;
+use crate::node_pool::NodePool;
+use crate::state::Cluster;
+
+/// What a tool takes for each stage; also how often kubeadm looks at a component that it waits for.
+const STAGE_TIME: SimDuration = SimDuration::from_millis(500);
+
+impl Cluster {
+    /// What `kubeadm init` and `kubeadm join` leave on a machine, apart from the manifests.
+    pub(crate) fn install_host_files(&mut self, index: NodeIndex, pool: &NodePool) {
+        let has_kube_proxy = !self.spec.addons.contains(&Addon::KubeProxy);
+        Systemd::of(&mut self.nodes[index].machine).install(has_kube_proxy, self.now);
+        self.install_network_devices(index);
+
+        let node = &mut self.nodes[index];
+        let rotates = pool.kubelet.as_ref().is_none_or(|kubelet| kubelet.rotate_certificates);
+        self.hosts.install_kubelet_configuration(node, rotates, self.now);
+        node.install_kubelet_certificate(self.now);
+
+        if let Some(host) = self.control_plane_of(index) {
+            self.nodes[index].install_control_plane_certificates(self.now);
+            self.write_etcd_data(host, index, DATA_DIR);
+        }
+    }
+
+    /// Names the devices that the network plugin of a machine creates.
+    pub(crate) fn install_network_devices(&mut self, node: NodeIndex) {
+        if let Some(plugin) = self.networking.fabric.plugin(&self.nodes[node].name) {
+            let system = self.nodes[node].machine.host_system_mut();
+            system.veth_prefix = plugin.model().host_side;
+            system.bridge = plugin.model().bridge;
+        }
+    }
+
+    /// Stands for inotify.
+    pub(crate) fn notice_changed_files(&mut self, node: NodeIndex) {
+        self.check_manifests(node);
+        self.reload_serving_certificate(node);
+    }
+
+    pub(crate) fn on_host_call(
+        &mut self,
+        origin: Origin,
+        index: NodeIndex,
+        call: &HostCall,
+        cause: CauseId,
+    ) {
+        let args: Vec<&str> = call.args.iter().map(String::as_str).collect();
+        let mentions = |unit| args.iter().any(|arg| arg.contains(unit));
+        let node = &self.nodes[index];
+        let proxy = KubeProxy { network: &self.networking.services, node, now: self.now };
+
+        let reply = match call.tool.as_str() {
+            "kubeadm" => self.kubeadm(index, &args, call),
+            "systemctl" => self.systemctl(index, &args, cause),
+            "journalctl" if mentions("kubelet") => {
+                journal::print(&self.hosts.host(node).journal.lines(), &args)
+            }
+            "journalctl" if mentions("kube-proxy") => journal::print(&proxy.log(), &args),
+            "journalctl" => only_modelled("journalctl -u kubelet|kube-proxy [-n LINES]"),
+            "iptables" => proxy.iptables(&args),
+            "iptables-save" => proxy.iptables_save(&args),
+            "ipvsadm" => proxy.ipvsadm(&args),
+            "kubelet" if args == ["--version"] => {
+                let version = self.hosts.host(node).packages.version("kubelet");
+                HostReply::done(format!("Kubernetes {version}\n"))
+            }
+            "kubelet" => only_modelled("kubelet --version; systemctl starts the kubelet"),
+            _ => self.hosts.host(node).packages.run(&call.tool, &args),
+        };
+        self.notice_changed_files(index);
+
+        let body = serde_json::to_vec(&reply).expect("plain data is valid JSON");
+        let response = HttpResponse::plain(200, Vec::new(), body.into());
+        self.send_result(origin, OutgoingResult::Http(response), STAGE_TIME);
+    }
+
+    fn systemctl(&mut self, node: NodeIndex, args: &[&str], cause: CauseId) -> HostReply {
+        let name = Arc::clone(&self.nodes[node].name);
+        match Systemd::of(&mut self.nodes[node].machine).systemctl(args) {
+            Action::Reply(reply) => return reply,
+            Action::Start(component) => self.start_component(component, &name),
+            Action::Stop(component) => self.stop_component(component, &name, cause),
+            Action::Restart(component) => {
+                self.stop_component(component, &name, cause);
+                self.start_component(component, &name);
+            }
+        }
+        HostReply::default()
+    }
+
+    fn kubeadm(&mut self, node: NodeIndex, args: &[&str], call: &HostCall) -> HostReply {
+        let Some(options) = kubeadm::Options::parse(args) else {
+            return only_modelled(kubeadm::USAGE);
+        };
+
+        let mut kubeadm = Kubeadm {
+            version: self.hosts.host(&self.nodes[node]).packages.version("kubeadm"),
+            health: self.health_seen_from(node),
+            node,
+            nodes: &mut self.nodes,
+            control_planes: &self.control_plane.nodes,
+            cluster_version: &mut self.control_plane.version,
+            spec: &self.spec,
+            now: self.now,
+        };
+        kubeadm.run(&options, call)
+    }
+
+    fn health_seen_from(&self, node: NodeIndex) -> Health {
+        let api_error = match self.control_plane.nodes.position(|host| host.is_server_running()) {
+            None => Some("dial tcp balancer:6443: connect: connection refused".to_owned()),
+            Some(_) if !self.etcd_summary().has_quorum() => {
+                Some("etcdserver: request timed out".to_owned())
+            }
+            Some(server) => self.serving_error(server),
+        };
+
+        let mut not_ready: Vec<_> =
+            self.control_plane.nodes.iter().map(|host| Arc::clone(&host.name)).collect();
+        not_ready.retain(|name| {
+            let object = self.object(&ObjectKey::new(Kind::Node, "", &**name));
+            object.as_ref().and_then(Node::of).is_some_and(|node| !is_ready(node))
+        });
+
+        let host = self.control_plane_of(node);
+        let runs = |component: &ComponentName| {
+            host.is_some_and(|host| {
+                self.is_process_up(*component, host)
+                    && self.container_of(*component, host).is_some()
+            })
+        };
+        Health { api_error, not_ready, running: COMPONENTS.into_iter().filter(runs).collect() }
+    }
+}
+
+fn is_ready(node: &Node) -> bool {
+    let mut conditions = node.status.iter().flat_map(|status| status.conditions.iter().flatten());
+    conditions.any(|condition| condition.type_ == "Ready" && condition.status == "True")
+}
