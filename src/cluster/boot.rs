@@ -68,7 +68,7 @@ impl Cluster {
             control_plane: ControlPlane::new(&spec),
             nodes: Nodes::default(),
             hall: None,
-            pki: Pki::new(spec.start_time()),
+            pki: Pki::new(spec.control_planes as usize, spec.start_time()),
             hosts: Hosts::default(),
             ssh: Sessions::default(),
             networking: Networking::new(&spec, seed),
@@ -377,7 +377,7 @@ impl Cluster {
 
         // A restarted process has lost its memory, and reads its kubeconfig anew.
         if incarnation > 0 {
-            self.load_client_certificate(id);
+            self.pki.load_client(&mut self.actors[id], &self.nodes);
             match role {
                 Role::Scheduler(control_plane) => {
                     self.control_plane[control_plane].scheduler.1 = new_scheduler(&self.spec)

@@ -82,7 +82,8 @@ impl Cluster {
         for host in self.control_plane.nodes.iter().filter(|host| host.is_on) {
             problems.extend(self.process_problems(host));
         }
-        problems.extend(self.certificate_problems());
+        let servers = &self.control_plane.nodes;
+        problems.extend(self.pki.problems(servers, &self.actors, &self.nodes, self.now));
         problems.extend(self.version_problems());
         problems
     }

@@ -55,7 +55,9 @@ impl Cluster {
     /// Stands for inotify.
     pub(crate) fn notice_changed_files(&mut self, node: NodeIndex) {
         self.check_manifests(node);
-        self.reload_serving_certificate(node);
+        if let Some(server) = self.control_plane_of(node) {
+            self.pki.load_serving(server, &self.nodes[node]);
+        }
     }
 
     pub(crate) fn on_host_call(
@@ -133,7 +135,7 @@ impl Cluster {
             Some(_) if !self.etcd_summary().has_quorum() => {
                 Some("etcdserver: request timed out".to_owned())
             }
-            Some(server) => self.serving_error(server),
+            Some(server) => self.pki.serving_error(server, self.now),
         };
 
         let mut not_ready: Vec<_> =

@@ -186,6 +186,17 @@ impl ClusterNode {
             .max_by_key(|certificate| certificate.valid.1)
     }
 
+    pub(super) fn backdate_certificates(&mut self, seconds: i64, now: SimTime) {
+        let leaves = LEAVES.iter().map(|leaf| leaf.file);
+        let authorities = AUTHORITIES.map(|authority| authority.file);
+        for file in leaves.chain(authorities).chain([KUBELET_CONF, KUBELET_CURRENT]) {
+            if let Some(old) = self.read_certificate(file) {
+                let valid = (old.valid.0 - seconds, old.valid.1 - seconds);
+                self.write_certificate(file, &Certificate { valid, ..old }, now);
+            }
+        }
+    }
+
     pub(super) fn write_certificate(
         &mut self,
         file: &str,

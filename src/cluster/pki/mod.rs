@@ -4,10 +4,13 @@
 //! An API server rereads its serving certificate when the file changes. Clients read their
 //! kubeconfig only when they start.
 //!
+//! [`Pki`] is given the machines whose files it reads; `link` connects it to requests and faults.
+//!
 //! **Not modelled.** Keys and signatures; the expiry of the authorities and of the certificates
 //! used towards etcd, kubelets and aggregated APIs; the CertificateSigningRequest of a rotation.
 
 pub(crate) mod files;
+mod link;
 pub(crate) mod x509;
 
 use std::collections::BTreeMap;
@@ -18,11 +21,13 @@ use podlab_engine::SimTime;
 use podlab_machine::cri::Certificate;
 use podlab_model::time;
 
-use crate::actor::{ActorId, Role};
+use crate::actor::{Actor, ActorId, Role};
+use crate::control_plane::node::ControlPlaneNode;
 use crate::control_plane::problem::ControlPlaneProblem;
 use crate::fault::ComponentName;
-use crate::index::{ControlPlaneIndex, NodeIndex};
-use crate::state::Cluster;
+use crate::index::ControlPlaneIndex;
+use crate::nodes::Nodes;
+use crate::nodes::node::ClusterNode;
 
 const DAY: i64 = 86_400;
 /// kubeadm's `certificateValidityPeriod`, and the controller manager's
@@ -42,11 +47,28 @@ enum Holder {
 /// When the loaded certificates expire, in Unix seconds.
 #[derive(Clone, Debug)]
 pub(crate) struct Pki {
-    /// Of those from the installation.
+    /// The expiry of every certificate that has not been reloaded since the installation.
     initial: i64,
     reloaded: BTreeMap<Holder, i64>,
     /// The status code that each client logged last, so that retries do not fill its log.
     logged: BTreeMap<ActorId, u16>,
+    /// The number of API servers.
+    servers: usize,
+}
+
+/// A request for which the server or the client has no valid certificate.
+struct Rejection {
+    status: Status,
+    /// The client has not logged this error yet.
+    is_new: bool,
+}
+
+/// When a kubelet renews its certificate.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Rotation {
+    Now,
+    /// At the moment when it was due, to make up for skipped time.
+    Backdated,
 }
 
 pub(crate) fn unix_seconds(at: SimTime) -> i64 {
@@ -54,11 +76,12 @@ pub(crate) fn unix_seconds(at: SimTime) -> i64 {
 }
 
 impl Pki {
-    pub(crate) fn new(now: SimTime) -> Self {
+    pub(crate) fn new(servers: usize, now: SimTime) -> Self {
         Self {
             initial: unix_seconds(now) + YEAR,
             reloaded: BTreeMap::new(),
             logged: BTreeMap::new(),
+            servers,
         }
     }
 
@@ -79,201 +102,165 @@ impl Pki {
     pub(crate) fn load_kubeconfig(&mut self, text: &str) {
         self.load(Holder::Kubectl, files::parse(text).as_ref());
     }
-}
 
-impl Cluster {
-    fn has_expired(&self, holder: Holder) -> bool {
-        self.pki.expiry(holder) < unix_seconds(self.now)
+    /// An API server rereads its certificate whenever the file may have changed.
+    pub(crate) fn load_serving(&mut self, server: ControlPlaneIndex, node: &ClusterNode) {
+        if let Some(certificate) = node.read_certificate(files::SERVING) {
+            self.load(Holder::Server(server), Some(&certificate));
+        }
     }
 
-    /// The error of a request for which the server or the client has no valid certificate.
-    pub(crate) fn reject_certificates(
+    /// Reads the kubeconfig of a process that starts. The subject of the certificate is the user
+    /// that it acts as.
+    pub(crate) fn load_client(&mut self, actor: &mut Actor, nodes: &Nodes) {
+        let Some((_, certificate)) = certificate_on_disk(actor, nodes) else { return };
+        self.load(Holder::Client(actor.id), certificate.as_ref());
+        self.logged.remove(&actor.id);
+
+        if let Some(certificate) = certificate {
+            actor.identity.user = Arc::new(user_of(&certificate.subject));
+        }
+    }
+
+    fn has_expired(&self, holder: Holder, now: SimTime) -> bool {
+        self.expiry(holder) < unix_seconds(now)
+    }
+
+    /// What a client says about an API server whose certificate has expired.
+    pub(crate) fn serving_error(&self, server: ControlPlaneIndex, now: SimTime) -> Option<String> {
+        self.has_expired(Holder::Server(server), now).then(|| {
+let now = time::time(now).0;
+let expiry = x509::timestamp(self.serving_expiry(server));
+format!(
+    "tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time {now} is after {expiry}"
+)
+})
+    }
+
+    /// Checks both ends of a connection.
+    fn handshake(
         &mut self,
-        id: ActorId,
+        actor: &Actor,
         server: ControlPlaneIndex,
-    ) -> Option<Status> {
-        let client = match self.actors[id].role {
+        now: SimTime,
+    ) -> Result<(), Rejection> {
+        let client = match actor.role {
             // These are part of the API server, or make their own TLS connection.
-            Role::Bootstrap | Role::ApiServices | Role::External => return None,
+            Role::Bootstrap | Role::ApiServices | Role::External => return Ok(()),
             Role::Kubectl(_) => Some(Holder::Kubectl),
-            Role::Kubelet(node) => {
-                self.rotate_if_due(node, false);
-                Some(Holder::Client(id))
+            Role::Kubelet(_) | Role::Scheduler(_) | Role::ControllerManager(_) => {
+                Some(Holder::Client(actor.id))
             }
-            Role::Scheduler(_) | Role::ControllerManager(_) => Some(Holder::Client(id)),
             // ServiceAccount tokens.
             _ => None,
         };
-        let status = match self.serving_error(server) {
+
+        // The client verifies the server before it presents its own certificate.
+        let status = match self.serving_error(server, now) {
             Some(error) => Status::no_connection(error),
-            None => {
-                client.filter(|client| self.has_expired(*client)).map(|_| Status::unauthorized())?
-            }
+            None if client.is_some_and(|it| self.has_expired(it, now)) => Status::unauthorized(),
+            None => return Ok(()),
         };
-        self.actors[id].server = None;
-        if self.pki.logged.insert(id, status.code) != Some(status.code) {
-            self.log_rejection(id, &status.message);
-        }
-        Some(status)
+
+        let is_new = self.logged.insert(actor.id, status.code) != Some(status.code);
+        Err(Rejection { status, is_new })
     }
 
-    pub(crate) fn serving_error(&self, server: ControlPlaneIndex) -> Option<String> {
-        self.has_expired(Holder::Server(server)).then(|| {
-            let now = time::time(self.now).0;
-            let expiry = x509::timestamp(self.pki.serving_expiry(server));
-            format!("tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time {now} is after {expiry}")
-        })
+    fn is_rotation_due(&self, kubelet: ActorId, now: SimTime) -> bool {
+        self.expiry(Holder::Client(kubelet)) - ROTATION_MARGIN <= unix_seconds(now)
     }
 
-    fn log_rejection(&mut self, id: ActorId, error: &str) {
-        let (component, host) = match self.actors[id].role {
-            Role::Kubelet(node) => {
-                return self.hosts.log_kubelet(
-                    &self.nodes[node],
-                    self.now,
-                    &format!("\"Failed to update lease\" err={error:?}"),
-                );
-            }
-            Role::Scheduler(host) => (ComponentName::KubeScheduler, host),
-            Role::ControllerManager(host) => (ComponentName::KubeControllerManager, host),
-            _ => return,
+    /// Renews the certificate of a kubelet once, and returns whether that worked.
+    fn rotate(&mut self, node: &mut ClusterNode, rotation: Rotation, now: SimTime) -> bool {
+        let holder = Holder::Client(node.actor);
+        let at = match rotation {
+            Rotation::Now => unix_seconds(now),
+            Rotation::Backdated => self.expiry(holder) - ROTATION_MARGIN,
         };
-        let time = time::timestamp(self.now).strftime("%m%d %H:%M:%S");
-        let name = component.as_str();
-        self.log_process(
-            component,
-            host,
-            &format!("E{time} error retrieving resource lock kube-system/{name}: {error}"),
-        );
+
+        // A kubelet asks with its old certificate, so that and an API server's must still be valid.
+        let mut servers = (0..self.servers).map(ControlPlaneIndex);
+        if self.expiry(holder) < at || servers.all(|server| self.serving_expiry(server) < at) {
+            return false;
+        }
+        let Some(old) = node.kubelet_certificate() else { return false };
+
+        let new = files::CA.issue(&old.subject, at);
+        node.write_certificate(files::KUBELET_CURRENT, &new, now);
+        self.load(holder, Some(&new));
+        true
     }
 
-    /// The component of an actor that has a kubeconfig, and the certificate in that file.
-    fn certificate_on_disk(&self, id: ActorId) -> Option<(ComponentName, Option<Certificate>)> {
-        let node = self.node(&self.actors[id].identity.host)?;
-        Some(match self.actors[id].role {
-            Role::Kubelet(_) => (ComponentName::Kubelet, node.kubelet_certificate()),
-            Role::Scheduler(_) => {
-                (ComponentName::KubeScheduler, node.read_certificate(files::SCHEDULER_CONF))
-            }
-            Role::ControllerManager(_) => {
-                (ComponentName::KubeControllerManager, node.read_certificate(files::MANAGER_CONF))
-            }
-            _ => return None,
-        })
-    }
+    /// Moves the dates of all certificates back, in memory and on the disks.
+    fn age(&mut self, days: u16, nodes: &mut Nodes, now: SimTime) {
+        let seconds = i64::from(days) * DAY;
+        for expiry in self.reloaded.values_mut().chain([&mut self.initial]) {
+            *expiry -= seconds;
+        }
+        self.logged.clear();
 
-    /// The subject of the certificate is the user that the process acts as.
-    pub(crate) fn load_client_certificate(&mut self, id: ActorId) {
-        let Some((_, certificate)) = self.certificate_on_disk(id) else { return };
-        self.pki.load(Holder::Client(id), certificate.as_ref());
-        self.pki.logged.remove(&id);
-        if let Some(Certificate { subject, .. }) = &certificate {
-            let values = |key: &'static str| {
-                subject.split(", ").filter_map(move |part| part.strip_prefix(key))
-            };
-            let groups: Vec<&str> = values("O=").chain([User::AUTHENTICATED]).collect();
-            self.actors[id].identity.user =
-                Arc::new(User::new(values("CN=").next().unwrap_or_default(), &groups));
+        for node in nodes.indices() {
+            nodes[node].backdate_certificates(seconds, now);
         }
     }
 
-    pub(crate) fn reload_serving_certificate(&mut self, node: NodeIndex) {
-        if let Some(server) = self.control_plane_of(node)
-            && let Some(certificate) = self.nodes[node].read_certificate(files::SERVING)
-        {
-            self.pki.load(Holder::Server(server), Some(&certificate));
-        }
-    }
-
-    /// A kubelet asks with its old certificate, so that and an API server's must still be valid.
-    /// `in_the_past` makes up for the rotations of skipped time.
-    fn rotate_if_due(&mut self, node: NodeIndex, in_the_past: bool) {
-        let holder = Holder::Client(self.nodes[node].actor);
-        let now = unix_seconds(self.now);
-        while self.pki.expiry(holder) - ROTATION_MARGIN <= now
-            && self.hosts.rotates_certificate(&self.nodes[node])
-        {
-            let at = if in_the_past { self.pki.expiry(holder) - ROTATION_MARGIN } else { now };
-            let has_server = self
-                .control_plane
-                .nodes
-                .indices()
-                .any(|server| self.pki.serving_expiry(server) >= at);
-            if !has_server || self.pki.expiry(holder) < at {
-                return;
-            }
-            let Some(old) = self.nodes[node].kubelet_certificate() else { return };
-            let new = files::CA.issue(&old.subject, at);
-            self.nodes[node].write_certificate(files::KUBELET_CURRENT, &new, self.now);
-            self.pki.load(holder, Some(&new));
-            self.hosts.log_kubelet(&self.nodes[node], self.now,
-                "\"Certificate rotation detected, shutting down client connections to start using new credentials\"",
-            );
-        }
-    }
-
-    pub(crate) fn age_certificates(&mut self, days: u16) {
-        let age = i64::from(days) * DAY;
-        let can_rotate = |node: &NodeIndex| {
-            let id = self.nodes[*node].actor;
-            self.actors[id].is_up && !self.has_expired(Holder::Client(id))
-        };
-        let rotating: Vec<NodeIndex> = self.nodes.indices().filter(can_rotate).collect();
-        self.pki
-            .reloaded
-            .values_mut()
-            .chain([&mut self.pki.initial])
-            .for_each(|expiry| *expiry -= age);
-        self.pki.logged.clear();
-        for node in self.nodes.indices() {
-            let managed = files::LEAVES
-                .iter()
-                .map(|leaf| leaf.file)
-                .chain(files::AUTHORITIES.map(|authority| authority.file));
-            for file in managed.chain([files::KUBELET_CONF, files::KUBELET_CURRENT]) {
-                if let Some(old) = self.nodes[node].read_certificate(file) {
-                    self.nodes[node].write_certificate(
-                        file,
-                        &Certificate { valid: (old.valid.0 - age, old.valid.1 - age), ..old },
-                        self.now,
-                    );
-                }
+    /// The certificates that have expired.
+    pub(crate) fn problems(
+        &self,
+        servers: &[ControlPlaneNode],
+        actors: &[Actor],
+        nodes: &Nodes,
+        now: SimTime,
+    ) -> Vec<ControlPlaneProblem> {
+        let mut problems = Vec::new();
+        for (index, server) in servers.iter().enumerate() {
+            if self.has_expired(Holder::Server(ControlPlaneIndex(index)), now) {
+                problems.push(ControlPlaneProblem::ExpiredCertificate {
+                    component: ComponentName::KubeApiserver,
+                    node: Arc::clone(&server.name),
+                    is_renewed: false,
+                });
             }
         }
-        rotating.into_iter().for_each(|node| self.rotate_if_due(node, true));
-        // No watch stays open for days.
-        self.control_plane.nodes.indices().for_each(|server| self.reset_connections(server));
-    }
 
-    pub(crate) fn certificate_problems(&self) -> Vec<ControlPlaneProblem> {
-        let servers = self
-            .control_plane
-            .nodes
-            .iter_enumerated()
-            .filter(|(server, _)| self.has_expired(Holder::Server(*server)));
-        let servers = servers.map(|(_, host)| ControlPlaneProblem::ExpiredCertificate {
-            component: ComponentName::KubeApiserver,
-            node: Arc::clone(&host.name),
-            is_renewed: false,
-        });
-        let clients = self
-            .actors
-            .iter()
-            .filter(|actor| self.has_expired(Holder::Client(actor.id)))
-            .filter_map(|actor| {
-                let (component, on_disk) = self.certificate_on_disk(actor.id)?;
-                let is_renewed = on_disk.is_some_and(|it| it.valid.1 >= unix_seconds(self.now));
-                Some(ControlPlaneProblem::ExpiredCertificate {
-                    component,
-                    node: Arc::clone(&actor.identity.host),
-                    is_renewed,
-                })
+        if self.has_expired(Holder::Kubectl, now) {
+            problems.push(ControlPlaneProblem::ExpiredKubeconfig);
+        }
+
+        for actor in actors.iter().filter(|actor| self.has_expired(Holder::Client(actor.id), now)) {
+            let Some((component, on_disk)) = certificate_on_disk(actor, nodes) else { continue };
+            problems.push(ControlPlaneProblem::ExpiredCertificate {
+                component,
+                node: Arc::clone(&actor.identity.host),
+                is_renewed: on_disk.is_some_and(|it| it.valid.1 >= unix_seconds(now)),
             });
-        servers
-            .chain(
-                self.has_expired(Holder::Kubectl).then_some(ControlPlaneProblem::ExpiredKubeconfig),
-            )
-            .chain(clients)
-            .collect()
+        }
+        problems
     }
+}
+
+/// The component of an actor that has a kubeconfig, and the certificate in that file.
+fn certificate_on_disk(
+    actor: &Actor,
+    nodes: &Nodes,
+) -> Option<(ComponentName, Option<Certificate>)> {
+    let node = &nodes[nodes.find(&actor.identity.host)?];
+    Some(match actor.role {
+        Role::Kubelet(_) => (ComponentName::Kubelet, node.kubelet_certificate()),
+        Role::Scheduler(_) => {
+            (ComponentName::KubeScheduler, node.read_certificate(files::SCHEDULER_CONF))
+        }
+        Role::ControllerManager(_) => {
+            (ComponentName::KubeControllerManager, node.read_certificate(files::MANAGER_CONF))
+        }
+        _ => return None,
+    })
+}
+
+/// The common name is the user, and the organizations are its groups.
+fn user_of(subject: &str) -> User {
+    let values =
+        |key: &'static str| subject.split(", ").filter_map(move |part| part.strip_prefix(key));
+    let groups: Vec<&str> = values("O=").chain([User::AUTHENTICATED]).collect();
+    User::new(values("CN=").next().unwrap_or_default(), &groups)
 }
