@@ -16,6 +16,7 @@ use crate::kubectl::Kubectl;
 use crate::limits::Limits;
 use crate::monitoring::Monitoring;
 use crate::networking::Networking;
+use crate::networking::connection_path::Router;
 use crate::nodes::Nodes;
 use crate::pki::Pki;
 use crate::signal::Signal;
@@ -82,6 +83,15 @@ impl Cluster {
 
     pub(crate) fn schedule_after(&mut self, delay: SimDuration, signal: Signal) {
         self.agenda.push(self.now + delay, signal);
+    }
+
+    pub(crate) fn router(&self) -> Router<'_> {
+        Router {
+            nodes: &self.nodes,
+            control_plane: &self.control_plane,
+            networking: &self.networking,
+            now: self.now,
+        }
     }
 
     /// One-way latency between two machines; loopback is faster.

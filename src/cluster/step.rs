@@ -86,7 +86,7 @@ impl Cluster {
             return self.stop_actor(id);
         }
         if let Role::NetworkAddon(index) = role
-            && !self.is_addon_up(index)
+            && !self.networking.addons.is_up(index, &self.nodes)
         {
             return self.stop_actor(id);
         }

@@ -54,12 +54,7 @@ impl Cluster {
     /// Whether a machine has power.
     #[must_use]
     pub fn is_on(&self, name: &str) -> bool {
-        let control_plane =
-            self.control_plane.nodes.iter().find(|control_plane| &*control_plane.name == name);
-        control_plane.map_or_else(
-            || self.node(name).is_some_and(|node| node.is_on),
-            |control_plane| control_plane.is_on,
-        )
+        self.router().is_on(name)
     }
 
     /// Whether the `Partition` fault has cut a machine off, so that `Heal` reconnects it.

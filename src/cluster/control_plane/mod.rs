@@ -92,6 +92,10 @@ impl ControlPlane {
         self.balancer.clone().pick().map_or(self.version, |server| self[server].server_version())
     }
 
+    pub(crate) fn find(&self, name: &str) -> Option<ControlPlaneIndex> {
+        self.nodes.position(|node| *node.name == *name)
+    }
+
     pub(crate) fn find_by_ip(&self, ip: IpAddr) -> Option<ControlPlaneIndex> {
         self.nodes.indices().find(|index| control_plane_address(*index) == ip)
     }

@@ -31,7 +31,7 @@ impl Cluster {
 
         let origin = Origin::Webhook(server, request, number);
         let headers = vec![("content-type".to_owned(), "application/json".to_owned())];
-        let sender = self.sender_on(&Arc::clone(&self.control_plane[server].name));
+        let sender = self.router().sender_on(&Arc::clone(&self.control_plane[server].name));
         let request = HttpRequest {
             port: to.port(),
             method: "POST".into(),

@@ -430,10 +430,7 @@ impl Cluster {
         &self,
         name: &str,
     ) -> Result<ControlPlaneIndex, FaultError> {
-        self.control_plane
-            .nodes
-            .position(|control_plane| &*control_plane.name == name)
-            .ok_or_else(|| self.unknown_node(name))
+        self.control_plane.find(name).ok_or_else(|| self.unknown_node(name))
     }
 
     pub(crate) fn find_node(&self, name: &str) -> Result<NodeIndex, FaultError> {

@@ -209,8 +209,8 @@ impl Cluster {
             let (Some(ip), Some(port)) = (ip, port) else { return false };
 
             let is_reachable = self.control_plane.nodes.iter().any(|control_plane| {
-                let path = self.tcp_path(
-                    &self.sender_on(&control_plane.name),
+                let path = self.router().tcp_path(
+                    &self.router().sender_on(&control_plane.name),
                     (ip, port).into(),
                     &mut self.networking.random.clone(),
                 );

@@ -12,9 +12,9 @@ use podlab_network::{HaProxy, HttpBalancer, IngressNginx, MetalLb, Traefik};
 
 use crate::actor::{ActorId, Role};
 use crate::index::{AddonIndex, IndexVec, NodeIndex};
-use crate::networking::connection_path::Sender;
 use crate::networking::dns::NameServer;
 use crate::networking::reverse_proxy::InFlightRequests;
+use crate::nodes::Nodes;
 use crate::state::Cluster;
 
 /// Component names in the image catalogue. Those of DNS servers are in `dns::COMPONENTS`.
@@ -82,6 +82,12 @@ impl NetworkAddons {
     /// The add-on's node index and container.
     pub(crate) fn location(&self, index: AddonIndex) -> (NodeIndex, ContainerId) {
         (self.processes[index].node_index, self.processes[index].container)
+    }
+
+    /// Whether the add-on's container still runs.
+    pub(crate) fn is_up(&self, index: AddonIndex, nodes: &Nodes) -> bool {
+        let (node, container) = self.location(index);
+        nodes.is_running(node, container)
     }
 
     /// The add-on as an HTTP load balancer, if it is one.
@@ -181,11 +187,6 @@ impl Cluster {
         self.call_actor(actor, cause, None);
     }
 
-    pub(crate) fn is_addon_up(&self, index: AddonIndex) -> bool {
-        let (node_index, container) = self.networking.addons.location(index);
-        self.nodes.is_running(node_index, container)
-    }
-
     pub(crate) fn flush_addon_log(&mut self, index: AddonIndex) {
         let now = self.now;
         let NetworkAddon { node_index, container, program, .. } =
@@ -217,18 +218,6 @@ impl Cluster {
             self.nodes[node_index].machine.set_component_ready(now, container, is_ready);
         }
         self.flush_addon_log(index);
-    }
-
-    pub(crate) fn addon_sender(&self, index: AddonIndex) -> Sender {
-        let (node_index, container) = self.networking.addons.location(index);
-        let entry = &self.nodes[node_index];
-        let sandbox =
-            entry.machine.container(container).and_then(|one| entry.machine.sandbox(one.sandbox));
-        Sender {
-            node: Some(Arc::clone(&entry.name)),
-            ip: sandbox.and_then(|one| one.config.ip),
-            port: None,
-        }
     }
 
     /// Adds an actor for a container's program, authenticated as the Pod's ServiceAccount.

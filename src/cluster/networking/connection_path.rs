@@ -4,13 +4,16 @@
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Arc;
 
-use podlab_engine::Stream;
+use podlab_engine::{SimTime, Stream};
+use podlab_machine::SandboxId;
 use podlab_machine::data::etcd;
-use podlab_network::{ConnectionSource, Denial, Direction, Flow, Route};
+use podlab_network::{ConnectionSource, Denial, Direction, Flow, Plugin, Route};
 
-use crate::index::{ControlPlaneIndex, NodeIndex};
+use crate::control_plane::ControlPlane;
+use crate::index::{AddonIndex, ControlPlaneIndex, NodeIndex};
+use crate::networking::Networking;
+use crate::nodes::Nodes;
 use crate::nodes::hardware::control_plane_address;
-use crate::state::Cluster;
 
 /// Where API servers listen. Source: kube-apiserver's default `--secure-port`.
 pub(crate) const API_PORT: u16 = 6_443;
@@ -66,19 +69,37 @@ impl Sender {
     }
 }
 
-impl Cluster {
+/// Finds the paths of connections. It only reads, so that a trace can ask it as well as real
+/// traffic.
+#[derive(Clone, Copy)]
+pub(crate) struct Router<'a> {
+    pub(crate) nodes: &'a Nodes,
+    pub(crate) control_plane: &'a ControlPlane,
+    pub(crate) networking: &'a Networking,
+    pub(crate) now: SimTime,
+}
+
+impl Router<'_> {
     /// A sender in a node's host network.
     pub(crate) fn sender_on(&self, node: &Arc<str>) -> Sender {
         Sender { node: Some(Arc::clone(node)), ip: self.address_of(node), port: None }
     }
 
-    pub(crate) fn address_of(&self, machine: &str) -> Option<IpAddr> {
-        let control_plane = self
-            .control_plane
-            .nodes
-            .position(|control_plane| *control_plane.name == *machine)
-            .map(control_plane_address);
-        self.node(machine).map(|node| node.config.address).or(control_plane)
+    pub(crate) fn addon_sender(&self, index: AddonIndex) -> Sender {
+        let (node_index, container) = self.networking.addons.location(index);
+        let entry = &self.nodes[node_index];
+        let sandbox =
+            entry.machine.container(container).and_then(|one| entry.machine.sandbox(one.sandbox));
+        Sender {
+            node: Some(Arc::clone(&entry.name)),
+            ip: sandbox.and_then(|one| one.config.ip),
+            port: None,
+        }
+    }
+
+    fn address_of(&self, machine: &str) -> Option<IpAddr> {
+        let control_plane = self.control_plane.find(machine).map(control_plane_address);
+        self.nodes.find(machine).map(|node| self.nodes[node].config.address).or(control_plane)
     }
 
     /// Has no side effects, except that choosing a Service endpoint draws from `random`.
@@ -186,6 +207,31 @@ impl Cluster {
         )
     }
 
+    /// The ingress controller that takes the connections to this port of a Pod.
+    pub(crate) fn balancer_listening_on(
+        &self,
+        node_index: NodeIndex,
+        sandbox: SandboxId,
+        port: u16,
+    ) -> Option<AddonIndex> {
+        let machine = &self.nodes[node_index].machine;
+        let is_in_sandbox =
+            |container| machine.container(container).is_some_and(|one| one.sandbox == sandbox);
+        // The health check has its own port and bypasses the routing rules.
+        let listens = |index| {
+            self.networking.addons.balancer(index).is_some_and(|balancer| balancer.listens(port))
+        };
+
+        let mut candidates = self
+            .networking
+            .addons
+            .balancers_on(node_index)
+            .filter(|(_, container)| is_in_sandbox(*container));
+        let found = candidates
+            .find(|(index, _)| listens(*index) && self.networking.addons.is_up(*index, self.nodes));
+        found.map(|(index, _)| index).filter(|_| machine.listening_ports(sandbox).contains(&port))
+    }
+
     /// The source address that a Pod sees after masquerading: the masquerading node's IP, or its
     /// bridge IP if the Pod is on that node.
     pub(crate) fn snat_address(&self, route: Option<&Route>, target: &str) -> Option<IpAddr> {
@@ -205,7 +251,7 @@ impl Cluster {
 
     /// The node at which external traffic enters: the one that owns the IP or announces it for a
     /// LoadBalancer Service.
-    pub(crate) fn entry_node(&self, ip: IpAddr) -> Option<Arc<str>> {
+    fn entry_node(&self, ip: IpAddr) -> Option<Arc<str>> {
         if let Some(node) = self.networking.services.node_by_ip(ip) {
             return Some(Arc::clone(node));
         }
@@ -213,6 +259,36 @@ impl Cluster {
             return Some(Arc::clone(&self.control_plane[control_plane].name));
         }
         self.announcing_node(ip)
+    }
+
+    /// The node that announces a LoadBalancer IP: the first worker that is powered on, reachable
+    /// and, with `externalTrafficPolicy: Local`, has a ready endpoint.
+    fn announcing_node(&self, ip: IpAddr) -> Option<Arc<str>> {
+        let name = self.networking.services.table().by_ip(ip)?;
+        let version = self.networking.services.table().newest(name)?;
+        let service = version.service.as_deref()?;
+        let ingresses = service
+            .status
+            .iter()
+            .filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref());
+        let text = ip.to_string();
+        if !ingresses.flatten().any(|ingress| ingress.ip.as_ref() == Some(&text)) {
+            return None;
+        }
+
+        let policy = service.spec.as_ref().and_then(|spec| spec.external_traffic_policy.as_deref());
+        let serves =
+            |node: &str| version.endpoints.iter().any(|one| one.is_ready && *one.node == *node);
+
+        let eligible = self
+            .nodes
+            .iter()
+            .filter(|node| node.is_on && self.networking.can_reach("", &node.name));
+        let eligible = eligible.filter(|node| self.control_plane.find(&node.name).is_none());
+        eligible
+            .map(|node| &node.name)
+            .find(|node| policy != Some("Local") || serves(node))
+            .cloned()
     }
 
     fn path_end(
@@ -303,11 +379,8 @@ impl Cluster {
     fn segment_failure(&self, source: &Arc<str>, target: &Arc<str>, ip: IpAddr) -> Option<PathEnd> {
         let is_pod = self.networking.services.node_by_ip(ip).is_none()
             && self.control_plane.find_by_ip(ip).is_none();
-        let needs_one_segment = self
-            .networking
-            .fabric
-            .plugin_on(self, source)
-            .is_some_and(|plugin| plugin.model().needs_one_segment);
+        let needs_one_segment =
+            self.plugin_on(source).is_some_and(|plugin| plugin.model().needs_one_segment);
         let is_separated = is_pod
             && needs_one_segment
             && self.networking.fabric.segment_of(source)
@@ -316,12 +389,25 @@ impl Cluster {
     }
 
     /// The node that owns the IP or whose Pod CIDR contains it.
-    pub(crate) fn node_by_ip(&self, ip: IpAddr) -> Option<NodeIndex> {
+    fn node_by_ip(&self, ip: IpAddr) -> Option<NodeIndex> {
         let node = self
             .networking
             .services
             .node_by_ip(ip)
             .or_else(|| self.networking.services.node_by_pod_ip(ip))?;
         self.nodes.find(node)
+    }
+
+    /// The network plugin of a machine; `None` for a control plane node without a kubelet.
+    pub(crate) fn plugin_on(&self, machine: &str) -> Option<Plugin> {
+        self.nodes.find(machine).and_then(|_| self.networking.fabric.plugin(machine))
+    }
+
+    /// Whether a machine has power.
+    pub(crate) fn is_on(&self, name: &str) -> bool {
+        match self.control_plane.find(name) {
+            Some(control_plane) => self.control_plane[control_plane].is_on,
+            None => self.nodes.find(name).is_some_and(|node| self.nodes[node].is_on),
+        }
     }
 }

@@ -2,7 +2,6 @@
 //! and MTU.
 
 use std::collections::BTreeMap;
-use std::net::IpAddr;
 use std::sync::Arc;
 
 use podlab_engine::{CauseId, SimDuration};
@@ -85,11 +84,6 @@ impl Fabric {
 
     pub(crate) fn plugin(&self, machine: &str) -> Option<Plugin> {
         self.plugins.get(machine).copied().or(self.built_in)
-    }
-
-    /// Like `plugin`, but `None` for a control plane node without a kubelet.
-    pub(crate) fn plugin_on(&self, cluster: &Cluster, machine: &str) -> Option<Plugin> {
-        cluster.node(machine).and_then(|_| self.plugin(machine))
     }
 
     pub(crate) fn segment_of(&self, machine: &str) -> &str {
@@ -239,7 +233,7 @@ impl Cluster {
 
     #[must_use]
     pub fn network_of(&self, machine: &str) -> MachineNetwork {
-        let plugin = self.networking.fabric.plugin_on(self, machine);
+        let plugin = self.router().plugin_on(machine);
         let link = self.networking.fabric.link(machine);
         MachineNetwork {
             plugin: plugin.map(|plugin| plugin.model().title),
@@ -254,35 +248,5 @@ impl Cluster {
     #[must_use]
     pub fn degraded_links(&self) -> Vec<String> {
         self.networking.fabric.links.keys().map(ToString::to_string).collect()
-    }
-
-    /// The node that announces a LoadBalancer IP: the first worker that is powered on, reachable
-    /// and, with `externalTrafficPolicy: Local`, has a ready endpoint.
-    pub(crate) fn announcing_node(&self, ip: IpAddr) -> Option<Arc<str>> {
-        let name = self.networking.services.table().by_ip(ip)?;
-        let version = self.networking.services.table().newest(name)?;
-        let service = version.service.as_deref()?;
-        let ingresses = service
-            .status
-            .iter()
-            .filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref());
-        let text = ip.to_string();
-        if !ingresses.flatten().any(|ingress| ingress.ip.as_ref() == Some(&text)) {
-            return None;
-        }
-
-        let policy = service.spec.as_ref().and_then(|spec| spec.external_traffic_policy.as_deref());
-        let serves =
-            |node: &str| version.endpoints.iter().any(|one| one.is_ready && *one.node == *node);
-
-        let eligible = self
-            .nodes
-            .iter()
-            .filter(|node| node.is_on && self.networking.can_reach("", &node.name));
-        let eligible = eligible.filter(|node| self.find_control_plane_node(&node.name).is_err());
-        eligible
-            .map(|node| &node.name)
-            .find(|node| policy != Some("Local") || serves(node))
-            .cloned()
     }
 }

@@ -163,7 +163,7 @@ impl Cluster {
     /// The source of a load client's requests; `None` while its Pod is not running.
     pub(crate) fn load_sender(&self, spec: &LoadSpec) -> Option<Sender> {
         match &spec.stand {
-            LoadSource::Node(node) => Some(self.sender_on(node)),
+            LoadSource::Node(node) => Some(self.router().sender_on(node)),
             LoadSource::Outside => Some(Sender::external()),
             LoadSource::Pod(namespace, name) => {
                 let (node, sandbox) = self.nodes.running_sandbox(namespace, name)?;

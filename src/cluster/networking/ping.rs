@@ -20,7 +20,8 @@ const ARP_TIMEOUT: SimDuration = SimDuration::from_secs(3);
 impl Cluster {
     pub(crate) fn ping(&mut self, origin: Origin, sender: &Sender, to: IpAddr) {
         let mut random = self.networking.random.clone();
-        let path = self.connection_path("ICMP", sender, SocketAddr::new(to, 0), &mut random);
+        let path =
+            self.router().connection_path("ICMP", sender, SocketAddr::new(to, 0), &mut random);
         self.networking.random = random;
 
         let (target, is_machine) = match path.end {

@@ -6,10 +6,10 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use podlab_engine::CauseId;
-use podlab_machine::cri::{HttpRequest, HttpResponse, OutgoingResult, SandboxId, SocketOutcome};
+use podlab_machine::cri::{HttpRequest, HttpResponse, OutgoingResult, SocketOutcome};
 use podlab_network::{AccessLogEntry, RoutingDecision, Upstream, UpstreamError};
 
-use crate::index::{AddonIndex, NodeIndex};
+use crate::index::AddonIndex;
 use crate::networking::traffic::{Hop, Origin};
 use crate::signal::Signal;
 use crate::state::Cluster;
@@ -52,29 +52,6 @@ impl InFlightRequests {
 }
 
 impl Cluster {
-    pub(crate) fn balancer_listening_on(
-        &self,
-        node_index: NodeIndex,
-        sandbox: SandboxId,
-        port: u16,
-    ) -> Option<AddonIndex> {
-        let machine = &self.nodes[node_index].machine;
-        let is_in_sandbox =
-            |container| machine.container(container).is_some_and(|one| one.sandbox == sandbox);
-        // The health check has its own port and bypasses the routing rules.
-        let listens = |index| {
-            self.networking.addons.balancer(index).is_some_and(|balancer| balancer.listens(port))
-        };
-
-        let mut candidates = self
-            .networking
-            .addons
-            .balancers_on(node_index)
-            .filter(|(_, container)| is_in_sandbox(*container));
-        let found = candidates.find(|(index, _)| listens(*index) && self.is_addon_up(*index));
-        found.map(|(index, _)| index).filter(|_| machine.listening_ports(sandbox).contains(&port))
-    }
-
     /// Routes a request that has reached a balancer.
     pub(crate) fn accept_proxied(
         &mut self,
@@ -165,7 +142,7 @@ impl Cluster {
         // The balancer terminates TLS.
         let mut request = HttpRequest { path, tls: None, ..proxied.request.clone() };
         proxied.upstream.request_headers.apply(&mut request.headers);
-        let sender = self.addon_sender(addon_index);
+        let sender = self.router().addon_sender(addon_index);
         request.from = sender.ip;
 
         let origin = Origin::Proxied(id, attempt);
@@ -234,7 +211,7 @@ impl Cluster {
         response: HttpResponse,
     ) {
         let now = self.now;
-        let is_up = self.is_addon_up(addon_index);
+        let is_up = self.networking.addons.is_up(addon_index, &self.nodes);
         let (node_index, container) = self.networking.addons.location(addon_index);
         let Some(balancer) = self.networking.addons.balancer(addon_index) else { return };
         if !is_up {

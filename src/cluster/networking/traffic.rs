@@ -116,7 +116,7 @@ impl Cluster {
                 self.open_connection(
                     origin,
                     &sender,
-                    self.behind_loopback(node_index, request.transport(), to),
+                    self.router().behind_loopback(node_index, request.transport(), to),
                     Some(request),
                     cause,
                 );
@@ -124,7 +124,7 @@ impl Cluster {
             Outgoing::Tcp { to } => self.open_connection(
                 origin,
                 &sender,
-                self.behind_loopback(node_index, "TCP", to),
+                self.router().behind_loopback(node_index, "TCP", to),
                 None,
                 cause,
             ),
@@ -183,7 +183,7 @@ impl Cluster {
         cause: CauseId,
     ) {
         let mut random = self.networking.random.clone();
-        let path = self.connection_path(
+        let path = self.router().connection_path(
             request.as_ref().map_or("TCP", HttpRequest::transport),
             sender,
             to,
@@ -223,7 +223,7 @@ impl Cluster {
                     self.networking.loads[load]
                         .connected(number, Connection { node_index: node_index.0, to });
                 }
-                let from = self.snat_address(path.route.as_ref(), &target);
+                let from = self.router().snat_address(path.route.as_ref(), &target);
                 let request = request.map(|request| HttpRequest {
                     port: to.port(),
                     from: from.or(request.from),
@@ -335,7 +335,7 @@ impl Cluster {
         // An ingress controller's requests are routed by its add-on, not by the program in the
         // container.
         if let (Some(request), Some(addon_index)) =
-            (&request, self.balancer_listening_on(node_index, sandbox, to.port()))
+            (&request, self.router().balancer_listening_on(node_index, sandbox, to.port()))
         {
             return self.accept_proxied(addon_index, origin, request.clone(), cause);
         }

@@ -101,7 +101,7 @@ impl Cluster {
             trace.add_hop("socket", &pod, format!("a process listens on {}", to.port()));
             if let Some(request) = &client.request
                 && let Some(addon_index) =
-                    self.balancer_listening_on(node_index, sandbox.id, to.port())
+                    self.router().balancer_listening_on(node_index, sandbox.id, to.port())
             {
                 return self.trace_balancer(
                     addon_index,
@@ -167,7 +167,7 @@ impl Cluster {
                 );
                 let client = TraceClient {
                     label,
-                    sender: self.addon_sender(addon_index),
+                    sender: self.router().addon_sender(addon_index),
                     sandbox,
                     request: None,
                 };

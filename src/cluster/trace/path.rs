@@ -19,8 +19,12 @@ impl Cluster {
         to: SocketAddr,
         trace: &mut Trace,
     ) {
-        let path =
-            self.connection_path(protocol, &client.sender, to, &mut self.networking.random.clone());
+        let path = self.router().connection_path(
+            protocol,
+            &client.sender,
+            to,
+            &mut self.networking.random.clone(),
+        );
         if let Some(route) = &path.route {
             self.trace_rule(route, &path.routing_node, to, trace);
         }

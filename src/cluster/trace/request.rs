@@ -68,7 +68,7 @@ impl Cluster {
             Source::Node(name) => match self.node(name) {
                 Some(node) if node.is_on => Ok(TraceClient {
                     label: format!("node/{name}"),
-                    sender: self.sender_on(name),
+                    sender: self.router().sender_on(name),
                     sandbox: None,
                     request: None,
                 }),

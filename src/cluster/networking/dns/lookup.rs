@@ -111,7 +111,7 @@ impl<'a> Lookup<'a> {
                 self.elapsed += name_server.core.usage.queue_delay(cluster.now);
                 let query = Query { from: self.sender.ip, ..query.clone() };
                 let previous_sender =
-                    std::mem::replace(&mut self.sender, cluster.addon_sender(index));
+                    std::mem::replace(&mut self.sender, cluster.router().addon_sender(index));
                 self.depth += 1;
                 let reply = cluster.record_source(index, name_server, &query.name).resolve(
                     &query,
@@ -158,7 +158,7 @@ impl<'a> Lookup<'a> {
             return if allowed { Destination::External(outcome) } else { Destination::Dropped };
         }
 
-        let path = cluster.connection_path("UDP", &self.sender, to, &mut self.random);
+        let path = cluster.router().connection_path("UDP", &self.sender, to, &mut self.random);
         // Only these choices leave something behind on the node: a counter, an affinity or a
         // conntrack entry.
         if let Some(Route::Chosen(choice)) = path.route

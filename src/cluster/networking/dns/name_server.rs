@@ -109,7 +109,7 @@ impl Cluster {
             let Some(config) = sandbox.map(|sandbox| &sandbox.config) else { continue };
             let pod = ObjectKey::new(Kind::Pod, &*config.namespace, &*config.name);
             states.retain(|state| state.pod != pod);
-            let is_up = self.is_addon_up(index);
+            let is_up = self.networking.addons.is_up(index, &self.nodes);
             states.push(NameServerState {
                 pod,
                 node: Arc::clone(&self.nodes[node_index].name),
@@ -131,7 +131,7 @@ impl Cluster {
             .addons
             .name_server(index)
             .filter(answers)
-            .filter(|_| self.is_addon_up(index))
+            .filter(|_| self.networking.addons.is_up(index, &self.nodes))
     }
 
     /// The server that holds the records for `name`: the queried one or, for SkyDNS, the kube2sky
@@ -240,7 +240,7 @@ impl Cluster {
         let now = self.now;
         for exchange in &lookup.exchanges {
             let Some(index) = exchange.addon_index else { continue };
-            let server_ip = self.addon_sender(index).ip;
+            let server_ip = self.router().addon_sender(index).ip;
             let cpu_milli = self.addon_cpu_milli(index);
             let Some(server) = self.networking.addons.name_server_mut(index) else { continue };
             server.core.usage.enqueue(now, cpu_milli);

@@ -61,7 +61,9 @@ impl Cluster {
         outcome: DnsOutcome,
         addon_index: Option<AddonIndex>,
     ) {
-        if addon_index.is_none_or(|addon_index| self.is_addon_up(addon_index)) {
+        if addon_index
+            .is_none_or(|addon_index| self.networking.addons.is_up(addon_index, &self.nodes))
+        {
             self.on_result(origin, OutgoingResult::Dns(outcome));
         }
     }
