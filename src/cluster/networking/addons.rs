@@ -183,7 +183,7 @@ impl Cluster {
             request_count: 0,
         });
 
-        self.read_corefile(index, true);
+        self.start_name_server(index);
         self.call_actor(actor, cause, None);
     }
 
@@ -202,20 +202,13 @@ impl Cluster {
     /// Runs after each message to an add-on: reloads the Corefile if due, updates readiness and
     /// flushes the log.
     pub(crate) fn sync_addon(&mut self, index: AddonIndex) {
-        if self
-            .networking
-            .addons
-            .name_server_mut(index)
-            .is_some_and(|server| server.core.take_reload_due())
-        {
-            self.read_corefile(index, false);
-        }
-
-        if let Some(server) = self.networking.addons.name_server(index) {
-            let now = self.now;
-            let is_ready = server.core.is_ready();
-            let (node_index, container) = self.networking.addons.location(index);
-            self.nodes[node_index].machine.set_component_ready(now, container, is_ready);
+        let (node, container) = self.networking.addons.location(index);
+        if let Some(server) = self.networking.addons.name_server_mut(index) {
+            let machine = &mut self.nodes[node].machine;
+            if server.core.take_reload_due() {
+                server.reload(machine, container, self.now);
+            }
+            machine.set_component_ready(self.now, container, server.core.is_ready());
         }
         self.flush_addon_log(index);
     }

@@ -10,6 +10,7 @@ use podlab_network::{Load, LoadSource, LoadSpec, Outcome};
 
 use crate::index::NodeIndex;
 use crate::networking::connection_path::Sender;
+use crate::networking::dns::stub;
 use crate::networking::traffic::{Hop, Origin};
 use crate::signal::Signal;
 use crate::state::Cluster;
@@ -73,7 +74,7 @@ impl Cluster {
                 let result = OutgoingResult::Dns(DnsOutcome::NoSuchName(Vec::new()));
                 self.send_result(origin, result, elapsed);
             }
-            (Some(ip), elapsed) if Self::is_slow_lookup(elapsed) => {
+            (Some(ip), elapsed) if elapsed > stub::SLOW_LOOKUP => {
                 self.schedule_after(
                     elapsed,
                     Signal::Hop(Box::new(Hop::Resolved { load: index, number, ip })),
@@ -196,7 +197,8 @@ impl Cluster {
                 .map(|(_, sandbox)| Arc::clone(&sandbox.config.dns)),
             _ => None,
         };
-        let dns = pod_dns.unwrap_or_else(|| self.default_dns_config(&spec.namespace).into());
+        let dns = pod_dns
+            .unwrap_or_else(|| stub::default_config(&spec.namespace, &self.spec.dns.domain).into());
         self.resolve(sender, &dns, &spec.host)
     }
 }

@@ -117,7 +117,7 @@ impl Cluster {
         let dns = client.sandbox.map(|sandbox| &sandbox.config.dns);
         // A sender that is no Pod uses the name servers outside the cluster.
         let Some((dns, server)) = dns.and_then(|dns| Some((dns, *dns.nameservers.first()?))) else {
-            if let Some(ip) = self.resolve_external(host) {
+            if let Some(ip) = self.resolver().resolve_external(host) {
                 trace.add_hop(
                     "resolver",
                     &client.label,
@@ -145,7 +145,7 @@ impl Cluster {
         }
 
         for name in dns.search_names(host) {
-            let lookup = self.dns_lookup(&client.sender, server, &name, RecordType::A);
+            let lookup = self.resolver().lookup(&client.sender, server, &name, RecordType::A);
             let QueryResult::Response(outcome) = &lookup.result else {
                 trace.add_hop("resolver", &client.label, format!("asks {server} for {name}"));
                 self.trace_path("UDP", client, SocketAddr::new(server, 53), trace);
@@ -158,10 +158,11 @@ impl Cluster {
                 DnsOutcome::NoSuchName(_) => "NXDOMAIN".to_owned(),
                 DnsOutcome::ServerFailure => "SERVFAIL".to_owned(),
             };
-            let responder = self.responding_pod(&lookup).map_or_else(String::new, |(node, pod)| {
-                trace.add_waypoint(&node, &pod, true);
-                format!(" ({pod})")
-            });
+            let responder =
+                self.resolver().responding_pod(&lookup).map_or_else(String::new, |(node, pod)| {
+                    trace.add_waypoint(&node, &pod, true);
+                    format!(" ({pod})")
+                });
             trace.add_hop("resolver", &client.label, format!("{name} -> {text}{responder}"));
 
             if let DnsOutcome::Records(records) = outcome

@@ -3,19 +3,18 @@
 use std::net::IpAddr;
 
 use podlab_machine::DnsConfig;
-use podlab_machine::cri::{DnsOutcome, RecordType, resolved_address};
-use podlab_network::{CLUSTER_DNS, ExternalDns, Kubernetes, Query};
+use podlab_machine::cri::{DnsOutcome, RecordType};
+use podlab_network::{CLUSTER_DNS, Denial, ExternalDns, Kubernetes, Network, Query};
 
 use crate::addon::Addon;
 use crate::networking::Networking;
 use crate::spec::ClusterSpec;
-use crate::state::Cluster;
 
 #[derive(Clone, Debug)]
 pub(crate) struct BuiltInDns {
     /// Serves the cluster domain if no DNS add-on is installed.
     kubernetes: Option<Kubernetes>,
-    pub(super) external: ExternalDns,
+    external: ExternalDns,
 }
 
 impl BuiltInDns {
@@ -35,67 +34,48 @@ impl BuiltInDns {
             external,
         }
     }
+
+    /// The answer of the built-in resolver, which passes names outside the cluster on to
+    /// `upstream`.
+    pub(super) fn answer(
+        &self,
+        query: &Query,
+        services: &Network,
+        upstream: Option<IpAddr>,
+    ) -> DnsOutcome {
+        let table = services.table();
+        let internal = self
+            .kubernetes
+            .as_ref()
+            .and_then(|plugin| plugin.resolve(&query.name, query.record, table, |_, _| true));
+        let external = || self.external_answer(upstream?, &query.name, query.record);
+        internal.or_else(external).unwrap_or(DnsOutcome::ServerFailure)
+    }
+
+    /// `None` if there is no external server at this address.
+    pub(super) fn external_answer(
+        &self,
+        server: IpAddr,
+        name: &str,
+        record: RecordType,
+    ) -> Option<DnsOutcome> {
+        self.external.resolve(server, name, record)
+    }
 }
 
 impl Networking {
+    /// The NetworkPolicy denial, if any, that blocks a Pod's queries to the cluster DNS.
+    pub(crate) fn dns_denial(&self, host: &str, from: Option<IpAddr>) -> Option<Box<Denial>> {
+        if host.parse::<IpAddr>().is_ok() {
+            return None;
+        }
+        self.fabric.policies()?.verdict_on_dns(from?, CLUSTER_DNS, "UDP").err()
+    }
+
     /// Whether the built-in resolver answers at this address.
     pub(crate) fn has_built_in_dns(&self, server: IpAddr) -> bool {
         server == CLUSTER_DNS
             && self.dns.kubernetes.is_some()
             && self.services.table().by_ip(server).is_none()
-    }
-}
-
-impl Cluster {
-    /// Whether the built-in resolver serves cluster DNS, instead of Pods.
-    #[must_use]
-    pub fn uses_built_in_dns(&self) -> bool {
-        self.networking.has_built_in_dns(CLUSTER_DNS)
-    }
-
-    /// Every Service's DNS name with the result of an A query.
-    #[must_use]
-    pub fn service_names(&self) -> Vec<(String, DnsOutcome)> {
-        let domain = &self.spec.dns.domain;
-        let table = self.networking.services.table();
-        let plugin = Kubernetes::for_domain(domain);
-        let existing = table.iter().filter(|(_, version)| version.service.is_some());
-        let names =
-            existing.map(|((namespace, service), _)| format!("{service}.{namespace}.svc.{domain}"));
-        names
-            .filter_map(|name| {
-                let outcome = plugin.resolve(&name, RecordType::A, table, |_, _| true)?;
-                Some((name, outcome))
-            })
-            .collect()
-    }
-
-    pub(crate) fn resolve_external(&self, host: &str) -> Option<IpAddr> {
-        let resolver = self.nodes.first()?.config.host_dns.nameservers.first()?;
-        match self.networking.dns.external.resolve(
-            *resolver,
-            &host.to_ascii_lowercase(),
-            RecordType::A,
-        )? {
-            DnsOutcome::Records(records) => resolved_address(host, &records),
-            _ => None,
-        }
-    }
-
-    pub(super) fn built_in_response(&self, query: &Query) -> DnsOutcome {
-        let plugin = self.networking.dns.kubernetes.as_ref();
-        let table = self.networking.services.table();
-        let internal =
-            plugin.and_then(|plugin| plugin.resolve(&query.name, query.record, table, |_, _| true));
-        internal.unwrap_or_else(|| {
-            let resolver = self
-                .nodes
-                .first()
-                .and_then(|node| node.config.host_dns.nameservers.first().copied());
-            let external = resolver.and_then(|server| {
-                self.networking.dns.external.resolve(server, &query.name, query.record)
-            });
-            external.unwrap_or(DnsOutcome::ServerFailure)
-        })
     }
 }

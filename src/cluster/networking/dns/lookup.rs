@@ -2,19 +2,16 @@
 //! records the result afterwards.
 
 use std::net::{IpAddr, SocketAddr};
-use std::sync::Arc;
 
 use podlab_engine::{SimDuration, Stream};
-use podlab_machine::ContainerId;
-use podlab_machine::cri::{DnsOutcome, RecordType};
+use podlab_machine::cri::DnsOutcome;
 use podlab_network::proxy::Pick;
 use podlab_network::{Choice, Flow, NameServers, Query, QueryResult, Reply, Route};
 
-use super::name_server::NameServer;
-use crate::index::{AddonIndex, NodeIndex};
+use super::resolver::Resolver;
+use crate::index::AddonIndex;
 use crate::networking::Networking;
 use crate::networking::connection_path::{PathEnd, Sender};
-use crate::state::Cluster;
 
 const PORT: u16 = 53;
 const MAX_FORWARD_DEPTH: usize = 6;
@@ -40,9 +37,16 @@ pub(crate) struct LookupReport {
     pub(super) routed: Vec<(Box<Choice>, Sender)>,
 }
 
+impl LookupReport {
+    /// The server that the client itself has asked, if it runs in a Pod.
+    pub(super) fn responder(&self) -> Option<AddonIndex> {
+        self.exchanges.last()?.addon_index
+    }
+}
+
 /// A lookup in progress.
-struct Lookup<'a> {
-    cluster: &'a Cluster,
+pub(super) struct Lookup<'a> {
+    resolver: Resolver<'a>,
     sender: Sender,
     elapsed: SimDuration,
     exchanges: Vec<Exchange>,
@@ -51,7 +55,7 @@ struct Lookup<'a> {
     routed: Vec<(Box<Choice>, Sender)>,
 }
 
-enum Destination {
+pub(super) enum Destination {
     BuiltIn,
     External(DnsOutcome),
     Addon(AddonIndex),
@@ -75,16 +79,19 @@ impl NameServers for Lookup<'_> {
 }
 
 impl<'a> Lookup<'a> {
-    fn new(cluster: &'a Cluster, sender: &Sender) -> Self {
-        let sender = sender.clone();
-        let random = cluster.networking.random.clone();
-        let elapsed = SimDuration::ZERO;
-        let exchanges = Vec::new();
-        let routed = Vec::new();
-        Self { cluster, sender, elapsed, exchanges, depth: 0, random, routed }
+    pub(super) fn new(resolver: Resolver<'a>, sender: &Sender) -> Self {
+        Self {
+            resolver,
+            sender: sender.clone(),
+            elapsed: SimDuration::ZERO,
+            exchanges: Vec::new(),
+            depth: 0,
+            random: resolver.router.networking.random.clone(),
+            routed: Vec::new(),
+        }
     }
 
-    fn finish(self, result: QueryResult) -> LookupReport {
+    pub(super) fn finish(self, result: QueryResult) -> LookupReport {
         LookupReport {
             result,
             elapsed: self.elapsed,
@@ -94,28 +101,28 @@ impl<'a> Lookup<'a> {
         }
     }
 
-    fn query_at(&mut self, destination: Destination, query: &Query) -> QueryResult {
-        let cluster = self.cluster;
-        let round_trip = SimDuration::from_micros(cluster.spec.delays.network) * 2;
+    pub(super) fn query_at(&mut self, destination: Destination, query: &Query) -> QueryResult {
+        let resolver = self.resolver;
+
         let (addon_index, reply) = match destination {
             Destination::Dropped => return QueryResult::NoResponse,
             Destination::Refused => return QueryResult::Refused,
             Destination::BuiltIn => {
-                (None, Reply { outcome: cluster.built_in_response(query), ..default_reply() })
+                (None, Reply { outcome: resolver.built_in_response(query), ..default_reply() })
             }
             Destination::External(outcome) => (None, Reply { outcome, ..default_reply() }),
             Destination::Addon(index) => {
-                let Some(name_server) = cluster.name_server(index) else {
+                let Some(name_server) = resolver.name_server(index) else {
                     return QueryResult::NoResponse;
                 };
-                self.elapsed += name_server.core.usage.queue_delay(cluster.now);
+                self.elapsed += name_server.core.usage.queue_delay(resolver.router.now);
                 let query = Query { from: self.sender.ip, ..query.clone() };
                 let previous_sender =
-                    std::mem::replace(&mut self.sender, cluster.router().addon_sender(index));
+                    std::mem::replace(&mut self.sender, resolver.router.addon_sender(index));
                 self.depth += 1;
-                let reply = cluster.record_source(index, name_server, &query.name).resolve(
+                let reply = resolver.record_source(index, name_server, &query.name).resolve(
                     &query,
-                    cluster.now,
+                    resolver.router.now,
                     self,
                 );
                 self.depth -= 1;
@@ -124,7 +131,7 @@ impl<'a> Lookup<'a> {
             }
         };
 
-        self.elapsed += round_trip;
+        self.elapsed += resolver.round_trip;
         let result = QueryResult::Response(reply.outcome.clone());
         self.exchanges.push(Exchange {
             addon_index,
@@ -135,15 +142,15 @@ impl<'a> Lookup<'a> {
     }
 
     fn route(&mut self, server: IpAddr, query: &Query) -> Destination {
-        let cluster = self.cluster;
+        let resolver = self.resolver;
         if let Some(destination) =
-            cluster.node_local_cache(self.sender.node.as_deref().unwrap_or_default(), server)
+            resolver.node_local_cache(self.sender.node.as_deref().unwrap_or_default(), server)
         {
             return destination;
         }
 
-        if cluster.networking.has_built_in_dns(server) {
-            return if cluster.networking.dns_denial(&query.name, self.sender.ip).is_some() {
+        if resolver.router.networking.has_built_in_dns(server) {
+            return if resolver.router.networking.dns_denial(&query.name, self.sender.ip).is_some() {
                 Destination::Dropped
             } else {
                 Destination::BuiltIn
@@ -152,13 +159,13 @@ impl<'a> Lookup<'a> {
 
         let to = SocketAddr::new(server, PORT);
         if let Some(outcome) =
-            cluster.networking.dns.external.resolve(server, &query.name, query.record)
+            resolver.router.networking.dns.external_answer(server, &query.name, query.record)
         {
-            let allowed = cluster.networking.is_egress_allowed(self.sender.ip, to);
+            let allowed = resolver.router.networking.is_egress_allowed(self.sender.ip, to);
             return if allowed { Destination::External(outcome) } else { Destination::Dropped };
         }
 
-        let path = cluster.router().connection_path("UDP", &self.sender, to, &mut self.random);
+        let path = resolver.router.connection_path("UDP", &self.sender, to, &mut self.random);
         // Only these choices leave something behind on the node: a counter, an affinity or a
         // conntrack entry.
         if let Some(Route::Chosen(choice)) = path.route
@@ -168,9 +175,9 @@ impl<'a> Lookup<'a> {
         }
 
         match path.end {
-            PathEnd::Arrives(node_index, to) => match cluster.name_server_at(node_index, to) {
+            PathEnd::Arrives(node_index, to) => match resolver.name_server_at(node_index, to) {
                 Some(index) => Destination::Addon(index),
-                None if cluster.nodes.find_sandbox(node_index, to).is_some() => {
+                None if resolver.router.nodes.find_sandbox(node_index, to).is_some() => {
                     Destination::Refused
                 }
                 None => Destination::Dropped,
@@ -202,67 +209,5 @@ impl Networking {
                 is_from_own_node: false,
             })
             .is_ok()
-    }
-}
-
-impl Cluster {
-    /// Queries a name server, without side effects.
-    pub(crate) fn dns_lookup(
-        &self,
-        sender: &Sender,
-        server: IpAddr,
-        name: &str,
-        record: RecordType,
-    ) -> LookupReport {
-        let query = Query { name: name.to_ascii_lowercase(), record, from: sender.ip };
-        let mut lookup = Lookup::new(self, sender);
-        let result = lookup.send_query(server, &query);
-        lookup.finish(result)
-    }
-
-    /// Queries a given server directly, for a second query from the same socket, which the kernel
-    /// routes to the same server.
-    pub(super) fn dns_lookup_at(
-        &self,
-        sender: &Sender,
-        addon_index: AddonIndex,
-        name: &str,
-        record: RecordType,
-    ) -> LookupReport {
-        let query = Query { name: name.to_ascii_lowercase(), record, from: sender.ip };
-        let mut lookup = Lookup::new(self, sender);
-        let result = lookup.query_at(Destination::Addon(addon_index), &query);
-        lookup.finish(result)
-    }
-
-    /// The node and name of the Pod that responded, if a Pod did.
-    pub(crate) fn responding_pod(&self, lookup: &LookupReport) -> Option<(Arc<str>, String)> {
-        let (node_index, container) =
-            self.networking.addons.location(lookup.exchanges.last()?.addon_index?);
-        let machine = &self.nodes[node_index].machine;
-        let sandbox = machine.container(container).and_then(|one| machine.sandbox(one.sandbox))?;
-        Some((Arc::clone(&self.nodes[node_index].name), format!("pod/{}", sandbox.config.name)))
-    }
-
-    /// The node-local DNS cache that binds this address. A killed cache leaves its address and
-    /// rules behind, so queries are refused until it restarts.
-    fn node_local_cache(&self, node: &str, server: IpAddr) -> Option<Destination> {
-        let node_index = self.nodes.find(node)?;
-        let binds =
-            |(_, location, name_server): &(AddonIndex, (NodeIndex, ContainerId), &NameServer)| {
-                location.0 == node_index && name_server.binds.contains(&server)
-            };
-        let (index, (_, container), _) =
-            self.networking.addons.name_servers().filter(binds).last()?;
-        if self.name_server(index).is_some() {
-            return Some(Destination::Addon(index));
-        }
-        let exit = self.nodes[node_index].machine.container(container)?.exit.clone()?;
-        // 137 is SIGKILL.
-        (exit.code == 137).then_some(Destination::Refused)
-    }
-
-    pub(super) fn has_node_local_cache(&self, node: &str, server: IpAddr) -> bool {
-        self.node_local_cache(node, server).is_some()
     }
 }
