@@ -91,15 +91,13 @@ impl Cluster {
     /// All objects of a kind, by namespace and name.
     #[must_use]
     pub fn objects(&self, kind: Kind) -> Vec<Object> {
-        let range = storage_key::range(kind, "");
-        let Some(store) = self.store() else { return Vec::new() };
-        store.iter(&range).filter_map(|entry| Stored::read(entry)).collect()
+        objects_in(self.store(), kind)
     }
 
     /// All objects of a kind known at compile time.
     #[must_use]
     pub fn all<R: Resource>(&self) -> Vec<Arc<R>> {
-        self.objects(R::KIND).iter().filter_map(R::of).cloned().collect()
+        all_in(self.store())
     }
 
     /// The number of objects of a kind, without reading each.
@@ -326,4 +324,14 @@ impl Cluster {
 
         states
     }
+}
+
+fn objects_in(store: Option<&Store<Stored>>, kind: Kind) -> Vec<Object> {
+    let range = storage_key::range(kind, "");
+    let Some(store) = store else { return Vec::new() };
+    store.iter(&range).filter_map(|entry| Stored::read(entry)).collect()
+}
+
+pub(crate) fn all_in<R: Resource>(store: Option<&Store<Stored>>) -> Vec<Arc<R>> {
+    objects_in(store, R::KIND).iter().filter_map(R::of).cloned().collect()
 }

@@ -4,16 +4,17 @@ use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
 use podlab_machine::cri::HttpRequest;
-use podlab_model::Meta;
 use podlab_model::networking::NetworkPolicy;
 use podlab_model::selector::Selector;
+use podlab_model::{Meta, Pod};
 use podlab_network::RoutingDecision;
 
+use super::Tracer;
 use super::report::Trace;
 use super::request::TraceClient;
 use crate::index::{AddonIndex, NodeIndex};
 use crate::networking::Networking;
-use crate::state::Cluster;
+use crate::view::all_in;
 
 impl Networking {
     /// Traces the interfaces, tunnel and MTU between two machines.
@@ -65,7 +66,7 @@ impl Networking {
     }
 }
 
-impl Cluster {
+impl Tracer<'_> {
     pub(super) fn trace_arrival(
         &self,
         client: &TraceClient<'_>,
@@ -74,8 +75,8 @@ impl Cluster {
         to: SocketAddr,
         trace: &mut Trace,
     ) {
-        let target = &self.nodes[node_index];
-        self.networking.trace_links(client, last_hop, &target.name, trace);
+        let target = &self.router.nodes[node_index];
+        self.router.networking.trace_links(client, last_hop, &target.name, trace);
         self.trace_policies(to.ip(), trace);
 
         let Some(sandbox) =
@@ -101,7 +102,7 @@ impl Cluster {
             trace.add_hop("socket", &pod, format!("a process listens on {}", to.port()));
             if let Some(request) = &client.request
                 && let Some(addon_index) =
-                    self.router().balancer_listening_on(node_index, sandbox.id, to.port())
+                    self.router.balancer_listening_on(node_index, sandbox.id, to.port())
             {
                 return self.trace_balancer(
                     addon_index,
@@ -133,14 +134,14 @@ impl Cluster {
 
     /// Traces a balancer's routing decision and the path to its upstream endpoint.
     fn trace_balancer(&self, addon_index: AddonIndex, request: HttpRequest, trace: &mut Trace) {
-        let Some(balancer) = self.networking.addons.balancer(addon_index) else { return };
-        let (node_index, container) = self.networking.addons.location(addon_index);
-        let machine = &self.nodes[node_index].machine;
+        let Some(balancer) = self.router.networking.addons.balancer(addon_index) else { return };
+        let (node_index, container) = self.router.networking.addons.location(addon_index);
+        let machine = &self.router.nodes[node_index].machine;
         let sandbox = machine.container(container).and_then(|one| machine.sandbox(one.sandbox));
         let label =
             sandbox.map_or_else(String::new, |sandbox| format!("pod/{}", sandbox.config.name));
 
-        match balancer.route(&request, self.networking.addons.request_count(addon_index)) {
+        match balancer.route(&request, self.router.networking.addons.request_count(addon_index)) {
             RoutingDecision::Respond { response, reason, .. } if response.status >= 400 => {
                 trace.fail_at(
                     balancer.hop_name(),
@@ -167,7 +168,7 @@ impl Cluster {
                 );
                 let client = TraceClient {
                     label,
-                    sender: self.router().addon_sender(addon_index),
+                    sender: self.router.addon_sender(addon_index),
                     sandbox,
                     request: None,
                 };
@@ -178,14 +179,15 @@ impl Cluster {
 
     /// Reports NetworkPolicies that select the Pod although the plugin does not enforce them.
     fn trace_policies(&self, ip: IpAddr, trace: &mut Trace) {
-        if self.networking.fabric.policies().is_some() {
+        if self.router.networking.fabric.policies().is_some() {
             return;
         }
-        if self.count::<NetworkPolicy>(|_| true) == 0 {
+        let policies = all_in::<NetworkPolicy>(self.store);
+        if policies.is_empty() {
             return;
         }
 
-        let pods = self.all::<podlab_model::Pod>();
+        let pods = all_in::<Pod>(self.store);
         let text = ip.to_string();
         let Some(pod) = pods.iter().find(|pod| pod.status.pod_ip() == Some(&text)) else { return };
 
@@ -197,8 +199,7 @@ impl Cluster {
                     .is_ok_and(|one| one.matches(pod.metadata.label_map()))
         };
 
-        let names: Vec<String> = self
-            .all::<NetworkPolicy>()
+        let names: Vec<String> = policies
             .iter()
             .filter(|policy| selects(policy))
             .map(|policy| policy.metadata.name().to_owned())

@@ -11,4 +11,39 @@ mod path;
 mod report;
 mod request;
 
+use podlab_apiserver::Stored;
+use podlab_etcd::Store;
+
+use crate::networking::connection_path::Router;
+use crate::networking::dns::Resolver;
+use crate::state::Cluster;
+
 pub use report::{Source, Target, Trace, TraceHop, Waypoint};
+
+/// Asks the router and the resolver what they would do, and puts it into words.
+struct Tracer<'a> {
+    router: Router<'a>,
+    resolver: Resolver<'a>,
+    /// For NetworkPolicies that nothing enforces.
+    store: Option<&'a Store<Stored>>,
+}
+
+impl Cluster {
+    /// Traces a plain request for `/` from `source` to a port of a name or address.
+    ///
+    /// # Errors
+    /// When there is no such sender, or it does not run.
+    pub fn trace_request(&self, source: &Source, host: &str, port: u16) -> Result<Trace, String> {
+        self.trace_url(source, &Target { host, port, path: "/", is_secure: false })
+    }
+
+    /// Traces a request for a URL.
+    ///
+    /// # Errors
+    /// When there is no such sender, or it does not run.
+    pub fn trace_url(&self, source: &Source, target: &Target<'_>) -> Result<Trace, String> {
+        let tracer =
+            Tracer { router: self.router(), resolver: self.resolver(), store: self.store() };
+        tracer.trace_url(source, target)
+    }
+}

@@ -6,12 +6,12 @@ use std::sync::Arc;
 use podlab_network::proxy::chain;
 use podlab_network::{BlockReason, Route};
 
+use super::Tracer;
 use super::report::Trace;
 use super::request::TraceClient;
 use crate::networking::connection_path::{API_PORT, PathEnd};
-use crate::state::Cluster;
 
-impl Cluster {
+impl Tracer<'_> {
     pub(super) fn trace_path(
         &self,
         protocol: &'static str,
@@ -19,18 +19,18 @@ impl Cluster {
         to: SocketAddr,
         trace: &mut Trace,
     ) {
-        let path = self.router().connection_path(
+        let path = self.router.connection_path(
             protocol,
             &client.sender,
             to,
-            &mut self.networking.random.clone(),
+            &mut self.router.networking.random.clone(),
         );
         if let Some(route) = &path.route {
             self.trace_rule(route, &path.routing_node, to, trace);
         }
 
-        let table = &self.networking.services.conntrack;
-        let count = table.count(&path.routing_node, self.now);
+        let table = &self.router.networking.services.conntrack;
+        let count = table.count(&path.routing_node, self.router.now);
         if count >= table.max() {
             let message =
                 format!("nf_conntrack: table full ({count} of {}), dropping packet", table.max());
@@ -46,12 +46,12 @@ impl Cluster {
                 trace.add_waypoint(node, &format!("node/{node}"), false);
             }
             PathEnd::ApiServer(control_plane) => trace.add_waypoint(
-                &self.control_plane[*control_plane].name,
+                &self.router.control_plane[*control_plane].name,
                 "kube-apiserver",
                 false,
             ),
             PathEnd::Etcd(control_plane) => {
-                trace.add_waypoint(&self.control_plane[*control_plane].name, "etcd", false)
+                trace.add_waypoint(&self.router.control_plane[*control_plane].name, "etcd", false)
             }
             _ => {}
         }
@@ -87,8 +87,12 @@ impl Cluster {
                 );
             }
             PathEnd::OtherSegment(from, target) => {
-                let plugin =
-                    self.networking.fabric.plugin(&from).map_or("", |plugin| plugin.model().title);
+                let plugin = self
+                    .router
+                    .networking
+                    .fabric
+                    .plugin(&from)
+                    .map_or("", |plugin| plugin.model().title);
                 let message = format!(
                     "{plugin} sets a route to {target}, which is in another network segment"
                 );
@@ -102,14 +106,14 @@ impl Cluster {
                 trace.fail_at("policy", &place, denial.to_string(), "timeout");
             }
             PathEnd::ApiServer(control_plane) => {
-                let name = &self.control_plane[control_plane].name;
+                let name = &self.router.control_plane[control_plane].name;
                 trace.add_hop("link", name, format!("from {source} to {name}"));
                 trace.add_hop("socket", name, format!("kube-apiserver listens on {API_PORT}"));
                 trace.arrives = true;
                 trace.end = format!("arrives at kube-apiserver on {name}, port {API_PORT}");
             }
             PathEnd::Etcd(control_plane) => {
-                let name = &self.control_plane[control_plane].name;
+                let name = &self.router.control_plane[control_plane].name;
                 trace.add_hop("link", name, format!("from {source} to {name}"));
                 trace.add_hop("socket", name, format!("etcd listens on {}", to.port()));
                 trace.arrives = true;
@@ -140,7 +144,7 @@ impl Cluster {
                 trace.add_hop(
                     "rule",
                     routing_node,
-                    chain::path(self.networking.services.proxy().mode, choice),
+                    chain::path(self.router.networking.services.proxy().mode, choice),
                 );
             }
             Route::Blocked { service, reason: why, is_refused } => {
@@ -182,8 +186,10 @@ impl Cluster {
 
     /// For example `, 2 of 3 endpoints ready`, with a note if the node's rules are stale.
     fn endpoint_summary(&self, service: &(Arc<str>, Arc<str>), node: &str) -> String {
-        let network = &self.networking.services;
-        let Some(rules) = network.programmed(service, node, self.now) else { return String::new() };
+        let network = &self.router.networking.services;
+        let Some(rules) = network.programmed(service, node, self.router.now) else {
+            return String::new();
+        };
         let ready = rules.endpoints.iter().filter(|endpoint| endpoint.is_ready).count();
         let is_stale = network.table().newest(service).is_some_and(|newest| newest.at != rules.at);
         let stale_note = match (is_stale, network.proxy_stopped_at(node)) {

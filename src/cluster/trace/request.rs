@@ -9,9 +9,9 @@ use podlab_machine::cri::{
 use podlab_machine::kernel::Sandbox;
 use podlab_network::{CLUSTER_DNS, QueryResult};
 
+use super::Tracer;
 use super::report::{Source, Target, Trace};
 use crate::networking::connection_path::Sender;
-use crate::state::Cluster;
 
 pub(super) struct TraceClient<'a> {
     pub(super) label: String,
@@ -33,20 +33,12 @@ impl TraceClient<'_> {
     }
 }
 
-impl Cluster {
-    /// Traces a plain request for `/` from `source` to a port of a name or address.
-    ///
-    /// # Errors
-    /// When there is no such sender, or it does not run.
-    pub fn trace_request(&self, source: &Source, host: &str, port: u16) -> Result<Trace, String> {
-        self.trace_url(source, &Target { host, port, path: "/", is_secure: false })
-    }
-
+impl Tracer<'_> {
     /// Traces a request for a URL.
     ///
     /// # Errors
     /// When there is no such sender, or it does not run.
-    pub fn trace_url(&self, source: &Source, target: &Target<'_>) -> Result<Trace, String> {
+    pub(super) fn trace_url(&self, source: &Source, target: &Target<'_>) -> Result<Trace, String> {
         let Target { host, port, path, is_secure } = *target;
         let headers = vec![("Host".to_owned(), host.to_owned())];
         let tls = is_secure.then(|| host.into());
@@ -65,18 +57,20 @@ impl Cluster {
 
     fn trace_client(&self, source: &Source) -> Result<TraceClient<'_>, String> {
         match source {
-            Source::Node(name) => match self.node(name) {
-                Some(node) if node.is_on => Ok(TraceClient {
-                    label: format!("node/{name}"),
-                    sender: self.router().sender_on(name),
-                    sandbox: None,
-                    request: None,
-                }),
-                Some(_) => Err(format!("node \"{name}\" is switched off and sends nothing")),
-                None => Err(format!(
-                    "no node \"{name}\" with a kubelet; `kubectl get nodes` lists them"
-                )),
-            },
+            Source::Node(name) => {
+                match self.router.nodes.find(name).map(|node| &self.router.nodes[node]) {
+                    Some(node) if node.is_on => Ok(TraceClient {
+                        label: format!("node/{name}"),
+                        sender: self.router.sender_on(name),
+                        sandbox: None,
+                        request: None,
+                    }),
+                    Some(_) => Err(format!("node \"{name}\" is switched off and sends nothing")),
+                    None => Err(format!(
+                        "no node \"{name}\" with a kubelet; `kubectl get nodes` lists them"
+                    )),
+                }
+            }
             Source::Outside => Ok(TraceClient {
                 label: "outside".into(),
                 sender: Sender::external(),
@@ -84,7 +78,7 @@ impl Cluster {
                 request: None,
             }),
             Source::Pod(namespace, name) => {
-                let (node, sandbox) = self.nodes.running_sandbox(namespace, name).ok_or_else(|| {
+                let (node, sandbox) = self.router.nodes.running_sandbox(namespace, name).ok_or_else(|| {
                     format!("no running Pod \"{name}\" in namespace \"{namespace}\"; `kubectl get pods -A` lists them")
                 })?;
                 let sender = Sender {
@@ -117,7 +111,7 @@ impl Cluster {
         let dns = client.sandbox.map(|sandbox| &sandbox.config.dns);
         // A sender that is no Pod uses the name servers outside the cluster.
         let Some((dns, server)) = dns.and_then(|dns| Some((dns, *dns.nameservers.first()?))) else {
-            if let Some(ip) = self.resolver().resolve_external(host) {
+            if let Some(ip) = self.resolver.resolve_external(host) {
                 trace.add_hop(
                     "resolver",
                     &client.label,
@@ -131,8 +125,8 @@ impl Cluster {
             return None;
         };
 
-        if self.networking.has_built_in_dns(server)
-            && let Some(denial) = self.networking.dns_denial(host, client.sender.ip)
+        if self.router.networking.has_built_in_dns(server)
+            && let Some(denial) = self.router.networking.dns_denial(host, client.sender.ip)
         {
             let message = format!("the DNS is not asked: {denial}");
             trace.fail_at(
@@ -145,7 +139,7 @@ impl Cluster {
         }
 
         for name in dns.search_names(host) {
-            let lookup = self.resolver().lookup(&client.sender, server, &name, RecordType::A);
+            let lookup = self.resolver.lookup(&client.sender, server, &name, RecordType::A);
             let QueryResult::Response(outcome) = &lookup.result else {
                 trace.add_hop("resolver", &client.label, format!("asks {server} for {name}"));
                 self.trace_path("UDP", client, SocketAddr::new(server, 53), trace);
@@ -159,7 +153,7 @@ impl Cluster {
                 DnsOutcome::ServerFailure => "SERVFAIL".to_owned(),
             };
             let responder =
-                self.resolver().responding_pod(&lookup).map_or_else(String::new, |(node, pod)| {
+                self.resolver.responding_pod(&lookup).map_or_else(String::new, |(node, pod)| {
                     trace.add_waypoint(&node, &pod, true);
                     format!(" ({pod})")
                 });
