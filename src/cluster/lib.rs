@@ -8,8 +8,10 @@
 //! 1. The cluster and its event loop: [`spec`], [`state`], [`index`], [`actor`], [`signal`],
 //!    [`input`], [`boot`], [`step`].
 //! 2. Its parts, each a field of [`Cluster`]: `control_plane`, `nodes`, `networking`, `monitoring`,
-//!    `storage`, [`kubectl`], [`external`], `pki`, `host`, `limits`, [`hall`]. An `impl Cluster` in
-//!    a part's module connects that part to the others.
+//!    `storage`, [`kubectl`], [`external`], `pki`, `host`, `limits`, [`hall`]. The hall, the PKI,
+//!    the host tools and DNS do not know [`Cluster`]: they are given what they read, and their file
+//!    `link` applies what they return. In the other parts, an `impl Cluster` connects the part to
+//!    the rest.
 //! 3. Operations on the whole cluster: [`fault`], [`view`], [`access`], [`explain`], [`trace`].
 
 pub mod access;

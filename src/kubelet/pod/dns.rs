@@ -113,6 +113,7 @@ fn within_limits(pod: &Arc<Pod>, mut dns: DnsConfig, scope: &mut Scope<'_, '_>) 
 
 #[cfg(test)]
 mod tests {
+    use super::*;
 
     #[test]
     fn a_server_or_search_domain_is_listed_once() {

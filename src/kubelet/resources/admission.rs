@@ -299,6 +299,7 @@ fn check_host_ports<'a>(
 
 #[cfg(test)]
 mod tests {
+    use super::*;
 
     fn with_init_container(restart_policy: Option<&str>) -> Arc<Pod> {
         let ports = serde_json::json!([{"containerPort": 80, "hostPort": 8080}]);

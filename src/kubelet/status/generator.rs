@@ -31,7 +31,6 @@ struct PhaseCounts {
     pending: bool,
     waiting: bool,
     running: bool,
-
     stopped: usize,
     succeeded: usize,
     restarting: bool,

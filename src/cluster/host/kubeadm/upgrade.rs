@@ -101,7 +101,6 @@ impl Kubeadm<'_> {
 
     pub(super) fn apply_upgrade(
         &mut self,
-
         target: Version,
         options: &Options<'_>,
         call: &HostCall,
@@ -132,7 +131,6 @@ impl Kubeadm<'_> {
 
     pub(super) fn upgrade_node(
         &mut self,
-
         options: &Options<'_>,
         call: &HostCall,
     ) -> Result<HostReply, String> {
@@ -162,7 +160,6 @@ impl Kubeadm<'_> {
     /// last.
     fn upgrade_static_pod(
         &mut self,
-
         target: Version,
         call: &HostCall,
     ) -> Result<Option<HostReply>, String> {
