@@ -7,10 +7,10 @@ use std::sync::Arc;
 
 use podlab_apiserver::{ApiServer, User};
 use podlab_client::{EffectBuffer, Identity};
-use podlab_controllers::{self, ControllerManager};
+use podlab_controllers::ControllerManager;
 use podlab_engine::trace::Recording;
 use podlab_engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Trace};
-use podlab_etcd::{Member, MemberId, QUOTA_DEFAULT, Settings, Store};
+use podlab_etcd::{Member, MemberId, Settings, Store};
 use podlab_kubelet::{Kubelet, KubeletConfig, NodeNetwork};
 use podlab_machine::{Catalogue, Machine, fs};
 use podlab_model::jwt::Key;
@@ -23,6 +23,7 @@ use crate::control_plane::{ControlPlane, static_pods};
 use crate::external::ExternalClients;
 use crate::fast_start::FastStart;
 use crate::host::Hosts;
+use crate::host::ssh::Sessions;
 use crate::index::{ControlPlaneIndex, IndexVec, NodeIndex};
 use crate::kubectl::Kubectl;
 use crate::limits::Limits;
@@ -38,6 +39,7 @@ use crate::signal::Signal;
 use crate::spec::{ClusterSpec, NodePool, SpecError};
 use crate::state::Cluster;
 use crate::storage::Storage;
+use ::podlab_controllers;
 
 /// When the hooks of kube-apiserver run after its start, and when the other components come up.
 const HOOKS_DELAY: SimDuration = SimDuration::from_millis(5);
@@ -71,8 +73,9 @@ impl Cluster {
             control_plane: ControlPlane::new(&spec),
             nodes: Nodes::default(),
             hall: None,
-            pki: Pki::new(spec.start_time()),
+            pki: Pki::new(spec.control_planes as usize, spec.start_time()),
             hosts: Hosts::default(),
+            ssh: Sessions::default(),
             networking: Networking::new(&spec, seed),
             monitoring: Monitoring::default(),
             storage: Storage::new(signing_key(&spec, seed), &spec.disks),
@@ -155,8 +158,7 @@ impl Cluster {
             let server = server.with_feature_gates(self.spec.feature_gates);
 
             let mut etcd = Member::bootstrap(ids[index], &ids, Store::new(), settings, self.seed);
-            // The spec has been validated.
-            etcd.set_quota(self.spec.etcd_quota_bytes().unwrap_or(QUOTA_DEFAULT));
+            etcd.set_quota(self.spec.etcd_quota_bytes().expect("the spec has been validated"));
 
             self.control_plane.nodes.push(ControlPlaneNode {
                 name: name.as_str().into(),
@@ -380,7 +382,7 @@ impl Cluster {
 
         // A restarted process has lost its memory, and reads its kubeconfig anew.
         if incarnation > 0 {
-            self.load_client_certificate(id);
+            self.pki.load_client(&mut self.actors[id], &self.nodes);
             match role {
                 Role::Scheduler(control_plane) => {
                     self.control_plane[control_plane].scheduler.1 = new_scheduler(&self.spec)
@@ -398,7 +400,7 @@ impl Cluster {
 
     /// Starts a fresh kubelet, which recovers the running containers from its machine.
     pub(crate) fn boot_kubelet(&mut self, node_index: NodeIndex) {
-        self.prepare_kubelet(node_index);
+        self.hosts.prepare_kubelet(&mut self.nodes[node_index], self.now);
         let config = Arc::clone(&self.nodes[node_index].config);
         self.nodes[node_index].kubelet = Kubelet::new(config);
         let id = self.nodes[node_index].actor;

@@ -10,11 +10,13 @@ use crate::external::ExternalClients;
 use crate::fast_start::FastStart;
 use crate::hall::Hall;
 use crate::host::Hosts;
+use crate::host::ssh::Sessions;
 use crate::index::IndexVec;
 use crate::kubectl::Kubectl;
 use crate::limits::Limits;
 use crate::monitoring::Monitoring;
 use crate::networking::Networking;
+use crate::networking::connection_path::Router;
 use crate::nodes::Nodes;
 use crate::pki::Pki;
 use crate::signal::Signal;
@@ -36,6 +38,7 @@ pub struct Cluster {
     pub(crate) hall: Option<Box<Hall>>,
     pub(crate) pki: Pki,
     pub(crate) hosts: Hosts,
+    pub(crate) ssh: Sessions,
     pub(crate) networking: Networking,
     pub(crate) monitoring: Monitoring,
     pub(crate) storage: Storage,
@@ -80,6 +83,15 @@ impl Cluster {
 
     pub(crate) fn schedule_after(&mut self, delay: SimDuration, signal: Signal) {
         self.agenda.push(self.now + delay, signal);
+    }
+
+    pub(crate) fn router(&self) -> Router<'_> {
+        Router {
+            nodes: &self.nodes,
+            control_plane: &self.control_plane,
+            networking: &self.networking,
+            now: self.now,
+        }
     }
 
     /// One-way latency between two machines; loopback is faster.

@@ -34,20 +34,10 @@ impl Cluster {
         &self.control_plane.nodes
     }
 
-    #[deprecated(note = "renamed to `control_plane_nodes`")]
-    pub fn masters(&self) -> &[ControlPlaneNode] {
-        self.control_plane_nodes()
-    }
-
     /// The machines with a kubelet.
     #[must_use]
     pub fn nodes(&self) -> &[Arc<ClusterNode>] {
         &self.nodes
-    }
-
-    #[deprecated(note = "renamed to `nodes`")]
-    pub fn workers(&self) -> &[Arc<ClusterNode>] {
-        self.nodes()
     }
 
     /// The state of kube-proxy and DNS.
@@ -64,12 +54,7 @@ impl Cluster {
     /// Whether a machine has power.
     #[must_use]
     pub fn is_on(&self, name: &str) -> bool {
-        let control_plane =
-            self.control_plane.nodes.iter().find(|control_plane| &*control_plane.name == name);
-        control_plane.map_or_else(
-            || self.node(name).is_some_and(|node| node.is_on),
-            |control_plane| control_plane.is_on,
-        )
+        self.router().is_on(name)
     }
 
     /// Whether the `Partition` fault has cut a machine off, so that `Heal` reconnects it.
@@ -106,15 +91,13 @@ impl Cluster {
     /// All objects of a kind, by namespace and name.
     #[must_use]
     pub fn objects(&self, kind: Kind) -> Vec<Object> {
-        let range = storage_key::range(kind, "");
-        let Some(store) = self.store() else { return Vec::new() };
-        store.iter(&range).filter_map(|entry| Stored::read(entry)).collect()
+        objects_in(self.store(), kind)
     }
 
     /// All objects of a kind known at compile time.
     #[must_use]
     pub fn all<R: Resource>(&self) -> Vec<Arc<R>> {
-        self.objects(R::KIND).iter().filter_map(R::of).cloned().collect()
+        all_in(self.store())
     }
 
     /// The number of objects of a kind, without reading each.
@@ -341,4 +324,14 @@ impl Cluster {
 
         states
     }
+}
+
+fn objects_in(store: Option<&Store<Stored>>, kind: Kind) -> Vec<Object> {
+    let range = storage_key::range(kind, "");
+    let Some(store) = store else { return Vec::new() };
+    store.iter(&range).filter_map(|entry| Stored::read(entry)).collect()
+}
+
+pub(crate) fn all_in<R: Resource>(store: Option<&Store<Stored>>) -> Vec<Arc<R>> {
+    objects_in(store, R::KIND).iter().filter_map(R::of).cloned().collect()
 }

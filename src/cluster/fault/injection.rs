@@ -8,6 +8,7 @@ use podlab_machine::Signal as UnixSignal;
 use podlab_machine::cri::{ContainerState, RegistryState};
 
 use crate::fault::{ComponentName, Fault, FaultError};
+use crate::host::systemd::Systemd;
 use crate::index::{ControlPlaneIndex, NodeIndex};
 use crate::nodes::Nodes;
 use crate::state::Cluster;
@@ -83,19 +84,21 @@ impl Cluster {
         match fault {
             Fault::NodeDown { node } | Fault::NodeShutdown { node } | Fault::NodeUp { node } => {
                 self.check_machine_exists(node)?;
-                if matches!(fault, Fault::NodeUp { .. }) {
-                    self.check_can_start(node)?;
+                if let (Fault::NodeUp { .. }, Some(hall)) = (fault, self.hall()) {
+                    hall.check_can_start(node)?;
                 }
                 let pods = self.pods_on(node).len();
                 Ok(format!("{node} with {pods} Pods"))
             }
             Fault::EquipmentDown { unit } | Fault::EquipmentUp { unit } => {
-                Ok(self.find_equipment(unit)?.1)
+                self.require_hall()?.preview_failure(unit)
             }
             Fault::LossySwitch { rack, .. } => {
-                Ok(self.find_equipment(&format!("switch-{rack}"))?.1)
+                self.require_hall()?.preview_failure(&format!("switch-{rack}"))
             }
-            Fault::BreakServer { node, .. } => self.find_sound_server(node).map(|_| fault.target()),
+            Fault::BreakServer { node, .. } => {
+                self.require_hall()?.find_sound_server(node).map(|_| fault.target())
+            }
             Fault::Cordon { node }
             | Fault::Uncordon { node }
             | Fault::FillDisk { node }
@@ -166,14 +169,17 @@ impl Cluster {
             Fault::NodeShutdown { node } => self.shut_down(node, cause),
             Fault::NodeUp { node } => self.power_on(node),
             Fault::EquipmentDown { unit } => {
-                self.fail_equipment(self.find_equipment(unit)?.0, cause)
+                let unit = self.require_hall()?.find_equipment(unit)?;
+                self.change_hall(cause, |hall, _| hall.fail(unit));
             }
             Fault::EquipmentUp { unit } => {
-                self.repair_equipment(self.find_equipment(unit)?.0, cause)
+                self.repair_equipment(self.require_hall()?.find_equipment(unit)?, cause)
             }
             Fault::LossySwitch { rack, percent } => self.set_switch_loss(*rack, *percent, cause),
             Fault::BreakServer { node, part } => {
-                self.fail_server(self.find_sound_server(node)?, *part, cause)
+                let server = self.require_hall()?.find_sound_server(node)?;
+                let now = self.now;
+                self.change_hall(cause, |hall, nodes| hall.break_server(server, *part, nodes, now));
             }
             Fault::KillContainer { namespace, pod, container } => {
                 self.kill_container(namespace, pod, container.as_deref(), cause)?;
@@ -347,7 +353,10 @@ impl Cluster {
     }
 
     pub(crate) fn stop_component(&mut self, component: ComponentName, host: &str, cause: CauseId) {
-        self.set_service_running(component, host, false);
+        if let Some(node) = self.nodes.find(host) {
+            Systemd::of(&mut self.nodes[node].machine).set_running(component, false, self.now);
+        }
+
         match (component, self.find_control_plane_node(host), self.nodes.find(host)) {
             (ComponentName::Kubelet, _, Some(node)) => self.stop_actor(self.nodes[node].actor),
             (ComponentName::KubeProxy, _, Some(node)) => {
@@ -363,7 +372,10 @@ impl Cluster {
     }
 
     pub(crate) fn start_component(&mut self, component: ComponentName, host: &str) {
-        self.set_service_running(component, host, true);
+        if let Some(node) = self.nodes.find(host) {
+            Systemd::of(&mut self.nodes[node].machine).set_running(component, true, self.now);
+        }
+
         match (component, self.find_control_plane_node(host), self.nodes.find(host)) {
             (ComponentName::Kubelet, _, Some(node))
                 if !self.actors[self.nodes[node].actor].is_up =>
@@ -418,10 +430,7 @@ impl Cluster {
         &self,
         name: &str,
     ) -> Result<ControlPlaneIndex, FaultError> {
-        self.control_plane
-            .nodes
-            .position(|control_plane| &*control_plane.name == name)
-            .ok_or_else(|| self.unknown_node(name))
+        self.control_plane.find(name).ok_or_else(|| self.unknown_node(name))
     }
 
     pub(crate) fn find_node(&self, name: &str) -> Result<NodeIndex, FaultError> {

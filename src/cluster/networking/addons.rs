@@ -5,14 +5,16 @@ use std::sync::Arc;
 
 use podlab_client::Component;
 use podlab_engine::CauseId;
+use podlab_kubelet::pod::worker::PodWorker;
 use podlab_machine::ContainerId;
+use podlab_model::{Meta, Pod};
 use podlab_network::{HaProxy, HttpBalancer, IngressNginx, MetalLb, Traefik};
 
 use crate::actor::{ActorId, Role};
 use crate::index::{AddonIndex, IndexVec, NodeIndex};
-use crate::networking::connection_path::Sender;
 use crate::networking::dns::NameServer;
 use crate::networking::reverse_proxy::InFlightRequests;
+use crate::nodes::Nodes;
 use crate::state::Cluster;
 
 /// Component names in the image catalogue. Those of DNS servers are in `dns::COMPONENTS`.
@@ -80,6 +82,12 @@ impl NetworkAddons {
     /// The add-on's node index and container.
     pub(crate) fn location(&self, index: AddonIndex) -> (NodeIndex, ContainerId) {
         (self.processes[index].node_index, self.processes[index].container)
+    }
+
+    /// Whether the add-on's container still runs.
+    pub(crate) fn is_up(&self, index: AddonIndex, nodes: &Nodes) -> bool {
+        let (node, container) = self.location(index);
+        nodes.is_running(node, container)
     }
 
     /// The add-on as an HTTP load balancer, if it is one.
@@ -157,7 +165,7 @@ impl Cluster {
             self.nodes[node_index].machine.container(container).map(|one| Arc::clone(&one.argv));
         let argv = argv.unwrap_or_default();
         let arguments = || argv.iter().map(String::as_str);
-        let namespace = podlab_model::Meta::namespace(&pod.metadata);
+        let namespace = pod.metadata.namespace();
         let program = match component {
             "metallb-controller" => Program::MetalLb(Box::default()),
             "ingress-nginx" => {
@@ -175,13 +183,8 @@ impl Cluster {
             request_count: 0,
         });
 
-        self.read_corefile(index, true);
+        self.start_name_server(index);
         self.call_actor(actor, cause, None);
-    }
-
-    pub(crate) fn is_addon_up(&self, index: AddonIndex) -> bool {
-        let (node_index, container) = self.networking.addons.location(index);
-        self.nodes.is_running(node_index, container)
     }
 
     pub(crate) fn flush_addon_log(&mut self, index: AddonIndex) {
@@ -199,34 +202,15 @@ impl Cluster {
     /// Runs after each message to an add-on: reloads the Corefile if due, updates readiness and
     /// flushes the log.
     pub(crate) fn sync_addon(&mut self, index: AddonIndex) {
-        if self
-            .networking
-            .addons
-            .name_server_mut(index)
-            .is_some_and(|server| server.core.take_reload_due())
-        {
-            self.read_corefile(index, false);
-        }
-
-        if let Some(server) = self.networking.addons.name_server(index) {
-            let now = self.now;
-            let is_ready = server.core.is_ready();
-            let (node_index, container) = self.networking.addons.location(index);
-            self.nodes[node_index].machine.set_component_ready(now, container, is_ready);
+        let (node, container) = self.networking.addons.location(index);
+        if let Some(server) = self.networking.addons.name_server_mut(index) {
+            let machine = &mut self.nodes[node].machine;
+            if server.core.take_reload_due() {
+                server.reload(machine, container, self.now);
+            }
+            machine.set_component_ready(self.now, container, server.core.is_ready());
         }
         self.flush_addon_log(index);
-    }
-
-    pub(crate) fn addon_sender(&self, index: AddonIndex) -> Sender {
-        let (node_index, container) = self.networking.addons.location(index);
-        let entry = &self.nodes[node_index];
-        let sandbox =
-            entry.machine.container(container).and_then(|one| entry.machine.sandbox(one.sandbox));
-        Sender {
-            node: Some(Arc::clone(&entry.name)),
-            ip: sandbox.and_then(|one| one.config.ip),
-            port: None,
-        }
     }
 
     /// Adds an actor for a container's program, authenticated as the Pod's ServiceAccount.
@@ -236,12 +220,10 @@ impl Cluster {
         container: ContainerId,
         role: Role,
         agent: &str,
-    ) -> Option<(ActorId, Arc<podlab_model::Pod>)> {
-        use podlab_model::Meta;
+    ) -> Option<(ActorId, Arc<Pod>)> {
         let entry = &self.nodes[node_index];
-        let owns_container = |pod: &&podlab_kubelet::pod::worker::PodWorker| {
-            pod.slots.iter().any(|slot| slot.current == Some(container))
-        };
+        let owns_container =
+            |pod: &&PodWorker| pod.slots.iter().any(|slot| slot.current == Some(container));
         let pod = entry
             .kubelet
             .workers()
@@ -260,7 +242,8 @@ impl Cluster {
         let actor = self.add_actor(role, name, agent, &host, &user, &groups);
         let now = self.now;
         let entry = &mut self.actors[actor];
-        (entry.is_up, entry.started_at) = (true, now);
+        entry.is_up = true;
+        entry.started_at = now;
         Some((actor, pod))
     }
 }

@@ -20,7 +20,8 @@ const ARP_TIMEOUT: SimDuration = SimDuration::from_secs(3);
 impl Cluster {
     pub(crate) fn ping(&mut self, origin: Origin, sender: &Sender, to: IpAddr) {
         let mut random = self.networking.random.clone();
-        let path = self.connection_path("ICMP", sender, SocketAddr::new(to, 0), &mut random);
+        let path =
+            self.router().connection_path("ICMP", sender, SocketAddr::new(to, 0), &mut random);
         self.networking.random = random;
 
         let (target, is_machine) = match path.end {
@@ -35,13 +36,9 @@ impl Cluster {
                 (Arc::clone(&self.control_plane[control_plane].name), true)
             }
             // A control plane node replies even though nothing listens on the port.
-            PathEnd::Refused if self.control_plane.find_by_ip(to).is_some() => {
-                match self.control_plane.find_by_ip(to) {
-                    Some(control_plane) => {
-                        (Arc::clone(&self.control_plane[control_plane].name), true)
-                    }
-                    None => return,
-                }
+            PathEnd::Refused => {
+                let Some(control_plane) = self.control_plane.find_by_ip(to) else { return };
+                (Arc::clone(&self.control_plane[control_plane].name), true)
             }
             PathEnd::NoRoute(_) => {
                 return self.send_result(origin, OutgoingResult::NoRoute, ARP_TIMEOUT);

@@ -6,10 +6,10 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use podlab_engine::CauseId;
-use podlab_machine::cri::{HttpRequest, HttpResponse, OutgoingResult, SandboxId, SocketOutcome};
+use podlab_machine::cri::{HttpRequest, HttpResponse, OutgoingResult, SocketOutcome};
 use podlab_network::{AccessLogEntry, RoutingDecision, Upstream, UpstreamError};
 
-use crate::index::{AddonIndex, NodeIndex};
+use crate::index::AddonIndex;
 use crate::networking::traffic::{Hop, Origin};
 use crate::signal::Signal;
 use crate::state::Cluster;
@@ -40,36 +40,18 @@ struct ProxiedRequest {
 
 impl InFlightRequests {
     pub(crate) fn mark_connected(&mut self, id: u64, attempt: u32) {
-        if let Some(proxied) = self.requests.get_mut(&id).filter(|one| one.attempt == attempt) {
+        if let Some(proxied) = self.in_attempt(id, attempt) {
             proxied.is_connected = true;
         }
+    }
+
+    /// The request, unless it has been answered or has moved on to another endpoint.
+    fn in_attempt(&mut self, id: u64, attempt: u32) -> Option<&mut ProxiedRequest> {
+        self.requests.get_mut(&id).filter(|proxied| proxied.attempt == attempt)
     }
 }
 
 impl Cluster {
-    pub(crate) fn balancer_listening_on(
-        &self,
-        node_index: NodeIndex,
-        sandbox: SandboxId,
-        port: u16,
-    ) -> Option<AddonIndex> {
-        let machine = &self.nodes[node_index].machine;
-        let is_in_sandbox =
-            |container| machine.container(container).is_some_and(|one| one.sandbox == sandbox);
-        // The health check has its own port and bypasses the routing rules.
-        let listens = |index| {
-            self.networking.addons.balancer(index).is_some_and(|balancer| balancer.listens(port))
-        };
-
-        let mut candidates = self
-            .networking
-            .addons
-            .balancers_on(node_index)
-            .filter(|(_, container)| is_in_sandbox(*container));
-        let found = candidates.find(|(index, _)| listens(*index) && self.is_addon_up(*index));
-        found.map(|(index, _)| index).filter(|_| machine.listening_ports(sandbox).contains(&port))
-    }
-
     /// Routes a request that has reached a balancer.
     pub(crate) fn accept_proxied(
         &mut self,
@@ -145,8 +127,11 @@ impl Cluster {
         }
 
         let to = proxied.remaining.remove(0);
-        (proxied.attempt, proxied.last_endpoint) = (proxied.attempt + 1, Some(to));
-        (proxied.is_connected, proxied.awaits_response) = (false, false);
+        proxied.attempt += 1;
+        proxied.last_endpoint = Some(to);
+        proxied.is_connected = false;
+        proxied.awaits_response = false;
+
         let cause = proxied.cause;
         let attempt = proxied.attempt;
         let addon_index = proxied.addon_index;
@@ -157,7 +142,7 @@ impl Cluster {
         // The balancer terminates TLS.
         let mut request = HttpRequest { path, tls: None, ..proxied.request.clone() };
         proxied.upstream.request_headers.apply(&mut request.headers);
-        let sender = self.addon_sender(addon_index);
+        let sender = self.router().addon_sender(addon_index);
         request.from = sender.ip;
 
         let origin = Origin::Proxied(id, attempt);
@@ -169,14 +154,7 @@ impl Cluster {
 
     /// Called twice per attempt: for the connect timeout, then for the read timeout.
     pub(crate) fn on_upstream_timeout(&mut self, id: u64, attempt: u32) {
-        let Some(proxied) = self
-            .networking
-            .addons
-            .in_flight
-            .requests
-            .get_mut(&id)
-            .filter(|one| one.attempt == attempt)
-        else {
+        let Some(proxied) = self.networking.addons.in_flight.in_attempt(id, attempt) else {
             return;
         };
 
@@ -196,14 +174,7 @@ impl Cluster {
 
     pub(crate) fn on_upstream_response(&mut self, id: u64, attempt: u32, result: OutgoingResult) {
         // The answer to an earlier attempt comes too late.
-        if self
-            .networking
-            .addons
-            .in_flight
-            .requests
-            .get(&id)
-            .is_none_or(|one| one.attempt != attempt)
-        {
+        if self.networking.addons.in_flight.in_attempt(id, attempt).is_none() {
             return;
         }
 
@@ -240,7 +211,7 @@ impl Cluster {
         response: HttpResponse,
     ) {
         let now = self.now;
-        let is_up = self.is_addon_up(addon_index);
+        let is_up = self.networking.addons.is_up(addon_index, &self.nodes);
         let (node_index, container) = self.networking.addons.location(addon_index);
         let Some(balancer) = self.networking.addons.balancer(addon_index) else { return };
         if !is_up {

@@ -148,7 +148,9 @@ impl ClusterNode {
             self.write_certificate(authority.file, &certificate, now);
         }
 
-        LEAVES.iter().for_each(|leaf| self.issue_certificate(leaf, now));
+        for leaf in &LEAVES {
+            self.issue_certificate(leaf, now);
+        }
     }
 
     pub(crate) fn install_kubelet_certificate(&mut self, now: SimTime) {
@@ -182,6 +184,17 @@ impl ClusterNode {
             .into_iter()
             .chain(embedded)
             .max_by_key(|certificate| certificate.valid.1)
+    }
+
+    pub(super) fn backdate_certificates(&mut self, seconds: i64, now: SimTime) {
+        let leaves = LEAVES.iter().map(|leaf| leaf.file);
+        let authorities = AUTHORITIES.map(|authority| authority.file);
+        for file in leaves.chain(authorities).chain([KUBELET_CONF, KUBELET_CURRENT]) {
+            if let Some(old) = self.read_certificate(file) {
+                let valid = (old.valid.0 - seconds, old.valid.1 - seconds);
+                self.write_certificate(file, &Certificate { valid, ..old }, now);
+            }
+        }
     }
 
     pub(super) fn write_certificate(
