@@ -35,6 +35,7 @@ pub fn fallocate(context: &mut Context<'_, '_>) -> i32 {
         context.print_error(&text);
         return 1;
     };
+
     let mut status = 0;
     for operand in &arguments.operands {
         let file = context.path(operand);
@@ -51,6 +52,7 @@ pub fn fallocate(context: &mut Context<'_, '_>) -> i32 {
             let missing = size.saturating_sub(length);
             view.write_zeros(&file, missing).map(|written| written == missing)
         });
+
         if let Some(error) =
             result.map_or_else(Some, |is_done| (!is_done).then_some(Errno::NoSpace))
         {
@@ -77,6 +79,7 @@ pub fn dd(context: &mut Context<'_, '_>) -> i32 {
         context.print_error("podlab models dd from /dev/zero and /dev/urandom only");
         return 1;
     };
+
     let wanted = count.map_or(u64::MAX, |count| count.saturating_mul(size));
     let file = context.path(target);
     let result = context.view().and_then(|mut view| {
@@ -87,9 +90,11 @@ pub fn dd(context: &mut Context<'_, '_>) -> i32 {
         Ok(written) => (written, (written < wanted).then_some(Errno::NoSpace)),
         Err(error) => (0, Some(error)),
     };
+
     if let Some(error) = error {
         context.print_error(&format!("error writing '{target}': {error}"));
     }
+
     // The record that did not fit still counts as read.
     let out = written / size.max(1);
     let read = out + u64::from(error == Some(Errno::NoSpace));

@@ -57,11 +57,13 @@ fn transfer(
         (false, true) => format!("can't rename '{source}': {error}"),
         (false, false) => format!("can't stat '{source}': {error}"),
     })?;
+
     let is_directory = matches!(node, Node::Directory(_));
     if is_directory && !is_recursive {
         let why = if is_gnu { "-r not specified; " } else { "" };
         return Err(format!("{why}omitting directory '{source}'"));
     }
+
     let to = destination(context, source, target);
     let is_inside = to != context.path(target);
     let name = if is_inside {
@@ -69,6 +71,7 @@ fn transfer(
     } else {
         target.into()
     };
+
     if from == to {
         // rename(2) onto itself succeeds, and busybox's mv makes no check of its own.
         return if is_move && !is_gnu {
@@ -85,11 +88,13 @@ fn transfer(
             (false, false) => format!("recursion detected, omitting directory '{source}'"),
         });
     }
+
     let placed = context.view().and_then(|mut view| {
         if is_move { view.put_node(&to, node) } else { copy(&mut view, &to, node) }
     });
     let moved = placed
         .and_then(|()| if is_move { context.view()?.remove(&from).map(drop) } else { Ok(()) });
+
     moved.map(|()| name.clone()).map_err(|error| match (is_gnu, is_move) {
         (true, true) => format!("cannot move '{source}' to '{name}': {error}"),
         (true, false) => format!("cannot create regular file '{name}': {error}"),

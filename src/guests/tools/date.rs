@@ -27,6 +27,7 @@ pub fn date(context: &mut Context<'_, '_>) -> i32 {
     let micros = i64::try_from(context.kernel.now.as_micros()).unwrap_or(0);
     let now =
         Timestamp::from_microsecond(EPOCH_UNIX_SECONDS * 1_000_000 + micros).unwrap_or_default();
+
     // The unit of `-I` is part of the same argument.
     let iso = context.argv[1..]
         .iter()
@@ -37,6 +38,7 @@ pub fn date(context: &mut Context<'_, '_>) -> i32 {
     if arguments.value('s').is_some() {
         return set_date(context);
     }
+
     let time = match arguments.value('d') {
         None => now,
         Some(text) => match parse_date(&text, now) {
@@ -47,6 +49,7 @@ pub fn date(context: &mut Context<'_, '_>) -> i32 {
             }
         },
     };
+
     let given_format = arguments.operands.iter().find_map(|arg| arg.strip_prefix('+'));
     let format = match (given_format, iso) {
         (Some(format), _) => format.to_owned(),
@@ -61,6 +64,7 @@ pub fn date(context: &mut Context<'_, '_>) -> i32 {
         (None, None) if arguments.letters.contains('R') => "%a, %d %b %Y %H:%M:%S %z".to_owned(),
         (None, None) => DEFAULT_FORMAT.to_owned(),
     };
+
     match format_time(&format, time) {
         Some(text) => {
             context.print_line(&text);

@@ -26,6 +26,7 @@ pub fn du(context: &mut Context<'_, '_>) -> i32 {
         () if has('m') => bytes.div_ceil(1 << 20).to_string(),
         () => (bytes / 1_024).to_string(),
     };
+
     let here = [".".to_owned()];
     let operands = if arguments.operands.is_empty() { &here[..] } else { &arguments.operands };
     let mut status = 0;
@@ -53,6 +54,7 @@ pub fn du(context: &mut Context<'_, '_>) -> i32 {
             }
         }
     }
+
     if has('c') {
         context.print_line(&format!("{}\ttotal", size(total)));
     }
@@ -75,6 +77,7 @@ fn walk(
             // The path exists only because something is mounted below it.
             Err(_) => continue,
         };
+
         let is_directory = row.kind == 'd';
         if is_directory {
             let below = |of: &str, inner: &str| format!("{}/{inner}", of.trim_end_matches('/'));
@@ -85,8 +88,11 @@ fn walk(
         }
         found.push(Entry { bytes: size_of_file(&row), name, depth, is_directory });
     }
+
     // Reversing puts each directory after its contents.
     found.reverse();
+
+    // `sums[depth]` collects the entries seen so far of the directory that is still to come.
     let mut sums: Vec<u64> = Vec::new();
     for entry in &mut found {
         sums.resize(sums.len().max(entry.depth + 2), 0);

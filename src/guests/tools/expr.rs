@@ -22,6 +22,7 @@ pub fn expr(context: &mut Context<'_, '_>) -> i32 {
         context.print_error(if is_gnu { gnu } else { "too few arguments" });
         return 2;
     }
+
     match (Parser { args, at: 0, depth: 0 }).evaluate() {
         Ok(value) => {
             context.print_line(&value);

@@ -45,6 +45,7 @@ pub fn mkdir(context: &mut Context<'_, '_>) -> i32 {
     let makes_parents = arguments.letters.contains('p');
     let mode = arguments.value('m').map(|text| apply_mode(0o777, &text));
     let operands: Vec<&str> = arguments.operands.iter().map(String::as_str).collect();
+
     let templates = ("can't create directory '{}'", "cannot create directory '{}'");
     for_each_path(&operands, context, templates, |context, file| {
         let mut view = context.view()?;
@@ -53,6 +54,7 @@ pub fn mkdir(context: &mut Context<'_, '_>) -> i32 {
             // An explicit mode overrides the umask.
             return mode.map_or(Ok(()), |mode| view.set_meta(file, |meta| meta.mode = mode));
         }
+
         let parts = path::parts("/", file);
         for length in 1..=parts.len() {
             let directory = format!("/{}", parts[..length].join("/"));
@@ -129,6 +131,7 @@ pub fn ln(context: &mut Context<'_, '_>) -> i32 {
         context.print_error("podlab models symbolic links only (ln -s)");
         return 1;
     }
+
     let file = destination(context, target, name);
     let result = context.view().and_then(|mut view| {
         if letters.contains('f')
@@ -138,6 +141,7 @@ pub fn ln(context: &mut Context<'_, '_>) -> i32 {
         }
         view.make_link(&file, target)
     });
+
     match result {
         Ok(()) => 0,
         Err(error) => {

@@ -66,6 +66,7 @@ pub(super) fn interfaces(kernel: &Kernel<'_>) -> Vec<Interface> {
             ..Interface::new(2, "eth0", own, mtu)
         }];
     }
+
     let mut all = vec![Interface::new(2, "eth0", own, ETHERNET_MTU)];
     let veths = kernel.veths();
     // The plugin creates the bridge for the first Pod.
@@ -90,6 +91,7 @@ pub(super) fn ifconfig(context: &mut Context<'_, '_>) -> i32 {
         context.print_error("podlab does not model changes to the network; nothing was changed");
         return 1;
     }
+
     let is_gnu = context.flavour == Flavour::Gnu;
     let (describe, loopback): (fn(&Interface) -> String, _) =
         if is_gnu { (net_tools, NET_TOOLS_LOOPBACK) } else { (busybox, BUSYBOX_LOOPBACK) };
@@ -98,6 +100,7 @@ pub(super) fn ifconfig(context: &mut Context<'_, '_>) -> i32 {
     all.push(("lo".to_owned(), loopback.to_owned()));
     all.retain(|(name, _)| operands.first().is_none_or(|wanted| wanted == name));
     all.sort();
+
     if let ([], [name]) = (&all[..], &operands[..]) {
         let prefix = if is_gnu { "" } else { "ifconfig: " };
         context.err.extend(
@@ -106,6 +109,7 @@ pub(super) fn ifconfig(context: &mut Context<'_, '_>) -> i32 {
         );
         return 1;
     }
+
     all.iter().for_each(|(_, text)| context.print_line(text));
     0
 }

@@ -23,6 +23,7 @@ pub fn ip(context: &mut Context<'_, '_>) -> i32 {
         );
         return 2;
     }
+
     if !object.is_empty() && "address".starts_with(object) {
         return if letters.contains("br") {
             print_brief(context)
@@ -53,6 +54,7 @@ fn print_links(context: &mut Context<'_, '_>, with_addresses: bool) -> i32 {
     } else {
         ("qlen 1000", "qlen 1000", "")
     };
+
     let mut text = format!(
         "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue {lo}\n    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00\n"
     );
@@ -60,6 +62,7 @@ fn print_links(context: &mut Context<'_, '_>, with_addresses: bool) -> i32 {
     if with_addresses {
         text += &format!("    inet 127.0.0.1/8 scope host lo\n{forever}");
     }
+
     for interface in interfaces(context.kernel) {
         let label = interface.label();
         let Interface { index, name, peer, master, mtu, mac, address } = interface;
@@ -77,6 +80,7 @@ fn print_links(context: &mut Context<'_, '_>, with_addresses: bool) -> i32 {
             );
         }
     }
+
     context.print(&text);
     0
 }

@@ -55,6 +55,7 @@ pub fn ls(context: &mut Context<'_, '_>) -> i32 {
             None => Default::default(),
         };
     let listing = Listing { letters, flavour: context.flavour, users, groups };
+
     let operands = if operands.is_empty() { vec!["."] } else { operands };
     let is_one_of_many = operands.len() > 1;
     let mut files = Vec::new();
@@ -83,10 +84,13 @@ pub fn ls(context: &mut Context<'_, '_>) -> i32 {
             }
         }
     }
+
     let has_title = is_one_of_many || listing.has('R');
     let mut is_first = files.is_empty();
     listing.sort(&mut files);
     context.print(&listing.format_rows(&files));
+
+    // A stack, so the order is reversed; with `-R` what lies below is listed next.
     directories.sort_by(|one, other| other.1.cmp(&one.1));
     while let Some((full, name)) = directories.pop() {
         let title = if has_title {
@@ -117,6 +121,7 @@ pub fn ls(context: &mut Context<'_, '_>) -> i32 {
             }
         }
     }
+
     status
 }
 
@@ -202,6 +207,7 @@ impl Listing {
         if !self.has('l') && !self.has('n') {
             return rows.iter().map(|row| format!("{}\n", row.name)).collect();
         }
+
         let name = |names: &NamesById, number: u32| {
             names.get(&number).cloned().unwrap_or_else(|| number.to_string())
         };
@@ -216,6 +222,7 @@ impl Listing {
                 [name(&self.users, row.meta.owner), name(&self.groups, row.meta.group), size]
             })
             .collect();
+
         // busybox has fixed columns, GNU's are as wide as they must be.
         let width = |at: usize, fixed: usize| match self.flavour {
             Flavour::Gnu => cells.iter().map(|cells| cells[at].len()).max().unwrap_or(0),
@@ -225,6 +232,7 @@ impl Listing {
         let groups = width(1, 8);
         let sizes = width(2, if self.has('h') { 7 } else { 9 });
         let links = if self.flavour == Flavour::Gnu { "1" } else { "   1" };
+
         let line = |(row, [user, group, size]): (&FileInfo, &[String; 3])| {
             let bits = format_mode(row);
             let time = format_mtime(row);

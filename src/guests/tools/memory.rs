@@ -31,6 +31,7 @@ pub fn free(context: &mut Context<'_, '_>) -> i32 {
     let total = context.kernel.shared.memory_capacity;
     let used = context.kernel.shared.memory_used;
     let left = total.saturating_sub(used);
+
     let show = |bytes: u64| match letters.chars().last() {
         Some('b') => bytes.to_string(),
         Some('m') => (bytes >> 20).to_string(),
@@ -40,11 +41,13 @@ pub fn free(context: &mut Context<'_, '_>) -> i32 {
         Some('h') => human_size(bytes, false),
         _ => (bytes / 1_024).to_string(),
     };
+
     let first = if is_gnu { 8 } else { 7 };
     let row = |name: &str, cells: &[String]| {
         let cells: String = cells.iter().map(|cell| format!("{cell:>12}")).collect();
         format!("{name:<first$}{cells}\n")
     };
+
     let titles = ["total", "used", "free", "shared", "buff/cache", "available"].map(str::to_owned);
     let memory = [total, used, left, 0, 0, left].map(show);
     let text = row("", &titles) + &row("Mem:", &memory) + &row("Swap:", &[0, 0, 0].map(show));

@@ -55,6 +55,7 @@ pub fn df(context: &mut Context<'_, '_>) -> i32 {
         all.retain(|_| (indices.contains(&index), index += 1).0);
         shown = all;
     }
+
     let size =
         |bytes: u64| if is_human { human_size(bytes, is_gnu) } else { (bytes / 1_024).to_string() };
     let mut lines: Vec<[String; 6]> = vec![[
@@ -78,6 +79,7 @@ pub fn df(context: &mut Context<'_, '_>) -> i32 {
             row.target,
         ]);
     }
+
     // busybox has fixed columns, GNU's are as wide as they must be.
     let min_widths =
         if is_gnu { [14, if is_human { 5 } else { 0 }, 5, 5, 4] } else { [20, 9, 9, 9, 4] };
@@ -90,6 +92,7 @@ pub fn df(context: &mut Context<'_, '_>) -> i32 {
             format!("{device:<one$} {total:>two$} {used:>three$} {free:>four$} {percent:>five$} {target}\n")
         })
         .collect();
+
     context.print(&text);
     0
 }

@@ -43,6 +43,7 @@ pub fn ss(context: &mut Context<'_, '_>) -> i32 {
     let port_width = found.iter().map(|it| it.port.to_string().len()).max().unwrap_or(0).max(4);
     let address_width =
         "Local Address".len().max(found.iter().map(|it| it.address.len()).max().unwrap_or(0));
+
     let mut text = format!(
         "{:<6} Recv-Q Send-Q {:>address_width$}:{:<port_width$} Peer Address:PortProcess\n",
         "State", "Local Address", "Port"
@@ -58,6 +59,7 @@ pub fn ss(context: &mut Context<'_, '_>) -> i32 {
             "LISTEN", 0, 4_096, it.address, it.port, "0.0.0.0", "*"
         );
     }
+
     context.print(&text);
     0
 }
@@ -68,6 +70,7 @@ pub fn netstat(context: &mut Context<'_, '_>) -> i32 {
     if letters.contains('r') {
         return super::ip::print_routes(context);
     }
+
     let is_busybox = context.flavour == Flavour::Busybox;
     let shows_listeners = letters.contains(['l', 'a']);
     let shows_programs = letters.contains('p');
@@ -85,6 +88,7 @@ pub fn netstat(context: &mut Context<'_, '_>) -> i32 {
         "Proto Recv-Q Send-Q {:<23} {:<23} {:<state$}{process}\n",
         "Local Address", "Foreign Address", "State"
     );
+
     for it in if shows_listeners { listeners(context) } else { Vec::new() } {
         let process = match (shows_programs, it.pid) {
             (false, _) => String::new(),
@@ -97,6 +101,7 @@ pub fn netstat(context: &mut Context<'_, '_>) -> i32 {
             0, 0, "0.0.0.0:*", "LISTEN"
         );
     }
+
     context.print(&text);
     0
 }

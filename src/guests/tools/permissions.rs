@@ -48,6 +48,7 @@ fn parse_owner(
     };
     let users = text("/etc/passwd");
     let groups = text("/etc/group");
+
     let (user, group) =
         owner.split_once(':').map_or((owner, None), |(user, group)| (user, Some(group)));
     let has_own_group = group == Some("") && !user.is_empty();
@@ -59,6 +60,7 @@ fn parse_owner(
     if let (Ok(uid), Ok(gid)) = (uid, gid) {
         return Ok((uid, gid));
     }
+
     Err(match (context.flavour, uid) {
         (Flavour::Busybox, _) if group.is_some() && !user.is_empty() => {
             format!("unknown user/group {owner}")
@@ -112,6 +114,7 @@ fn change_each(
             let files = if is_recursive { walk(&view, &absolute) } else { vec![absolute.clone()] };
             files.into_iter().map(|file| (change(&mut view, &file), file)).collect::<Vec<_>>()
         });
+
         for (error, file) in result
             .unwrap_or_default()
             .into_iter()

@@ -21,6 +21,7 @@ pub(super) fn translate_regex(pattern: &str, syntax: Syntax) -> String {
     let mut out = String::with_capacity(pattern.len() + 8);
     let mut chars = pattern.chars().peekable();
     let is_basic = syntax == Syntax::Basic;
+
     // With nothing before it to repeat, `*` is a literal.
     let mut is_start = true;
     while let Some(c) = chars.next() {
@@ -98,6 +99,7 @@ fn translate_bracket_expression(chars: &mut Peekable<Chars<'_>>, out: &mut Strin
     if chars.next_if_eq(&']').is_some() {
         out.push_str("\\]");
     }
+
     while let Some(c) = chars.next() {
         match c {
             ']' => return out.push(']'),

@@ -34,6 +34,7 @@ pub(super) fn process_rows(host: HostPid, kernel: &mut Kernel<'_>) -> Vec<Proces
     let Some(caller) = kernel.sandbox.processes.get(&host) else { return Vec::new() };
     let namespace = caller.namespace;
     let names = caller.container.map(|container| user_names(container, kernel)).unwrap_or_default();
+
     let mut rows: Vec<ProcessRow> = Vec::new();
     let add = |sandbox: &Sandbox,
                rows: &mut Vec<ProcessRow>,
@@ -69,6 +70,7 @@ pub(super) fn process_rows(host: HostPid, kernel: &mut Kernel<'_>) -> Vec<Proces
             });
         }
     };
+
     add(kernel.sandbox, &mut rows, &|process| process.namespace == namespace);
     for other in &kernel.shared.other_sandboxes {
         let first = rows.len();
@@ -80,6 +82,7 @@ pub(super) fn process_rows(host: HostPid, kernel: &mut Kernel<'_>) -> Vec<Proces
             row.parent = parent.map_or(0, |parent| parent.0);
         }
     }
+
     rows.extend(kernel.daemons().into_iter().map(daemon_row));
     rows.sort_by_key(|row| row.pid);
     rows
@@ -115,6 +118,7 @@ pub fn ps(context: &mut Context<'_, '_>) -> i32 {
         .collect();
     let has = |letter| arguments.letters.contains(letter);
     let is_bsd = arguments.operands.iter().any(|arg| arg.contains('u'));
+
     let text = if !columns.is_empty() {
         format_columns(&rows, &columns, context.flavour == Flavour::Busybox)
     } else if context.flavour == Flavour::Busybox {
@@ -152,6 +156,7 @@ pub fn ps(context: &mut Context<'_, '_>) -> i32 {
         };
         "    PID TTY          TIME CMD\n".to_owned() + &rows.iter().map(line).collect::<String>()
     };
+
     context.print(&text);
     0
 }
@@ -260,6 +265,7 @@ fn format_columns(rows: &[ProcessRow], wanted: &[String], is_busybox: bool) -> S
             )
         })
         .collect();
+
     let line = |cell: &dyn Fn(&str, &str) -> String, is_title: bool| {
         let cells = columns.iter().enumerate().map(|(at, column)| {
             let (name, title, width, is_number) = *column;
@@ -272,6 +278,7 @@ fn format_columns(rows: &[ProcessRow], wanted: &[String], is_busybox: bool) -> S
         });
         cells.collect::<Vec<_>>().join(" ") + "\n"
     };
+
     let has_titles = columns.iter().any(|(_, title, ..)| !title.is_empty());
     let titles = if has_titles { line(&|_, title| title.to_owned(), true) } else { String::new() };
     titles
@@ -324,11 +331,13 @@ pub fn pgrep(context: &mut Context<'_, '_>) -> i32 {
             _ => args.push(arg.clone()),
         }
     }
+
     let arguments = Arguments::parse(&args, "u");
     let Some(pattern) = arguments.operands.first() else {
         context.print_error("no matching criteria specified");
         return 2;
     };
+
     let has = |letter| arguments.letters.contains(letter);
     let is_exact = has('x') || context.name() == "killall";
     let Ok(pattern) =
@@ -337,6 +346,7 @@ pub fn pgrep(context: &mut Context<'_, '_>) -> i32 {
         context.print_error("bad regex");
         return 2;
     };
+
     let caller = context.host;
     let rows = process_rows(caller, context.kernel);
     let text = |row: &ProcessRow| if has('f') { row.command.clone() } else { row.name.clone() };
@@ -344,6 +354,7 @@ pub fn pgrep(context: &mut Context<'_, '_>) -> i32 {
         .iter()
         .filter(|row| row.host != caller && row.state != 'Z' && pattern.is_match(&text(row)))
         .collect();
+
     let sender =
         context.kernel.sandbox.processes.get(&caller).map(|process| (process.pid, process.cause));
     for row in &found {
@@ -365,5 +376,6 @@ pub fn pgrep(context: &mut Context<'_, '_>) -> i32 {
             _ => context.print_line(&row.pid.to_string()),
         }
     }
+
     i32::from(found.is_empty())
 }

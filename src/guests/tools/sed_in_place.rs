@@ -21,6 +21,7 @@ pub fn edit_in_place(context: &mut Context<'_, '_>) -> Option<i32> {
             let from = letters.find('i').filter(|_| !letters.starts_with('-'))?;
             (!letters[..from].contains('e')).then_some((at, from + 1))
         })?;
+
     let suffix = match from {
         0 => args[at].split_once('=').map(|(_, suffix)| suffix.to_owned()).unwrap_or_default(),
         from => args[at][from + 1..].to_owned(),
@@ -30,6 +31,7 @@ pub fn edit_in_place(context: &mut Context<'_, '_>) -> Option<i32> {
     } else {
         args[at].truncate(from)
     }
+
     let arguments = Arguments::parse(&args, "e");
     let mut files = arguments.operands.clone();
     let sed = sed_script(&arguments, &mut files).and_then(|(script, is_extended)| {
@@ -42,6 +44,7 @@ pub fn edit_in_place(context: &mut Context<'_, '_>) -> Option<i32> {
             return Some(1);
         }
     };
+
     let mut status = 0;
     for file in files {
         let result = edit_file(&file, &suffix, sed.clone(), context);
@@ -82,6 +85,7 @@ fn edit_file(
     let mut view = context.view()?;
     let before = view.read(&path)?;
     let text = String::from_utf8_lossy(&before);
+
     let mut out = Vec::new();
     let mut rounds = 0;
     let mut run_pending = |sed: &mut Sed, out: &mut Vec<u8>| {
@@ -90,6 +94,7 @@ fn edit_file(
             rounds += 1;
         }
     };
+
     for line in text.lines() {
         let wants_more = sed.feed_line(line.to_owned(), &mut out);
         run_pending(&mut sed, &mut out);
@@ -97,6 +102,7 @@ fn edit_file(
             break;
         }
     }
+
     sed.finish(&mut out);
     run_pending(&mut sed, &mut out);
     if sed.is_busy() || sed.is_out_of_memory() {
@@ -107,6 +113,7 @@ fn edit_file(
         // Preserve a missing final newline.
         out.pop();
     }
+
     if !suffix.is_empty() {
         let copy = format!("{path}{suffix}");
         view.truncate(&copy)?;

@@ -28,10 +28,12 @@ pub fn stat(context: &mut Context<'_, '_>) -> i32 {
             },
         }
     }
+
     if files.is_empty() {
         context.print_error("missing operand");
         return 1;
     }
+
     let mut status = 0;
     for file in files {
         let full = context.path(&file);

@@ -54,6 +54,7 @@ pub fn id(context: &mut Context<'_, '_>) -> i32 {
     else {
         return 1;
     };
+
     let users = user_names(container, context.kernel);
     let known_groups = group_names(container, context.kernel);
     let Some((group, mut groups)) = context
@@ -73,6 +74,7 @@ pub fn id(context: &mut Context<'_, '_>) -> i32 {
         groups.retain(|other| *other != group);
         groups.insert(0, group);
     }
+
     let (letters, _) = context.options();
     let one =
         |number: u32, names: &NamesById| match names.get(&number).filter(|_| letters.contains('n'))
@@ -87,6 +89,7 @@ pub fn id(context: &mut Context<'_, '_>) -> i32 {
     let all = |show: &dyn Fn(u32) -> String, separator| {
         groups.iter().map(|it| show(*it)).collect::<Vec<_>>().join(separator)
     };
+
     let text = match letters.chars().find(|letter| "ugG".contains(*letter)) {
         Some('u') => one(user, &users),
         Some('g') => one(group, &known_groups),

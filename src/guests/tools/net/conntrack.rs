@@ -41,6 +41,7 @@ impl NetTool {
         if report == Report::KernelLog && !kernel.sandbox.config.host_network {
             return Err((1, "read kernel buffer failed: Operation not permitted".to_owned()));
         }
+
         let unspecified = SocketAddr::new(IpAddr::V4(Ipv4Addr::UNSPECIFIED), 0);
         let stage =
             Stage::AwaitingResponse(kernel.send_request(host, Outgoing::Conntrack), unspecified);

@@ -33,6 +33,7 @@ impl NetTool {
         if let Tool::Curl { with_headers: true, .. } = self.tool {
             out.print(&format_head(response));
         }
+
         self.redirects_left = self.redirects_left.and_then(|left| left.checked_sub(1));
         if self.redirects_left.is_none() {
             let Tool::Curl { shows_errors, .. } = self.tool else {
@@ -44,6 +45,7 @@ impl NetTool {
             }
             return Some(47);
         }
+
         let location = response.header("location").unwrap_or_default();
         let request = &mut self.request;
         if location.starts_with("http://") || location.starts_with("https://") {
@@ -62,9 +64,12 @@ impl NetTool {
                 split_target(&request.path).0.rsplit_once('/').map_or("", |(folder, _)| folder);
             request.path = format!("{folder}/{location}").into();
         }
+
+        // Only 307 and 308 keep the method and the body.
         if response.status < 307 && *request.method == *"POST" {
             (request.method, request.body) = ("GET".into(), Vec::new());
         }
+
         self.stage = match self.address.or_else(|| resolve_locally(&self.name, kernel)) {
             Some(address) => Stage::Resolved(address),
             None => Stage::Resolving(Resolver::new(&self.name, host, kernel)),
@@ -82,9 +87,11 @@ impl NetTool {
         let Tool::Wget { is_quiet, only_checks, shows_headers, output } = &self.tool else {
             return 1;
         };
+
         if *shows_headers {
             format_head(response).lines().for_each(|line| out.eprint(&format!("  {line}\n")));
         }
+
         if response.status >= 300 {
             let phrase = reason_phrase(response.status);
             out.eprint(&format!(
@@ -93,12 +100,14 @@ impl NetTool {
             ));
             return 1;
         }
+
         if *only_checks {
             if !is_quiet {
                 out.eprint("remote file exists\n");
             }
             return 0;
         }
+
         if output.as_deref() == Some("-") {
             if !is_quiet {
                 out.eprint("writing to stdout\n");
@@ -109,6 +118,7 @@ impl NetTool {
             }
             return 0;
         }
+
         let last = path::base_name(self.request.path.split('?').next().unwrap_or("/"));
         let default_name = if last.is_empty() || last == "/" { "index.html" } else { last };
         let file = output.clone().unwrap_or_else(|| default_name.to_owned());
@@ -133,6 +143,7 @@ impl NetTool {
         else {
             return 1;
         };
+
         if *fails && response.status >= 400 {
             if *shows_errors {
                 out.eprint(&format!(
@@ -142,6 +153,7 @@ impl NetTool {
             }
             return 22;
         }
+
         let mut body = Vec::new();
         if *with_headers {
             body.extend_from_slice(format_head(response).as_bytes());
@@ -149,6 +161,7 @@ impl NetTool {
         if &*self.request.method != "HEAD" {
             body.extend_from_slice(&response.body);
         }
+
         let mut code = 0;
         match output.as_deref() {
             None | Some("-") => out.stdout.extend(body),

@@ -41,6 +41,7 @@ impl Listener {
             (None, [_, line]) => line.split_whitespace().map(str::to_owned).collect(),
             (None, words) => words.iter().skip(1).cloned().collect(),
         };
+
         options.has('l').then(|| {
             if options.has('u') {
                 return Err((1, "podlab does not model listening on UDP".to_owned()));
@@ -50,6 +51,7 @@ impl Listener {
                 .or(options.operands.last().cloned())
                 .and_then(|port| port.parse().ok());
             let port = port.ok_or((1, "no port specified".to_owned()))?;
+
             context
                 .kernel
                 .listen(context.host, port)

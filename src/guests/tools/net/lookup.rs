@@ -32,6 +32,7 @@ impl DnsQuery {
         let types = ["-t", "-type", "-q", "-query", "-querytype"]
             .iter()
             .filter_map(|name| options.value(name));
+
         for arg in options.operands.iter().cloned().chain(types) {
             if let Some(address) = arg.strip_prefix('@') {
                 server = address.parse().ok().or(server);
@@ -46,6 +47,7 @@ impl DnsQuery {
                 _ => positional.push(arg),
             }
         }
+
         if let Some(address) = positional.get(1).and_then(|arg| arg.parse().ok()) {
             server = Some(address);
         }
@@ -55,6 +57,7 @@ impl DnsQuery {
         let name = reverse
             .or_else(|| positional.into_iter().next())
             .ok_or((1, "no name given".to_owned()))?;
+
         Ok(match name.parse::<Ipv4Addr>().map(|ip| ip.octets()) {
             Ok([one, two, three, four]) if is_address => Self {
                 name: format!("{four}.{three}.{two}.{one}.in-addr.arpa."),
@@ -77,6 +80,7 @@ impl NetTool {
         let dns = &kernel.sandbox.config.dns;
         let DnsQuery { name, record, server } =
             DnsQuery::parse(tool_name, options, dns.nameservers.first().copied())?;
+
         let display_server = server.unwrap_or(IpAddr::from([127, 0, 0, 1]));
         let has = |word: &str| options.operands.iter().any(|arg| arg.eq_ignore_ascii_case(word));
         let plain = name.trim_end_matches('.').to_owned();
@@ -88,6 +92,7 @@ impl NetTool {
             (_, Flavour::Busybox) => uses_libc || !name.contains('.'),
         };
         let candidates = if searches { dns.search_names(&name) } else { vec![plain.clone()] };
+
         let tool = match tool_name {
             "dig" => Tool::Dig {
                 is_short: has("+short"),
@@ -109,6 +114,7 @@ impl NetTool {
             "host" => Tool::Host(display_server),
             _ => Tool::Nslookup(flavour, display_server),
         };
+
         let attempts = if tool_name == "nslookup" && flavour == Flavour::Busybox { 2 } else { 3 };
         let mut resolver =
             Resolver::with_candidates(candidates, record, server.into_iter().collect(), attempts);
@@ -137,6 +143,7 @@ impl NetTool {
         if let Tool::Host(server) = self.tool {
             return self.print_host(resolution, server, out);
         }
+
         let Tool::Nslookup(flavour, server) = self.tool else { return 1 };
         let is_busybox = flavour == Flavour::Busybox;
         if let Some(lines) = no_server_message(resolution, server) {
@@ -148,6 +155,7 @@ impl NetTool {
             out.print(&format!("{text}\n"));
             return 1;
         }
+
         out.print(&format!(
             "Server:\t\t{server}\nAddress:\t{server}{}53\n\n",
             if is_busybox { ':' } else { '#' }
@@ -213,6 +221,7 @@ impl NetTool {
         let server_name =
             if no_server_message(resolution, server).is_some() { "" } else { server_name };
         out.print(&format!("Server:    {server}\nAddress 1: {server}{server_name}\n\n"));
+
         let reversed = self
             .name
             .strip_suffix(".in-addr.arpa")
@@ -222,6 +231,7 @@ impl NetTool {
             out.eprint(&format!("nslookup: can't resolve '{queried}'\n"));
             return 1;
         };
+
         out.print(&format!("Name:      {queried}\n"));
         let lines = records.iter().filter_map(|record| match &record.data {
             DnsData::Address(address) => Some(format!("{address} {}", record.name)),
@@ -240,6 +250,7 @@ impl NetTool {
             out.print(&lines);
             return 1;
         }
+
         let (records, why) = match resolution {
             Resolution::Records(_, records) => (records.as_slice(), None),
             Resolution::NotFound(aliases) => (aliases.as_slice(), Some("3(NXDOMAIN)")),
@@ -259,6 +270,7 @@ impl NetTool {
             };
             out.print(&format!("{name} {what}\n"));
         }
+
         if let Some(why) = why {
             out.print(&format!("Host {} not found: {why}\n", self.name));
         }
@@ -282,6 +294,7 @@ impl NetTool {
             .iter()
             .filter(|record| !only_aliases || matches!(record.data, DnsData::Alias(_)))
             .collect();
+
         let data = |record: &DnsRecord| match &record.data {
             DnsData::Address(address) => ("A", address.to_string()),
             DnsData::Alias(target) => ("CNAME", format!("{target}.")),
@@ -290,10 +303,12 @@ impl NetTool {
                 ("SRV", format!("{priority} {weight} {port} {target}."))
             }
         };
+
         if is_short {
             records.iter().for_each(|record| out.print(&format!("{}\n", data(record).1)));
             return 0;
         }
+
         let line = |record: &&DnsRecord| {
             let (kind, text) = data(record);
             format!("{}. 5 IN\t{kind}\t{text}\n", record.name)
@@ -303,6 +318,7 @@ impl NetTool {
             out.print(&answers);
             return 0;
         }
+
         let status = match resolution {
             Resolution::Records(..) => "NOERROR",
             Resolution::ServerFailure => "SERVFAIL",

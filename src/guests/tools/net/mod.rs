@@ -178,6 +178,7 @@ impl NetTool {
         if tool_name == "conntrack" || tool_name == "dmesg" {
             return Self::conntrack(&tool_name, &options, host, kernel);
         }
+
         let target = options.operands.first().cloned().ok_or((1, "missing URL".to_owned()))?;
         let (name, port, request_path, is_secure) = split_url(&target)?;
         let tool = Tool::from_options(&tool_name, &options);
@@ -185,10 +186,12 @@ impl NetTool {
         let timeout = timeout_options
             .filter_map(|name| options.value(name))
             .find_map(|text| parse_duration(&text));
+
         let mut request = build_request(&options, &name, port, &request_path, is_secure);
         if request.header("user-agent").is_none() {
             request.headers.push(("User-Agent".into(), options.user_agent(&tool_name)));
         }
+
         let given = options.all_values("--resolve").iter().find_map(|line| {
             let (place, address) = line.rsplit_once(':')?;
             (place == format!("{name}:{port}")).then(|| address.parse().ok())?
@@ -197,6 +200,7 @@ impl NetTool {
             Some(address) => Stage::Resolved(address),
             None => Stage::Resolving(Resolver::new(&name, host, kernel)),
         };
+
         let started = Self::with_stage(tool, name, request, stage, kernel.now);
         let redirects_left = if tool_name == "wget" {
             Some(WGET_REDIRECTS)
@@ -250,6 +254,7 @@ impl NetTool {
                             Some(until.min(deadline)),
                         ));
                     }
+
                     if matches!(
                         self.tool,
                         Tool::Nslookup(..)
@@ -259,6 +264,7 @@ impl NetTool {
                     ) {
                         return Ok(self.print_records(&resolution, out));
                     }
+
                     let found = match &resolution {
                         Resolution::Records(name, records) => resolved_address(name, records),
                         _ => None,

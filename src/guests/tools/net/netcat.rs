@@ -85,6 +85,7 @@ impl Netcat {
                 format!("nc: bad address '{name}'\n")
             };
         };
+
         let peer = if address == *name { address.clone() } else { format!("{name} ({address})") };
         let transport = if self.is_udp { "udp" } else { "tcp" };
         let service = if (*port, self.is_udp) == (80, false) { "http" } else { "*" };

@@ -71,6 +71,7 @@ impl Options {
                 options.operands.push(arg.clone());
                 continue;
             }
+
             if arg.starts_with("--") {
                 let (name, value) = arg
                     .split_once('=')
@@ -86,10 +87,12 @@ impl Options {
                 options.values.push((name, value.unwrap_or_default()));
                 continue;
             }
+
             if let Some((name, value)) = arg.split_once('=').filter(|_| tool == "nslookup") {
                 options.values.push((name.to_owned(), value.to_owned()));
                 continue;
             }
+
             let mut letters = arg[1..].chars();
             while let Some(letter) = letters.next() {
                 let name = format!("-{letter}");

@@ -35,6 +35,7 @@ impl NetTool {
             out.eprint("wget: note: TLS certificate validation not implemented\n");
             return None;
         };
+
         let mut fail = |code: i32, text: &str| {
             if *shows_errors {
                 out.eprint(&format!("curl: ({code}) {text}\n"));
@@ -47,6 +48,7 @@ impl NetTool {
         if *trusts_all {
             return None;
         }
+
         let trusted = match authorities {
             Some(file) => match read_ca_file(file, host, kernel) {
                 Some(trusted) if !trusted.is_empty() => trusted,
@@ -56,6 +58,7 @@ impl NetTool {
             },
             None => Vec::new(),
         };
+
         let why = match certificate.verify_error(server_name, &trusted, kernel.now)? {
             VerifyError::SelfSigned => {
                 "SSL certificate problem: self-signed certificate".to_owned()
