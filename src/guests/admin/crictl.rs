@@ -23,6 +23,7 @@ pub fn crictl(context: &mut Context<'_, '_>) -> i32 {
         context.err.extend_from_slice(text.as_bytes());
         return 1;
     }
+
     // Options may precede the subcommand: `crictl --debug ps`.
     let at = context.argv[1..].iter().position(|arg| !arg.starts_with('-')).map(|at| at + 1);
     let command = at.map_or("help", |at| context.argv[at].as_str());
@@ -35,6 +36,7 @@ pub fn crictl(context: &mut Context<'_, '_>) -> i32 {
         "stop" => stop(context, &arguments),
         other => Err(format!("podlab's crictl has ps, pods, images, logs and stop, not {other:?}")),
     };
+
     match result {
         Ok(()) => 0,
         Err(text) => {
@@ -95,12 +97,14 @@ fn ps(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String
         })
         .collect();
     found.sort_by_key(|(_, container)| std::cmp::Reverse((container.created_at, container.id)));
+
     if arguments.letters.contains('q') {
         let ids: String =
             found.iter().map(|(_, container)| format!("{}\n", container.id)).collect();
         context.print(&ids);
         return Ok(());
     }
+
     let now = context.kernel.now;
     let mut rows = vec![header_row(&[
         "CONTAINER",
@@ -126,6 +130,7 @@ fn ps(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String
             sandbox.config.namespace.to_string(),
         ]
     }));
+
     print_table(context, &rows);
     Ok(())
 }
@@ -133,11 +138,13 @@ fn ps(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String
 fn pods(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String> {
     let mut found: Vec<&Sandbox> = sandboxes(context).collect();
     found.sort_by_key(|sandbox| std::cmp::Reverse((sandbox.created_at, sandbox.id)));
+
     if arguments.letters.contains('q') {
         let ids: String = found.iter().map(|sandbox| format!("{}\n", sandbox.id)).collect();
         context.print(&ids);
         return Ok(());
     }
+
     let now = context.kernel.now;
     let mut rows = vec![header_row(&[
         "POD ID",
@@ -159,6 +166,7 @@ fn pods(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), Stri
             "(default)".to_owned(),
         ]
     }));
+
     print_table(context, &rows);
     Ok(())
 }

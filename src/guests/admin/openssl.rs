@@ -22,6 +22,7 @@ fn x509(context: &mut Context<'_, '_>) -> Result<String, String> {
     let args: Vec<&str> = context.argv[1..].iter().map(String::as_str).collect();
     let ["x509", options @ ..] = &args[..] else { return Err(USAGE.into()) };
     let file = options.windows(2).find(|pair| pair[0] == "-in").ok_or(USAGE)?[1];
+
     let path = context.path(file);
     let pem = context.view().and_then(|view| view.read(&path));
     let pem =
@@ -30,6 +31,7 @@ fn x509(context: &mut Context<'_, '_>) -> Result<String, String> {
         .into_iter()
         .next()
         .ok_or_else(|| format!("Could not read certificate from {file}"))?;
+
     let date = |name: &str, seconds: i64| {
         format!("{name}={}\n", format_time(seconds * 1_000, "%b %e %H:%M:%S %Y GMT"))
     };
@@ -43,6 +45,7 @@ fn x509(context: &mut Context<'_, '_>) -> Result<String, String> {
         "-dates" => Ok(format!("{start}{end}")),
         _ => Err(USAGE.to_owned()),
     };
+
     let text = options
         .iter()
         .filter(|option| !["-in", "-noout", file].contains(option))

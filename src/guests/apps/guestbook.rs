@@ -34,6 +34,7 @@ impl Guest for Guestbook {
             log_request(request, status, ctx);
             return reply(status, &*page.unwrap_or_default());
         }
+
         log_request(request, 200, ctx);
         let env = ctx.env();
         let value = parameter(request, "value");
@@ -44,6 +45,7 @@ impl Guest for Guestbook {
             ("follower", &["GET", "guestbook"])
         };
         resp::write_command(command, &mut bytes);
+
         let server = match env.get("GET_HOSTS_FROM").map(String::as_str) {
             Some("env") => env
                 .get(&format!("REDIS_{}_SERVICE_HOST", role.to_uppercase()))

@@ -74,6 +74,7 @@ impl SampleApiServer {
         let is_plain = ["watch", "dryRun"]
             .iter()
             .all(|name| matches!(&*parameter(request, name), "" | "false"));
+
         match (&*request.method, key.name.is_empty()) {
             _ if !is_plain => Err(failure(
                 405,
@@ -114,6 +115,7 @@ impl SampleApiServer {
                 && fields
                     .matches(|field| Some(meta[field.strip_prefix("metadata.")?].as_str()?.into()))
         };
+
         let items: Vec<_> = self
             .objects
             .iter()
@@ -124,6 +126,7 @@ impl SampleApiServer {
         let meta = json!({"resourceVersion": self.revision.to_string()});
         let list =
             json!({"apiVersion": API_VERSION, "kind": kind, "metadata": meta, "items": items});
+
         if &*request.method == "DELETE" {
             self.objects.retain(|key, object| !is_selected(key, object));
         }

@@ -46,6 +46,7 @@ impl Guest for Wordpress {
             database: setting("NAME", "wordpress"),
             transaction: None,
         };
+
         let sql = if !request.path.starts_with(INSTALLER) {
             "SELECT option_value FROM wp_options WHERE option_name = 'blogname'".to_owned()
         } else if is_installing(request) {
@@ -58,6 +59,7 @@ impl Guest for Wordpress {
         } else {
             "SELECT 1 FROM wp_options".to_owned()
         };
+
         let address = setting("HOST", "mysql");
         let (server, port) = address.split_once(':').unwrap_or((&address, ""));
         let query = HttpRequest::with_protocol(

@@ -26,6 +26,7 @@ impl Guest for ConversionWebhook {
             "/crdconvert" => {}
             _ => return not_found(),
         }
+
         let review: Value = serde_json::from_slice(&request.body).unwrap_or_default();
         let request = &review["request"];
         let (Some(objects), Some(version)) =
@@ -33,6 +34,7 @@ impl Guest for ConversionWebhook {
         else {
             return reply(400, "failed to deserialize body\n");
         };
+
         let response = match objects
             .iter()
             .map(|object| convert(object, version))
@@ -79,6 +81,7 @@ fn convert(object: &Value, to: &str) -> Result<Value, String> {
             return Err(format!("unexpected conversion version {unknown:?}"));
         }
     };
+
     fields.extend(added.into_iter().map(|(name, value)| (name.to_owned(), value.into())));
     fields.insert("apiVersion".into(), to.into());
     Ok(fields.into())

@@ -31,14 +31,18 @@ pub(super) fn verify(token: &str, key: &Value) -> Option<bool> {
     let coordinate = |name: &str| {
         Some(BigUint::from_bytes_be(&decode(key[name].as_str()?, NUMBER_BYTES)?) % &prime)
     };
+
     let (text, signature) = token.rsplit_once('.')?;
     let signature = decode(signature, 2 * NUMBER_BYTES)?;
     let r = BigUint::from_bytes_be(&signature[..NUMBER_BYTES]);
     let inverse = BigUint::from_bytes_be(&signature[NUMBER_BYTES..]).modinv(&order)?;
+
     let terms = [
         (BigUint::from_bytes_be(&Sha256::digest(text)) * &inverse % &order, Some((x, y))),
         (&r * &inverse % &order, Some((coordinate("x")?, coordinate("y")?))),
     ];
+
+    // Both products are summed in one pass of double-and-add.
     let mut sum = None;
     for bit in (0..order.bits()).rev() {
         sum = add(&sum, &sum, &prime);

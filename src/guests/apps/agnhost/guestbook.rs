@@ -98,6 +98,7 @@ impl Guest for Guestbook {
         let (path, query) = split_target(&request.path);
         let key = parameter(request, "key");
         let command = parameter(request, "cmd").to_lowercase();
+
         match (path, command.as_str()) {
             ("/register", _) => {
                 self.replicas.push(parameter(request, "host"));
@@ -131,6 +132,8 @@ impl Guest for Guestbook {
             ("/guestbook", _) => return reply(400, format!("unsupported cmd: '{command}'\n")),
             _ => return not_found(),
         }
+
+        // The answer is sent when the other server has given its own.
         None
     }
 
@@ -147,6 +150,7 @@ impl Guest for Guestbook {
                 ctx,
             );
         }
+
         while let Some(done) = self.calls.next_done(ctx) {
             match done {
                 (Purpose::Register, Ok(response)) => {
@@ -171,6 +175,7 @@ impl Guest for Guestbook {
                 }
             }
         }
+
         Step::until(self.register_at.into_iter().chain(self.calls.deadline).min())
     }
 }

@@ -78,6 +78,7 @@ pub fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
             ));
         }
     };
+
     ctx.println(&output);
     finished(0)
 }

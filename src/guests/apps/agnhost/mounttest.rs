@@ -128,6 +128,7 @@ impl Guest for ReadLoop {
         if ctx.now() >= self.until {
             return Step::exit(i32::from(self.earlier_step_failed || self.last_read_failed));
         }
+
         let path = &self.path;
         let read = ctx.read(&self.path);
         self.last_read_failed = read.is_err();
@@ -137,6 +138,7 @@ impl Guest for ReadLoop {
                 format!("Error reading file {path}: {}, retrying", open_error(path, *error))
             }
         });
+
         match read.ok().filter(|_| self.stops_on_new_content) {
             Some(bytes) if *bytes == NEW_CONTENT.as_bytes() => {
                 return Step::exit(i32::from(self.earlier_step_failed));
@@ -146,6 +148,7 @@ impl Guest for ReadLoop {
             }
             None => {}
         }
+
         self.due = ctx.now() + PERIOD;
         Step::until(Some(self.due))
     }

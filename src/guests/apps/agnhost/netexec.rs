@@ -78,10 +78,12 @@ impl Guest for Netexec {
         if *request.method == *UDP {
             return serve_udp(socket, request, ctx);
         }
+
         let path = Arc::clone(self.fixed_target.as_ref().unwrap_or(&request.path));
         let request = &HttpRequest { path, ..request.clone() };
         let value = |name| parameter(request, name);
         ctx.eprintln(&format!("GET {}", request.path));
+
         match split_target(&request.path).0 {
             "/hostname" | "/hostName" => reply(200, ctx.hostname()),
             "/clientip" => reply(200, client_address(socket, request)),
@@ -124,6 +126,7 @@ impl Guest for Netexec {
         if let Some((_, code)) = self.exit.filter(|(at, _)| *at <= ctx.now()) {
             return Step::exit(code);
         }
+
         while let Some((mut dial, result)) = self.dials.next_done(ctx) {
             let (list, text) = match result {
                 Ok(response) => ("responses", String::from_utf8_lossy(&response.body).into_owned()),
@@ -139,6 +142,7 @@ impl Guest for Netexec {
             dial.results.entry(list).or_default().push(text);
             self.continue_dial(dial, ctx);
         }
+
         self.shells.retain_mut(|shell| shell.poll(ctx));
         let next_poll = (!self.shells.is_empty()).then(|| ctx.now() + SHELL_PERIOD);
         Step::until(
@@ -172,6 +176,7 @@ impl Netexec {
         let Ok(port) = port.parse() else {
             return reply(400, "host and/or port param are invalid.\n");
         };
+
         let request = match protocol.to_lowercase().as_str() {
             _ if message.is_empty() => {
                 return reply(400, "request parameter not specified. <nil>\n");
@@ -180,6 +185,7 @@ impl Netexec {
             "udp" => HttpRequest::with_protocol(port, UDP, message.into()),
             _ => return reply(400, format!("unsupported protocol. {protocol}\n")),
         };
+
         self.continue_dial(
             Dial { socket, server, request, tries_left, results: BTreeMap::new() },
             ctx,
@@ -211,8 +217,10 @@ impl Netexec {
         ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         let (pipe, writing) = ctx.kernel.pipe();
+        // One reference for standard output, one for standard error.
         ctx.kernel.retain(writing);
         let descriptor = ctx.kernel.install_descriptor(ctx.host, pipe)?;
+
         let argv = ["/bin/sh".to_owned(), "-c".to_owned(), command];
         let env = ctx.env();
         match ctx.kernel.start_child(ctx.host, &argv, env, &[(1, writing), (2, writing)]) {

@@ -96,6 +96,7 @@ impl Guest for Webhook {
         if path == "/readyz" {
             return reply(200, "ok");
         }
+
         let review: Value = serde_json::from_slice(&request.body).unwrap_or_default();
         let request = &review["request"];
         let Some(mut verdict) = self.verdict(path, request) else { return not_found() };
@@ -105,6 +106,7 @@ impl Guest for Webhook {
         if path == "/pods" && request["object"]["metadata"]["labels"][MARKER] == "wait-forever" {
             return None;
         }
+
         verdict["uid"] = request["uid"].clone();
         let (response, latency) = json_reply(
             &json!({"kind": "AdmissionReview", "apiVersion": review["apiVersion"], "response": verdict}),

@@ -174,6 +174,7 @@ impl Compiler<'_> {
             (_, name) if tokens.eat("+=") => increase(name, Expression::parse(tokens)?),
             _ => return None,
         };
+
         self.code.push(instruction);
         Some(())
     }

@@ -140,6 +140,7 @@ impl Expression {
             Self::Variable(name) => return variables.get(name).cloned(),
             Self::Call(name, arguments) => (name.as_str(), arguments),
         };
+
         let arguments: Vec<_> = arguments
             .iter()
             .map(|it| it.evaluate(variables, env, language))

@@ -76,7 +76,7 @@ impl Guest for Script {
 }
 
 impl Script {
-    /// `None` if a value cannot be computed; `Err` holds the exit code.
+    /// `None` if a value cannot be computed.
     fn execute(
         &mut self,
         instruction: &Instruction,
@@ -87,6 +87,7 @@ impl Script {
         let value = |expression: &expression::Expression| {
             expression.evaluate(&self.variables, &env, language)
         };
+
         match instruction {
             Instruction::Print(arguments) => {
                 let texts: Option<Vec<_>> =

@@ -75,6 +75,7 @@ impl ZkCli {
             );
             return Some(1);
         };
+
         match &response {
             Ok(_) if self.commands_sent == 0 => out
                 .stdout
@@ -82,6 +83,7 @@ impl ZkCli {
             Ok(text) => out.stdout.extend(text.bytes()),
             Err(text) => out.stderr.extend(format!("{text}\n").bytes()),
         }
+
         (self.commands_sent > 0 && !self.command.is_empty()).then_some(i32::from(response.is_err()))
     }
 }

@@ -31,6 +31,7 @@ impl Config {
             .map(|(name, value)| (name.trim(), value.trim()))
             .collect();
         let data_dir = (*values.get("dataDir").ok_or("dataDir is not set")?).to_owned();
+
         let mut members = BTreeMap::new();
         let mut client_port = values.get("clientPort").copied();
         for (id, value) in values
@@ -45,6 +46,8 @@ impl Config {
             client_port = client_port
                 .or(value.split_once(';').and_then(|(_, address)| address.rsplit(':').next()));
         }
+
+        // A single server runs standalone and needs no `myid`.
         let id = if members.len() < 2 {
             members.clear();
             1
@@ -58,6 +61,7 @@ impl Config {
                 .filter(|id| members.contains_key(id))
                 .ok_or_else(|| format!("My id {} not in the peer list", text.trim()))?
         };
+
         let client_port =
             client_port.and_then(|port| port.parse().ok()).ok_or("clientPort is not set")?;
         Ok(Self {

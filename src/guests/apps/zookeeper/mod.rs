@@ -67,6 +67,7 @@ pub fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
             .map_err(|_| fail("Unable to load database on disk", ctx))?,
         Err(_) => Tree::default(),
     };
+
     for port in config
         .members
         .get(&config.id)
@@ -76,6 +77,7 @@ pub fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
     {
         ctx.listen(port).map_err(|error| fail(&format!("java.net.BindException: {error}"), ctx))?;
     }
+
     let others = config.members.iter().filter(|(id, _)| **id != config.id);
     let peers = others
         .map(|(id, it)| {
@@ -137,6 +139,7 @@ impl Guest for Zookeeper {
         request: &HttpRequest,
         ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
+        // All ports lead here: the request of a peer, of the admin server, or of a client.
         if let Ok((id, known)) = serde_json::from_slice::<(u32, Option<Status>)>(&request.body)
             && id == self.config.id
         {
@@ -146,6 +149,7 @@ impl Guest for Zookeeper {
                 reply(200, to_json(&(self.published, &*self.tree)))
             };
         }
+
         if let Some(command) = request.path.strip_prefix("/commands/") {
             let is_served = command == "ruok" || self.leader.is_some();
             return reply(
@@ -155,11 +159,14 @@ impl Guest for Zookeeper {
                 ),
             );
         }
+
         let Ok(words) = serde_json::from_slice::<Vec<String>>(&request.body) else {
             return self
                 .four_letter_word(request, ctx)
                 .map_or_else(|| reset(socket, ctx), |text| reply(200, text));
         };
+
+        // Any member of a quorum answers reads. Writes go through the leader.
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         match (self.leader, self.tree.read(&words)) {
             (Some(_), Some(response)) => return reply(200, to_json(&response)),
@@ -225,6 +232,7 @@ impl Zookeeper {
         if before == self.published {
             return Ok(());
         }
+
         let folder = format!("{}/version-2", self.config.data_dir);
         let saved = ctx
             .make_directory(&self.config.data_dir, 0o755)
@@ -242,6 +250,7 @@ impl Zookeeper {
                 ctx,
             )
         })?;
+
         if !self.peers.is_empty() && before.is_none_or(|before| before.leader != self.leader) {
             self.log(
                 "QuorumPeer",
@@ -293,6 +302,7 @@ impl Zookeeper {
             ),
             ctx,
         );
+
         let role = if self.leader == Some(self.config.id) { "leader" } else { "follower" };
         let mode = if self.peers.is_empty() { "standalone" } else { role };
         let count = self.tree.node_count();

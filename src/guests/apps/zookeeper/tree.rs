@@ -78,6 +78,7 @@ impl Tree {
         let stamp = (self.zxid, unix_millis);
         let size: usize =
             self.nodes.iter().map(|(path, node)| NODE_BYTES + path.len() + node.data.len()).sum();
+
         match *words {
             [CONNECT] => Ok(String::new()),
             ["create" | "set", ..] if size > BYTES_MAX => Err("podlab keeps at most 1 MiB in a ZooKeeper".into()),

@@ -75,6 +75,7 @@ impl Catalog {
         let skipped =
             words.iter().skip(2).take_while(|word| ["if", "not", "exists"].contains(word)).count();
         let operands = all.get(2 + skipped..).unwrap_or_default();
+
         match words[..] {
             [verb @ ("create" | "drop"), "database" | "schema", ..] => {
                 let name = &operands.first().ok_or_else(|| MysqlError::syntax(""))?.value;
@@ -112,6 +113,7 @@ impl Catalog {
                 .map(|old| Answer::Done(old.tables.len() as u64))
                 .ok_or_else(missing);
         }
+
         if name.is_empty() || name.contains(['/', '.']) {
             return Err(MysqlError::new(
                 1102,
@@ -125,6 +127,7 @@ impl Catalog {
                 format!("Can't create database '{name}'; database exists"),
             ));
         }
+
         databases.insert(name.to_owned(), Arc::default());
         Ok(Answer::Done(1))
     }
@@ -142,6 +145,7 @@ impl Catalog {
         if SYSTEM_DATABASES.contains(&database) {
             return Err(MysqlError::not_modelled(&format!("the tables of {database}")));
         }
+
         let request = PgRequest { database: database.to_owned(), ..PgRequest::default() };
         let moment = ReplayState {
             now: (event.unix_millis / 1_000).saturating_mul(1_000_000),
@@ -154,6 +158,7 @@ impl Catalog {
             (_, Some(error)) => return Err(MysqlError::from_engine(&error, database, &event.sql)),
             (mut outcomes, None) => outcomes.pop().unwrap_or_default(),
         };
+
         if outcome.tag.starts_with("INSERT") {
             advance_auto_increments(session.current_database_mut());
         }

@@ -47,6 +47,7 @@ pub(crate) fn tokens(sql: &str) -> impl Iterator<Item = Token> {
             first if is_letter(first) => plain(Kind::Word, rest.trim_start_matches(is_letter)),
             first => plain(Kind::Symbol, &rest[first.len_utf8()..]),
         };
+
         let start = sql.len() - rest.len();
         rest = &rest[length..];
         let keyword = if matches!(kind, Kind::Name | Kind::Text) {

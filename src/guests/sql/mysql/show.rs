@@ -26,6 +26,7 @@ impl Catalog {
                 user,
             )
         };
+
         Ok(match words[..] {
             ["show", "databases" | "schemas"] => {
                 let visible = self
@@ -68,6 +69,7 @@ impl Catalog {
         let all = self
             .database_names()
             .filter(|name| named.is_empty() && !SYSTEM_DATABASES.contains(&name.as_str()));
+
         let mut text = "-- MySQL dump\n".to_owned();
         for database in named.iter().chain(all) {
             if creates_databases {
@@ -91,6 +93,7 @@ impl Catalog {
                 }
             }
         }
+
         Ok(text + "\n-- Dump completed")
     }
 }

@@ -11,6 +11,7 @@ pub(crate) fn bind(
 ) -> Result<String, MysqlError> {
     let all: Vec<Token> = tokens(sql).collect();
     let words = keywords(&all);
+
     let mut bound = String::new();
     let mut copied = 0;
     for (at, token) in all.iter().enumerate() {
@@ -33,6 +34,7 @@ pub(crate) fn bind(
             ),
             _ => continue,
         };
+
         bound = bound + &sql[copied..token.span.start] + &literal;
         copied = last.span.end;
     }
@@ -90,6 +92,7 @@ pub(super) fn statement(all: &[Token]) -> Result<String, MysqlError> {
     if words.windows(2).any(|pair| pair == ["duplicate", "key"]) {
         return Err(MysqlError::not_modelled("ON DUPLICATE KEY UPDATE"));
     }
+
     Ok(match (&words[..], words.iter().position(|word| *word == "(")) {
         (["create", "table", ..], Some(open)) if !words.contains(&"select") => {
             // The options after the columns, and indexes that are not unique, change no result.
@@ -123,6 +126,7 @@ fn render(all: &[Token], is_definition: bool) -> String {
         if at > 0 && all[at - 1].span.end < token.span.start {
             sql.push(' ');
         }
+
         let replaced = (is_definition && at > 0)
             .then(|| in_definition(&words[at..]))
             .flatten()
@@ -140,6 +144,7 @@ fn render(all: &[Token], is_definition: bool) -> String {
             }
             _ => (token.value.clone(), 1),
         };
+
         sql += &text;
         at += count;
     }

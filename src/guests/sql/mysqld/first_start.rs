@@ -22,6 +22,7 @@ pub(super) fn initialize(
     if variable("USER", ctx).is_some_and(|user| user == "root") {
         return Err("[ERROR] [Entrypoint]: MYSQL_USER=\"root\", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user".into());
     }
+
     note("Initializing database files", ctx);
     let ignored = if settings.text("version").starts_with("5.7") {
         settings.text("ignore_db_dir")
@@ -40,11 +41,13 @@ pub(super) fn initialize(
                 .into(),
         );
     }
+
     let store = Store::create(folder, Catalog::new(&password), ctx).map_err(|error| {
         format!("mysqld: Can't create/write to file '{folder}is_writable' ({error})")
     })?;
     let mut server =
         Mysqld { settings: settings.clone(), store, replica: None, listen_at: None, exit_at: None };
+
     let database = variable("DATABASE", ctx).unwrap_or_default();
     if !database.is_empty() {
         note(&format!("Creating database {database}"), ctx);
@@ -60,6 +63,7 @@ pub(super) fn initialize(
             ctx,
         )?;
     }
+
     for name in ctx.list(SCRIPTS).unwrap_or_default().iter().filter(|name| !name.starts_with('.')) {
         let file = format!("{SCRIPTS}/{name}");
         if name.ends_with(".sql") {
@@ -73,6 +77,7 @@ pub(super) fn initialize(
             ctx.note_not_modelled(&format!("{file} is not run: only files that end in .sql are."));
         }
     }
+
     note("MySQL init process done. Ready for start up.", ctx);
     Ok(server.store)
 }

@@ -42,11 +42,14 @@ pub fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
         ctx.println(&format!("mysqld  Ver {version} for Linux on x86_64"));
         return finished(0);
     }
+
+    // As the entrypoint does, it takes the folder `mysql` as the sign of an earlier start.
     let (store, startup) = match ctx.list(&format!("{}/mysql", settings.text("datadir"))) {
         Ok(_) => (Store::open(settings.text("datadir"), ctx), STARTUP),
         Err(_) => (first_start::initialize(&settings, ctx), FIRST_STARTUP),
     };
     let store = store.map_err(|message| fail(&message, ctx))?;
+
     log(
         &format!("[System] [Server] mysqld (mysqld {version}) starting as process {}", ctx.pid()),
         ctx,
@@ -84,6 +87,7 @@ impl Guest for Mysqld {
                 ctx,
             );
         }
+
         if self.exit_at.is_some_and(|at| at <= ctx.now()) {
             return Step::exit(0);
         }
@@ -131,6 +135,7 @@ impl Mysqld {
         let catalog = &self.store.catalog;
         let user = Some(session.user.as_str());
         catalog.accounts.authenticate(&session.user, &session.password, host)?;
+
         match command {
             Command::Ping => {
                 if !session.database.is_empty() {

@@ -129,6 +129,7 @@ impl Mysqld {
                 ),
             ));
         }
+
         let mut events = session.transaction.clone().unwrap_or_default();
         if events.len() >= TRANSACTION_MAX {
             return Err(MysqlError::not_modelled(&format!(
@@ -138,6 +139,7 @@ impl Mysqld {
         let mut changed = self.store.preview(&events)?;
         let answer = changed.execute(&event, Some(&session.user))?;
         events.push(event);
+
         // Any other statement commits implicitly.
         if session.transaction.take().is_some() && ["insert", "update", "delete"].contains(&verb) {
             session.transaction = Some(events);

@@ -133,6 +133,7 @@ impl Replica {
             };
             let source =
                 format!("source '{}@{}:{}'", session.user, self.option("host"), self.port());
+
             let poll = self.poll.as_mut()?;
             let response = match poll.next(|| session.encode(&command), ctx) {
                 None => return Some(poll.wake_at),
@@ -140,6 +141,7 @@ impl Replica {
                 Some(Received::Bytes(bytes)) => decode(&bytes),
                 Some(failure) => Err(MysqlError::general(2003, failure.error_message())),
             };
+
             match response {
                 Ok((_, Answer::Events(events))) => {
                     if let Err(error) = self.apply(events, store, server_id, ctx) {
@@ -202,6 +204,7 @@ impl Replica {
         ];
         let old_titles =
             titles.map(|title| title.replace("Source", "Master").replace("Replica", "Slave"));
+
         let row = replica.map(|it| {
             let (io, sql, lag) = match (it.poll.is_some(), it.is_connected) {
                 (true, true) => ("Yes", "Yes", "0"),
@@ -222,6 +225,7 @@ impl Replica {
             ]
             .map(str::to_owned)
         });
+
         Answer::table(
             if has_old_names { old_titles.each_ref().map(String::as_str) } else { titles },
             row,

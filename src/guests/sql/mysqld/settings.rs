@@ -35,6 +35,8 @@ impl Settings {
         } else {
             "log-bin"
         });
+
+        // Later settings win: the defaults, then the files, then the command line.
         let view = ctx.view().map_err(|error| error.to_string())?;
         for file in FILES.map(|pattern| expand_path(&view, "/", pattern)).concat() {
             settings.read_file(&file, &ctx.read_text(&file).unwrap_or_default())?;

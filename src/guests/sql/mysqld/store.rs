@@ -49,6 +49,7 @@ impl Store {
                 "[ERROR] [InnoDB] podlab cannot read {file}: it reads only what its own servers have written"
             )
         };
+
         let snapshot = ctx
             .read(&format!("{folder}/{SNAPSHOT_FILE}"))
             .ok()
@@ -59,6 +60,8 @@ impl Store {
         ctx.append(&store.path(LOG_FILE), b"").map_err(
             |_| "[ERROR] [InnoDB] The innodb_system data file 'ibdata1' must be writable",
         )?;
+
+        // What the log holds beyond the snapshot is replayed.
         loop {
             let events =
                 store.events_after(store.position, ctx).ok_or_else(|| damaged(LOG_FILE))?;
@@ -126,12 +129,14 @@ impl Store {
         if changed.size().max(self.position) > BYTES_MAX {
             return Err(MysqlError::not_modelled("more than 16 MiB of data or of binary log"));
         }
+
         let failed =
             |error| MysqlError::general(1030, format!("Got error '{error}' from storage engine"));
         if self.events_since_snapshot >= BATCH {
             self.write(SNAPSHOT_FILE, self.catalog.encode(self.position), ctx).map_err(failed)?;
             self.events_since_snapshot = 0;
         }
+
         for name in
             changed.database_names().filter(|name| self.catalog.database(name, None).is_err())
         {
@@ -145,6 +150,7 @@ impl Store {
         {
             ctx.remove(&self.path(name));
         }
+
         self.catalog = changed;
         self.position += lines.len() as u64;
         self.events_since_snapshot += events.len();

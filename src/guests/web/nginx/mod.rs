@@ -189,6 +189,7 @@ impl Nginx {
         create_files(config, ctx).map(|()| None)
     }
 
+    /// Starts to use a configuration, or exits if it was only to be tested, or for a daemon.
     fn activate(&mut self, loaded: Loaded, ctx: &mut GuestContext<'_, '_>) -> Step {
         if is_test(ctx) {
             let file = config_file(ctx);
