@@ -26,6 +26,7 @@ impl Shell {
         if matches!(signal, Signal::Int | Signal::Pipe) {
             return;
         }
+
         let description = strsignal(signal);
         match self.state.dialect {
             Dialect::Bash if signal == Signal::Term && self.state.is_command => {
@@ -81,6 +82,7 @@ impl Shell {
             self.state.status = 0;
             return Flow::Continue;
         };
+
         let mut status = 0;
         for (index, pid) in pids.iter().enumerate() {
             let Some(position) = self.state.jobs.iter().position(|job| job.pid == *pid) else {
@@ -94,6 +96,7 @@ impl Shell {
                 }
                 continue;
             };
+
             let job = self.state.jobs[position].clone();
             let Some(code) = job.status else {
                 self.frames.push(Frame::Wait { pids: Some(pids[index..].to_vec()) });
@@ -113,6 +116,7 @@ impl Shell {
                 );
             }
         }
+
         self.state.status = status;
         Flow::Continue
     }

@@ -36,6 +36,7 @@ pub fn printf(context: &mut Context<'_, '_>) -> i32 {
         (Some(Dialect::Ash), _) | (None, Flavour::Busybox) => Implementation::Busybox,
         _ => Implementation::Bash,
     };
+
     let mut args = &context.argv[1..];
     if kind == Implementation::Bash && args.len() > 1 && args[0] == "-v" {
         context.variable = Some(args[1].clone());
@@ -51,6 +52,7 @@ pub fn printf(context: &mut Context<'_, '_>) -> i32 {
     if args.first().is_some_and(|word| word == "--") {
         args = &args[1..];
     }
+
     let Some((format, rest)) = args.split_first() else {
         context.print_error(match kind {
             Implementation::Dash => "usage: printf format [arg ...]",
@@ -59,16 +61,19 @@ pub fn printf(context: &mut Context<'_, '_>) -> i32 {
         });
         return 2;
     };
+
     let now = EPOCH_UNIX_SECONDS + i64::try_from(context.kernel.now.as_secs()).unwrap_or(0);
     let mut formatter =
         Printf { kind, rest, out: String::new(), err: Vec::new(), status: 0, is_done: false, now };
     loop {
         let before = formatter.rest.len();
         formatter.format_once(format);
+        // A format that takes no argument is used only once.
         if formatter.is_done || formatter.rest.is_empty() || formatter.rest.len() == before {
             break;
         }
     }
+
     let Printf { out, err, status, .. } = formatter;
     err.iter().for_each(|text| context.print_error(text));
     context.print(&out);
@@ -89,6 +94,7 @@ impl Printf<'_> {
                 rest = after;
                 continue;
             }
+
             let (spec, after) = self.parse_spec(rest);
             if spec.is_too_wide() {
                 return self.stop_at_limit(too_wide());
@@ -99,6 +105,7 @@ impl Printf<'_> {
                     OUTPUT_BYTES >> 20
                 ));
             }
+
             // `%ld` is `%d`.
             let sizes: &[char] = if self.kind == Implementation::Dash {
                 &[]
@@ -111,6 +118,7 @@ impl Printf<'_> {
                 return;
             };
             rest = &after[letter.len_utf8()..];
+
             if letter == '(' && self.kind == Implementation::Bash {
                 let Some((format, after)) = rest.split_once(")T") else {
                     return self.reject_directive("(", "(");
@@ -120,6 +128,7 @@ impl Printf<'_> {
                 self.out += &pad_to_width(&text, &spec);
                 continue;
             }
+
             if !self.convert(letter, &spec) {
                 return self.reject_directive(&format!("%{after}"), &letter.to_string());
             }
@@ -127,6 +136,7 @@ impl Printf<'_> {
                 return;
             }
         }
+
         self.push_literal(rest);
     }
 
@@ -241,6 +251,7 @@ impl Printf<'_> {
             }
             _ => return false,
         };
+
         self.out += &pad_to_width(&text, spec);
         true
     }
@@ -253,9 +264,12 @@ impl Printf<'_> {
             }
             return 0;
         };
+
+        // After a quote stands a character, whose code is the number.
         if let Some(letter) = word.strip_prefix(['\'', '"']) {
             return letter.chars().next().map_or(0, |letter| i64::from(u32::from(letter)));
         }
+
         let text = word.trim_start();
         let (sign, digits) = text
             .strip_prefix('-')
@@ -266,12 +280,14 @@ impl Printf<'_> {
             None if digits.len() > 1 && digits.starts_with('0') => (8, &digits[1..]),
             None => (10, digits),
         };
+
         let length = digits.chars().take_while(|c| c.is_digit(radix)).count();
         let value = i64::from_str_radix(&digits[..length], radix).unwrap_or(if length > 0 {
             i64::MAX
         } else {
             0
         });
+
         if length < digits.len() || length == 0 {
             self.report_invalid_number(&word, length > 0);
         }

@@ -73,6 +73,7 @@ impl Parser<'_, '_> {
             }
             _ => {}
         }
+
         let value = self.or()?;
         let Some(next) = self.peek(0) else { return Ok(value) };
         Err(match self.kind {
@@ -104,6 +105,7 @@ impl Parser<'_, '_> {
             return false;
         };
         let Some(view) = self.kernel.view(container, user) else { return false };
+
         let mtime = |file: &str| match view.find(&path::absolute(&cwd, file)).ok()? {
             NodeRef::File(file) => Some(file.meta.modified),
             NodeRef::Directory(folder) => Some(folder.meta.modified),
@@ -160,6 +162,7 @@ impl Parser<'_, '_> {
                 _ => "argument expected".to_owned(),
             });
         };
+
         if let (Some(operator), Some(right)) = (self.peek(1), self.peek(2))
             && is_binary(operator)
         {
@@ -168,6 +171,7 @@ impl Parser<'_, '_> {
             self.at += 3;
             return self.compare(&first, &operator, &right);
         }
+
         if first == "(" && self.peek(1).is_some() && self.depth < DEPTH_MAX {
             self.at += 1;
             self.depth += 1;
@@ -184,12 +188,14 @@ impl Parser<'_, '_> {
             self.at += 1;
             return Ok(value);
         }
+
         if let Some(operand) = self.peek(1).map(str::to_owned)
             && let Some(value) = unary(&first, &operand, self.host, self.kernel)
         {
             self.at += 2;
             return Ok(value);
         }
+
         self.at += 1;
         Ok(!first.is_empty())
     }
@@ -249,6 +255,7 @@ pub fn unary(
         "-t" => return Some(false),
         _ => {}
     }
+
     let process = kernel.sandbox.processes.get(&host)?;
     let file = path::absolute(&process.cwd, operand);
     // Testing `/proc/PID` is the usual way to wait for a process that is not a child.
@@ -261,6 +268,7 @@ pub fn unary(
                 && kernel.proc_process(host, pid).is_some(),
         );
     }
+
     let view = kernel.view_for(host, &[&file]).ok()?;
     if operator == "-L" || operator == "-h" {
         let place = view.resolve_link(&file).ok();
@@ -268,6 +276,7 @@ pub fn unary(
             place.is_some_and(|place| matches!(view.node_at(&place), Some(NodeRef::Link(_)))),
         );
     }
+
     let found = view.find(&file).ok();
     let meta = match found {
         Some(NodeRef::File(file)) => Some(file.meta),
@@ -275,6 +284,7 @@ pub fn unary(
         _ => None,
     };
     let may = |bit| meta.is_some_and(|meta| view.has_permission(meta, bit));
+
     Some(match operator {
         "-e" => found.is_some(),
         "-f" => matches!(found, Some(NodeRef::File(file)) if !file.meta.is_device()),

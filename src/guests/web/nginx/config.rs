@@ -68,6 +68,7 @@ impl Config {
             let name = directive.name.as_str();
             let is_in =
                 |list: &str| list.split(' ').any(|word| name.split('_').next() == Some(word));
+
             let (contexts, counts, has_block): (&[&str], _, _) = match name {
                 "http" | "events" => (&[""], 0..=0, true),
                 "user" | "worker_processes" | "pid" | "daemon" => (&[""], 1..=2, false),
@@ -94,6 +95,7 @@ impl Config {
                 }
                 _ => return Err(directive.error(&format!("unknown directive \"{name}\""))),
             };
+
             let checked = match (has_block, directive.block.is_some()) {
                 _ if !contexts.contains(&parent.name.as_str()) => {
                     Err(format!("\"{name}\" directive is not allowed here"))
@@ -106,6 +108,8 @@ impl Config {
                 _ => self.check_arguments(directive, main),
             };
             checked.map_err(|message| directive.error(&message))?;
+
+            // The lines of a `map` are entries, not directives.
             if name != "map" {
                 self.check(directive, main)?;
             }

@@ -142,6 +142,7 @@ impl<'a> Route<'a> {
     ) -> Action {
         let mut is_error_page = false;
         let mut kept_status = None;
+
         for _ in 0..=REDIRECTS_MAX {
             match failure
                 .take()
@@ -170,6 +171,7 @@ impl<'a> Route<'a> {
                 }
             }
         }
+
         super::log(
             "error",
             &format!(
@@ -205,6 +207,7 @@ impl<'a> Route<'a> {
         self.rewrite_phase(ctx)?;
         let location =
             self.scopes.iter().rfind(|scope| scope.name != "if").expect("there is a server");
+
         let mut uri = self.state.uri.clone();
         if let Some((fallback, candidates)) =
             location.get("try_files").and_then(|it| it.args.split_last())
@@ -219,6 +222,7 @@ impl<'a> Route<'a> {
                 None => Detour::Redirect(self.expand(fallback, ctx)),
             })?;
         }
+
         let Some(pass) =
             self.scopes[self.scopes.len() - 1].get("proxy_pass").or(location.get("proxy_pass"))
         else {
@@ -229,6 +233,7 @@ impl<'a> Route<'a> {
             if self.state.is_rewritten { "$uri$is_args$args" } else { "$request_uri" },
             ctx,
         );
+
         // A path in the URL replaces the part that matched the location, or with variables all of
         // the target.
         let rest = match url.matches('/').count() {
@@ -312,6 +317,7 @@ impl<'a> Route<'a> {
         }
         let request = self.request;
         let address = |ip: Option<IpAddr>| ip.map(|ip| ip.to_string()).unwrap_or_default();
+
         match name {
             "uri" => self.state.uri.clone(),
             "request_uri" => request.path.to_string(),

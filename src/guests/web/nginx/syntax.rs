@@ -112,6 +112,7 @@ impl Reader<'_> {
                 file: Arc::clone(&lexer.file),
                 line: lexer.line,
             };
+
             match (has_name, end) {
                 _ if depth > DEPTH_MAX || self.files.len() > FILES_MAX => {
                     return Err(directive.error("too many nested blocks or files"));
@@ -174,6 +175,7 @@ impl Lexer<'_> {
                 _ => break None,
             }
         };
+
         let mut word = String::new();
         while let Some(letter) = self.peek() {
             if quote.is_none()

@@ -36,12 +36,14 @@ impl Workers {
                 .cloned()
                 .collect();
         }
+
         let names =
             master.container.map(|container| user_names(container, ctx.kernel)).unwrap_or_default();
         self.user = names
             .iter()
             .find(|(_, name)| *name == setting("user", "nginx"))
             .map_or(NOBODY, |(id, _)| *id);
+
         self.stop(ctx);
         log("notice", "start worker processes", ctx);
         let count = setting("worker_processes", "1")

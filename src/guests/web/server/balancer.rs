@@ -91,6 +91,7 @@ impl Balancer {
                 ));
             }
         }
+
         (self.health.values().map(|health| health.wake_at).min(), changes)
     }
 }
@@ -113,6 +114,7 @@ impl Health {
                 ctx.kernel,
             );
         }
+
         let result = match self.connection.as_mut()?.receive_response(ctx.host, ctx.kernel) {
             Ok(Ok(Some(response))) if response.status >= 400 => {
                 Err(format!("Layer7 wrong status, code: {}", response.status))
@@ -127,6 +129,7 @@ impl Health {
             }
             Err(step) => unreachable!("a connection only waits, but it asked for {step:?}"),
         };
+
         (self.connection, self.wake_at) = (None, ctx.now() + interval);
         Some(result)
     }

@@ -132,6 +132,7 @@ impl Exchange {
             .iter()
             .filter(|_| path.ends_with('/'))
             .find_map(|name| ctx.read(&format!("{file}/{name}")).ok());
+
         match (index.map_or_else(|| ctx.read(&file), Ok), unlisted) {
             (Ok(bytes), _) => Ok(HttpResponse::text(200, &*bytes)),
             (Err(Errno::IsDirectory), _) if !path.ends_with('/') => {

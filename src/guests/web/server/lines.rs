@@ -35,6 +35,7 @@ pub(super) fn read(file: &str, text: &str, quotes: [char; 2]) -> Vec<Line> {
     let mut quote = None;
     let mut letters = text.chars().filter(|letter| *letter != '\r').chain(['\n']).peekable();
     let mut number = 1;
+
     while let Some(letter) = letters.next() {
         match letter {
             '\\' => match letters.next_if(|next| matches!(next, '"' | ' ' | '\n')) {
@@ -51,6 +52,7 @@ pub(super) fn read(file: &str, text: &str, quotes: [char; 2]) -> Vec<Line> {
             }
             _ => word.get_or_insert_default().push(letter),
         }
+
         if letter == '\n' && word.is_none() && !words.is_empty() {
             lines.push(Line {
                 file: file.to_owned(),

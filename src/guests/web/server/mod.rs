@@ -95,6 +95,7 @@ impl Guest for WebServer {
             // After a failed reload the old configuration stays.
             self.active.as_ref().map(|_| None).ok_or(code)
         }));
+
         if let Some(loaded) = self.loading.take_if(|_| resolving_until.is_none()) {
             if let Some(message) = self.dialect.check_message(&arguments(&ctx.argv())) {
                 ctx.println(&message);
@@ -103,20 +104,24 @@ impl Guest for WebServer {
             ready!(self.activate(&loaded.0, ctx));
             self.active = Some(loaded);
         }
+
         while let Some((client, result)) = self.calls.next_done(ctx) {
             if let Some((response, latency)) = self.finish(&client, result.map_err(Some), ctx) {
                 ctx.kernel.respond(client.socket, response, latency);
             }
         }
+
         if self.exit_at.is_some_and(|at| at <= ctx.now()) {
             return Step::exit(0);
         }
+
         let (next_check, changes) = self
             .active
             .as_mut()
             .map(|(settings, balancer)| balancer.run_checks(settings, ctx))
             .unwrap_or_default();
         changes.iter().for_each(|line| ctx.eprintln(line));
+
         Step::until(
             [resolving_until, next_check, self.calls.deadline, self.exit_at]
                 .into_iter()
@@ -141,6 +146,7 @@ impl Guest for WebServer {
         if !is_tcp && !http::is_http(request) {
             return Some((http::bad_request(), LATENCY));
         }
+
         let verdict = site.and_then(|site| exchange.run(&site.rule.1, ctx));
         let client = Client {
             socket,
@@ -148,6 +154,7 @@ impl Guest for WebServer {
             is_tcp,
             response_headers: exchange.response_headers,
         };
+
         let result = match verdict {
             // Only Caddy leaves requests unanswered, and this is what it sends.
             None => Ok(HttpResponse::text(200, "")),
@@ -172,6 +179,7 @@ impl Guest for WebServer {
                 None => Err(None),
             },
         };
+
         self.finish(&client, result, ctx)
     }
 

@@ -211,6 +211,7 @@ impl Text {
                     &after[1..],
                 ))
             };
+
             let (value, after) =
                 named().or_else(numbered).unwrap_or((Value::Literal(first.into()), after));
             match (values.last_mut(), value) {

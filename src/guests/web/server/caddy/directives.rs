@@ -78,6 +78,7 @@ impl<'a> Reader<'a> {
                 .iter()
                 .find(|it| line.words() == ["import", it.name().trim_matches(['(', ')'])])
         };
+
         let mut lines = Vec::new();
         for line in block
             .iter()
@@ -94,6 +95,7 @@ impl<'a> Reader<'a> {
                 name => return Err(format!("{}: unrecognized directive: {name}", line.place())),
             }
         }
+
         if is_sorted {
             let precision = |word: &String| {
                 if word.starts_with('/') {
@@ -104,6 +106,7 @@ impl<'a> Reader<'a> {
             };
             lines.sort_by_key(|line| (rank(line), Reverse(line.words.get(1).map_or(0, precision))));
         }
+
         let groups = lines.chunk_by(|one, other| rank(one) == rank(other)).map(|group| {
             let rules = group.iter().map(|line| {
                 self.rule(line).map_err(|text| {
@@ -157,6 +160,7 @@ impl<'a> Reader<'a> {
             }
             _ => (ALWAYS, &words[1..]),
         };
+
         let action = match line.name() {
             "handle" | "route" => self.block(&line.block, line.name() == "handle")?,
             "handle_path" => Action::all([Action::Rewrite(Text::before_rest("")), self.block(&line.block, true)?]),
@@ -242,6 +246,7 @@ impl<'a> Reader<'a> {
             fall: 1,
             rise: 1,
         });
+
         let members =
             args.iter().copied().chain(option(line, "to").iter().map(String::as_str)).map(
                 |address| {
@@ -252,6 +257,7 @@ impl<'a> Reader<'a> {
                     })
                 },
             );
+
         let mut actions =
             vec![Action::RequestHeader("X-Forwarded-For".into(), text("{remote_host}"))];
         for inner in &line.block {
@@ -264,6 +270,7 @@ impl<'a> Reader<'a> {
                 _ => self.settings.leave_out(inner.name()),
             }
         }
+
         actions.push(
             self.settings
                 .proxy_to(Pool { members: members.collect::<Option<_>>()?, timeout: TIMEOUT }),

@@ -52,6 +52,7 @@ impl Dialect for Caddy {
                 );
             }
         };
+
         let lines = lines::read(file, &lines::substitute(&text, "{$", &ctx.env()), ['"', '`']);
         nest(lines)
             .and_then(parse)
@@ -93,6 +94,7 @@ fn nest(lines: Vec<Line>) -> Result<Vec<Line>, String> {
             last.words[last.words.len() - 1]
         )
     });
+
     let mut top = Vec::new();
     let mut open = Vec::<Line>::new();
     for mut line in lines {
@@ -113,6 +115,7 @@ fn nest(lines: Vec<Line>) -> Result<Vec<Line>, String> {
         }
         open.last_mut().map_or(&mut top, |parent| &mut parent.block).push(line);
     }
+
     unclosed.filter(|_| !open.is_empty()).map_or(Ok(top), Err)
 }
 
@@ -126,10 +129,12 @@ fn parse(blocks: Vec<Line>) -> Result<Settings, String> {
     if sites.extract_if(.., |it| it.name() == "import").count() > 0 {
         settings.leave_out("import");
     }
+
     // A single site needs no braces.
     if sites.first().is_some_and(|first| first.block.is_empty()) {
         sites[0].block = sites.split_off(1);
     }
+
     for site in &sites {
         let action = Reader::new(&mut settings, &snippets).block(&site.block, true)?;
         let is_loopback = site
@@ -154,6 +159,7 @@ fn parse(blocks: Vec<Line>) -> Result<Settings, String> {
             if scheme != "http" && port != 80 && !host.is_empty() {
                 settings.leave_out(&format!("HTTPS for {host}"));
             }
+
             let when = if host.is_empty() { ALWAYS } else { settings.glob(Value::Host, host) };
             settings.sites.push(Site {
                 port,
@@ -163,6 +169,8 @@ fn parse(blocks: Vec<Line>) -> Result<Settings, String> {
             });
         }
     }
+
+    // Sites with a host name come before those that take any.
     settings.sites.sort_by_key(|site| !matches!(site.rule.0, Condition::Matches(..)));
     Ok(settings)
 }

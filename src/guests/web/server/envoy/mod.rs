@@ -43,6 +43,7 @@ impl Dialect for Envoy {
             }
             _ => ctx.read_text(file).map_err(|_| format!("Invalid path: {file}")),
         };
+
         let documents = text.and_then(|text| {
             podlab_model::yaml::read(file, &text).map_err(|error| error.to_string())
         });
@@ -54,6 +55,7 @@ impl Dialect for Envoy {
                     .value,
             )
         });
+
         settings.map_err(|text| {
             format!("[critical][main] error initializing configuration '{file}': {text}\n[info][main] exiting")
         })
@@ -148,6 +150,7 @@ fn parse(bootstrap: &Json) -> Result<Settings, String> {
         &mut settings,
     );
     note_other_fields(resources, "listeners clusters", &mut settings);
+
     for (index, cluster) in list(&resources["clusters"]).iter().enumerate() {
         if !cluster["hosts"].is_null() {
             let reason = format!(
@@ -164,10 +167,12 @@ fn parse(bootstrap: &Json) -> Result<Settings, String> {
         );
         settings.pools.insert(string(&cluster["name"]).to_owned(), pool(cluster)?);
     }
+
     for listener in list(&resources["listeners"]) {
         let site = read_listener(listener, &mut settings)?;
         settings.sites.push(site);
     }
+
     if !bootstrap["admin"]["address"].is_null() {
         let action = admin(&mut settings);
         settings.sites.push(site(&bootstrap["admin"], false, action)?);
@@ -184,6 +189,7 @@ fn pool(cluster: &Json) -> Result<Pool, String> {
     });
     let is_static = ["", "STATIC", "static"].contains(&string(&cluster["type"]))
         && cluster["cluster_type"].is_null();
+
     let mut members = Vec::new();
     for group in list(&cluster["load_assignment"]["endpoints"]) {
         for entry in list(&group["lb_endpoints"]) {

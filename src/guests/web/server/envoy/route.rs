@@ -112,6 +112,7 @@ fn action(route: &Json, settings: &mut Settings) -> Result<Action, String> {
             Text::literal(string(&direct["body"]["inline_string"])),
         ));
     }
+
     if let Some(redirect) = route.get("redirect") {
         note_other_fields(redirect, "https_redirect host_redirect path_redirect", settings);
         let scheme = Value::Literal(
@@ -129,6 +130,7 @@ fn action(route: &Json, settings: &mut Settings) -> Result<Action, String> {
             ]),
         ));
     }
+
     let target = route
         .get("route")
         .ok_or("Proto constraint validation failed (field: \"action\", reason: is required)")?;
@@ -137,6 +139,7 @@ fn action(route: &Json, settings: &mut Settings) -> Result<Action, String> {
         "cluster weighted_clusters prefix_rewrite host_rewrite_literal timeout",
         settings,
     );
+
     let mut pools = clusters(target);
     for (name, _) in &mut pools {
         let kind = if target["cluster"].is_null() { "weighted cluster" } else { "cluster" };
@@ -151,6 +154,7 @@ fn action(route: &Json, settings: &mut Settings) -> Result<Action, String> {
             settings.pools.insert(name.clone(), own);
         }
     }
+
     let prefix =
         target["prefix_rewrite"].as_str().map(|prefix| Action::Rewrite(Text::before_rest(prefix)));
     let host = target["host_rewrite_literal"]

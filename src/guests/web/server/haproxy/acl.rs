@@ -29,6 +29,7 @@ fn test(words: &[&str], settings: &mut Settings) -> Condition {
     let Some((fetch, mut patterns)) = words.split_first() else { return NEVER };
     let (name, argument) = fetch.split_at(fetch.find('(').unwrap_or(fetch.len()));
     let (name, mut method) = name.split_once('_').unwrap_or((name, "str"));
+
     let mut flags = "";
     loop {
         match patterns {
@@ -37,6 +38,7 @@ fn test(words: &[&str], settings: &mut Settings) -> Condition {
             _ => break,
         }
     }
+
     let any = patterns.iter().map(|pattern| regex::escape(pattern)).collect::<Vec<_>>().join("|");
     let pattern = match method {
         _ if name == "src" && any.contains('/') || patterns.contains(&"-f") => None,
@@ -49,6 +51,7 @@ fn test(words: &[&str], settings: &mut Settings) -> Condition {
         "found" => Some(".".to_owned()),
         _ => None,
     };
+
     let Some((value, pattern)) = sample(&format!("{name}{argument}")).zip(pattern) else {
         settings.leave_out(&words.join(" "));
         return NEVER;

@@ -96,6 +96,7 @@ fn read_files(args: &[&str], ctx: &mut GuestContext<'_, '_>) -> Result<Vec<Line>
                 .map(|name| format!("{path}/{name}"))
                 .collect()
         });
+
         for file in in_folder.unwrap_or_else(|_| vec![path.to_owned()]) {
             let text = ctx.read_text(&file).map_err(|error| {
                 format!("config : Cannot open configuration file/directory {file} : {error}")
@@ -110,6 +111,7 @@ fn read_files(args: &[&str], ctx: &mut GuestContext<'_, '_>) -> Result<Vec<Line>
                     ),
                 ));
             }
+
             all.extend(lines::read(
                 &file,
                 &lines::substitute(&text, "${", &ctx.env()),
@@ -125,6 +127,7 @@ fn parse(lines: &[Line]) -> Result<Settings, String> {
     let mut defaults = Proxy::default();
     let mut proxies = Vec::new();
     let mut section = "";
+
     for line in lines {
         let words = line.words();
         settings.logs_requests |= matches!(words[..], ["log", "stdout" | "stderr", ..]);
@@ -153,6 +156,7 @@ fn parse(lines: &[Line]) -> Result<Settings, String> {
             }
         }
     }
+
     for (kind, proxy) in &proxies {
         settings.pools.extend((*kind != "frontend").then(|| (proxy.name.clone(), proxy.pool())));
         let rule = Rule(ALWAYS, Action::Each(frontend_rules(proxy, kind, &proxies)?));
@@ -163,6 +167,7 @@ fn parse(lines: &[Line]) -> Result<Settings, String> {
             rule: rule.clone(),
         }));
     }
+
     if settings.sites.is_empty() {
         return Err(
             "[haproxy.main()] No enabled listener found (check for 'bind' directives) ! Exiting."

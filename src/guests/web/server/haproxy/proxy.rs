@@ -76,6 +76,7 @@ impl Proxy {
         if words.contains(&"ssl") {
             settings.leave_out("ssl");
         }
+
         match *words {
             ["mode", mode @ ("http" | "tcp")] => self.is_http = mode == "http",
             ["mode", other] => return Err(format!("unknown proxy mode '{other}'.")),
@@ -150,6 +151,7 @@ impl Proxy {
         let number = |name, default| {
             after(&options, &[name]).and_then(|text| text.parse().ok()).unwrap_or(default)
         };
+
         let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
         if !options.contains(&"resolvers")
             && after(&options, &["init-addr"]).is_none_or(|methods| !methods.contains("none"))
@@ -163,6 +165,7 @@ impl Proxy {
                 .hosts
                 .push((host.to_owned(), error + "\nconfig : Failed to initialize server(s) addr."));
         }
+
         let interval = after(&options, &["inter"]).and_then(duration).unwrap_or(CHECK.interval);
         self.members.push(Member {
             name: name.to_owned(),
@@ -185,6 +188,7 @@ fn action(words: &[&str], settings: &mut Settings) -> Option<Action> {
             .and_then(|text| text.parse().ok())
             .unwrap_or(default)
     };
+
     Some(match *words.strip_prefix(&["http-request"]).unwrap_or(words) {
         ["http-response", "set-header" | "add-header", name, value] => {
             Action::ResponseHeader(name.into(), text(value))

@@ -68,6 +68,7 @@ impl<'l> Host<'l> {
                 action,
             ))
         };
+
         match (name.as_str(), words[1..].strip_prefix(&["always"]).unwrap_or(&words[1..]), location)
         {
             ("header", ["set" | "add" | "append" | "unset", name, value @ ..], _) => add_early(
@@ -171,6 +172,7 @@ impl<'l> Host<'l> {
         else {
             return Action::all([]);
         };
+
         let lines = self.lines_for(url);
         let listed = lines
             .iter()
@@ -181,6 +183,7 @@ impl<'l> Host<'l> {
         } else {
             vec![Member::new(&host, port)]
         };
+
         Action::all([
             Action::Rewrite(Text::before_rest(if url.ends_with(&path) { &path } else { "" })),
             Action::RequestHeader("X-Forwarded-For".into(), Text(vec![Value::Client])),
@@ -204,6 +207,7 @@ impl<'l> Host<'l> {
         if last("require").contains(&"denied") {
             return Action::Error(403);
         }
+
         let is_listed =
             last("options").iter().any(|option| ["Indexes", "+Indexes", "All"].contains(option));
         let exists = Condition::Any(
@@ -216,6 +220,7 @@ impl<'l> Host<'l> {
             self.fallback
                 .map(|path| Rule(exists.negated_if(true), Action::Rewrite(Text::literal(path)))),
         );
+
         Action::all([
             Action::Root(folder.to_owned()),
             Action::First(rewrites),

@@ -37,12 +37,14 @@ impl Dialect for Httpd {
         if self.check_message(args).is_some() {
             return Ok(settings);
         }
+
         if settings.sites.is_empty() {
             return Err(
                 "no listening sockets available, shutting down\nAH00015: Unable to open logs"
                     .into(),
             );
         }
+
         let named = lines
             .iter()
             .rfind(|line| line.name().eq_ignore_ascii_case("pidfile"))
@@ -95,6 +97,7 @@ fn parse(lines: &[Line]) -> Result<Settings, String> {
     let mut settings = Settings::default();
     let mut main = Host::new();
     main.read(lines, &mut settings)?;
+
     let named = |name| lines.iter().filter(move |line| line.name().eq_ignore_ascii_case(name));
     for listen in named("listen") {
         let address = listen.words.get(1).map_or("", String::as_str);
@@ -106,6 +109,7 @@ fn parse(lines: &[Line]) -> Result<Settings, String> {
         let is_here = |word: &String| {
             word.rsplit_once(':').is_none_or(|(_, own)| own == "*" || own.parse() == Ok(port))
         };
+
         let mut rules = Vec::new();
         for section in named("<virtualhost").filter(|line| line.words[1..].iter().any(is_here)) {
             let mut host = main.inherited();
@@ -120,6 +124,7 @@ fn parse(lines: &[Line]) -> Result<Settings, String> {
             ALWAYS,
             rules.first().map_or_else(|| main.action(&mut settings), |first| first.1.clone()),
         ));
+
         settings.sites.extend(rules.into_iter().map(|rule| Site {
             port,
             is_loopback: is_loopback(address),

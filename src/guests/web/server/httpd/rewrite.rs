@@ -29,6 +29,7 @@ pub(super) fn rules(lines: &[Line], is_in_directory: bool, settings: &mut Settin
     let mut conditions = Vec::new();
     let mut alternatives = Vec::new();
     let mut is_on = false;
+
     for line in lines {
         let flags: Vec<&str> = line
             .words
@@ -63,6 +64,7 @@ pub(super) fn rules(lines: &[Line], is_in_directory: bool, settings: &mut Settin
             _ => {}
         }
     }
+
     if is_on { rules } else { Vec::new() }
 }
 

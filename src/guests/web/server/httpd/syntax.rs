@@ -130,6 +130,7 @@ impl Reader {
             return Err("AH00534: httpd: Configuration error: No MPM loaded.".into());
         }
         self.check_names(lines)?;
+
         for line in lines.iter().filter(|line| line.name().eq_ignore_ascii_case("documentroot")) {
             let [_, folder] = line.words()[..] else {
                 return Err(syntax_error(
@@ -195,6 +196,7 @@ fn nest(lines: Vec<Line>) -> Result<Vec<Line>, String> {
         }
         open.last_mut().map_or(&mut top, |parent| &mut parent.block).push(line);
     }
+
     open.last().map_or(Ok(top), |line| {
         Err(format!("{}: {}: {}> was not closed.", place(line), line.place(), line.name()))
     })
