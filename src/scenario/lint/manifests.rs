@@ -52,7 +52,7 @@ impl Lint<'_> {
     fn manifest(&mut self, at: &str, value: &Value, known: &Known<'_>) {
         if !value.is_object() || value["kind"] == "List" {
             let hint = "give each object an entry of its own: `- apiVersion: …`".to_owned();
-            return self.error(at, "this is not object Kubernetes object", hint);
+            return self.error(at, "this is not one Kubernetes object", hint);
         }
 
         let mut unknown = Vec::new();
@@ -127,7 +127,7 @@ fn image_hint(image: &str, catalogue: &Catalogue) -> String {
     match suggest::closest(name, catalogue.iter().map(|image| image.spec.name.as_str())) {
         Some(close) if close != name => format!("did you mean {close}?"),
         Some(_) => format!("`podlab images {name}` lists its tags"),
-        None => "describe it under `images:`, or take object that `podlab images` lists".to_owned(),
+        None => "describe it under `images:`, or take one that `podlab images` lists".to_owned(),
     }
 }
 
