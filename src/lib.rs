@@ -35,6 +35,7 @@
 //! | [`scheduler`] [`controllers`] [`kubelet`] [`network`] [`storage`] [`monitoring`] | one file per plugin, controller, duty; they never import each other |
 //! | [`kubectl`] | the kubectl verbs, as resumable programs |
 //! | [`cluster`] | the composition root: boots the parts, carries signals, breaks things on purpose |
+//! | `explain` | why an object is as it is; it only reads a cluster, and is reached through [`session`] |
 //! | [`scenario`] | lessons in YAML: load, lint, grade, test |
 //! | [`session`] | the façade: one learner, one cluster, one journal |
 //! | [`classroom`] | a class: its state, its protocol, the clients of seats and teacher |
@@ -53,7 +54,7 @@
 //! | an image | an entry in `assets/images/`, as `docs/images.md` says | |
 //! | a tool of containers, like `ls` | a file in `guests/tools/` with a function, or with a [`Guest`](machine::guest::Guest) if it takes time | the table in `guests/tools/table.rs`, which also says which images have it |
 //! | a server with code of its own, like nginx | a file in `guests/web/` or `guests/apps/` with a [`Guest`](machine::guest::Guest) | [`BuiltinKind`](machine::image::spec::BuiltinKind), `start_builtin` in `guests/lib.rs` |
-//! | a kubectl verb | a file in [`kubectl::verbs`] | the table in `kubectl/commands/table.rs`; an example and its flags in `assets/kubectl-help.txt` |
+//! | a kubectl verb | a file in `kubectl/cmd/` with its flags as a struct | the table in `kubectl/commands/table.rs`; an example and its flags in `assets/kubectl-help.txt` |
 //! | a controller | a file in [`controllers`] with a [`Controller`](client::Controller) | [`controllers::all`] |
 //! | a scheduler plugin | a file in [`scheduler::plugins`] with a [`Plugin`](scheduler::framework::Plugin) | [`scheduler::plugins::default_set`], or [`optional_set`](scheduler::plugins::optional_set) if profiles have to ask for it |
 //! | what the API server knows of a kind | a file in `apiserver/registry/` with a `Strategy` | the list in its `mod.rs`; columns in [`printers::table`] |
