@@ -72,7 +72,10 @@ fn create_pods(lab: &mut Lab, node: &str) {
 }
 
 fn restart_containers(lab: &mut Lab) {
-    (0..TYPES.len()).for_each(|index| drop(lab.run(&format!("exec p{index} -- kill 1"))));
+    for index in 0..TYPES.len() {
+        // The command may die with the container that it kills.
+        let _ = lab.run(&format!("exec p{index} -- kill 1"));
+    }
     lab.wait(5);
 }
 
@@ -132,7 +135,10 @@ fn the_documented_table_is_what_the_simulation_does() {
     create_claims(&mut lab);
     create_pods(&mut lab, "a-1");
     for index in 0..TYPES.len() {
-        lab.run_ok(&format!("exec p{index} -- sh -c 'mkdir -p /data; echo written > /data/file'"));
+        // The volumes that come from the API refuse the write, and the table says so.
+        let write = format!("exec p{index} -- sh -c 'mkdir -p /data; echo written > /data/file'");
+        let output = lab.run(&write);
+        assert!(output.is_empty() || output.contains("Read-only file system"), "{output}");
     }
     let mut rows = TYPES.map(|(caption, _)| format!("| {caption} |"));
     for (event, happen) in EVENTS {
