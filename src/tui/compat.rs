@@ -35,6 +35,9 @@ pub mod console {
 #[deprecated(note = "it never had a public item")]
 pub mod exceeded_limit {}
 
+#[deprecated(note = "it never had a public item")]
+pub mod execute {}
+
 #[deprecated(note = "moved to `wording::explanation`")]
 pub mod explanation {
     pub use crate::wording::explanation::*;
