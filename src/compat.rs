@@ -2,9 +2,11 @@
 //! crates of their own. podlab itself uses none of this.
 
 use std::borrow::Borrow;
+use std::collections::BTreeSet;
 use std::ops::{Deref, DerefMut};
+use std::sync::Arc;
 
-use podlab_machine::image::ImageSpec;
+use podlab_machine::image::{Image, ImageSpec, Reference};
 
 /// The computer under the kubelet, and what runs on it.
 pub mod machine {
@@ -111,6 +113,40 @@ impl Catalogue {
     #[must_use]
     pub fn with_stand_ins(&self) -> Self {
         Self(self.0.with_stand_ins())
+    }
+
+    // `Deref` would find the following in a method call, but not by a path like `Catalogue::get`.
+
+    /// See [`podlab_machine::Catalogue::overlay`].
+    ///
+    /// # Errors
+    /// If an image is invalid.
+    pub fn overlay(&mut self, specs: Vec<ImageSpec>) -> Result<(), String> {
+        self.0.overlay(specs)
+    }
+
+    #[must_use]
+    pub fn get(&self, reference: &Reference) -> Option<Arc<Image>> {
+        self.0.get(reference)
+    }
+
+    #[must_use]
+    pub fn has_repository(&self, name: &str) -> bool {
+        self.0.has_repository(name)
+    }
+
+    #[must_use]
+    pub fn has_registry(&self, registry: &str) -> bool {
+        self.0.has_registry(registry)
+    }
+
+    #[must_use]
+    pub fn registries(&self) -> BTreeSet<Arc<str>> {
+        self.0.registries()
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = &Arc<Image>> {
+        self.0.iter()
     }
 }
 
