@@ -1,6 +1,8 @@
 //! What released versions of podlab wrote opens whole. The files in `d709d36/` were written by that
 //! commit and never change.
 
+mod paths;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
