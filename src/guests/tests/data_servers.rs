@@ -9,7 +9,7 @@ use proptest::test_runner::{Config, RngSeed, TestRunner};
 
 use super::bench::Bench;
 use podlab_engine::CauseId;
-use podlab_guest_redis::command_names;
+use podlab_guest_redis::{PROTOCOL, command_names};
 use podlab_machine::{ContainerConfig, ContainerId, HttpRequest};
 
 /// Cases in the `#[ignore]`d variants; the short variants take at most a second.
@@ -224,7 +224,7 @@ fn no_bytes_can_break_a_redis() {
     let sandbox = bench.sandbox_of(id);
     run_cases(500, prop::collection::vec(select(RESP_FRAGMENTS), 0..12), |pieces| {
         let mut bench = bench.clone();
-        let request = HttpRequest::with_protocol(6_379, redis::PROTOCOL, pieces.concat());
+        let request = HttpRequest::with_protocol(6_379, PROTOCOL, pieces.concat());
         bench.machine.http_request(bench.now, sandbox, request, CauseId::NONE);
         bench.seconds(1);
         assert_eq!(bench.run(id, &["redis-cli", "ping"]), "PONG\n");
