@@ -8,6 +8,7 @@ use crate::screen::{BESIDE_MIN, Cover, halves};
 const BODY_ROWS_MIN: u16 = 4;
 
 /// The rows between the bars at the top and those at the bottom.
+#[derive(Clone, Copy)]
 pub(super) struct Layout {
     /// The area of the screens.
     pub(super) body: Rect,

@@ -95,9 +95,9 @@ impl App {
                 self.ui.attempts.cancel_replay();
             }
             _ if is_loading => return,
-            Event::Key(key) => self.key(&key),
+            Event::Key(key) => self.with_layout_seen(|app| app.key(&key)),
             Event::Paste(text) => self.ui.dispatch(&Action::Paste(text)),
-            Event::Click { column, row } => self.click(column, row),
+            Event::Click { column, row } => self.with_layout_seen(|app| app.click(column, row)),
             Event::ScrollUp => self.ui.dispatch(&Action::Up),
             Event::ScrollDown => self.ui.dispatch(&Action::Down),
             Event::Ignored => return,
@@ -127,6 +127,12 @@ impl App {
         } else {
             self.ui.stack.front().pasted_keys()
         }
+    }
+
+    fn with_layout_seen(&mut self, handle: impl FnOnce(&mut Self)) {
+        self.ui.layout_seen = Some(self.ui.layout());
+        handle(self);
+        self.ui.layout_seen = None;
     }
 
     fn key(&mut self, key: &KeyEvent) {

@@ -44,6 +44,9 @@ pub(crate) struct Ui {
     /// The API server for the real kubectl, and the user's shell.
     pub(super) host: Box<dyn HostServices>,
     pub(super) area: Rect,
+    /// While a key or click is handled, the layout that the user saw. The event dismisses the
+    /// message first, and that gives the screens more rows than were drawn.
+    pub(super) layout_seen: Option<Layout>,
     pub(super) shell_requested: bool,
     /// For an author, who has no home to return to.
     pub(super) ends_on_leave: bool,
@@ -67,6 +70,7 @@ impl Ui {
             loading: None,
             host: Box::new(NoHostServices),
             area: Rect::new(0, 0, 80, 24),
+            layout_seen: None,
             shell_requested: false,
             ends_on_leave: false,
             is_over: false,
@@ -105,6 +109,10 @@ impl Ui {
     }
 
     pub(super) fn layout(&self) -> Layout {
+        if let Some(seen) = self.layout_seen {
+            return seen;
+        }
+
         let message = self.notifier.rows(self.theme, self.area.width);
         Layout::new(self.area, self.active.is_some(), message.len())
     }

@@ -5,6 +5,7 @@ use podlab_scenario::Language;
 use super::{LARGE, SMALL, frame, plain, sandbox};
 use crate::app::App;
 use crate::capture::picture;
+use crate::event::Event;
 use crate::theme::{Colours, Meaning, Theme};
 
 /// The sandbox with its prompt open, and the message that 10,000 Pods would bring.
@@ -54,4 +55,20 @@ fn every_row_of_a_long_message_has_the_background_of_a_bar() {
             "row {row}"
         );
     }
+}
+
+#[test]
+fn a_click_selects_the_row_that_was_drawn_above_a_long_message() {
+    let mut app = sandbox(plain(), Language::English);
+    frame(&mut app, &format!(": 'clusterroles' enter {}", "down ".repeat(40)), SMALL);
+    app.ui.notifier.show_persistent("word ".repeat(40), Meaning::Bad);
+
+    let table = picture::text(&frame(&mut app, "", SMALL));
+    let row = table.lines().nth(8).unwrap();
+    let name = row.split([' ', '│']).find(|word| word.starts_with("system:")).expect(&table);
+    app.on(Event::Click { column: 10, row: 8 });
+
+    let described = picture::text(&frame(&mut app, "d", SMALL));
+    let is_named = |line: &str| line.contains("Name:") && line.contains(name);
+    assert!(described.lines().any(is_named), "{name}\n{described}");
 }
