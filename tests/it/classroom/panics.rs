@@ -5,8 +5,9 @@ use serde_json::json;
 
 use super::access::{seated, upload};
 use super::server::Server;
-use crate::harness::{Terminal, podlab};
 #[cfg(unix)]
+use crate::harness::Terminal;
+use crate::harness::podlab;
 
 fn typed(invocation: u64, line: &str) -> String {
     format!(
