@@ -135,10 +135,13 @@ fn the_documented_table_is_what_the_simulation_does() {
     create_claims(&mut lab);
     create_pods(&mut lab, "a-1");
     for index in 0..TYPES.len() {
-        // The volumes that come from the API refuse the write, and the table says so.
         let write = format!("exec p{index} -- sh -c 'mkdir -p /data; echo written > /data/file'");
         let output = lab.run(&write);
-        assert!(output.is_empty() || output.contains("Read-only file system"), "{output}");
+
+        // The table shows both refusals: of a volume that comes from the API, and of a Pod that
+        // waits for a removed type.
+        let refusals = ["Read-only file system", "container not found"];
+        assert!(output.is_empty() || refusals.iter().any(|text| output.contains(text)), "{output}");
     }
     let mut rows = TYPES.map(|(caption, _)| format!("| {caption} |"));
     for (event, happen) in EVENTS {
