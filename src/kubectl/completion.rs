@@ -164,8 +164,8 @@ fn object_candidates(
             let begun = kinds.iter().filter(|kind| kind.plural().starts_with(current));
             let (absent, present): (Vec<Kind>, Vec<Kind>) =
                 begun.partition(|kind| names(**kind).is_empty());
-            // Kinds that have objects are offered first; only `get` and `explain` make sense
-            // without any.
+            // Kinds that have objects are offered. If there is none, `get` and `explain` still
+            // make sense with the others.
             let offered = if present.is_empty() && matches!(command.path, "get" | "explain") {
                 absent
             } else {

@@ -82,7 +82,7 @@ impl Kubelet {
                 let mut scope = scope(&mut self.shared, host, ctx);
                 self.lease.on_timer(&mut scope);
                 self.image_gc.run_if_due(&mut scope);
-                // This timer fires every ten seconds, so the other periodic duties ride on it.
+                // This timer fires about every ten seconds, so other periodic duties ride on it.
                 self.node_status.report_image_changes(&mut scope);
                 self.check_manifests(host, ctx);
                 self.evict_pods(host, ctx);

@@ -62,7 +62,7 @@ pub(crate) fn flags(command: &CommandSpec) -> Vec<FlagHelp> {
     specs.into_iter().map(help).collect()
 }
 
-/// CommandSpec lines without `kubectl`, and what they do.
+/// Command lines without `kubectl`, and what they do.
 pub(super) fn examples(command: &CommandSpec) -> Vec<(&'static str, &'static str)> {
     let example = |(line, purpose): (&'static str, &'static str)| {
         let line = line.strip_prefix("$ ")?;

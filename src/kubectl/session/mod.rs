@@ -400,9 +400,9 @@ impl<'r> Session<'r> {
     /// Discovers the kinds of established CRDs and of the metrics API.
     pub fn custom_kinds(&mut self) -> Result<Vec<Kind>, Failure> {
         let definitions = match self.list(Kind::CustomResourceDefinition, "", "", "") {
-            // Not every user may list definitions; the built-in kinds still have to work.
             Ok(list) => list.items,
             Err(Failure::Suspended) => return Err(Failure::Suspended),
+            // Not every user may list definitions; the built-in kinds still have to work.
             Err(_) => Vec::new(),
         };
 
