@@ -3,7 +3,7 @@
 use podlab::cli::attempt_folder::AttemptFolder;
 
 use super::FILL_FILES;
-use crate::harness::{Judge, assert_shows, at_home, needs, press, real};
+use crate::harness::{assert_shows, at_home, press};
 
 fn run_filler() -> String {
     format!("run filler --image=busybox:1.36 -- sh -c \"{FILL_FILES}; sleep 1d\"")
@@ -49,7 +49,7 @@ mod capped {
     use std::process::{Command, Stdio};
 
     use super::*;
-    use crate::harness::program;
+    use crate::harness::{Judge, needs, program, real};
 
     /// 2 GiB of address space, of which the allocator reserves one at a time, and five minutes of
     /// processor time.
