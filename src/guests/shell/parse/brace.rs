@@ -2,7 +2,7 @@
 
 use super::{ParseResult, Parser, SyntaxErrorKind};
 use crate::ast::{Part, Word};
-use podlab_model::limits::SHELL_TEXT_BYTES;
+use podlab_model::limits::{SHELL_TEXT_BYTES, SHELL_WORDS};
 
 /// The most braces in a word that is expanded; each is a level of recursion.
 const BRACES_MAX: usize = 64;
@@ -71,6 +71,11 @@ enum Unit {
 impl Parser<'_> {
     /// The words that a word stands for; itself when there is nothing to expand.
     pub(super) fn expand_braces(&mut self, word: Word) -> ParseResult<Vec<Word>> {
+        // The message has to be a literal, so the compiler checks that its figures are the limits.
+        const { assert!(SHELL_WORDS == 1_000_000) };
+        const { assert!(2 * SHELL_TEXT_BYTES == 16 << 20) };
+        const { assert!(BRACES_MAX == 64) };
+
         let what = "a brace expansion of more than 1000000 words, 16 MiB or 64 braces";
         expand(word, &mut self.brace_words_left)
             .map_err(|TooLarge| self.error(SyntaxErrorKind::NotModelled(what)))
