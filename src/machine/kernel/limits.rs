@@ -97,7 +97,7 @@ impl Kernel<'_> {
             self.sandbox.processes.get(&host).and_then(|process| process.container)
         {
             let line = format!(
-                "podlab: it holds at most {} MiB in the variables of a process\n",
+                "podlab: the variables of a process are limited to {} MiB\n",
                 VARIABLE_BYTES >> 20
             );
             self.write_log(container, LogStream::Stderr, line.as_bytes());
