@@ -8,7 +8,7 @@
 //! so a checkpoint is a clone.
 //!
 //! Reading order: [`time`], [`agenda`], [`random`], [`trace`], [`journal`], [`history`],
-//! [`vec_map`], [`fast_map`], [`sequence_map`], [`fnv`].
+//! [`sorted`], [`vec_map`], [`fast_map`], [`sequence_map`], [`sort`], [`fnv`].
 
 pub mod agenda;
 mod compat;
@@ -18,6 +18,8 @@ pub mod history;
 pub mod journal;
 pub mod random;
 pub mod sequence_map;
+pub mod sort;
+pub mod sorted;
 pub mod time;
 pub mod trace;
 pub mod vec_map;
@@ -28,6 +30,8 @@ pub use history::{Divergence, History};
 pub use journal::Journal;
 pub use random::{Seed, Stream};
 pub use sequence_map::SequenceMap;
+pub use sort::Sort;
+pub use sorted::{SortedMap, SortedSet};
 pub use time::{SimDuration, SimTime};
 pub use trace::{Cause, CauseId, Trace};
 pub use vec_map::VecMap;
