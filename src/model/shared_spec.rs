@@ -1,12 +1,10 @@
 //! Deployment and ReplicaSet types with a reference-counted spec. Every Pod start changes their
 //! status, and the spec is ten times as large, so revisions share it.
 
-use std::borrow::Cow;
 use std::sync::Arc;
 
 use k8s_openapi::api::apps::v1 as wire;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
-use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::ser::SerializeStruct;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
@@ -54,16 +52,6 @@ macro_rules! shares_spec {
                     fields.serialize_field("status", status)?;
                 }
                 fields.end()
-            }
-        }
-
-        impl JsonSchema for $name {
-            fn schema_name() -> Cow<'static, str> {
-                wire::$name::schema_name()
-            }
-
-            fn json_schema(generator: &mut SchemaGenerator) -> Schema {
-                wire::$name::json_schema(generator)
             }
         }
     )+ };
