@@ -41,6 +41,7 @@
 //! | [`classroom`] | a class: its state, its protocol, the clients of seats and teacher |
 //! | [`tui`] [`wire`] [`class_server`] [`cli`] | faces: the app, the Kubernetes API over HTTPS, a class over HTTPS, the arguments and the real terminal |
 //! | `fuzz` | seeded sessions in the app that look for bugs of podlab; only `cli` uses it |
+//! | `chrono_tz` | no layer: it gives the dependency `cel` the time zones that podlab has anyway |
 //! | `web/`, beside `src/` | the app as WebAssembly, and its page; of the faces it uses only `tui` |
 //!
 //! # Where to add what
