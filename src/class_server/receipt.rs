@@ -1,5 +1,6 @@
 //! Signs what a seat keeps to prove that it had joined, in case the database loses that.
 
+use podlab_engine::hex;
 use ring::hmac;
 
 use podlab_classroom::class::Settings;
@@ -10,7 +11,7 @@ use super::secret::is_same;
 fn signature(settings: &Settings, seat_secret: &str, receipt: &Receipt) -> String {
     let key = hmac::Key::new(hmac::HMAC_SHA256, settings.teacher_secret.as_bytes());
     let text = serde_json::to_string(&(seat_secret, receipt)).expect("a receipt has no maps");
-    hmac::sign(&key, text.as_bytes()).as_ref().iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(hmac::sign(&key, text.as_bytes()).as_ref())
 }
 
 pub(super) fn signed(settings: &Settings, seat_secret: &str, receipt: Receipt) -> SignedReceipt {

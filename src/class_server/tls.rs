@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use anyhow::{Context, Result};
+use podlab_engine::hex;
 use sha2::{Digest, Sha256};
 pub use tokio_rustls::TlsAcceptor;
 use tokio_rustls::rustls::client::danger::{
@@ -40,7 +41,7 @@ pub fn self_signed(host: &str) -> Result<String> {
 }
 
 pub(super) fn fingerprint(certificate: &[u8]) -> String {
-    grouped(&format!("{:X}", Sha256::digest(certificate))[..FINGERPRINT_DIGITS])
+    grouped(&hex::encode(&Sha256::digest(certificate)).to_uppercase()[..FINGERPRINT_DIGITS])
 }
 
 /// Takes a chain and its key in one PEM text. Also returns the fingerprint.

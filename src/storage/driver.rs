@@ -4,6 +4,7 @@
 //! Sources:
 //! `kubernetes-sigs/gcp-compute-persistent-disk-csi-driver` and `kubernetes-sigs/aws-ebs-csi-driver`.
 
+use podlab_engine::hex;
 use sha2::{Digest, Sha256};
 
 use podlab_engine::SimDuration;
@@ -244,5 +245,5 @@ fn aws_id(prefix: &str, name: &str) -> String {
 }
 
 pub(crate) fn sha256(text: &str) -> String {
-    format!("{:x}", Sha256::digest(text))
+    hex::encode(&Sha256::digest(text))
 }

@@ -5,6 +5,7 @@
 use std::net::IpAddr;
 use std::sync::Arc;
 
+use podlab_engine::hex;
 use rcgen::{
     BasicConstraints, CertificateParams, CertifiedIssuer, DistinguishedName, DnType,
     ExtendedKeyUsagePurpose, IsCa, KeyPair, KeyUsagePurpose, SanType,
@@ -148,5 +149,5 @@ fn tls_config(
 fn random_token() -> Result<String, IdentityError> {
     let mut bytes = [0_u8; 32];
     getrandom::fill(&mut bytes).map_err(IdentityError::Random)?;
-    Ok(bytes.iter().map(|byte| format!("{byte:02x}")).collect())
+    Ok(hex::encode(&bytes))
 }

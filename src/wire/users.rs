@@ -7,6 +7,7 @@
 use std::sync::Arc;
 
 use axum::http::HeaderMap;
+use podlab_engine::hex;
 use sha2::{Digest, Sha256};
 use x509_parser::prelude::{FromDer, X509Certificate};
 
@@ -31,8 +32,7 @@ pub fn from_certificate(der: &[u8]) -> Option<User> {
         subject.iter_organization().filter_map(|one| one.as_str().ok()).map(Arc::from).collect();
     groups.push(User::AUTHENTICATED.into());
 
-    let fingerprint: String =
-        Sha256::digest(der).iter().map(|byte| format!("{byte:02x}")).collect();
+    let fingerprint: String = hex::encode(&Sha256::digest(der));
     let extra =
         [(CREDENTIAL_ID_KEY.into(), vec![format!("X509SHA256={fingerprint}").into()])].into();
     Some(User { name: name.into(), groups, extra, ..User::default() })

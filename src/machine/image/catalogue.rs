@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use podlab_engine::hex;
 use sha2::{Digest, Sha256};
 
 use super::reference::Reference;
@@ -256,7 +257,7 @@ impl Catalogue {
 
 fn sha256(text: &str) -> String {
     let digest = Sha256::digest(text.as_bytes());
-    digest.iter().fold(String::from("sha256:"), |hex, byte| hex + &format!("{byte:02x}"))
+    format!("sha256:{}", hex::encode(&digest))
 }
 
 fn build_image(reference: Reference, spec: Arc<ImageSpec>, root: Directory) -> Image {

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::sync::Arc;
 
+use podlab_engine::hex;
 use sha2::{Digest, Sha512};
 
 use super::resolve::chain_for;
@@ -337,7 +338,7 @@ fn parse_chains(text: &str, resolv: &[IpAddr]) -> Result<Vec<Chain>, CorefileErr
 
 /// Hashes the raw text, whereas CoreDNS hashes the parsed tokens.
 fn digest(text: &str) -> String {
-    Sha512::digest(text).iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(&Sha512::digest(text))
 }
 
 #[cfg(test)]

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::ops::Not;
 use std::sync::Arc;
 
+use podlab_engine::hex;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
@@ -152,7 +153,7 @@ impl Summary {
 /// SHA-256 of a scenario file, whatever its line ends and byte order mark.
 #[must_use]
 pub fn scenario_hash(text: &str) -> String {
-    format!("{:x}", Sha256::digest(text.trim_start_matches('\u{feff}').replace("\r\n", "\n")))
+    hex::encode(&Sha256::digest(text.trim_start_matches('\u{feff}').replace("\r\n", "\n")))
 }
 
 /// The text without a last line that a crash or a full disk has cut short.

@@ -1,9 +1,9 @@
 //! OpenAPI v3 documents: one for each group version, and their index.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Write as _;
 use std::sync::{Arc, OnceLock};
 
+use podlab_engine::hex;
 use serde_json::{Map, Value, json};
 use sha2::{Digest as _, Sha256};
 
@@ -28,11 +28,7 @@ impl Document {
     }
 
     pub(super) fn from_bytes(body: Vec<u8>) -> Self {
-        let hash = Sha256::digest(&body).iter().fold(String::new(), |mut text, byte| {
-            // Writing to a `String` cannot fail.
-            let _ = write!(text, "{byte:02X}");
-            text
-        });
+        let hash = hex::encode(&Sha256::digest(&body)).to_uppercase();
         Self { body: body.into(), hash }
     }
 }

@@ -1,7 +1,8 @@
 //! Checksums: `md5sum`, `sha1sum`, `sha256sum`, `sha512sum`.
 
 use md5::Md5;
-use sha1::Sha1;
+use podlab_engine::hex;
+use sha1::{Digest as _, Sha1};
 use sha2::{Digest as _, Sha256, Sha512};
 
 #[derive(Clone, Debug)]
@@ -69,8 +70,7 @@ impl Checksum {
     /// Writes the digest and the file name.
     pub fn finish(&mut self, out: &mut Vec<u8>) {
         let Some((file, digest)) = self.current.take() else { return };
-        let hex =
-            digest.finish().iter().fold(String::new(), |hex, byte| hex + &format!("{byte:02x}"));
+        let hex = hex::encode(&digest.finish());
         out.extend_from_slice(format!("{hex}  {file}\n").as_bytes());
     }
 }

@@ -1,6 +1,7 @@
 //! Determines the new controller of a rolling update: resumed from an earlier run, read from a
 //! file, or copied from the old one with a new image and a distinguishing label.
 
+use podlab_engine::hex;
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
@@ -125,7 +126,7 @@ fn derive_from_old(
 /// and resourceVersion, so only the value's uniqueness matters.
 fn fingerprint(controller: &Controller) -> String {
     let digest = Sha256::digest(controller.json().as_bytes());
-    digest[..16].iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(&digest[..16])
 }
 
 /// Annotates the old controller with its replacement and adds the distinguishing label.
