@@ -3,7 +3,9 @@
 use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
 
-/// Clusters are made of millions of small objects.
+/// Clusters are made of millions of small objects. A debug build keeps the system's allocator,
+/// which is faster than an unoptimised mimalloc.
+#[cfg(not(debug_assertions))]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

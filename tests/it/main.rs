@@ -1,7 +1,8 @@
 //! Integration tests: one binary, with a module per topic.
 #![expect(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
 
-/// The same allocator as the binary: a Pod takes nearly two thousand allocations.
+/// The same allocator as the binary.
+#[cfg(not(debug_assertions))]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
