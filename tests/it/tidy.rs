@@ -3,6 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use podlab::engine::Sort;
+
 /// The parts of a cluster that talk to each other through the API server alone.
 const COMPONENTS: &[&str] =
     &["scheduler", "controllers", "kubelet", "network", "storage", "monitoring"];
@@ -17,7 +19,7 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
     let mut entries: Vec<_> =
         fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
-    entries.sort();
+    entries.stable_sort();
     for path in entries {
         if path.is_dir() {
             found.extend(sources(&path));

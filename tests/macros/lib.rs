@@ -3,6 +3,7 @@
 
 mod judge;
 
+use std::collections::BTreeSet;
 use std::fs;
 
 use proc_macro::{TokenStream, TokenTree};
@@ -77,15 +78,14 @@ fn reason_to_ignore(need: &str) -> Option<&'static str> {
 }
 
 /// A new lesson needs a line in the catalogue, which has the tests compiled again.
-fn lessons() -> Vec<String> {
+fn lessons() -> BTreeSet<String> {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios");
     let entries = fs::read_dir(folder).expect("scenarios/ can be read");
 
-    let mut lessons: Vec<String> = entries
+    let lessons: BTreeSet<String> = entries
         .map(|entry| entry.expect("scenarios/ can be read").file_name())
         .filter_map(|file| Some(file.to_str()?.strip_suffix(".yaml")?.to_owned()))
         .collect();
-    lessons.sort();
 
     assert!(!lessons.is_empty(), "{folder} has no lesson");
     lessons

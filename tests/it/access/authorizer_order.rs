@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use podlab::apiserver::{
     Body, Mode, Request, ServerOptions, Standalone, User, Verb, WebhookCall, WebhookCallResult,
 };
-use podlab::engine::{Seed, SimDuration, SimTime, Stream};
+use podlab::engine::{Seed, SimDuration, SimTime, Sort, Stream};
 use podlab::model::Kind;
 
 const USERS: [&str; 3] = ["ann", "bob", "system:node:a"];
@@ -43,7 +43,7 @@ struct Setup {
 impl Setup {
     fn random(random: &mut Stream) -> Self {
         let mut chain = Mode::ALL.to_vec();
-        chain.sort_by_cached_key(|_| random.bits());
+        chain.stable_sort_by_key(|_| random.bits());
         chain.truncate(1 + random.below(6) as usize);
         Self {
             chain,

@@ -2,6 +2,7 @@
 //! created.
 
 use podlab::cluster::Cluster;
+use podlab::engine::Sort;
 
 use super::{apply, booted_cluster};
 use crate::harness::{kubectl, kubectl_ok, wait};
@@ -20,7 +21,7 @@ fn scale(cluster: &mut Cluster, replicas: u32, field: &str) -> Vec<String> {
     let output =
         kubectl(cluster, &format!("get pods --no-headers -o 'custom-columns=FIELD:{field}'"));
     let mut values: Vec<String> = output.lines().map(str::to_owned).collect();
-    values.sort();
+    values.stable_sort();
     values
 }
 

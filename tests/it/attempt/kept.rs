@@ -6,7 +6,7 @@ use std::path::Path;
 use std::rc::Rc;
 
 use podlab::cli::attempt_folder::AttemptFolder;
-use podlab::engine::Seed;
+use podlab::engine::{Seed, Sort};
 use podlab::session::attempt::{AttemptStore, Summary};
 use podlab::tui::App;
 
@@ -24,7 +24,7 @@ fn names(folder: &Path) -> Vec<String> {
         .unwrap()
         .map(|entry| entry.unwrap().file_name().display().to_string())
         .collect();
-    names.sort();
+    names.stable_sort();
     names
 }
 

@@ -5,6 +5,7 @@ use std::io::Write;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use podlab::engine::Sort;
 use serde_json::{Value, json};
 use tokio::net::{TcpSocket, TcpStream};
 use tokio::task::JoinSet;
@@ -186,7 +187,7 @@ impl Load {
         sleep(time).await;
         self.all_acknowledged(Instant::now()).await;
         let mut delays = self.seen.lock().unwrap().delays.clone();
-        delays.sort();
+        delays.stable_sort();
         let [median, high, most] =
             [50, 99, 100].map(|percent| delays[(delays.len() - 1) * percent / 100]);
         format!(

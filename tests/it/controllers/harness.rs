@@ -10,7 +10,7 @@ use podlab::client::{
     PatchType, Payload, Request, Subresource, User, Verb,
 };
 use podlab::controllers::{ControllerManager, Options};
-use podlab::engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Stream, Trace};
+use podlab::engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Sort, Stream, Trace};
 use podlab::model::core::{Node, NodeCondition, NodeStatus, PodCondition};
 use podlab::model::{Kind, Meta, Object, ObjectKey, Pod, decode, time};
 use serde_json::{Value, json};
@@ -339,7 +339,7 @@ impl Harness {
         let events = self.list(Kind::Event, "").into_iter().map(|event| event.to_value());
         let about = |event: &Value| event["involvedObject"]["kind"] == kind.name();
         let mut events: Vec<_> = events.filter(about).map(plain).collect();
-        events.sort();
+        events.stable_sort();
         events.into_iter().map(|(_, text)| text).collect()
     }
 

@@ -1,5 +1,6 @@
 //! Tests of unreachable and deleted nodes, and of Pod CIDR allocation.
 
+use podlab::engine::Sort;
 use podlab::model::{Kind, Meta};
 use serde_json::{Value, json};
 
@@ -67,7 +68,7 @@ fn a_silent_node_is_told_tainted_and_emptied() {
         .unwrap();
     assert_eq!(ready["status"], "False");
     let mut events = harness.events(Kind::Pod);
-    events.sort();
+    events.stable_sort();
     assert_eq!(
         events,
         [
@@ -77,7 +78,7 @@ fn a_silent_node_is_told_tainted_and_emptied() {
         ]
     );
     let mut events = harness.events(Kind::Node);
-    events.sort();
+    events.stable_sort();
     assert_eq!(
         events[..2],
         [

@@ -1,6 +1,7 @@
 //! Tests of the PersistentVolume controller.
 
 use podlab::client::DeleteOptions;
+use podlab::engine::Sort;
 use podlab::model::Kind;
 use serde_json::{Value, json};
 
@@ -97,7 +98,7 @@ fn claims_say_what_they_wait_for() {
     }
     harness.run(1);
     let mut events = harness.events(Kind::PersistentVolumeClaim);
-    events.sort();
+    events.stable_sort();
     events.dedup();
     assert_eq!(
         events,

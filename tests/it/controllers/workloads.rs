@@ -1,7 +1,7 @@
 //! Tests of the Deployment, ReplicaSet and namespace controllers.
 
 use podlab::client::DeleteOptions;
-use podlab::engine::SimDuration;
+use podlab::engine::{SimDuration, Sort};
 use podlab::model::{Kind, Meta};
 use serde_json::json;
 
@@ -77,7 +77,7 @@ fn a_rolling_update_leaves_the_events_of_the_real_one() {
         .iter()
         .map(|rs| rs.to_value()["status"]["replicas"].clone())
         .collect();
-    sizes.sort_by_key(ToString::to_string);
+    sizes.stable_sort_by_key(ToString::to_string);
     assert_eq!(sizes, [json!(0), json!(4)]);
     let events = mask_suffixes(harness.events(Kind::Deployment), "web");
     assert_eq!(

@@ -3,6 +3,8 @@
 
 use std::net::Ipv4Addr;
 
+use podlab::engine::Sort;
+
 #[derive(Clone, Debug)]
 pub(super) struct ModelPod {
     pub(super) namespace: &'static str,
@@ -150,7 +152,7 @@ impl Model {
         let chosen = web.into_iter().filter(|one| !only_local || one.node == proxy_node);
         let mut outcomes: Vec<bool> =
             chosen.map(|one| self.allows(client, one, masqueraded.then_some(proxy_node))).collect();
-        outcomes.sort_unstable();
+        outcomes.stable_sort();
         outcomes.dedup();
         if outcomes.is_empty() { vec![false] } else { outcomes }
     }

@@ -14,6 +14,8 @@ mod real_shell;
 
 use std::path::Path;
 
+use podlab::engine::Sort;
+
 use podlab_shell::Sandbox;
 use real_shell::RealShell;
 
@@ -88,7 +90,7 @@ fn differences(dialect: &str) -> String {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/shell/scripts");
     let mut files: Vec<_> =
         std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
-    files.sort();
+    files.stable_sort();
     let all = files.iter().flat_map(|file| cases(file));
     let cases: Vec<Case> =
         all.filter(|case| !case.name.ends_with(&format!("(not {dialect})"))).collect();

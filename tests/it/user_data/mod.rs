@@ -15,6 +15,8 @@ mod progress;
 use std::fs;
 use std::path::Path;
 
+use podlab::engine::Sort;
+
 /// A lesson that starts at once and is solved by `create configmap flag`.
 const LESSON: &str = "\
 apiVersion: podlab.dev/v1
@@ -42,7 +44,7 @@ fn names(folder: &Path) -> Vec<String> {
     let entries = fs::read_dir(folder).unwrap();
     let mut names: Vec<String> =
         entries.map(|entry| entry.unwrap().file_name().display().to_string()).collect();
-    names.sort();
+    names.stable_sort();
     names
 }
 

@@ -18,6 +18,7 @@ use kube::api::{
 };
 use kube::config::{KubeConfigOptions, Kubeconfig};
 use kube::{Api, Client, Config, ResourceExt};
+use podlab::engine::Sort;
 use serde_json::json;
 use tokio::sync::watch;
 
@@ -221,7 +222,7 @@ async fn send_requests(plan: LoadPlan, server: &Server, client: &Client, report:
         }
     }
     report.memory.extend(server.memory());
-    report.latencies.values_mut().for_each(|latencies| latencies.sort_unstable());
+    report.latencies.values_mut().for_each(|latencies| latencies.stable_sort());
 }
 
 async fn send_request(
