@@ -97,3 +97,23 @@ fn a_file_says_what_it_is_and_stays_small() {
     }
     assert_no_violations(&violations);
 }
+
+/// `test = false` saves building a test binary, and would hide a unit test that is added later.
+#[test]
+fn a_crate_without_a_test_binary_has_no_unit_test() {
+    let mut violations = Vec::new();
+    for path in sources(&root().join("src")) {
+        let mut manifests = path.ancestors().map(|folder| folder.join("Cargo.toml"));
+        let manifest = manifests.find(|manifest| manifest.is_file()).unwrap();
+
+        let has_no_binary = fs::read_to_string(&manifest).unwrap().contains("\ntest = false");
+        if has_no_binary && fs::read_to_string(&path).unwrap().contains("#[test]") {
+            violations.push(format!(
+                "{} has a test; remove `test = false` from {}",
+                path.display(),
+                manifest.display()
+            ));
+        }
+    }
+    assert_no_violations(&violations);
+}
