@@ -7,7 +7,7 @@ use podlab::engine::SimDuration;
 use podlab::scenario::{GoalState, Language, Run, Scenario, catalog, draw, learning_path, lint};
 use podlab::tui::App;
 
-use crate::harness::{assert_shows, at_home, press};
+use crate::harness::{assert_shows, at_home, press, sweep};
 
 fn titles(run: &Run, state: fn(&GoalState) -> bool) -> Vec<&str> {
     run.lesson()
@@ -53,11 +53,21 @@ fn all_tasks_of_the_exams_can_be_solved_in_one_cluster() {
     assert_sound(&draw::all_exam_tasks(), 30);
 }
 
+fn night(seed: u64) -> Arc<Scenario> {
+    draw::find(&draw::night_name(seed)).unwrap()
+}
+
 #[test]
-fn four_nights_have_twelve_incidents_that_do_not_pass_by_themselves() {
+fn the_incidents_of_a_night_do_not_pass_by_themselves() {
+    for seed in 1..=sweep(1, 4) {
+        assert_sound(&night(seed), 260);
+    }
+}
+
+#[test]
+fn four_nights_have_twelve_incidents() {
     let mut causes = BTreeSet::new();
-    for night in (1..=4).map(|seed| draw::find(&draw::night_name(seed)).unwrap()) {
-        assert_sound(&night, 260);
+    for night in (1..=4).map(night) {
         let explanations = night
             .spec()
             .steps

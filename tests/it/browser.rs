@@ -3,15 +3,11 @@
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::process::{Command, Stdio};
-use std::sync::Arc;
 
-use podlab::engine::SimDuration;
 use podlab::scenario::catalog;
-use podlab::scenario::run::Run;
-use podlab::session::history::history;
 use serde_json::{Value, json};
 
-use crate::harness::{Judge, needs, real};
+use crate::harness::{Judge, needs, play_solution, real};
 
 fn node(script: &str) -> Command {
     let mut command = Command::new("node");
@@ -31,16 +27,8 @@ fn every_solution_has_the_same_history_in_the_module() {
             let request = json!({"type": "history", "name": scenario.name(), "solution": index});
             writeln!(node.stdin.as_ref().unwrap(), "{request}").unwrap();
 
-            let mut run = Run::open(Arc::clone(&scenario), 1).unwrap();
-            run.run_all(&solution.run).unwrap();
-            assert!(run.run_until_solved(SimDuration::from_secs(600)), "{name}");
-            let history = history(run.cluster());
-            let causes = history
-                .entries()
-                .iter()
-                .map(|entry| format!("{} {}", entry.at.as_micros(), entry.line));
-            let native: Vec<String> =
-                causes.chain(run.transcript().iter().map(|entry| entry.output.clone())).collect();
+            // The module plays meanwhile.
+            let native = play_solution(scenario.name(), index);
 
             let reply: Value = serde_json::from_str(&replies.next().unwrap().unwrap()).unwrap();
             let module = reply["response"]["history"]

@@ -2,12 +2,11 @@
 
 use podlab::engine::SimTime;
 
-use crate::harness::{cluster, kubectl, kubectl_ok};
+use crate::harness::{booted, kubectl, kubectl_ok};
 
 #[test]
 fn a_cluster_boots_and_runs_a_deployment() {
-    let mut cluster = cluster(1, 3, 1);
-    cluster.run_until(SimTime::from_secs(25));
+    let mut cluster = booted(1, 3, 25);
     let nodes = kubectl(&mut cluster, "get nodes");
     assert_eq!(nodes.matches(" Ready ").count(), 3, "{nodes}");
     let created = kubectl(&mut cluster, "create deployment web --image=nginx --replicas=3");
@@ -27,8 +26,7 @@ fn a_cluster_boots_and_runs_a_deployment() {
 #[expect(clippy::disallowed_methods, reason = "what is asked is how long it takes for real")]
 fn a_script_that_never_waits_costs_simulated_time_and_not_ours() {
     let started = std::time::Instant::now();
-    let mut cluster = cluster(1, 1, 1);
-    cluster.run_until(SimTime::from_secs(25));
+    let mut cluster = booted(1, 1, 25);
     let script = "trap 'echo bye; exit 3' TERM; while :; do /bin/true; done";
     for (name, script) in [("deaf", "while :; do :; done"), ("polite", script)] {
         let line = format!("run {name} --image=busybox:1.36 --restart=Never -- sh -c \"{script}\"");

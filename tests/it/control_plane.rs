@@ -4,39 +4,14 @@ use std::sync::Arc;
 
 use podlab::cluster::{Cluster, ClusterSpec, Input};
 use podlab::engine::SimDuration;
-use podlab::scenario::command::Command;
 
-use crate::harness::{cluster_with, kubectl, kubectl_with_stdin};
+use crate::harness::{booted_with, kubectl, kubectl_with_stdin, play, play_ok};
 
 fn cluster(masters: u32, set_up: impl FnOnce(&mut ClusterSpec)) -> Cluster {
-    let mut cluster = cluster_with(masters, 1, 1, |spec| {
+    booted_with(masters, 1, 8, |spec| {
         spec.control_plane_nodes = true;
         set_up(spec);
-    });
-    play(&mut cluster, "wait 8s");
-    cluster
-}
-
-/// Runs a script as in a scenario's solution. `problems` lists what the etcd view would complain
-/// of.
-pub(crate) fn play(cluster: &mut Cluster, script: &str) -> String {
-    let mut transcript = String::new();
-    for line in script.trim().lines().map(str::trim) {
-        transcript += &format!("$ {line}\n");
-        if line == "problems" {
-            transcript.extend(
-                cluster.control_plane_problems().iter().map(|problem| format!("{problem:?}\n")),
-            );
-            continue;
-        }
-        match Command::parse(line).unwrap() {
-            Command::Kubectl(line) => transcript += &kubectl(cluster, &line),
-            Command::Wait(span) => cluster.run_until(cluster.now() + span),
-            Command::Fault(fault) => cluster.submit(Input::Fault(fault)),
-            other => panic!("{other}"),
-        }
-    }
-    transcript
+    })
 }
 
 #[test]
@@ -75,7 +50,7 @@ fn a_login_shell_takes_keys_until_the_machine_loses_power() {
     });
     cluster.submit(Input::Typed { invocation: 1, bytes: b"kubelet --version\r".to_vec() });
     cluster.run_until(cluster.now() + SimDuration::from_secs(1));
-    play(&mut cluster, "fault NodeDown node-1\nwait 1s");
+    play_ok(&mut cluster, "fault NodeDown node-1\nwait 1s");
     let (code, output) = cluster.outcome_of(1).unwrap();
     assert!(
         output.contains("root@node-1:~# ") && output.contains("Kubernetes v1.36.2"),
@@ -127,7 +102,10 @@ fn a_restore_goes_back_and_the_old_directory_still_works() {
 #[test]
 fn three_machines_that_restore_one_snapshot_form_one_cluster() {
     let mut cluster = cluster(3, |_| ());
-    play(&mut cluster, "ssh master-1 etcdctl snapshot save s.db\nkubectl create configmap after");
+    play_ok(
+        &mut cluster,
+        "ssh master-1 etcdctl snapshot save s.db\nkubectl create configmap after",
+    );
     let peers = "m1=https://10.0.0.11:2380,m2=https://10.0.0.12:2380,m3=https://10.0.0.13:2380";
     for n in 1..=3 {
         let script = format!(

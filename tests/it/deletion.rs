@@ -1,7 +1,9 @@
 //! Deletion edge cases of namespaces, PriorityClasses and Jobs.
 
-use crate::harness::{apply_ok, kubectl, kubectl_with_stdin, wait};
-use crate::workloads::{assert_no_failing_controllers, assert_output, settled_cluster};
+use crate::harness::{
+    apply_ok, assert_no_failing_controllers, assert_output, kubectl, kubectl_with_stdin,
+    settled_cluster, wait,
+};
 
 /// The message of a condition of the namespace `shop`.
 fn condition_message(cluster: &mut podlab::cluster::Cluster, condition: &str) -> String {

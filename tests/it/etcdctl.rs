@@ -1,16 +1,14 @@
 //! Tests of `etcdctl` on control-plane nodes, with and without quorum.
 
 use podlab::cluster::{ComponentName, Fault, Input};
-use podlab::engine::SimDuration;
 
-use crate::harness::{apply_ok, cluster_with, kubectl};
+use crate::harness::{apply_ok, booted_with, kubectl, wait};
 
 const FLAGS: &str = "--cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key";
 
 #[test]
 fn its_members_answer_as_long_as_they_agree() {
-    let mut cluster = cluster_with(3, 1, 1, |spec| spec.control_plane_nodes = true);
-    cluster.run_until(cluster.now() + SimDuration::from_secs(30));
+    let mut cluster = booted_with(3, 1, 30, |spec| spec.control_plane_nodes = true);
     let mut transcript = String::new();
     let mut etcdctl = |cluster: &mut podlab::cluster::Cluster, args: &str| {
         let output = kubectl(
@@ -79,11 +77,7 @@ spec:
 
 #[test]
 fn without_a_quorum_a_member_says_only_what_it_knows_itself() {
-    let mut cluster = cluster_with(3, 1, 1, |spec| spec.control_plane_nodes = true);
-    let wait = |cluster: &mut podlab::cluster::Cluster, seconds| {
-        cluster.run_until(cluster.now() + SimDuration::from_secs(seconds));
-    };
-    wait(&mut cluster, 30);
+    let mut cluster = booted_with(3, 1, 30, |spec| spec.control_plane_nodes = true);
     apply_ok(&mut cluster, ETCDCTL_POD);
     wait(&mut cluster, 8);
     for node in ["master-2", "master-3"] {

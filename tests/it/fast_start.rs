@@ -7,11 +7,11 @@ use podlab::engine::SimDuration;
 use podlab::model::core::Event;
 use podlab::model::node::NodeExt;
 use podlab::model::{Kind, Meta, Object, Pod};
-use podlab::scenario::{Scenario, catalog};
+use podlab::scenario::Scenario;
 use podlab::session::bench;
 use serde_json::json;
 
-use crate::harness::{each_lesson, kubectl, kubectl_ok};
+use crate::harness::{each_lesson, kubectl, kubectl_ok, lesson_start};
 
 fn settled(scenario: &Scenario, is_fast: bool) -> Cluster {
     let mut scenario = scenario.clone();
@@ -79,30 +79,32 @@ fn essence(cluster: &Cluster, object: &Object) -> String {
     )
 }
 
-#[each_lesson]
+#[each_lesson(gate)]
 fn settles_the_same(lesson: &str) {
-    let scenario = catalog::find(lesson).unwrap().unwrap();
+    let start = lesson_start(lesson);
+    let other = settled(start.scenario(), !start.scenario().spec().fast_start);
 
     let mut surplus = BTreeMap::<_, i32>::new();
-    for is_fast in [false, true] {
-        let cluster = settled(&scenario, is_fast);
+    for (cluster, sign) in [(start.cluster(), -1), (&other, 1)] {
         let kinds = Kind::all().filter(|kind| *kind != Kind::Event);
         for object in kinds.flat_map(|kind| cluster.objects(kind)) {
-            *surplus.entry(essence(&cluster, &object)).or_default() += if is_fast { 1 } else { -1 };
+            *surplus.entry(essence(cluster, &object)).or_default() += sign;
         }
     }
-    surplus.retain(|_, count| *count != 0);
 
-    let differences: String = surplus
-        .iter()
-        .map(|(text, count)| {
-            format!(
-                "{count:+} {text:.130}
-"
-            )
-        })
-        .collect();
+    let mut differences = String::new();
+    for (text, count) in surplus {
+        if count != 0 {
+            differences += &format!("{count:+} {text:.130}\n");
+        }
+    }
     assert!(differences.is_empty(), "{differences}");
+}
+
+#[test]
+fn a_lesson_with_deployments_and_one_with_volumes_settle_the_same() {
+    settles_the_same("drain");
+    settles_the_same("disk-elsewhere");
 }
 
 #[test]

@@ -2,28 +2,32 @@
 
 use std::fs;
 
-use crate::harness::podlab;
+use crate::harness::{needs, podlab, sweep};
 
-fn assert_seeds_pass(first: u64) {
+fn assert_seeds_pass(first: u64, count: u64) {
     let folder = tempfile::tempdir().unwrap();
-    let (_, printed) =
-        podlab(folder.path(), &format!("fuzz --seed {first} --seeds 12 --jobs 1 --timeout 5m"));
-    assert_eq!(printed, "12 of 12 seeds passed\n");
+    let (_, printed) = podlab(
+        folder.path(),
+        &format!("fuzz --seed {first} --seeds {count} --jobs 1 --timeout 5m"),
+    );
+    assert_eq!(printed, format!("{count} of {count} seeds passed\n"));
 }
 
 #[test]
 fn seeds_in_the_first_lessons_pass() {
-    assert_seeds_pass(1);
+    assert_seeds_pass(1, sweep(2, 12));
 }
 
+#[needs(gate)]
 #[test]
 fn seeds_in_the_middle_lessons_pass() {
-    assert_seeds_pass(31);
+    assert_seeds_pass(31, 12);
 }
 
+#[needs(gate)]
 #[test]
 fn seeds_in_the_control_plane_the_hall_an_exam_and_the_sandbox_pass() {
-    assert_seeds_pass(62);
+    assert_seeds_pass(62, 12);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use podlab::cluster::{Cluster, Fault, Input};
 use podlab::engine::{SimDuration, SimTime};
 use podlab::network::LoadSpec;
 
-use crate::harness::{cluster, cluster_with, kubectl, kubectl_ok, wait};
+use crate::harness::{booted, kubectl, kubectl_ok, wait};
 
 /// Starts an in-cluster client that sends 20 requests per second to the Service `web`.
 fn start_load(cluster: &mut Cluster) {
@@ -28,8 +28,7 @@ fn count_running(text: &str) -> usize {
 
 #[test]
 fn two_of_three_masters_are_enough_and_one_is_not() {
-    let mut cluster = cluster(3, 2, 1);
-    cluster.run_until(SimTime::from_secs(25));
+    let mut cluster = booted(3, 2, 25);
     kubectl_ok(&mut cluster, "create deployment web --image=nginx --replicas=2");
     kubectl_ok(&mut cluster, "expose deployment web --port=80");
     wait(&mut cluster, 20);
@@ -73,8 +72,7 @@ fn two_of_three_masters_are_enough_and_one_is_not() {
 
 #[test]
 fn delete_does_not_wait_for_an_object_that_a_controller_has_made_again() {
-    let mut cluster = cluster_with(1, 1, 1, |_| {});
-    cluster.run_until(SimTime::from_secs(25));
+    let mut cluster = booted(1, 1, 25);
     kubectl_ok(&mut cluster, "create service clusterip web --tcp=80");
     kubectl_ok(&mut cluster, "create service clusterip api --tcp=80");
     cluster.run_until(SimTime::from_secs(30));

@@ -5,7 +5,7 @@ use podlab::scenario::catalog;
 use podlab::scenario::command::Command;
 use serde_json::{Value, json};
 
-use crate::harness::{cluster_with, kubectl};
+use crate::harness::{booted, booted_with, kubectl};
 
 /// Two rows, each with one rack of one server and its own PDU and cooling.
 fn hall(mut fields: Value) -> Cluster {
@@ -13,10 +13,7 @@ fn hall(mut fields: Value) -> Cluster {
         fields[field] = 1.into();
     }
     fields["rows"] = 2.into();
-    let mut cluster =
-        cluster_with(1, 0, 1, |spec| spec.hall = serde_json::from_value(fields).unwrap());
-    play(&mut cluster, "wait 6s");
-    cluster
+    booted_with(1, 0, 6, |spec| spec.hall = serde_json::from_value(fields).unwrap())
 }
 
 /// Runs a script. A line with `=>` must print what follows it, apart from spacing.
@@ -131,7 +128,7 @@ fn bad_input_is_explained() {
         dcim repair r1-1 => not a broken server
         dcim power on => cannot read";
     play(&mut hall(json!({})), script);
-    play(&mut cluster_with(1, 1, 1, |_| {}), "dcim status => this cluster has no hall");
+    play(&mut booted(1, 1, 0), "dcim status => this cluster has no hall");
     for (hall, error) in [
         (json!({"racksPerPdu": 0}), "racksPerPdu cannot be 0"),
         (json!({"controlPlaneRacks": [201]}), "the racks are 1 to 200"),

@@ -13,6 +13,8 @@ use podlab::model::{Kind, Meta, Object, Pod, Resource};
 use proptest::prelude::*;
 use serde_json::json;
 
+use crate::harness::api_server;
+
 /// A pending etcd request of an API server.
 enum EtcdOp {
     Write(RequestId, Txn<Stored>),
@@ -180,7 +182,7 @@ fn race_creations(
     choices: &[usize],
     skips_compare: bool,
 ) -> (usize, usize) {
-    let mut initial = Standalone::new(SimTime::from_secs(10));
+    let mut initial = api_server(SimTime::from_secs(10));
     let hard = json!({"pods": "3", "requests.cpu": format!("{milli}m")});
     let quota = json!({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "q", "namespace": "default"},
         "spec": {"hard": hard}, "status": {"hard": hard, "used": {"pods": "0", "requests.cpu": "0"}}});
@@ -206,7 +208,7 @@ fn race_creations(
 /// Evicts `count` Pods through three servers at once, under a budget of `allowed` disruptions.
 /// Returns how many were evicted.
 fn race_evictions(count: usize, allowed: usize, choices: &[usize], skips_compare: bool) -> usize {
-    let mut initial = Standalone::new(SimTime::from_secs(10));
+    let mut initial = api_server(SimTime::from_secs(10));
     let budget = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
         "metadata": {"name": "web", "namespace": "default"},
         "spec": {"minAvailable": count - allowed, "selector": {"matchLabels": {"app": "web"}}},
@@ -240,7 +242,11 @@ fn race_evictions(count: usize, allowed: usize, choices: &[usize], skips_compare
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 48, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: 48,
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    })]
 
     #[test]
     fn no_interleaving_of_creations_exceeds_a_quota(

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab::cluster::{Cluster, Fault, Input, NodePool};
-use podlab::engine::{Seed, SimDuration, SimTime, Stream};
+use podlab::cluster::{Cluster, ClusterSpec, Fault, Input, NodePool};
+use podlab::engine::{Seed, SimDuration, Stream};
 use podlab::model::apps::Deployment;
 use podlab::model::core::Node;
 use podlab::model::resources::{Resources, pod_requests};
 use podlab::model::{Meta, Pod};
 
-use crate::harness::{apply_ok, cluster_with};
+use crate::harness::{apply_ok, boot, sweep};
 
 /// State from earlier checks, and the violations found.
 #[derive(Default)]
@@ -160,9 +160,13 @@ fn booted_cluster(seed: u64) -> Cluster {
             ..NodePool::default()
         },
     ];
-    let mut cluster = cluster_with(1, 2, seed, |spec| spec.nodes = nodes);
-    cluster.run_until(SimTime::from_secs(20));
-    cluster
+    let spec = ClusterSpec {
+        control_planes: 1,
+        control_plane_nodes: false,
+        nodes,
+        ..ClusterSpec::default()
+    };
+    boot(spec, seed, 20)
 }
 
 fn amounts(cpu: &str, memory: &str, pods: &str) -> BTreeMap<String, String> {
@@ -296,7 +300,7 @@ fn random_action(
 
 #[test]
 fn nodes_are_never_full_beyond_the_brim_and_nobody_is_bound_twice() {
-    for seed in 1..=3 {
+    for seed in 1..=sweep(1, 3) {
         let mut cluster = booted_cluster(seed);
         let mut checker = InvariantChecker::default();
         let mut random = Seed(seed).stream("hands");
@@ -347,11 +351,12 @@ fn random_rollouts(seed: u64, strategy: &str) -> InvariantChecker {
 
 #[test]
 fn a_deployment_never_goes_below_its_floor_by_its_own_doing() {
-    for (seed, strategy) in [
-        (1, "{}"),
-        (2, "{rollingUpdate: {maxSurge: 0, maxUnavailable: 2}}"),
-        (3, "{rollingUpdate: {maxSurge: 3, maxUnavailable: 0}}"),
-    ] {
+    let strategies = [
+        "{}",
+        "{rollingUpdate: {maxSurge: 0, maxUnavailable: 2}}",
+        "{rollingUpdate: {maxSurge: 3, maxUnavailable: 0}}",
+    ];
+    for (seed, strategy) in (1..=sweep(1, 3)).zip(strategies) {
         let checker = random_rollouts(seed, strategy);
         assert!(
             checker.violations.is_empty(),

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use podlab::cluster::{Cluster, Input};
 use podlab::engine::SimDuration;
 
-use crate::harness::{cluster, wait};
+use crate::harness::{booted, wait};
 
 const COMMAND_TIMEOUT: SimDuration = SimDuration::from_secs(120);
 
@@ -19,8 +19,7 @@ struct Prompt {
 
 impl Prompt {
     fn new(nodes: u32) -> Self {
-        let mut cluster = cluster(1, nodes, 1);
-        wait(&mut cluster, 30);
+        let cluster = booted(1, nodes, 30);
         Self { cluster, number: 0, files: BTreeMap::new() }
     }
 

@@ -1,15 +1,13 @@
 //! Tests of static Pod manifests and graceful node shutdown in a whole cluster.
 
 use podlab::cluster::{Fault, Input};
-use podlab::engine::SimTime;
 use podlab::kubelet::KubeletConfiguration;
 
-use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, wait};
+use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, wait};
 
 #[test]
 fn a_master_without_the_file_of_its_scheduler_schedules_nothing() {
-    let mut cluster = cluster_with(1, 1, 1, |spec| spec.control_plane_nodes = true);
-    cluster.run_until(SimTime::from_secs(40));
+    let mut cluster = booted_with(1, 1, 40, |spec| spec.control_plane_nodes = true);
     let move_manifest = |from: &str, to: &str| {
         format!(
             "debug node/master-1 --image=busybox -- mv /host{from}/kube-scheduler.yaml /host{to}/"
@@ -36,14 +34,13 @@ fn a_master_without_the_file_of_its_scheduler_schedules_nothing() {
 
 #[test]
 fn a_machine_that_is_shut_down_lets_its_pods_end_and_then_goes_off() {
-    let mut cluster = cluster_with(1, 2, 1, |spec| {
+    let mut cluster = booted_with(1, 2, 25, |spec| {
         let kubelet = KubeletConfiguration {
             shutdown_grace_period: "20s".into(),
             ..KubeletConfiguration::default()
         };
         spec.nodes[0].kubelet = Some(kubelet);
     });
-    cluster.run_until(SimTime::from_secs(25));
     kubectl_ok(&mut cluster, "create deployment web --image=nginx --replicas=2");
     wait(&mut cluster, 20);
     cluster.submit(Input::Fault(Fault::NodeShutdown { node: "node-1".into() }));

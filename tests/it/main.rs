@@ -38,7 +38,7 @@ mod etcdctl;
 mod fast_start;
 /// Encodings, YAML tags and sizes of the files that users bring.
 mod files;
-/// `podlab fuzz`, and the seeds that run with every test.
+/// `podlab fuzz`, and some of its seeds.
 mod fuzz;
 /// How the work of the simulation grows with the cluster.
 mod growth;

@@ -2,15 +2,13 @@
 //! metrics-server to `kubectl top` and the HorizontalPodAutoscaler.
 
 use podlab::cluster::{Addon, Cluster, Input};
-use podlab::engine::{SimDuration, SimTime};
+use podlab::engine::SimDuration;
 use podlab::network::LoadSpec;
 
-use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, wait};
+use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, play, wait};
 
-pub(crate) fn cluster(addons: Vec<Addon>) -> Cluster {
-    let mut cluster = cluster_with(1, 2, 1, |spec| spec.addons = addons);
-    cluster.run_until(SimTime::from_secs(60));
-    cluster
+fn cluster(addons: Vec<Addon>) -> Cluster {
+    booted_with(1, 2, 60, |spec| spec.addons = addons)
 }
 
 /// One Pod that uses 2 ms of CPU per request, with an HPA that targets 50% of its 100m request.
@@ -21,13 +19,12 @@ fn deploy_shop(cluster: &mut Cluster) {
         "expose deployment shop --port=80 --target-port=8080",
         "autoscale deployment shop --min=1 --max=10 --cpu=50%",
     ] {
-        let output = kubectl(cluster, line);
-        assert!(!output.contains("rror"), "{line}: {output}");
+        kubectl_ok(cluster, line);
     }
 }
 
-/// Sends 100 requests per second to the Service `shop`.
-fn start_load(cluster: &mut Cluster) {
+/// Sends `rate` requests per second to the Service `shop`.
+fn start_load(cluster: &mut Cluster, rate: u32) {
     let load = cluster.add_load(LoadSpec {
         name: "customers".into(),
         stand: podlab::network::LoadSource::Node("node-1".into()),
@@ -35,7 +32,7 @@ fn start_load(cluster: &mut Cluster) {
         namespace: "default".into(),
         port: 80,
         path: "/".into(),
-        rate: 100,
+        rate,
         timeout: SimDuration::from_secs(2),
         ..LoadSpec::default()
     });
@@ -63,7 +60,7 @@ fn an_autoscaler_follows_the_load_up_at_once_and_down_after_five_minutes() {
     wait(&mut cluster, 60);
     let idle = kubectl(&mut cluster, "get hpa shop --no-headers");
     assert!(idle.contains("cpu: 2%/50%   1     10    1 "), "{idle}");
-    start_load(&mut cluster);
+    start_load(&mut cluster, 100);
     wait(&mut cluster, 120);
     let busy = rescales(&mut cluster);
     let above = "reason: cpu resource utilization (percentage of request) above target";
@@ -211,7 +208,7 @@ fn the_kubelet_tells_what_its_containers_use() {
 fn a_prometheus_calls_when_customers_get_errors_and_stops_when_they_do_not() {
     let mut cluster = cluster(vec![Addon::Prometheus]);
     deploy_shop(&mut cluster);
-    start_load(&mut cluster);
+    start_load(&mut cluster, 40);
     let rule = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: alerts, namespace: monitoring}\ndata:\n  rules.yaml: |\n    groups: [{name: a, rules: [{alert: ShopErrors, expr: 'sum(rate(http_requests_total{service=\"shop\",code!=\"200\"}[1m])) > 5', for: 15s}]}]\n";
     apply_ok(&mut cluster, rule);
     wait(&mut cluster, 120);
@@ -241,8 +238,5 @@ fn a_metric_without_an_adapter_blocks_scaling_down_but_not_up() {
         kubectl patch hpa shop --type=json -p '[{"op": "add", "path": "/spec/metrics/0/resource/target/averageValue", "value": "100m"}]'
         wait 35s
         kubectl get hpa"#;
-    insta::assert_snapshot!(crate::control_plane::play(
-        &mut cluster(vec![Addon::MetricsServer]),
-        script
-    ));
+    insta::assert_snapshot!(play(&mut cluster(vec![Addon::MetricsServer]), script));
 }

@@ -1,8 +1,10 @@
 //! Tests of owner references: adoption of orphans, custom resources as owners, and disruption
 //! budgets for owners without a scale.
 
-use crate::harness::{apply_ok, kubectl, kubectl_with_stdin, wait};
-use crate::workloads::{assert_no_failing_controllers, assert_output, settled_cluster};
+use crate::harness::{
+    apply_ok, assert_no_failing_controllers, assert_output, kubectl, kubectl_with_stdin,
+    settled_cluster, wait,
+};
 
 const DATABASE: &str = "apiVersion: apps/v1
 kind: StatefulSet

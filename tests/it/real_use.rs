@@ -2,20 +2,18 @@
 //! but idle and one busy without requests.
 
 use podlab::cluster::{Addon, Cluster};
-use podlab::engine::SimTime;
 use serde_json::json;
 
-use crate::harness::{cluster_with, kubectl, kubectl_with_stdin, wait};
+use crate::harness::{booted_with, kubectl, kubectl_with_stdin, wait};
 
 fn two_schedulers() -> Cluster {
     let by_use = json!({"schedulerName": "by-use", "plugins": {"score": {"enabled": [{"name": "RealUse", "weight": 5}]}}});
     let configuration = json!({"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration",
         "profiles": [{"schedulerName": "default-scheduler"}, by_use]});
-    let mut cluster = cluster_with(1, 2, 1, |spec| {
+    let mut cluster = booted_with(1, 2, 60, |spec| {
         spec.addons = vec![Addon::MetricsServer];
         spec.scheduler = Some(podlab::model::from_value(configuration).unwrap());
     });
-    cluster.run_until(SimTime::from_secs(60));
     let idle = "{name: asks, image: podlab/idle, resources: {requests: {cpu: '3'}}}";
     let busy = "{name: works, image: podlab/cpu-hog, env: [{name: CPU, value: 3500m}]}";
     create_pod(

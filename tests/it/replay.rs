@@ -37,7 +37,7 @@ fn the_same_run_twice_has_the_same_history() {
     assert_same_history_twice(&catalog::sandbox().unwrap(), 1);
 }
 
-/// `lessons::passes` checks this for a solution; here a node fails too.
+/// `lessons::passes_with_another_seed` checks this for a solution; here a node fails too.
 #[each_lesson(gate)]
 fn has_the_same_history_twice(lesson: &str) {
     let scenario = catalog::find(lesson).unwrap().unwrap();

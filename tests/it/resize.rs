@@ -1,16 +1,14 @@
 //! Tests of in-place Pod resize: validation, allocation, restarts and deferral.
 
 use podlab::cluster::{Cluster, NodePool};
-use podlab::engine::SimTime;
 
-use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, kubectl_with_stdin, wait};
+use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, kubectl_with_stdin, wait};
 
 /// One node of four CPUs and 8Gi, and a Pod on it.
 fn cluster_with_pods(manifests: &str) -> Cluster {
-    let mut cluster = cluster_with(1, 1, 1, |spec| {
+    let mut cluster = booted_with(1, 1, 25, |spec| {
         spec.nodes = vec![NodePool { count: 1, ..NodePool::default() }]
     });
-    cluster.run_until(SimTime::from_secs(25));
     let applied = kubectl_with_stdin(&mut cluster, "apply -f -", Some(manifests));
     assert!(applied.lines().all(|line| line.ends_with(" created")), "{applied}");
     wait(&mut cluster, 15);

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab::cluster::{Cluster, Input};
-use podlab::engine::{SimDuration, SimTime};
+use podlab::engine::SimDuration;
 use podlab::network::LoadSpec;
 
-use crate::harness::{apply_ok, cluster, kubectl, wait};
+use crate::harness::{apply_ok, booted, kubectl, wait};
 
 const FIRST_LINES: &str = "\
 Command \"rolling-update\" is deprecated, use \"rollout\" instead
@@ -33,8 +33,7 @@ spec: {selector: {app: nginx}, ports: [{port: 80}]}
 ";
 
 fn cluster_with_old_controller() -> Cluster {
-    let mut cluster = cluster(1, 2, 1);
-    cluster.run_until(SimTime::from_secs(25));
+    let mut cluster = booted(1, 2, 25);
     apply_ok(&mut cluster, OLD);
     wait(&mut cluster, 20);
     cluster

@@ -2,12 +2,10 @@
 
 use podlab::cluster::Cluster;
 
-use crate::harness::{apply_ok, cluster, kubectl, kubectl_ok, wait};
+use crate::harness::{apply_ok, booted, kubectl, kubectl_ok, wait};
 
 fn two_nodes() -> Cluster {
-    let mut cluster = cluster(1, 2, 1);
-    wait(&mut cluster, 25);
-    cluster
+    booted(1, 2, 25)
 }
 
 const CLAIM: &str = r#"

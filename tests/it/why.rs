@@ -11,8 +11,7 @@ use podlab::session::{
     TimedEvent, Why,
 };
 
-use crate::harness::{apply_ok, kubectl_ok, wait};
-use crate::workloads::settled_cluster;
+use crate::harness::{apply_ok, kubectl_ok, settled_cluster, wait};
 
 const WEB: &str = "apiVersion: apps/v1
 kind: Deployment

@@ -1,46 +1,14 @@
 //! Tests of every workload kind in a whole cluster under default RBAC, where each controller has
 //! only the role of its ServiceAccount.
 
-use podlab::cluster::Cluster;
-use podlab::engine::{SimDuration, SimTime};
+use podlab::engine::SimDuration;
 
 use podlab::model::feature_gates::FeatureGates;
 
-use crate::harness::{apply_ok, cluster, cluster_with, kubectl, kubectl_with_stdin, wait};
-
-/// A cluster in which these objects have been applied a minute ago.
-pub(crate) fn settled_cluster(manifests: &str) -> Cluster {
-    let mut cluster = cluster(1, 3, 1);
-    cluster.run_until(SimTime::from_secs(25));
-    let applied = kubectl_with_stdin(&mut cluster, "apply -f -", Some(manifests));
-    assert!(applied.lines().all(|line| line.ends_with(" created")), "{applied}");
-    wait(&mut cluster, 60);
-    cluster
-}
-
-/// No controller has a key that keeps being retried.
-pub(crate) fn assert_no_failing_controllers(cluster: &Cluster) {
-    for control_plane_node in cluster.control_plane_nodes() {
-        for runner in control_plane_node.manager.1.runners() {
-            let failing: Vec<_> =
-                runner.failing().map(|(key, times)| format!("{} {times}x", key.path())).collect();
-            assert!(
-                failing.is_empty(),
-                "{} keeps failing: {failing:?}",
-                runner.controller().name()
-            );
-        }
-    }
-}
-
-/// Asserts that the output contains each of `wanted`, with whitespace normalized.
-pub(crate) fn assert_output(cluster: &mut Cluster, line: &str, wanted: &[&str]) {
-    let output = kubectl(cluster, line);
-    let plain = output.split_whitespace().collect::<Vec<_>>().join(" ");
-    for wanted in wanted {
-        assert!(plain.contains(wanted), "kubectl {line}\nwanted: {wanted}\n{output}");
-    }
-}
+use crate::harness::{
+    apply_ok, assert_no_failing_controllers, assert_output, booted, booted_with, kubectl,
+    settled_cluster, wait,
+};
 
 #[test]
 fn a_daemon_set_runs_on_every_node_and_is_renewed() {
@@ -154,8 +122,7 @@ spec:
 
 /// Updates a StatefulSet of four and returns the Pods that are terminating two seconds later.
 fn terminating_during_update(gates: FeatureGates) -> Vec<String> {
-    let mut cluster = cluster_with(1, 3, 1, |spec| spec.feature_gates = gates);
-    cluster.run_until(SimTime::from_secs(25));
+    let mut cluster = booted_with(1, 3, 25, |spec| spec.feature_gates = gates);
     let set = "apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: db}
@@ -349,8 +316,7 @@ spec: {maxUnavailable: 1, selector: {matchLabels: {app: web}}}
 
 #[test]
 fn every_controller_acts_as_an_account_that_has_a_role() {
-    let mut cluster = cluster(1, 1, 1);
-    cluster.run_until(SimTime::from_secs(25));
+    let mut cluster = booted(1, 1, 25);
     let bound = kubectl(&mut cluster, "get clusterrolebindings -o name");
     for controller in podlab::controllers::all(&podlab::controllers::Options::default()) {
         let account = controller.account();

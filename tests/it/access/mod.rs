@@ -5,15 +5,10 @@ mod confinement;
 mod flow_control;
 mod users;
 
-use std::sync::Arc;
-
 use podlab::cluster::{Cluster, ClusterSpec};
-use podlab::engine::Seed;
-use podlab::engine::trace::Recording;
-use podlab::machine::Catalogue;
 use podlab::model::yaml;
 
-use crate::harness::{kubectl, kubectl_with_stdin, wait};
+use crate::harness::{boot, kubectl, kubectl_with_stdin, wait};
 
 fn spec(text: &str) -> ClusterSpec {
     let documents = yaml::read("spec.yaml", &format!("nodes: [{{count: 1}}]\n{text}")).unwrap();
@@ -22,14 +17,7 @@ fn spec(text: &str) -> ClusterSpec {
 
 /// A cluster of one worker, 20 s after `manifests` were applied.
 fn cluster(spec_text: &str, manifests: &str) -> Cluster {
-    let mut cluster = Cluster::boot(
-        spec(spec_text),
-        Arc::new(Catalogue::built_in().unwrap()),
-        Seed(1),
-        Recording::On,
-    )
-    .unwrap();
-    wait(&mut cluster, 25);
+    let mut cluster = boot(spec(spec_text), 1, 25);
     let output = kubectl_with_stdin(&mut cluster, "apply -f -", Some(&format!("---\n{manifests}")));
     assert!(output.lines().all(|line| line.ends_with(" created")), "{output}");
     wait(&mut cluster, 20);

@@ -6,14 +6,11 @@ mod policies;
 mod webhooks;
 
 use podlab::cluster::Cluster;
-use podlab::engine::SimTime;
 
-use crate::harness::{cluster, kubectl_with_stdin};
+use crate::harness::{booted, kubectl_with_stdin};
 
 fn booted_cluster() -> Cluster {
-    let mut cluster = cluster(1, 2, 1);
-    cluster.run_until(SimTime::from_secs(25));
-    cluster
+    booted(1, 2, 25)
 }
 
 #[must_use]

@@ -4,7 +4,7 @@ use podlab::cluster::Cluster;
 use podlab::engine::SimDuration;
 
 use super::{apply, booted_cluster};
-use crate::harness::{kubectl, kubectl_ok, wait};
+use crate::harness::{apply_ok, kubectl, kubectl_ok, wait};
 
 /// Deploys a webhook server with `rules` in the namespace `guard`, waits 30 s and applies
 /// `webhooks`.
@@ -12,7 +12,7 @@ fn cluster_with_webhook(rules: &str, webhooks: &str) -> Cluster {
     let mut cluster = booted_cluster();
     kubectl_ok(&mut cluster, "create namespace guard");
     let rules: String = rules.lines().map(|line| format!("    {line}\n")).collect();
-    let output = apply(
+    apply_ok(
         &mut cluster,
         &format!(
             "apiVersion: v1
@@ -43,7 +43,6 @@ spec: {{selector: {{app: guard}}, ports: [{{port: 443, targetPort: 8443}}]}}
 "
         ),
     );
-    assert!(!output.contains("rror"), "{output}");
     wait(&mut cluster, 30);
     let output = apply(&mut cluster, webhooks);
     assert!(output.contains("created"), "{output}");

@@ -8,6 +8,7 @@ use podlab::model::Kind;
 use podlab::model::custom_kind::kinds_of;
 
 use super::requests::{create, request, selecting, send};
+use crate::harness::api_server;
 
 const NAME: &str = "sites.example.com";
 const DEFINITION: &str = "metadata: {name: sites.example.com}
@@ -33,7 +34,7 @@ const WEBHOOK: &str = "  conversion:
 
 /// Also returns the kind in v1 and in v2.
 fn server_with(definition: &str) -> (Standalone, Kind, Kind) {
-    let mut server = Standalone::new(SimTime::ZERO);
+    let mut server = api_server(SimTime::ZERO);
     server.set_webhook(rename_field);
     let created = create(&mut server, Kind::CustomResourceDefinition, definition);
     assert!(created.is_object(), "{created}");
@@ -112,9 +113,8 @@ fn a_default_shows_in_older_objects_as_long_as_the_schema_has_it() {
 #[test]
 fn a_definition_needs_real_fields_and_a_whole_webhook() {
     let definition = DEFINITION.replace(".host", ".port") + "  conversion: {strategy: Webhook}";
-    let error =
-        create(&mut Standalone::new(SimTime::ZERO), Kind::CustomResourceDefinition, &definition)
-            .to_string();
+    let error = create(&mut api_server(SimTime::ZERO), Kind::CustomResourceDefinition, &definition)
+        .to_string();
     assert!(
         error.contains("spec.versions[1].selectableFields[0].jsonPath: Invalid value"),
         "{error}"

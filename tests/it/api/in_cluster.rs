@@ -3,7 +3,7 @@
 use podlab::cluster::Cluster;
 
 use super::{agnhost, apply, cluster_with};
-use crate::harness::{kubectl, kubectl_ok, kubectl_with_stdin, wait};
+use crate::harness::{booted_with, kubectl, kubectl_ok, kubectl_with_stdin, wait};
 
 const CLIENT: &str = "apiVersion: v1
 kind: Pod
@@ -86,8 +86,7 @@ fn the_root_certificate_comes_back() {
 #[test]
 fn a_token_is_verified_with_the_published_key() {
     let key = podlab::wire::token_key::generate().unwrap();
-    let cluster = &mut crate::harness::cluster_with(1, 1, 1, |spec| spec.signing_key = Some(key));
-    wait(cluster, 25);
+    let cluster = &mut booted_with(1, 1, 25, |spec| spec.signing_key = Some(key));
     apply(cluster, &agnhost("client", "args: [inclusterclient, --poll-interval=2]", ""));
     let log = kubectl(cluster, "logs client");
     assert!(log.contains("calling /healthz\nauthz_header=") && !log.contains("failed"), "{log}");

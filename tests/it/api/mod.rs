@@ -13,14 +13,12 @@ mod volumes;
 mod webhook_certificates;
 
 use podlab::cluster::Cluster;
-use podlab::engine::SimTime;
 
-use crate::harness::{cluster, kubectl, kubectl_with_stdin, wait};
+use crate::harness::{booted, kubectl, kubectl_with_stdin, wait};
 
 /// A cluster of one node, 20 s after `manifests` were applied.
 fn cluster_with(manifests: &str) -> Cluster {
-    let mut cluster = cluster(1, 1, 1);
-    cluster.run_until(SimTime::from_secs(25));
+    let mut cluster = booted(1, 1, 25);
     apply(&mut cluster, manifests);
     cluster
 }

@@ -6,6 +6,8 @@ use podlab::apiserver::{Body, PatchType, Payload, Request, Standalone, Subresour
 use podlab::engine::SimTime;
 use podlab::model::{Kind, yaml};
 
+use crate::harness::api_server;
+
 pub(super) fn request(verb: Verb, kind: Kind, name: &str) -> Request {
     Standalone::request(verb, kind, if kind.is_namespaced() { "default" } else { "" }, name)
 }
@@ -33,7 +35,7 @@ pub(super) fn create(server: &mut Standalone, kind: Kind, manifest: &str) -> Val
 
 /// A server with the ConfigMap `a` and a webhook whose Service is missing.
 fn server_with_webhook(kind: Kind, operation: &str, resource: &str) -> Standalone {
-    let mut server = Standalone::new(SimTime::ZERO);
+    let mut server = api_server(SimTime::ZERO);
     create(&mut server, Kind::ConfigMap, "metadata: {name: a}");
     let configuration = format!(
         "metadata: {{name: guard}}
@@ -55,7 +57,7 @@ fn assert_webhook_was_called(answer: &Value) {
 
 #[test]
 fn a_name_narrows_the_field_selector() {
-    let mut server = Standalone::new(SimTime::ZERO);
+    let mut server = api_server(SimTime::ZERO);
     let mut list =
         |fields| send(&mut server, selecting(Verb::List, Kind::Namespace, fields).named("default"));
     assert_eq!(list("status.phase=Active"), json!(["default"]));
@@ -99,7 +101,7 @@ fn a_connection_is_admitted_whatever_its_method() {
 
 #[test]
 fn signing_requests_are_selected_by_signer_and_annotated_on_approval() {
-    let mut server = Standalone::new(SimTime::ZERO);
+    let mut server = api_server(SimTime::ZERO);
     let kind = Kind::CertificateSigningRequest;
     let pem = b"-----BEGIN CERTIFICATE REQUEST-----\n-----END CERTIFICATE REQUEST-----";
     let pem = json!(podlab::model::ByteString(pem.to_vec()));
@@ -120,7 +122,7 @@ fn signing_requests_are_selected_by_signer_and_annotated_on_approval() {
 
 #[test]
 fn events_are_selected_by_the_names_of_their_own_group() {
-    let mut server = Standalone::new(SimTime::ZERO);
+    let mut server = api_server(SimTime::ZERO);
     create(
         &mut server,
         Kind::Event,
@@ -137,7 +139,7 @@ fn the_names_of_sysctls_are_checked() {
 spec:
   containers: [{name: a, image: a}]
   securityContext: {sysctls: [{name: foo-}, {name: kernel/shmmax}, {name: safe-and-unsafe}, {name: bar..}]}";
-    let error = create(&mut Standalone::new(SimTime::ZERO), Kind::Pod, pod).to_string();
+    let error = create(&mut api_server(SimTime::ZERO), Kind::Pod, pod).to_string();
     let is_refused =
         [0, 1, 2, 3].map(|index| error.contains(&format!("sysctls[{index}].name: Invalid value")));
     assert_eq!(is_refused, [true, false, false, true], "{error}");
@@ -145,7 +147,7 @@ spec:
 
 #[test]
 fn a_pod_that_has_ended_keeps_the_time_of_its_first_deletion() {
-    let mut server = Standalone::new(SimTime::ZERO);
+    let mut server = api_server(SimTime::ZERO);
     let delete = |server: &mut Standalone, name| {
         let metadata = send(server, request(Verb::Delete, Kind::Pod, name))["metadata"].take();
         json!([metadata["deletionGracePeriodSeconds"], metadata["deletionTimestamp"]])
@@ -174,7 +176,7 @@ fn a_pod_that_has_ended_keeps_the_time_of_its_first_deletion() {
 
 #[test]
 fn cluster_ips_and_their_range_are_objects() {
-    let mut server = Standalone::new(SimTime::ZERO);
+    let mut server = api_server(SimTime::ZERO);
     assert_eq!(
         send(&mut server, request(Verb::Get, Kind::ServiceCIDR, "kubernetes"))["spec"]["cidrs"],
         json!(["10.96.0.0/12"])

@@ -11,7 +11,7 @@ use podlab::session::attempt::{AttemptStore, Summary};
 use podlab::tui::App;
 
 use super::{SAMPLE, replay};
-use crate::harness::{Terminal, assert_shows, at_home, podlab, press};
+use crate::harness::{Terminal, assert_shows, at_home, podlab, press, sweep};
 
 fn started(folder: &Path) -> App {
     let mut app = at_home();
@@ -148,7 +148,7 @@ fn assert_survives_kills(count: usize) {
 #[test]
 #[cfg(unix)]
 fn after_kill_9_at_most_a_second_is_lost() {
-    assert_survives_kills(4);
+    assert_survives_kills(sweep(2, 4));
 }
 
 #[test]

@@ -276,7 +276,7 @@ fn a_killed_server_loses_nothing_that_it_has_acknowledged() {
     RUNTIME.block_on(kill_the_server(30, Duration::from_secs(1)));
 }
 
-#[needs(postgres)]
+#[needs(gate, postgres)]
 #[test]
 #[cfg(unix)]
 fn three_replicas_share_a_class_and_survive_the_loss_of_one_and_a_crash_of_postgres() {

@@ -15,6 +15,8 @@ use podlab::model::core::{Node, NodeCondition, NodeStatus, PodCondition};
 use podlab::model::{Kind, Meta, Object, ObjectKey, Pod, decode, time};
 use serde_json::{Value, json};
 
+use crate::harness::api_server;
+
 /// One-way latency between the manager and the server.
 const LATENCY: SimDuration = SimDuration::from_millis(2);
 
@@ -55,7 +57,7 @@ impl Harness {
             host: "master-1".into(),
         };
         let mut harness = Self {
-            server: Standalone::new(SimTime::ZERO),
+            server: api_server(SimTime::ZERO),
             manager: ControllerManager::new(&Options::default()),
             agenda: Agenda::new(),
             effects: EffectBuffer::default(),

@@ -2,24 +2,28 @@
 
 use std::sync::Arc;
 
+use podlab::apiserver::Standalone;
 use podlab::cluster::{Cluster, ClusterSpec, Input, NodePool};
 use podlab::engine::trace::Recording;
-use podlab::engine::{Seed, SimDuration};
+use podlab::engine::{Seed, SimDuration, SimTime};
 use podlab::machine::Catalogue;
+
+use super::memo::Memo;
 
 /// Longer than the 60 seconds after which an API server gives up on a request.
 const COMMAND_TIMEOUT: SimDuration = SimDuration::from_secs(90);
 
-/// A cluster at time zero, whose control plane does not show as nodes.
-pub(crate) fn cluster(control_planes: u32, nodes: u32, seed: u64) -> Cluster {
-    cluster_with(control_planes, nodes, seed, |_| ())
+/// A cluster with seed 1, `seconds` after it was switched on. Its control plane does not show as
+/// nodes.
+pub(crate) fn booted(control_planes: u32, nodes: u32, seconds: u64) -> Cluster {
+    booted_with(control_planes, nodes, seconds, |_| ())
 }
 
-/// Like [`cluster`], with `set_up` applied to the spec.
-pub(crate) fn cluster_with(
+/// Like [`booted`], with `set_up` applied to the spec.
+pub(crate) fn booted_with(
     control_planes: u32,
     nodes: u32,
-    seed: u64,
+    seconds: u64,
     set_up: impl FnOnce(&mut ClusterSpec),
 ) -> Cluster {
     let mut spec = ClusterSpec {
@@ -29,9 +33,27 @@ pub(crate) fn cluster_with(
         ..ClusterSpec::default()
     };
     set_up(&mut spec);
+    boot(spec, 1, seconds)
+}
 
-    let catalogue = Arc::new(Catalogue::built_in().unwrap());
-    Cluster::boot(spec, catalogue, Seed(seed), Recording::On).unwrap()
+/// A cluster `seconds` after it was switched on. Booting is most of the work of a short test, so
+/// tests that ask for the same cluster get clones of one.
+pub(crate) fn boot(spec: ClusterSpec, seed: u64, seconds: u64) -> Cluster {
+    static BOOTED: Memo<Cluster> = Memo::new();
+
+    BOOTED.get(&format!("{seed} {seconds} {spec:?}"), || {
+        let catalogue = Arc::new(Catalogue::built_in().unwrap());
+        let mut cluster = Cluster::boot(spec, catalogue, Seed(seed), Recording::On).unwrap();
+        wait(&mut cluster, seconds);
+        cluster
+    })
+}
+
+/// An API server with its bootstrap objects and no other component.
+pub(crate) fn api_server(now: SimTime) -> Standalone {
+    static STARTED: Memo<Standalone> = Memo::new();
+
+    STARTED.get(&now.as_micros().to_string(), || Standalone::new(now))
 }
 
 pub(crate) fn wait(cluster: &mut Cluster, seconds: u64) {

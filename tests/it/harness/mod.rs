@@ -1,19 +1,29 @@
-//! What the tests share: a cluster, the app, the program with and without a terminal, and the real
-//! programs that judge it.
+//! What the tests share: a cluster, the lessons, the app, the program with and without a terminal,
+//! and the real programs that judge it.
 
 mod app;
 mod cluster;
 mod judges;
+mod lesson;
+mod memo;
 mod program;
+mod script;
+mod sweep;
 mod terminal;
+mod workloads;
 
 pub(crate) use app::{assert_shows, at_home, press};
 pub(crate) use cluster::{
-    apply_ok, cluster, cluster_with, kubectl, kubectl_ok, kubectl_with_stdin, wait, wait_until,
+    api_server, apply_ok, boot, booted, booted_with, kubectl, kubectl_ok, kubectl_with_stdin, wait,
+    wait_until,
 };
 pub(crate) use judges::{Judge, real};
+pub(crate) use lesson::{lesson_start, play_solution};
 pub(crate) use podlab_test_macros::{each_lesson, needs};
 pub(crate) use program::{podlab, program};
+pub(crate) use script::{play, play_ok};
+pub(crate) use sweep::sweep;
 pub(crate) use terminal::Terminal;
 #[cfg(unix)]
 pub(crate) use terminal::command;
+pub(crate) use workloads::{assert_no_failing_controllers, assert_output, settled_cluster};

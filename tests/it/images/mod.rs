@@ -10,7 +10,7 @@ mod web_servers;
 
 use podlab::cluster::{Cluster, ClusterSpec};
 
-use crate::harness::{cluster_with, kubectl, kubectl_with_stdin, wait};
+use crate::harness::{booted_with, kubectl, kubectl_with_stdin, wait};
 
 const AGNHOST: &str = "image: 'registry.k8s.io/e2e-test-images/agnhost:2.63.0'";
 
@@ -25,9 +25,7 @@ impl Transcript {
     }
 
     fn with(set_up: impl FnOnce(&mut ClusterSpec)) -> Self {
-        let mut transcript = Self { cluster: cluster_with(1, 2, 1, set_up), text: String::new() };
-        transcript.wait(25);
-        transcript
+        Self { cluster: booted_with(1, 2, 25, set_up), text: String::new() }
     }
 
     fn wait(&mut self, secs: u64) {

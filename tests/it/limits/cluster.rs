@@ -3,18 +3,18 @@
 use std::sync::Arc;
 
 use podlab::apiserver::{Body, Request, User, Verb};
-use podlab::cluster::{Cluster, Input};
+use podlab::cluster::{Addon, Cluster, Input};
 use podlab::engine::SimDuration;
 use podlab::model::limits::Limit;
 use podlab::model::{Kind, Object};
 
 use super::FILL_FILES;
-use crate::harness::{cluster, kubectl, kubectl_ok, kubectl_with_stdin, wait, wait_until};
+use crate::harness::{
+    booted, booted_with, kubectl, kubectl_ok, kubectl_with_stdin, wait, wait_until,
+};
 
 fn one_node() -> Cluster {
-    let mut cluster = cluster(1, 1, 1);
-    wait(&mut cluster, 20);
-    cluster
+    booted(1, 1, 20)
 }
 
 /// With a Pod `box` that runs `script`.
@@ -175,7 +175,7 @@ fn after_a_rotation_logs_shows_the_new_file_and_a_follower_reads_on() {
 
 #[test]
 fn a_burner_uses_a_core_in_top() {
-    let mut cluster = crate::metrics::cluster(vec![podlab::cluster::Addon::MetricsServer]);
+    let mut cluster = booted_with(1, 2, 60, |spec| spec.addons = vec![Addon::MetricsServer]);
     kubectl_ok(&mut cluster, "run dd --image=busybox:1.36 -- dd if=/dev/zero of=/dev/null");
     kubectl_ok(&mut cluster, "run sha --image=busybox:1.36 -- sha1sum /dev/zero");
     wait(&mut cluster, 120);

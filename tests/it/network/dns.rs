@@ -3,7 +3,7 @@
 use podlab::cluster::trace::{Source, Trace};
 use podlab::cluster::{Addon, Cluster, DnsSpec, Fault, Input};
 
-use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, wait};
+use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, wait};
 
 const MANIFESTS: &str = "\
 apiVersion: v1
@@ -39,7 +39,7 @@ spec:
 ";
 
 fn dns_cluster(addons: &[Addon], domain: &str) -> Cluster {
-    let mut cluster = cluster_with(1, 2, 1, |spec| {
+    let mut cluster = booted_with(1, 2, 60, |spec| {
         spec.addons = addons.to_vec();
         spec.dns = DnsSpec { domain: domain.into(), ..DnsSpec::default() };
         spec.dns.names.insert("pay.bank.example".into(), [203, 0, 113, 80].into());
@@ -48,7 +48,6 @@ fn dns_cluster(addons: &[Addon], domain: &str) -> Cluster {
             [("ldap.corp.example".into(), [10, 150, 0, 9].into())].into(),
         );
     });
-    wait(&mut cluster, 60);
     apply_ok(&mut cluster, MANIFESTS);
     wait(&mut cluster, 40);
     cluster
@@ -262,11 +261,10 @@ fn with_autopath_the_first_question_is_enough() {
 #[test]
 fn the_cache_of_a_node_keeps_questions_out_of_the_table_where_they_race() {
     let slow = |addons: &[Addon]| {
-        let mut cluster = cluster_with(1, 2, 1, |spec| {
+        let mut cluster = booted_with(1, 2, 60, |spec| {
             spec.addons = addons.to_vec();
             spec.kube_proxy.dns_race = 50;
         });
-        wait(&mut cluster, 60);
         apply_ok(&mut cluster, MANIFESTS);
         wait(&mut cluster, 40);
         let node = kubectl(&mut cluster, "get pod tools -o jsonpath={.spec.nodeName}");

@@ -6,7 +6,7 @@ use podlab::engine::SimDuration;
 use podlab::network::{LoadSource, LoadSpec, Outcome, Plugin};
 
 use super::{cluster_with_plugin, trace_from};
-use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, wait};
+use crate::harness::{apply_ok, booted, booted_with, kubectl, kubectl_ok, wait};
 
 const TWO_PODS: &str = "\
 apiVersion: v1
@@ -120,8 +120,7 @@ fn what_a_policy_drops_is_counted_as_its_own_cause() {
 
 #[test]
 fn without_a_plugin_nodes_are_not_ready_until_one_is_installed() {
-    let mut cluster = cluster_with(1, 2, 1, |spec| spec.network = Some(NetworkSpec::default()));
-    wait(&mut cluster, 40);
+    let mut cluster = booted_with(1, 2, 40, |spec| spec.network = Some(NetworkSpec::default()));
     let condition =
         "get node node-1 -o jsonpath='{.status.conditions[?(@.type==\"Ready\")].message}'";
     assert_eq!(
@@ -281,8 +280,7 @@ fn a_range_of_addresses_runs_out() {
 
 #[test]
 fn api_servers_are_reached_from_pods_though_masters_are_no_nodes() {
-    let mut cluster = crate::harness::cluster(3, 2, 1);
-    wait(&mut cluster, 25);
+    let mut cluster = booted(3, 2, 25);
     apply_ok(&mut cluster, TWO_PODS);
     wait(&mut cluster, 20);
     let trace = trace_from(&cluster, "far", "kubernetes", 443);

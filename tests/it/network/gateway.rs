@@ -4,7 +4,7 @@ use podlab::cluster::trace::{Source, Target};
 use podlab::cluster::{Addon, Cluster};
 
 use super::ingress::{SHOP, cluster_with_addons, curl, tls_secret};
-use crate::harness::{apply_ok, kubectl, kubectl_ok, kubectl_with_stdin, wait};
+use crate::harness::{apply_ok, kubectl, kubectl_ok, wait};
 
 const GATEWAY: &str = "\
 apiVersion: gateway.networking.k8s.io/v1
@@ -38,8 +38,7 @@ spec:
 ";
 
 fn apply(cluster: &mut Cluster, manifests: &str) {
-    let output = kubectl_with_stdin(cluster, "apply -f -", Some(manifests));
-    assert!(!output.to_lowercase().contains("error") && !output.contains("invalid"), "{output}");
+    apply_ok(cluster, manifests);
     wait(cluster, 10);
 }
 

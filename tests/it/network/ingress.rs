@@ -4,7 +4,7 @@
 use podlab::cluster::trace::Source;
 use podlab::cluster::{Addon, Cluster, Fault, Input};
 
-use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, kubectl_with_stdin, wait};
+use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, kubectl_with_stdin, wait};
 
 pub(super) const POOL: &str = "\
 apiVersion: metallb.io/v1beta1
@@ -54,8 +54,7 @@ spec:
 ";
 
 pub(super) fn cluster_with_addons(addons: &[Addon], manifests: &str) -> Cluster {
-    let mut cluster = cluster_with(1, 3, 1, |spec| spec.addons = addons.to_vec());
-    wait(&mut cluster, 60);
+    let mut cluster = booted_with(1, 3, 60, |spec| spec.addons = addons.to_vec());
     if addons.contains(&Addon::Metallb) {
         let output = kubectl_with_stdin(&mut cluster, "apply -f -", Some(POOL));
         assert!(output.contains("created"), "{output}");

@@ -8,7 +8,7 @@ use podlab::cluster::{Cluster, Input};
 use podlab::engine::{SimDuration, SimTime};
 use podlab::network::{LoadSource, LoadSpec, Mode, Outcome};
 
-use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, wait};
+use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, wait};
 
 /// How long the server works on a request.
 const LATENCY: SimDuration = SimDuration::from_secs(4);
@@ -108,8 +108,7 @@ impl Observer {
 /// Returns the actual and the predicted numbers of (refused, cut off) requests.
 fn run_rolling_update(pre_stop: &str, grace: u32) -> ((u64, u64), (f64, f64)) {
     // IPVS balances round-robin rather than at random, so the shares are exact.
-    let mut cluster = cluster_with(1, 3, 1, |spec| spec.kube_proxy.mode = Mode::Ipvs);
-    wait(&mut cluster, 20);
+    let mut cluster = booted_with(1, 3, 20, |spec| spec.kube_proxy.mode = Mode::Ipvs);
     apply_ok(&mut cluster, &shop(pre_stop, grace));
     wait(&mut cluster, 20);
     let load = cluster.add_load(LoadSpec {

@@ -19,7 +19,7 @@ use podlab::cluster::trace::{Source, Trace};
 use podlab::cluster::{Cluster, ClusterSpec, NetworkSpec, NodePool};
 use podlab::network::Plugin;
 
-use crate::harness::{cluster_with, kubectl_with_stdin, wait};
+use crate::harness::{apply_ok, booted_with, wait};
 
 /// Three worker nodes with `plugin` installed and `manifests` applied.
 fn cluster_with_plugin(
@@ -27,15 +27,13 @@ fn cluster_with_plugin(
     set_up: impl FnOnce(&mut ClusterSpec),
     manifests: &str,
 ) -> Cluster {
-    let mut cluster = cluster_with(1, 3, 1, |spec| {
+    let mut cluster = booted_with(1, 3, 60, |spec| {
         spec.control_plane_nodes = true;
         spec.network = Some(NetworkSpec { plugin: Some(plugin), mtu: None });
         spec.nodes = vec![NodePool { count: 3, ..NodePool::default() }];
         set_up(spec);
     });
-    wait(&mut cluster, 60);
-    let output = kubectl_with_stdin(&mut cluster, "apply -f -", Some(manifests));
-    assert!(!output.contains("rror"), "{output}");
+    apply_ok(&mut cluster, manifests);
     wait(&mut cluster, 30);
     cluster
 }

@@ -4,17 +4,15 @@ use podlab::cluster::{Addon, Cluster, ClusterSpec, NetworkSpec};
 use podlab::network::Plugin;
 use podlab::network::proxy::Mode;
 
-use crate::control_plane::play;
-use crate::harness::cluster_with;
+use crate::harness::{booted_with, play, play_ok};
 
 fn hostnames(set_up: impl FnOnce(&mut ClusterSpec)) -> Cluster {
-    let mut cluster = cluster_with(1, 2, 1, set_up);
+    let mut cluster = booted_with(1, 2, 25, set_up);
     let script = "
-        wait 25s
         kubectl create deployment hostnames --image=registry.k8s.io/serve_hostname --replicas=3
         kubectl expose deployment hostnames --port=80 --target-port=9376 --cluster-ip=10.96.1.175
         wait 10s";
-    play(&mut cluster, script);
+    play_ok(&mut cluster, script);
     cluster
 }
 

@@ -5,7 +5,7 @@ use podlab::cluster::{Cluster, ClusterSpec, ComponentName, Fault, Input, NodePoo
 use podlab::network::Mode;
 
 use super::trace_from;
-use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, kubectl_with_stdin, wait};
+use crate::harness::{apply_ok, booted_with, kubectl, kubectl_ok, wait};
 
 /// Three servers that respond with their hostname, and a client Pod.
 const SHOP: &str = "\
@@ -41,10 +41,8 @@ spec: {selector: {app: web}, type: NodePort, ports: [{port: 80, targetPort: 8080
 ";
 
 fn shop_cluster(set_up: impl FnOnce(&mut ClusterSpec)) -> Cluster {
-    let mut cluster = cluster_with(1, 3, 1, set_up);
-    wait(&mut cluster, 30);
-    let output = kubectl_with_stdin(&mut cluster, "apply -f -", Some(SHOP));
-    assert!(!output.contains("rror"), "{output}");
+    let mut cluster = booted_with(1, 3, 30, set_up);
+    apply_ok(&mut cluster, SHOP);
     wait(&mut cluster, 30);
     cluster
 }
@@ -259,8 +257,7 @@ fn traffic_stays_in_its_zone_or_on_its_node_while_somebody_serves_there() {
         )
     });
     let text = ["node-1", "node-3", "far-1"].map(pods).concat() + &services.concat();
-    let output = kubectl_with_stdin(&mut cluster, "apply -f -", Some(&text));
-    assert!(!output.contains("rror"), "{output}");
+    apply_ok(&mut cluster, &text);
     wait(&mut cluster, 20);
     let zonal = responders(&mut cluster, "zonal", 12);
     assert!(distinct(&zonal) == 2 && !zonal.contains(&"at-far-1".to_owned()), "{zonal:?}");

@@ -1,9 +1,9 @@
 //! The cost of kube-proxy in a large cluster, and changing its mode.
 
 use podlab::cluster::{Addon, Cluster};
-use podlab::engine::{SimDuration, SimTime};
+use podlab::engine::SimDuration;
 
-use crate::harness::{cluster_with, kubectl, kubectl_ok};
+use crate::harness::{booted_with, kubectl, kubectl_ok};
 
 fn restart_in_mode(cluster: &mut Cluster, mode: &str) {
     kubectl_ok(
@@ -18,11 +18,10 @@ fn restart_in_mode(cluster: &mut Cluster, mode: &str) {
 
 #[test]
 fn the_mode_changes_when_every_kube_proxy_has_restarted_with_it() {
-    let mut cluster = cluster_with(1, 2, 1, |spec| {
+    let mut cluster = booted_with(1, 2, 25, |spec| {
         spec.addons = vec![Addon::KubeProxy];
         spec.kube_proxy.other_services = 10_000;
     });
-    cluster.run_until(SimTime::from_secs(25));
     restart_in_mode(&mut cluster, "nft");
     let logs = kubectl(&mut cluster, "-n kube-system logs -l k8s-app=kube-proxy");
     assert!(logs.contains("must be iptables, ipvs, nftables or blank"), "{logs}");

@@ -13,7 +13,7 @@ use super::policy_manifests::apply_policies;
 use super::reference_model::{
     Client, EntryPoint, Labels, Model, ModelPod, ModelService, PORT, Peer, Policy, PolicyPort, Rule,
 };
-use crate::harness::{kubectl, kubectl_ok, wait};
+use crate::harness::{kubectl, kubectl_ok, sweep, wait};
 
 const BALANCER: &str = "192.168.10.240";
 const EXTERNAL: &str = "198.51.100.9";
@@ -458,11 +458,11 @@ impl Rng {
 }
 
 #[test]
-fn policies_thrown_by_dice() {
+fn random_policies_match_the_model() {
     let (mut cluster, pods, nodes) = set_up(Mode::Iptables);
     let mut model = Model { pods, nodes, policies: Vec::new(), is_ipvs: false };
     let mut differences = String::new();
-    for seed in 1..=12 {
+    for seed in 1..=sweep(2, 12) {
         let mut rng = Rng(seed);
         model.policies = (0..1 + rng.below(4)).map(|_| rng.policy(&model)).collect();
         apply_policies(&mut cluster, &model.policies);

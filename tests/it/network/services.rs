@@ -3,12 +3,12 @@
 use podlab::cluster::{Cluster, NodePool};
 
 use super::trace_from;
-use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, kubectl_with_stdin, wait};
+use crate::harness::{
+    apply_ok, booted, booted_with, kubectl, kubectl_ok, kubectl_with_stdin, wait,
+};
 
 fn booted_cluster() -> Cluster {
-    let mut cluster = cluster_with(1, 2, 1, |_| ());
-    wait(&mut cluster, 20);
-    cluster
+    booted(1, 2, 20)
 }
 
 fn service(name: &str, spec: &str) -> String {
@@ -177,13 +177,12 @@ fn who_is_not_ready_is_reached_only_where_the_service_says_so_and_who_leaves_as_
 
 #[test]
 fn a_pod_that_is_made_again_has_another_address_and_a_node_has_so_many_to_give() {
-    let mut cluster = cluster_with(1, 1, 1, |spec| {
+    let mut cluster = booted_with(1, 1, 20, |spec| {
         let roomy =
             [("cpu", "64"), ("memory", "256Gi"), ("pods", "400"), ("ephemeral-storage", "500Gi")];
         let allocatable = roomy.map(|(name, amount)| (name.to_owned(), amount.to_owned())).into();
         spec.nodes = vec![NodePool { allocatable, ..NodePool::default() }];
     });
-    wait(&mut cluster, 20);
     let ip = |cluster: &mut Cluster| {
         kubectl_ok(cluster, "run one --image=registry.k8s.io/pause:3.10");
         wait(cluster, 10);

@@ -4,9 +4,9 @@ use std::fmt::Write;
 
 use podlab::cluster::Cluster;
 use podlab::cluster::trace::{Source, Trace};
-use podlab::engine::{SimDuration, SimTime};
+use podlab::engine::SimDuration;
 
-use crate::harness::{apply_ok, cluster, kubectl, kubectl_ok};
+use crate::harness::{apply_ok, booted, kubectl, kubectl_ok};
 
 const MANIFESTS: &str = "\
 apiVersion: v1
@@ -61,8 +61,7 @@ spec: {selector: {app: nobody}, ports: [{port: 80}]}
 ";
 
 fn cluster_with_services() -> Cluster {
-    let mut cluster = cluster(1, 2, 1);
-    cluster.run_until(SimTime::from_secs(25));
+    let mut cluster = booted(1, 2, 25);
     apply_ok(&mut cluster, MANIFESTS);
     cluster.run_until(cluster.now() + SimDuration::from_secs(20));
     cluster

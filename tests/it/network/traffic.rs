@@ -6,7 +6,7 @@ use podlab::cluster::{Cluster, Input};
 use podlab::engine::SimDuration;
 use podlab::network::{LoadSource, LoadSpec, Outcome};
 
-use crate::harness::{apply_ok, cluster_with, kubectl, kubectl_ok, wait};
+use crate::harness::{apply_ok, booted, kubectl, kubectl_ok, needs, wait};
 
 fn shop(replicas: u32, env: &str) -> String {
     format!(
@@ -29,8 +29,7 @@ spec: {{selector: {{app: web}}, ports: [{{port: 80, targetPort: 8080}}]}}
 }
 
 fn shop_cluster(replicas: u32, env: &str) -> Cluster {
-    let mut cluster = cluster_with(1, 3, 1, |_| ());
-    wait(&mut cluster, 20);
+    let mut cluster = booted(1, 3, 20);
     apply_ok(&mut cluster, &shop(replicas, env));
     wait(&mut cluster, 20);
     cluster
@@ -153,6 +152,7 @@ fn an_address_that_is_remembered_outlives_its_service() {
 }
 
 /// The same load, simulated per request and in batches, while the Deployment scales down.
+#[needs(gate)]
 #[test]
 fn a_crowd_fares_the_same_whether_it_is_sent_one_by_one_or_in_bundles() {
     let measure = |one_by_one: u32| {

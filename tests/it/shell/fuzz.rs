@@ -9,6 +9,7 @@ use proptest::strategy::ValueTree;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 
 use super::grammar;
+use crate::harness::sweep;
 
 /// Runs a script, sends SIGTERM and then SIGKILL, and asserts only that it has exited.
 fn assert_terminates(machine: &Machine, image: &str, shell: &str, script: &str) {
@@ -65,9 +66,8 @@ fn what_was_found_stays_found() {
 fn no_script_stops_the_simulator() {
     let machine = machine();
     // A fixed seed, so that an unrelated test run never hits a new hanging script.
-    let cases = 120;
     let config = Config {
-        cases,
+        cases: sweep(24, 120),
         failure_persistence: None,
         rng_seed: RngSeed::Fixed(7),
         ..Config::default()

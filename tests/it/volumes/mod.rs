@@ -11,7 +11,7 @@ mod view;
 use podlab::cluster::{Cluster, ClusterSpec, Fault, Input};
 use podlab::model::yaml;
 
-use crate::harness::{cluster_with, kubectl, kubectl_ok, kubectl_with_stdin, wait};
+use crate::harness::{boot, kubectl, kubectl_ok, kubectl_with_stdin, wait};
 
 #[derive(Clone)]
 struct Lab(Cluster);
@@ -30,9 +30,7 @@ nodes:
 impl Lab {
     /// The nodes `a-1` and `a-2` in `zone-a`, and `b-1` in `zone-b`.
     fn new(settings: &str) -> Self {
-        let mut lab = Self(cluster_with(1, 0, 1, |own| *own = spec(settings)));
-        lab.wait(25);
-        lab
+        Self(boot(spec(settings), 1, 25))
     }
 
     fn wait(&mut self, seconds: u64) {
