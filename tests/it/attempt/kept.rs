@@ -6,12 +6,12 @@ use std::path::Path;
 use std::rc::Rc;
 
 use podlab::cli::attempt_folder::AttemptFolder;
-use podlab::engine::Seed;
+use podlab::engine::{Seed, Sort};
 use podlab::session::attempt::{AttemptStore, Summary};
 use podlab::tui::App;
 
 use super::{SAMPLE, replay};
-use crate::harness::{Terminal, assert_shows, at_home, podlab, press};
+use crate::harness::{Terminal, assert_shows, at_home, podlab, press, sweep};
 
 fn started(folder: &Path) -> App {
     let mut app = at_home();
@@ -24,7 +24,7 @@ fn names(folder: &Path) -> Vec<String> {
         .unwrap()
         .map(|entry| entry.unwrap().file_name().display().to_string())
         .collect();
-    names.sort();
+    names.stable_sort();
     names
 }
 
@@ -148,7 +148,7 @@ fn assert_survives_kills(count: usize) {
 #[test]
 #[cfg(unix)]
 fn after_kill_9_at_most_a_second_is_lost() {
-    assert_survives_kills(4);
+    assert_survives_kills(sweep(2, 4));
 }
 
 #[test]

@@ -5,6 +5,7 @@ use std::io::Write;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use podlab::engine::Sort;
 use serde_json::{Value, json};
 use tokio::net::{TcpSocket, TcpStream};
 use tokio::task::JoinSet;
@@ -186,7 +187,7 @@ impl Load {
         sleep(time).await;
         self.all_acknowledged(Instant::now()).await;
         let mut delays = self.seen.lock().unwrap().delays.clone();
-        delays.sort();
+        delays.stable_sort();
         let [median, high, most] =
             [50, 99, 100].map(|percent| delays[(delays.len() - 1) * percent / 100]);
         format!(
@@ -275,7 +276,7 @@ fn a_killed_server_loses_nothing_that_it_has_acknowledged() {
     RUNTIME.block_on(kill_the_server(30, Duration::from_secs(1)));
 }
 
-#[needs(postgres)]
+#[needs(gate, postgres)]
 #[test]
 #[cfg(unix)]
 fn three_replicas_share_a_class_and_survive_the_loss_of_one_and_a_crash_of_postgres() {
