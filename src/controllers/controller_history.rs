@@ -6,6 +6,7 @@
 
 use std::sync::Arc;
 
+use podlab_engine::Sort;
 use serde_json::{Value, json};
 
 use podlab_client::{Caches, Call, Ctx, Request, Verb};
@@ -59,7 +60,7 @@ impl History {
         claim.claimed.append(&mut claim.release);
 
         let mut all = claim.claimed.clone();
-        all.sort_by_cached_key(|one| {
+        all.stable_sort_by_key(|one| {
             (one.revision, one.metadata.created_at(), one.metadata.name().to_owned())
         });
         (Self { all }, claim)

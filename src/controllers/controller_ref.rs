@@ -3,7 +3,6 @@
 //!
 //! Models `pkg/controller/controller_ref_manager.go`.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde_json::{Value, json};
@@ -12,6 +11,7 @@ use podlab_client::{
     Body, Caches, Call, Ctx, Delta, Enqueue, Outcome, PatchType, Plan, Reason, Request, Verb,
     Verdict,
 };
+use podlab_engine::{SortedMap, SortedSet};
 use podlab_model::meta::controller_reference;
 use podlab_model::metav1::{LabelSelector, ObjectMeta};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Resource, Selector};
@@ -28,7 +28,7 @@ pub fn controller_uid(meta: &impl Meta) -> Option<&str> {
 
 /// Objects of one kind without a controller, by namespace.
 #[derive(Clone, Debug, Default)]
-pub struct Orphans(BTreeMap<Arc<str>, BTreeSet<Arc<str>>>);
+pub struct Orphans(SortedMap<Arc<str>, SortedSet<Arc<str>>>);
 
 impl Orphans {
     pub fn observe(&mut self, delta: &Delta) {

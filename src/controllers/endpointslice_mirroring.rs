@@ -3,7 +3,6 @@
 //!
 //! Models `pkg/controller/endpointslicemirroring`.
 
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::sync::Arc;
 
@@ -11,7 +10,7 @@ use podlab_client::{
     Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan,
     Reason, Recorder, Request, Verb, Verdict,
 };
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, Sort, SortedMap};
 use podlab_model::core::{EndpointAddress, Endpoints, Service};
 use podlab_model::discovery::{Endpoint, EndpointConditions, EndpointPort, EndpointSlice};
 use podlab_model::meta::controller_reference;
@@ -177,8 +176,8 @@ fn wanted(
     endpoints: &Arc<Endpoints>,
     recorder: &mut Recorder,
     ctx: &mut Ctx<'_>,
-) -> BTreeMap<SliceKey, SliceContent> {
-    let mut wanted: BTreeMap<SliceKey, SliceContent> = BTreeMap::new();
+) -> SortedMap<SliceKey, SliceContent> {
+    let mut wanted: SortedMap<SliceKey, SliceContent> = SortedMap::new();
     let mut invalid = 0;
     let mut skipped = 0;
     for subset in subsets::repack(endpoints.subsets.as_deref().unwrap_or_default()) {
@@ -248,7 +247,7 @@ fn endpoint(address: &EndpointAddress, ip: IpAddr, ready: bool) -> Endpoint {
 fn plan(
     endpoints: &Endpoints,
     existing: &[Arc<EndpointSlice>],
-    wanted: BTreeMap<SliceKey, SliceContent>,
+    wanted: SortedMap<SliceKey, SliceContent>,
     ctx: &Ctx<'_>,
 ) -> Plan {
     let mut spare: Vec<&Arc<EndpointSlice>> = existing.iter().collect();
@@ -320,7 +319,7 @@ fn slice(
 fn is_equal(old: &EndpointSlice, new: &EndpointSlice) -> bool {
     let sorted = |slice: &EndpointSlice| {
         let mut all = slice.endpoints.clone().unwrap_or_default();
-        all.sort_by(|one, two| one.addresses.cmp(&two.addresses));
+        all.stable_sort_by(|one, two| one.addresses.cmp(&two.addresses));
         all
     };
     let annotations =

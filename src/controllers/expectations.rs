@@ -3,10 +3,9 @@
 //!
 //! Models `pkg/controller/controller_utils.go`, `UIDTrackingControllerExpectations`.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_model::ObjectKey;
 
 /// After this time an expectation counts as fulfilled. Source: `controller_utils.go`,
@@ -15,13 +14,13 @@ const TIMEOUT: SimDuration = SimDuration::from_secs(300);
 
 /// The expectations of one controller by the key of the owner.
 #[derive(Clone, Debug, Default)]
-pub struct Expectations(BTreeMap<ObjectKey, Expected>);
+pub struct Expectations(SortedMap<ObjectKey, Expected>);
 
 #[derive(Clone, Debug)]
 struct Expected {
     creations: usize,
     /// UIDs of the objects whose deletion is expected.
-    deletions: BTreeSet<Arc<str>>,
+    deletions: SortedSet<Arc<str>>,
     since: SimTime,
 }
 

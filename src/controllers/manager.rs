@@ -4,13 +4,11 @@
 //! Models `cmd/kube-controller-manager/app/controllermanager.go`. **Not modelled:** the client-side
 //! limit of requests per second (`--kube-api-qps`).
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use podlab_client::{
     Caches, CallId, Component, Controller, Ctx, Delta, Election, Incoming, Informer, LeaderElector,
     Runner, Timer,
 };
-use podlab_engine::CauseId;
+use podlab_engine::{CauseId, Sort, SortedMap, SortedSet};
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::{Kind, Resource};
 
@@ -28,9 +26,9 @@ pub struct ControllerManager {
     caches: Caches,
     runners: Vec<Runner>,
     /// The runners that watch each built-in kind.
-    listeners: BTreeMap<Kind, Vec<usize>>,
+    listeners: SortedMap<Kind, Vec<usize>>,
     /// The runners that may have work. Most have none, and a message must not have to ask each.
-    busy: BTreeSet<usize>,
+    busy: SortedSet<usize>,
     have_caches_synced: bool,
     elector: Option<LeaderElector>,
     /// The number of the next informer of a custom kind.
@@ -47,7 +45,7 @@ impl ControllerManager {
     pub fn with(controllers: Vec<Box<dyn Controller>>) -> Self {
         let mut kinds: Vec<Kind> =
             controllers.iter().flat_map(|one| one.watches()).copied().collect();
-        kinds.sort_unstable();
+        kinds.stable_sort();
         kinds.dedup();
 
         let wants = |kind: &Kind| {
@@ -65,7 +63,7 @@ impl ControllerManager {
             caches: Caches::of(kinds),
             runners,
             listeners,
-            busy: BTreeSet::new(),
+            busy: SortedSet::new(),
             have_caches_synced: false,
             elector: None,
             next_informer: FIRST_CUSTOM_INFORMER,

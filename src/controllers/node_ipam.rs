@@ -3,10 +3,10 @@
 //! Models `pkg/controller/nodeipam/ipam/range_allocator.go` and `cidrset/cidr_set.go`, for one IPv4
 //! range.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
+use podlab_engine::{SortedMap, SortedSet};
 use serde_json::json;
 
 use podlab_client::{
@@ -22,7 +22,7 @@ use super::options::Options;
 pub struct NodeIpamController {
     cidrs: CidrSet,
     /// Ranges of nodes whose patch is not confirmed.
-    pending: BTreeMap<Arc<str>, u32>,
+    pending: SortedMap<Arc<str>, u32>,
 }
 
 impl NodeIpamController {
@@ -30,7 +30,7 @@ impl NodeIpamController {
     pub fn new(options: &Options) -> Self {
         Self {
             cidrs: CidrSet::new(options.cluster_cidr, options.node_mask),
-            pending: BTreeMap::new(),
+            pending: SortedMap::new(),
         }
     }
 }
@@ -41,7 +41,7 @@ pub struct CidrSet {
     base: u32,
     mask: u8,
     count: u32,
-    taken: BTreeSet<u32>,
+    taken: SortedSet<u32>,
     next: u32,
 }
 
@@ -54,7 +54,7 @@ impl CidrSet {
             base: cluster.0.to_bits(),
             mask: mask.clamp(1, 32),
             count: 1 << bits,
-            taken: BTreeSet::new(),
+            taken: SortedSet::new(),
             next: 0,
         }
     }

@@ -4,10 +4,10 @@
 //! Models `RealPodControl` of `pkg/controller/controller_utils.go` and how its callers keep their
 //! expectations.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{Call, Ctx, EventType, Outcome, Reason, Recorder, Verb, Verdict};
+use podlab_engine::SortedMap;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 
 use super::expectations::Expectations;
@@ -22,7 +22,7 @@ pub struct PodControl {
     to_create: usize,
     created: usize,
     /// UIDs of the Pods to delete, by name.
-    to_delete: BTreeMap<Arc<str>, Arc<str>>,
+    to_delete: SortedMap<Arc<str>, Arc<str>>,
     failure: Option<String>,
 }
 
@@ -30,7 +30,7 @@ impl PodControl {
     #[must_use]
     pub fn of(owner: Object) -> Self {
         let key = owner.key();
-        Self { owner, key, to_create: 0, created: 0, to_delete: BTreeMap::new(), failure: None }
+        Self { owner, key, to_create: 0, created: 0, to_delete: SortedMap::new(), failure: None }
     }
 
     /// The object that Events are about.

@@ -2,14 +2,13 @@
 //!
 //! Models `pkg/controller/podgc/gc_controller.go`.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, Plan, Reason,
     Recorder, Subresource, Verb, Verdict,
 };
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
 use podlab_model::core::Node;
 use podlab_model::node::NodeExt;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, PodPhase};
@@ -32,13 +31,13 @@ const NODE: u64 = 1;
 pub struct PodGarbageCollector {
     /// Terminated Pods: whether they were evicted (those are deleted first), and when they were
     /// created.
-    terminated: BTreeMap<ObjectKey, (bool, SimTime)>,
+    terminated: SortedMap<ObjectKey, (bool, SimTime)>,
     /// Pods that are being deleted and were never bound to a node.
-    unscheduled: BTreeSet<ObjectKey>,
+    unscheduled: SortedSet<ObjectKey>,
     /// Missing nodes, and since when they are known to be missing.
-    missing: BTreeMap<Arc<str>, SimTime>,
+    missing: SortedMap<Arc<str>, SimTime>,
     /// The Pods of a node that is being looked up.
-    orphans: BTreeMap<ObjectKey, Vec<Arc<Pod>>>,
+    orphans: SortedMap<ObjectKey, Vec<Arc<Pod>>>,
 }
 
 impl Controller for PodGarbageCollector {
@@ -84,7 +83,7 @@ impl Controller for PodGarbageCollector {
         let mut to_delete: Vec<ObjectKey> = Vec::new();
         if self.terminated.len() > THRESHOLD {
             let mut oldest: Vec<_> = self.terminated.iter().collect();
-            oldest.sort_by_key(|(_, (evicted, created))| (!*evicted, *created));
+            oldest.stable_sort_by_key(|(_, (evicted, created))| (!*evicted, *created));
             let surplus = self.terminated.len() - THRESHOLD;
             to_delete.extend(oldest.into_iter().take(surplus).map(|(key, _)| key.clone()));
         }
@@ -167,7 +166,7 @@ impl Controller for PodGarbageCollector {
 impl PodGarbageCollector {
     fn look_for_missing_nodes(&mut self, caches: &Caches, enqueue: &mut Enqueue) {
         let names = caches.store(Kind::Pod).into_iter().flat_map(|pods| pods.node_names());
-        let missing: BTreeSet<Arc<str>> =
+        let missing: SortedSet<Arc<str>> =
             names.filter(|name| caches.get::<Node>("", name).is_none()).map(Arc::from).collect();
         self.missing.retain(|name, _| missing.contains(name));
         for name in missing {

@@ -89,9 +89,12 @@ impl Controller for ResourceQuotaController {
             return Plan::none();
         }
 
-        let used = used.into_iter().map(|(resource, amount)| (resource, amount.into())).collect();
+        let mut amounts = BTreeMap::new();
+        for (resource, amount) in used {
+            amounts.insert(resource, amount.into());
+        }
         let mut quota = (**quota).clone();
-        quota.status = Some(ResourceQuotaStatus { hard: Some(hard), used: Some(used) });
+        quota.status = Some(ResourceQuotaStatus { hard: Some(hard), used: Some(amounts) });
         Plan::call(ctx.request_with(Verb::Update, quota).part(Subresource::Status))
     }
 
@@ -104,7 +107,8 @@ impl Controller for ResourceQuotaController {
 #[must_use]
 pub fn usage(quota: &ResourceQuota, caches: &Caches, now: SimTime) -> Usage {
     let hard = quota.spec.iter().flat_map(|spec| spec.hard.iter().flatten());
-    let mut used: Usage = hard.map(|(resource, _)| (resource.clone(), Quantity::ZERO)).collect();
+    let mut used = Usage::new();
+    used.extend(hard.map(|(resource, _)| (resource.clone(), Quantity::ZERO)));
     let namespace = quota.metadata.namespace();
     for store in COUNTED.iter().filter_map(|kind| caches.store(*kind)) {
         for object in store

@@ -2,6 +2,7 @@
 //!
 //! Models `pkg/controller/certificates/rootcacertpublisher/publisher.go`.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
@@ -67,14 +68,15 @@ impl Controller for RootCaPublisher {
             return Plan::none();
         }
 
-        let data = [(KEY.to_owned(), self.root_ca.to_string())].into();
+        let mut data = BTreeMap::new();
+        data.insert(KEY.to_owned(), self.root_ca.to_string());
         let description = (DESCRIPTION_KEY.to_owned(), DESCRIPTION.to_owned());
         match caches.get::<ConfigMap>(&key.name, NAME) {
             None => {
                 let mut map = ConfigMap { data: Some(data), ..ConfigMap::default() };
                 map.metadata.name = Some(NAME.to_owned());
                 map.metadata.namespace = Some(key.name.to_string());
-                map.metadata.annotations = Some([description].into());
+                map.metadata.annotations.get_or_insert_default().extend([description]);
                 Plan::call(ctx.request_with(Verb::Create, map))
             }
             Some(map)

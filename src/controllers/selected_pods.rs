@@ -1,31 +1,31 @@
 //! The Pods that each Service or disruption budget selects, so that a sync reads only those that
 //! have changed.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use podlab_client::{Caches, Delta};
+use podlab_engine::{SortedMap, SortedSet};
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Selector};
 
 /// By namespace. `T` is what a controller derives from the Pods of one owner: a Service or a
 /// budget.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct SelectedPods<T>(BTreeMap<Arc<str>, Namespace<T>>);
+pub(crate) struct SelectedPods<T>(SortedMap<Arc<str>, Namespace<T>>);
 
 #[derive(Clone, Debug, Default)]
 struct Namespace<T> {
-    by_owner: BTreeMap<Arc<str>, Selection<T>>,
+    by_owner: SortedMap<Arc<str>, Selection<T>>,
     /// For each Pod, the owners that selected it at their last sync.
-    owners: BTreeMap<Arc<str>, Vec<Arc<str>>>,
+    owners: SortedMap<Arc<str>, Vec<Arc<str>>>,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Selection<T> {
     selector: Option<Selector>,
     /// The Pods that the next sync has to read.
-    dirty: BTreeSet<Arc<str>>,
+    dirty: SortedSet<Arc<str>>,
     /// By name, as the last sync saw them.
-    pub(crate) pods: BTreeMap<Arc<str>, Arc<Pod>>,
+    pub(crate) pods: SortedMap<Arc<str>, Arc<Pod>>,
     pub(crate) derived: T,
 }
 
@@ -115,7 +115,7 @@ impl<T: Default> SelectedPods<T> {
     }
 }
 
-fn remove_owner(owners: &mut BTreeMap<Arc<str>, Vec<Arc<str>>>, pod: &str, owner: &str) {
+fn remove_owner(owners: &mut SortedMap<Arc<str>, Vec<Arc<str>>>, pod: &str, owner: &str) {
     let of_pod = owners.get_mut(pod).expect("a selected Pod has an owner");
     of_pod.retain(|other| **other != *owner);
     if of_pod.is_empty() {

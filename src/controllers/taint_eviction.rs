@@ -3,14 +3,13 @@
 //!
 //! Models `pkg/controller/tainteviction/taint_eviction.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan,
     Reason, Recorder, Subresource, Verb, Verdict,
 };
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::core::{Node, ObjectReference, Taint, Toleration};
 use podlab_model::node::NodeExt;
 use podlab_model::toleration::tolerates;
@@ -21,7 +20,7 @@ use super::disruption_target::with_disruption_target;
 #[derive(Clone, Debug, Default)]
 pub struct TaintEvictionController {
     /// Scheduled evictions; `None` once the Pod was evicted.
-    scheduled: BTreeMap<ObjectKey, Option<Scheduled>>,
+    scheduled: SortedMap<ObjectKey, Option<Scheduled>>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,6 +3,7 @@
 //! Models `pkg/controller/validatingadmissionpolicystatus/controller.go`.
 
 use podlab_client::{Caches, Controller, Ctx, Delta, Enqueue, Plan, Recorder, Subresource, Verb};
+use podlab_engine::Sort;
 use podlab_model::admissionregistration::{
     ExpressionWarning, NamedRuleWithOperations, TypeChecking, ValidatingAdmissionPolicy,
     ValidatingAdmissionPolicySpec,
@@ -63,7 +64,7 @@ fn warnings(spec: &ValidatingAdmissionPolicySpec) -> Vec<ExpressionWarning> {
     let rules =
         constraints.into_iter().flat_map(|constraints| constraints.resource_rules.iter().flatten());
     let mut kinds: Vec<Kind> = rules.flat_map(kinds).collect();
-    kinds.sort_by_key(|kind| (kind.info().group, kind.info().version, kind.name()));
+    kinds.stable_sort_by_key(|kind| (kind.info().group, kind.info().version, kind.name()));
     kinds.dedup();
     kinds.truncate(KINDS_MAX);
 

@@ -3,13 +3,13 @@
 //!
 //! Models `pkg/controller/volume/pvcprotection` and `pkg/controller/volume/pvprotection`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Payload, Plan, Recorder, Request, Verb,
     Verdict,
 };
+use podlab_engine::SortedMap;
 use podlab_model::claim::name_for;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::metav1::ObjectMeta;
@@ -25,7 +25,7 @@ const LIST: u64 = 1;
 #[derive(Clone, Debug, Default)]
 pub struct ClaimProtection {
     /// Claims whose Pods are being listed from the API server.
-    pending: BTreeMap<ObjectKey, Arc<PersistentVolumeClaim>>,
+    pending: SortedMap<ObjectKey, Arc<PersistentVolumeClaim>>,
 }
 
 /// Keeps a volume while it is bound.

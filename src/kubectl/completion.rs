@@ -1,5 +1,6 @@
 //! Tab completion of kubectl command lines.
 
+use podlab_engine::Sort;
 use podlab_model::Kind;
 
 use super::commands::manual::{self, FlagHelp};
@@ -69,7 +70,7 @@ pub fn complete(line: &str, cursor: usize, namespace: &str, lister: Lister<'_>) 
 
     let mut found = candidates(&words, current, namespace, lister);
     found.retain(|candidate| candidate.starts_with(current));
-    found.sort();
+    found.stable_sort();
     found.dedup();
     found
 }

@@ -2,11 +2,11 @@
 //! it has printed.
 
 use std::any::Any;
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 use podlab_apiserver::{Outcome, Payload, Status, StreamChunk, WatchEvent};
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap, SortedSet};
 
 /// Identifies an issued request or timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -71,12 +71,12 @@ pub(super) struct Journal {
     pub(super) inbox: VecDeque<(u64, Arc<Arrival>, SimTime)>,
     pub(super) next_id: u64,
     pub(super) printed: usize,
-    pub(super) streams: BTreeSet<u64>,
+    pub(super) streams: SortedSet<u64>,
     /// Keyed by the number of entries before the loop.
-    pub(super) checkpoints: BTreeMap<usize, Checkpoint>,
+    pub(super) checkpoints: SortedMap<usize, Checkpoint>,
     /// Keyed by the number of loops that began before.
-    pub(super) progress: BTreeMap<usize, Progress>,
-    pub(super) expired_timers: BTreeSet<u64>,
+    pub(super) progress: SortedMap<usize, Progress>,
+    pub(super) expired_timers: SortedSet<u64>,
 }
 
 impl Journal {

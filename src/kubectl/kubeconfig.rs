@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_apiserver::{Credentials, User};
+use podlab_engine::SortedMap;
 
 /// The name of the cluster, and of the administrator's context.
 pub const CLUSTER: &str = "podlab";
@@ -14,7 +15,7 @@ pub struct Kubeconfig {
     /// Always a key of `contexts`.
     pub(crate) current: String,
     pub(crate) contexts: BTreeMap<String, Context>,
-    pub(crate) users: BTreeMap<String, AuthInfo>,
+    pub(crate) users: SortedMap<String, AuthInfo>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

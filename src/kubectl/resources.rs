@@ -6,6 +6,7 @@
 use std::sync::Arc;
 
 use podlab_apiserver::Reason;
+use podlab_engine::Sort;
 use podlab_model::{Kind, Object, ObjectKey};
 
 use super::failure::Failure;
@@ -92,7 +93,7 @@ fn resolve_kinds(session: &mut Session<'_>, list: &str) -> Result<Vec<Kind>, Fai
 fn category_all() -> Vec<Kind> {
     let mut kinds: Vec<Kind> =
         Kind::all().filter(|kind| kind.info().categories.contains(&"all")).collect();
-    kinds.sort_by_key(|kind| (kind.info().group, kind.plural()));
+    kinds.stable_sort_by_key(|kind| (kind.info().group, kind.plural()));
     kinds
 }
 

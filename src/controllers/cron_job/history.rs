@@ -5,6 +5,7 @@
 use std::sync::Arc;
 
 use crate::job::conditions::holding;
+use podlab_engine::Sort;
 use podlab_model::batch::{CronJob, Job};
 
 /// The finished Jobs beyond the history limits, oldest first. Source of the defaults:
@@ -25,7 +26,7 @@ fn oldest(jobs: &[Arc<Job>], ending: &str, limit: i32) -> Vec<Arc<Job>> {
     let started = |job: &Job| {
         job.status.as_ref().and_then(|status| status.start_time.as_ref().map(|at| at.0))
     };
-    ended.sort_by_key(|job| (started(job), job.metadata.name.clone()));
+    ended.stable_sort_by_key(|job| (started(job), job.metadata.name.clone()));
     let count = ended.len().saturating_sub(usize::try_from(limit).unwrap_or(0));
     ended.truncate(count);
     ended

@@ -10,14 +10,13 @@ pub mod job;
 mod rollout_status;
 pub mod times;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan,
     Propagation, Reason, Recorder, Subresource, Verb, Verdict,
 };
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::batch::{CronJob, CronJobStatus, Job};
 use podlab_model::core::ObjectReference;
 use podlab_model::cron::Schedule;
@@ -39,7 +38,7 @@ const MISSED_MAX: usize = 100;
 
 #[derive(Clone, Debug, Default)]
 pub struct CronJobController {
-    syncs: BTreeMap<ObjectKey, Sync>,
+    syncs: SortedMap<ObjectKey, Sync>,
 }
 
 /// The state of one sync of one CronJob.

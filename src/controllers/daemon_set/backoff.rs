@@ -4,9 +4,7 @@
 //! Models `failedPodsBackoff` of `pkg/controller/daemon/daemon_controller.go` and
 //! `client-go/util/flowcontrol/backoff.go`.
 
-use std::collections::BTreeMap;
-
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 
 /// Source: `cmd/kube-controller-manager/app/apps.go`, `flowcontrol.NewBackOff`.
 const INITIAL: SimDuration = SimDuration::from_secs(1);
@@ -16,7 +14,7 @@ const MAX: SimDuration = SimDuration::from_secs(15 * 60);
 pub type BackoffKey = (String, i64, String);
 
 #[derive(Clone, Debug, Default)]
-pub struct FailedPodsBackoff(BTreeMap<BackoffKey, (SimDuration, SimTime)>);
+pub struct FailedPodsBackoff(SortedMap<BackoffKey, (SimDuration, SimTime)>);
 
 impl FailedPodsBackoff {
     /// How long a failed Pod must stay. `None` when it may be deleted now; then the next one has a

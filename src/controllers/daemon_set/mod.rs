@@ -14,14 +14,13 @@ mod rollout_status;
 pub mod state;
 pub mod status;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Subresource,
     Verb, Verdict,
 };
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedMap};
 use podlab_model::apps::{DaemonSet, DaemonSetStatus};
 use podlab_model::core::Node;
 use podlab_model::metav1::LabelSelector;
@@ -49,8 +48,8 @@ pub struct DaemonSetController {
     orphans: Orphans,
     orphan_revisions: Orphans,
     expectations: Expectations,
-    syncs: BTreeMap<ObjectKey, Sync>,
-    states: BTreeMap<ObjectKey, DaemonSetState>,
+    syncs: SortedMap<ObjectKey, Sync>,
+    states: SortedMap<ObjectKey, DaemonSetState>,
     failed_pods: FailedPodsBackoff,
 }
 

@@ -1,8 +1,9 @@
 //! The nodes of a DaemonSet, grouped by the state of their Pods. A sync reads the sizes of the
 //! groups and the few nodes that need something, instead of every node.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+
+use podlab_engine::{SortedMap, SortedSet};
 
 /// A node can be in several groups.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -29,7 +30,7 @@ pub(super) enum Group {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct NodeGroups(BTreeMap<Group, BTreeSet<Arc<str>>>);
+pub(super) struct NodeGroups(SortedMap<Group, SortedSet<Arc<str>>>);
 
 impl NodeGroups {
     pub(super) fn move_node(&mut self, node: &Arc<str>, from: &[Group], to: &[Group]) {
@@ -42,7 +43,7 @@ impl NodeGroups {
     }
 
     pub(super) fn count(&self, group: Group) -> usize {
-        self.0.get(&group).map_or(0, BTreeSet::len)
+        self.0.get(&group).map_or(0, SortedSet::len)
     }
 
     /// By name.

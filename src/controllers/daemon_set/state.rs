@@ -4,13 +4,12 @@
 //! Models `pkg/controller/daemon/daemon_controller.go`, `podsShouldBeOnNode`, and `update.go`,
 //! `rollingUpdate`.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::controller_history::REVISION_LABEL;
 use crate::replicaset::status::until_available;
 use podlab_client::Caches;
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
 use podlab_model::apps::DaemonSet;
 use podlab_model::core::Node;
 use podlab_model::metav1::IntOrString;
@@ -31,12 +30,12 @@ pub struct DaemonSetState {
     /// The hash of the current revision.
     pub hash: String,
     /// All nodes, including deleted ones that still have a Pod.
-    nodes: Arc<BTreeMap<Arc<str>, NodePods>>,
+    nodes: Arc<SortedMap<Arc<str>, NodePods>>,
     pub(super) groups: Arc<NodeGroups>,
     /// The number of Pods of each revision, by its hash.
-    revisions: BTreeMap<String, usize>,
+    revisions: SortedMap<String, usize>,
     /// The nodes to read again, each with the names of Pods that may have come to it.
-    dirty: BTreeMap<Arc<str>, BTreeSet<String>>,
+    dirty: SortedMap<Arc<str>, SortedSet<String>>,
 }
 
 /// One node with the Pods of the set.
@@ -69,7 +68,7 @@ impl DaemonSetState {
         now: SimTime,
     ) -> Self {
         // Nodes without a Pod are entered too: they are where Pods may be missing.
-        let mut by_node: BTreeMap<&str, Vec<Arc<Pod>>> =
+        let mut by_node: SortedMap<&str, Vec<Arc<Pod>>> =
             caches.all::<Node>().map(|node| (node.metadata.name(), Vec::new())).collect();
         for pod in daemons {
             let Some(name) = pods::target_node(pod) else { continue };
@@ -82,8 +81,8 @@ impl DaemonSetState {
             hash: hash.to_owned(),
             nodes: Arc::default(),
             groups: Arc::default(),
-            revisions: BTreeMap::new(),
-            dirty: BTreeMap::new(),
+            revisions: SortedMap::new(),
+            dirty: SortedMap::new(),
         };
 
         for (name, pods) in by_node {
@@ -146,7 +145,7 @@ impl DaemonSetState {
     }
 
     fn set_node(&mut self, name: Arc<str>, mut pods: Vec<Arc<Pod>>, caches: &Caches) {
-        pods.sort_by_key(|pod| pod.metadata.created_at());
+        pods.stable_sort_by_key(|pod| pod.metadata.created_at());
         let fit = caches
             .get::<Node>("", &name)
             .map_or(NodeFit::ShouldNotRun, |node| node::fit(&self.set, node));

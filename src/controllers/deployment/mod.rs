@@ -28,14 +28,13 @@ pub mod status;
 pub mod step;
 mod sync;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Subresource,
     Verb, Verdict,
 };
-use podlab_engine::FastMap;
+use podlab_engine::{FastMap, SortedMap};
 use podlab_model::apps::{Deployment, ReplicaSet};
 use podlab_model::metav1::LabelSelector;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource};
@@ -53,7 +52,7 @@ use sync::Sync;
 pub struct DeploymentController {
     orphans: Orphans,
     specs: FastMap<ObjectKey, ParsedSpec>,
-    syncs: BTreeMap<ObjectKey, Sync>,
+    syncs: SortedMap<ObjectKey, Sync>,
 }
 
 impl Controller for DeploymentController {

@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort};
 use podlab_model::Meta;
 use podlab_model::apps::{Deployment, ReplicaSet, ReplicaSetStatus};
 use podlab_model::core::PodTemplateSpec;
@@ -43,7 +43,7 @@ impl View {
         now: SimTime,
         mut is_new: impl FnMut(&ReplicaSet) -> bool,
     ) -> Self {
-        replica_sets.sort_by(|one, two| by_creation(one, two));
+        replica_sets.stable_sort_by(|one, two| by_creation(one, two));
         // Several can have the same template, as after an upgrade that changed the hash; then the
         // oldest one counts.
         let new =

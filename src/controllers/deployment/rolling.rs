@@ -5,6 +5,7 @@
 
 use std::sync::Arc;
 
+use podlab_engine::Sort;
 use podlab_model::Meta;
 use podlab_model::apps::ReplicaSet;
 
@@ -93,7 +94,7 @@ pub fn surplus_history(view: &View) -> Vec<Step> {
     let Some(limit) = limit.filter(|limit| *limit != i32::MAX) else { return Vec::new() };
 
     let mut alive: Vec<_> = view.old.iter().filter(|rs| !rs.metadata.is_terminating()).collect();
-    alive.sort_by_key(|rs| super::annotations::revision(rs));
+    alive.stable_sort_by_key(|rs| super::annotations::revision(rs));
     let surplus = alive.len().saturating_sub(usize::try_from(limit).unwrap_or(0));
 
     // A ReplicaSet that still has Pods, or whose status may be stale, is kept.

@@ -5,6 +5,7 @@
 use std::cmp::Reverse;
 use std::sync::Arc;
 
+use podlab_engine::Sort;
 use podlab_model::apps::ReplicaSet;
 
 use super::annotations::{DESIRED_REPLICAS, MAX_REPLICAS, number};
@@ -56,7 +57,7 @@ fn in_proportion(view: &View, mut active: Vec<&Arc<ReplicaSet>>) -> Vec<Step> {
 
     // The largest ReplicaSet comes first. Among equals, new Pods go to the newer one and deletions
     // hit the older one.
-    active.sort_by(|one, two| {
+    active.stable_sort_by(|one, two| {
         let age = by_creation(one, two);
         let newer_first = if to_add > 0 { age.reverse() } else { age };
         Reverse(replicas(one)).cmp(&Reverse(replicas(two))).then(newer_first)

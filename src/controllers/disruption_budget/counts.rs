@@ -1,8 +1,8 @@
 //! Counts of the Pods of a budget, updated with each change of a Pod.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_model::{Meta, Pod};
 
 #[derive(Clone, Debug, Default)]
@@ -10,7 +10,7 @@ pub(super) struct PodCounts {
     pub(super) healthy: usize,
     pub(super) unmanaged: usize,
     /// By API version, kind and name of the controller, then by name.
-    managed: BTreeMap<[String; 3], BTreeMap<String, Arc<Pod>>>,
+    managed: SortedMap<[String; 3], SortedMap<String, Arc<Pod>>>,
 }
 
 impl PodCounts {
@@ -41,8 +41,8 @@ impl PodCounts {
     /// Sorted by name, because the first Pod with an unknown controller decides which error is
     /// reported.
     pub(super) fn first_of_each_controller(&self) -> Vec<Arc<Pod>> {
-        let first: BTreeMap<_, _> =
-            self.managed.values().filter_map(BTreeMap::first_key_value).collect();
+        let first: SortedMap<_, _> =
+            self.managed.values().filter_map(SortedMap::first_key_value).collect();
         first.into_values().cloned().collect()
     }
 }

@@ -8,14 +8,13 @@
 mod counts;
 pub mod owners;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Subresource,
     Verb, Verdict,
 };
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::metav1::{Condition, IntOrString, LabelSelector, LabelSelectorRequirement};
 use podlab_model::policy::{PodDisruptionBudget, PodDisruptionBudgetStatus};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector, time};
@@ -34,7 +33,7 @@ const DELETION_TIMEOUT: SimDuration = SimDuration::from_secs(120);
 
 #[derive(Clone, Debug, Default)]
 pub struct DisruptionController {
-    syncs: BTreeMap<ObjectKey, Sync>,
+    syncs: SortedMap<ObjectKey, Sync>,
     selected: SelectedPods<PodCounts>,
 }
 
@@ -48,7 +47,7 @@ struct Sync {
     has_unmanaged: bool,
     /// The Pods of `status.disruptedPods` that are not yet being deleted, and whether each is
     /// ready.
-    evicted: BTreeMap<String, bool>,
+    evicted: SortedMap<String, bool>,
     owners: Owners,
 }
 
@@ -240,13 +239,13 @@ impl Sync {
 
 fn evicted(
     budget: &PodDisruptionBudget,
-    pods: &BTreeMap<Arc<str>, Arc<Pod>>,
-) -> BTreeMap<String, bool> {
+    pods: &SortedMap<Arc<str>, Arc<Pod>>,
+) -> SortedMap<String, bool> {
     let names = budget
         .status
         .iter()
         .filter_map(|status| status.disrupted_pods.as_ref())
-        .flat_map(BTreeMap::keys);
+        .flat_map(|disrupted| disrupted.keys());
     let waiting = names
         .filter_map(|name| pods.get(name.as_str()))
         .filter(|pod| !pod.metadata.is_terminating());

@@ -2,11 +2,11 @@
 //!
 //! Models `getExpectedScale` of `pkg/controller/disruption/disruption.go` and its finders.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::rest_mapper::kind_of;
 use podlab_client::{Caches, Outcome, Payload, Reason};
+use podlab_engine::SortedMap;
 use podlab_model::apps::{Deployment, ReplicaSet, StatefulSet};
 use podlab_model::core::ReplicationController;
 use podlab_model::metav1::OwnerReference;
@@ -16,9 +16,9 @@ use podlab_model::{Kind, Meta, Pod};
 #[derive(Clone, Debug, Default)]
 pub struct Owners {
     /// `spec.replicas` by UID.
-    sizes: BTreeMap<String, i32>,
+    sizes: SortedMap<String, i32>,
     /// The controllers whose scale must be read from the API server, and the answers.
-    requested: BTreeMap<(Kind, String), Result<Option<i32>, String>>,
+    requested: SortedMap<(Kind, String), Result<Option<i32>, String>>,
     /// Why the scale of an owner cannot be read; the first error only.
     error: Option<String>,
 }

@@ -14,7 +14,7 @@ use podlab_client::{
     Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Reason,
     Recorder, Verb, Verdict,
 };
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedMap};
 use podlab_model::core::{Endpoints, Service};
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, ObjectKey, Selector, time};
@@ -39,7 +39,7 @@ pub struct EndpointsController {
     selected: SelectedPods<ServiceState>,
     /// The resource versions that were replaced last. While the cache shows one of them, it is out
     /// of date.
-    replaced: BTreeMap<ObjectKey, u64>,
+    replaced: SortedMap<ObjectKey, u64>,
 }
 
 /// What the last sync of a Service computed, and from what.

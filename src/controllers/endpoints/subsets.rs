@@ -2,10 +2,10 @@
 //!
 //! Models `pkg/api/v1/endpoints/util.go`, `RepackSubsets`, and `truncateEndpoints`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::endpointslice::endpoint;
+use podlab_engine::{Sort, SortedMap};
 use podlab_model::core::{EndpointAddress, EndpointPort, EndpointSubset, ObjectReference, Service};
 use podlab_model::{Meta, Pod, go_dump};
 
@@ -18,7 +18,7 @@ type Address = (String, String);
 /// Addresses with their ports, from which subsets are built.
 #[derive(Clone, Debug, Default)]
 pub struct Addresses {
-    entries: BTreeMap<Address, Arc<Entry>>,
+    entries: SortedMap<Address, Arc<Entry>>,
     /// Every port seen so far, with its hash.
     ports: Vec<(EndpointPort, u128)>,
 }
@@ -27,7 +27,7 @@ pub struct Addresses {
 struct Entry {
     address: EndpointAddress,
     /// By the hash of the port; `None` for an address without ports.
-    is_ready: BTreeMap<Option<u128>, bool>,
+    is_ready: SortedMap<Option<u128>, bool>,
 }
 
 impl Addresses {
@@ -83,7 +83,7 @@ impl Addresses {
             address.target_ref.as_ref().and_then(|target| target.uid.clone()).unwrap_or_default();
         let entry = self.entries.entry((address.ip.clone(), uid));
         let entry = Arc::make_mut(
-            entry.or_insert_with(|| Arc::new(Entry { address, is_ready: BTreeMap::new() })),
+            entry.or_insert_with(|| Arc::new(Entry { address, is_ready: SortedMap::new() })),
         );
         for port in ports {
             // An address that is not ready in one subset is not ready at all.
@@ -95,7 +95,7 @@ impl Addresses {
     /// depends on it.
     fn subsets(&self, limit: usize) -> Vec<EndpointSubset> {
         let entries: Vec<_> = self.entries.values().collect();
-        let mut by_port: BTreeMap<Option<u128>, Vec<(usize, bool)>> = BTreeMap::new();
+        let mut by_port: SortedMap<Option<u128>, Vec<(usize, bool)>> = SortedMap::new();
         for (index, entry) in entries.iter().enumerate() {
             for (port, is_ready) in &entry.is_ready {
                 by_port.entry(*port).or_default().push((index, *is_ready));
@@ -103,7 +103,7 @@ impl Addresses {
         }
 
         // Ports that have the same addresses share a subset.
-        let mut by_members: BTreeMap<Vec<(usize, bool)>, Vec<EndpointPort>> = BTreeMap::new();
+        let mut by_members: SortedMap<Vec<(usize, bool)>, Vec<EndpointPort>> = SortedMap::new();
         for (hash, members) in by_port {
             let port = self.ports.iter().find(|(_, other)| Some(*other) == hash);
             by_members.entry(members).or_default().extend(port.map(|(port, _)| port.clone()));
@@ -127,7 +127,7 @@ impl Addresses {
         };
 
         let mut packed: Vec<_> = by_members.into_iter().map(subset).collect();
-        packed.sort_by_cached_key(hash_of_subset);
+        packed.stable_sort_by_key(hash_of_subset);
         packed
     }
 }

@@ -11,14 +11,13 @@ pub mod tracker;
 pub mod trigger;
 pub mod wanted;
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan,
     Reason, Recorder, Verb, Verdict,
 };
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_model::core::{Node, ObjectReference, Service};
 use podlab_model::discovery::EndpointSlice;
 use podlab_model::selector::Labels;
@@ -45,7 +44,7 @@ pub struct EndpointSliceController {
     node_changes: u64,
     /// Whether the last sync left out Pods because their node is not in the cache; if so it is
     /// repeated.
-    incomplete: BTreeMap<ObjectKey, bool>,
+    incomplete: SortedMap<ObjectKey, bool>,
 }
 
 /// What the last sync of a Service computed, and from what.
@@ -55,7 +54,7 @@ struct ServiceState {
     node_changes: u64,
     wanted: Wanted,
     /// The UIDs of the Pods that are left out because their node is not in the cache.
-    without_node: BTreeSet<String>,
+    without_node: SortedSet<String>,
 }
 
 impl Controller for EndpointSliceController {

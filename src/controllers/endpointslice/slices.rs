@@ -2,9 +2,10 @@
 //!
 //! Models `staging/src/k8s.io/endpointslice/reconciler.go`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::{Sort, SortedMap, SortedSet};
 use podlab_model::core::Service;
 use podlab_model::discovery::{Endpoint, EndpointPort, EndpointSlice};
 use podlab_model::meta::controller_reference;
@@ -40,7 +41,7 @@ pub fn port_key(ports: &[EndpointPort]) -> PortKey {
         (text(&port.name), text(&port.protocol), port.port.unwrap_or(0), text(&port.app_protocol))
     };
     let mut keys: PortKey = ports.iter().map(key).collect();
-    keys.sort();
+    keys.stable_sort();
     keys
 }
 
@@ -52,7 +53,7 @@ pub fn changes(service: &Service, existing: &[Arc<EndpointSlice>], wanted: &mut 
 
     // A slice has one list of ports for all its endpoints, so Pods that resolve a named port
     // differently need slices of their own.
-    let mut by_ports: BTreeMap<PortKey, Vec<Arc<EndpointSlice>>> = BTreeMap::new();
+    let mut by_ports: SortedMap<PortKey, Vec<Arc<EndpointSlice>>> = SortedMap::new();
     for slice in &fitting {
         by_ports
             .entry(port_key(slice.ports.as_deref().unwrap_or_default()))
@@ -121,8 +122,8 @@ fn fill(
     group: &mut PortGroup,
     changes: &mut Changes,
 ) {
-    let mut changed: BTreeMap<String, EndpointSlice> = BTreeMap::new();
-    let mut unchanged: BTreeSet<String> = BTreeSet::new();
+    let mut changed: SortedMap<String, EndpointSlice> = SortedMap::new();
+    let mut unchanged: SortedSet<String> = SortedSet::new();
     group.observe(existing);
     let mut wanted = group.pending.clone();
 
@@ -157,10 +158,11 @@ fn fill(
         }
     }
 
-    let mut rest = wanted.into_values().map(Arc::unwrap_or_clone);
+    let rest: Vec<Endpoint> = wanted.into_values().map(Arc::unwrap_or_clone).collect();
+    let mut rest = rest.into_iter();
     // Then new endpoints fill the slices that are written anyway, the fullest first.
     let mut fullest: Vec<&mut EndpointSlice> = changed.values_mut().collect();
-    fullest.sort_by_key(|slice| std::cmp::Reverse(len(slice)));
+    fullest.stable_sort_by_key(|slice| std::cmp::Reverse(len(slice)));
     for slice in fullest {
         top_up(slice, &mut rest);
     }
@@ -227,9 +229,9 @@ fn labels(
     service: &Service,
     before: Option<&BTreeMap<String, String>>,
 ) -> BTreeMap<String, String> {
-    let reserved = |key: &str| [SERVICE_NAME, MANAGED_BY, HEADLESS].contains(&key);
-    let own = service.metadata.label_map().iter().filter(|(key, _)| !reserved(key));
-    let mut labels: BTreeMap<_, _> = own.map(|(key, value)| (key.clone(), value.clone())).collect();
+    let mut labels = service.metadata.label_map().clone();
+    labels.remove(HEADLESS);
+
     labels.insert(SERVICE_NAME.to_owned(), service.metadata.name().to_owned());
     labels.insert(MANAGED_BY.to_owned(), MANAGER.to_owned());
     let address = service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref());
@@ -304,7 +306,7 @@ mod tests {
 
     #[test]
     fn skipping_verified_slices_changes_no_write() {
-        let mut pods: BTreeSet<usize> = (0..250).collect();
+        let mut pods: SortedSet<usize> = (0..250).collect();
         let mut kept = wanted(0..250);
         let mut slices = Vec::new();
         for round in 1..60 {

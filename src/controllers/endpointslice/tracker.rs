@@ -3,9 +3,9 @@
 //! Models `staging/src/k8s.io/endpointslice/util/endpointslice_tracker.go`, by revisions instead of
 //! generations.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_model::discovery::EndpointSlice;
 use podlab_model::{Meta, ObjectKey};
 
@@ -18,7 +18,7 @@ enum Written {
 
 /// The last write of each slice, by Service and by UID of the slice.
 #[derive(Clone, Debug, Default)]
-pub struct Tracker(BTreeMap<ObjectKey, BTreeMap<String, Written>>);
+pub struct Tracker(SortedMap<ObjectKey, SortedMap<String, Written>>);
 
 impl Tracker {
     pub fn record_write(&mut self, service: &ObjectKey, slice: &EndpointSlice) {

@@ -1,24 +1,24 @@
 //! The endpoints that a Service should have, kept between syncs so that only slices with a change
 //! are compared.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_model::discovery::{Endpoint, EndpointPort, EndpointSlice};
 
 use super::slices::{PortKey, identity, port_key};
 
 /// Valid for one revision of the Service.
 #[derive(Clone, Debug, Default)]
-pub struct Wanted(pub(super) BTreeMap<PortKey, PortGroup>);
+pub struct Wanted(pub(super) SortedMap<PortKey, PortGroup>);
 
 /// The endpoints with the same ports, by the UID of the Pod.
 #[derive(Clone, Debug, Default)]
 pub(super) struct PortGroup {
     pub(super) ports: Vec<EndpointPort>,
     /// Those that are in no verified slice.
-    pub(super) pending: BTreeMap<Arc<str>, Arc<Endpoint>>,
-    placed: BTreeMap<Arc<str>, (Arc<Endpoint>, Arc<EndpointSlice>)>,
+    pub(super) pending: SortedMap<Arc<str>, Arc<Endpoint>>,
+    placed: SortedMap<Arc<str>, (Arc<Endpoint>, Arc<EndpointSlice>)>,
     /// The slices that a sync has found to be correct.
     verified: Vec<Arc<EndpointSlice>>,
 }

@@ -2,12 +2,12 @@
 //!
 //! Models `pkg/controller/garbagecollector/graph_builder.go`.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 use crate::rest_mapper::preferred_kind;
 use podlab_client::{Caches, Delta};
-use podlab_engine::{FastMap, FastSet};
+use podlab_engine::{FastMap, FastSet, Sort, SortedMap};
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::metav1::{ObjectMeta, OwnerReference};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Resource};
@@ -27,7 +27,7 @@ pub struct Graph {
     dependents: Arc<FastMap<Arc<str>, Arc<FastSet<ObjectKey>>>>,
     absent: VecDeque<Arc<str>>,
     /// The kinds of CustomResourceDefinitions, by the name of the definition.
-    declared: BTreeMap<Arc<str>, Kind>,
+    declared: SortedMap<Arc<str>, Kind>,
 }
 
 impl Graph {
@@ -123,7 +123,7 @@ impl Graph {
     /// In the order of their keys.
     pub fn dependents(&self, uid: &str) -> impl Iterator<Item = &ObjectKey> {
         let mut keys: Vec<_> = self.unsorted_dependents(uid).collect();
-        keys.sort_unstable();
+        keys.stable_sort();
         keys.into_iter()
     }
 

@@ -9,9 +9,9 @@
 pub mod action;
 pub mod graph;
 
-use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
+use podlab_engine::SortedMap;
 use serde_json::json;
 
 use podlab_client::{
@@ -36,7 +36,7 @@ static OWNABLE: LazyLock<Vec<Kind>> =
 #[derive(Clone, Debug, Default)]
 pub struct GarbageCollector {
     graph: Graph,
-    syncs: BTreeMap<ObjectKey, Sync>,
+    syncs: SortedMap<ObjectKey, Sync>,
 }
 
 /// The state of one sync of one object.
@@ -46,7 +46,7 @@ struct Sync {
     phase: Phase,
     /// The object as read from the API server.
     item: Option<Object>,
-    owners: BTreeMap<u64, OwnerState>,
+    owners: SortedMap<u64, OwnerState>,
     /// Whether dependents block the deletion.
     blocked: bool,
     has_dependents: bool,
@@ -127,7 +127,7 @@ impl Controller for GarbageCollector {
             uid: uid.to_owned(),
             phase: Phase::Item,
             item: None,
-            owners: BTreeMap::new(),
+            owners: SortedMap::new(),
             blocked: self.graph.blockers(uid, caches).next().is_some(),
             has_dependents: dependents().next().is_some(),
             in_cycle: dependents().any(|one| is_deleting_dependents(one.common())),

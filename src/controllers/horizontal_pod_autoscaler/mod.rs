@@ -14,14 +14,13 @@ pub mod ratio;
 pub mod replica_calculator;
 mod sync;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Payload, Plan, Recorder,
     Subresource, Verb, Verdict,
 };
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedMap};
 use podlab_model::autoscaling::HorizontalPodAutoscaler;
 use podlab_model::metrics::PodMetrics;
 use podlab_model::{Kind, ObjectKey, Pod, Selector};
@@ -40,10 +39,10 @@ const MEASURE: u64 = 4;
 
 #[derive(Clone, Debug, Default)]
 pub struct HorizontalPodAutoscalerController {
-    syncs: BTreeMap<ObjectKey, Sync>,
+    syncs: SortedMap<ObjectKey, Sync>,
     /// The selectors of the targets that are known, to find Pods with several autoscalers.
-    selectors: BTreeMap<ObjectKey, Selector>,
-    histories: BTreeMap<ObjectKey, ScaleHistory>,
+    selectors: SortedMap<ObjectKey, Selector>,
+    histories: SortedMap<ObjectKey, ScaleHistory>,
 }
 
 impl Controller for HorizontalPodAutoscalerController {

@@ -4,10 +4,10 @@
 //! Models `reconcileAutoscaler` of `pkg/controller/podautoscaler/horizontal.go`.
 
 use std::cmp::Ordering;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{Body, Ctx, EventType, Recorder, Request, Scale, Subresource, Verb};
+use podlab_engine::SortedMap;
 use podlab_model::autoscaling::{
     HorizontalPodAutoscaler, HorizontalPodAutoscalerStatus, MetricStatus,
 };
@@ -85,7 +85,7 @@ impl Sync {
         &mut self,
         key: &ObjectKey,
         scale: &Scale,
-        selectors: &mut BTreeMap<ObjectKey, Selector>,
+        selectors: &mut SortedMap<ObjectKey, Selector>,
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) {
@@ -122,7 +122,7 @@ impl Sync {
         &mut self,
         key: &ObjectKey,
         scale: &Scale,
-        selectors: &mut BTreeMap<ObjectKey, Selector>,
+        selectors: &mut SortedMap<ObjectKey, Selector>,
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) {
@@ -258,7 +258,7 @@ impl Sync {
         &mut self,
         key: &ObjectKey,
         text: &str,
-        selectors: &mut BTreeMap<ObjectKey, Selector>,
+        selectors: &mut SortedMap<ObjectKey, Selector>,
     ) -> Result<(), SelectorError> {
         if text.is_empty() {
             return Err(SelectorError {

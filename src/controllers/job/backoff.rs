@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, Sort};
 use podlab_model::{Meta, Pod, PodPhase, time};
 
 /// Source: `DefaultJobPodFailureBackOff`, `MaxJobPodFailureBackOff`.
@@ -19,7 +19,7 @@ pub fn next_try(finished: &[Arc<Pod>]) -> Option<SimTime> {
         .iter()
         .filter_map(|pod| Some((finished_at(pod)?, pod.has_phase(PodPhase::Succeeded))))
         .collect();
-    ends.sort_unstable();
+    ends.stable_sort();
 
     // A success resets the back-off.
     let failures = ends.iter().rev().take_while(|(_, succeeded)| !succeeded).count();

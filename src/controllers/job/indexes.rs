@@ -2,10 +2,10 @@
 //!
 //! Models `pkg/controller/job/indexed_job_utils.go`.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::Arc;
 
+use podlab_engine::{SortedMap, SortedSet};
 use podlab_model::batch::Job;
 use podlab_model::{Meta, Pod};
 
@@ -16,7 +16,7 @@ pub const INDEX: &str = "batch.kubernetes.io/job-completion-index";
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Indexes(
     /// The first and the last index of each range. No two ranges touch.
-    BTreeMap<i32, i32>,
+    SortedMap<i32, i32>,
 );
 
 impl Indexes {
@@ -39,7 +39,7 @@ impl Indexes {
     #[must_use]
     pub fn below(mut self, end: i32) -> Self {
         self.0.retain(|first, _| *first < end);
-        if let Some(last) = self.0.values_mut().next_back() {
+        if let Some(last) = self.0.values_mut().last() {
             *last = (*last).min(end - 1);
         }
         self
@@ -104,7 +104,7 @@ impl Indexes {
     /// The first `count` indexes below `completions` that are not completed and have no active Pod.
     #[must_use]
     pub fn missing(&self, completions: i32, active: &[Arc<Pod>], count: usize) -> Vec<i32> {
-        let busy: BTreeSet<i32> = active.iter().filter_map(|pod| of_pod(pod)).collect();
+        let busy: SortedSet<i32> = active.iter().filter_map(|pod| of_pod(pod)).collect();
 
         let mut missing = Vec::new();
         let mut index = 0;

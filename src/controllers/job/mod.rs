@@ -18,9 +18,9 @@ pub mod policies;
 mod rollout_status;
 mod sync;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use serde_json::json;
 
 use podlab_client::{
@@ -48,7 +48,7 @@ const MANAGER: &str = "kubernetes.io/job-controller";
 #[derive(Clone, Debug, Default)]
 pub struct JobController {
     expectations: Expectations,
-    syncs: BTreeMap<ObjectKey, Sync>,
+    syncs: SortedMap<ObjectKey, Sync>,
     orphans: Orphans,
 }
 

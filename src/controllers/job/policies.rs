@@ -3,9 +3,7 @@
 //! Models
 //! `pkg/controller/job/{pod_failure_policy,success_policy,backoff_utils,indexed_job_utils}.go`.
 
-use std::collections::BTreeMap;
-
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::batch::{Job, PodFailurePolicyOnExitCodesRequirement, PodFailurePolicyRule};
 use podlab_model::core::ContainerStatus;
 use podlab_model::{Meta, Pod};
@@ -124,7 +122,7 @@ pub struct IndexFailures {
     /// Indexes that have reached their limit.
     pub failed: Indexes,
     /// The other indexes that have failed.
-    counts: BTreeMap<i32, FailureCount>,
+    counts: SortedMap<i32, FailureCount>,
 }
 
 /// The greatest is that of the latest Pod of an index.
@@ -139,7 +137,7 @@ impl IndexFailures {
     /// Starts from the failed indexes in the status.
     #[must_use]
     pub fn from_status(text: &str) -> Self {
-        Self { failed: Indexes::parse(text), counts: BTreeMap::new() }
+        Self { failed: Indexes::parse(text), counts: SortedMap::new() }
     }
 
     /// Adds a failed Pod of this index.

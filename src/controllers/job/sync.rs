@@ -1,6 +1,5 @@
 //! The state of one sync of one Job: creates and deletes Pods, then writes the status.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::expectations::Expectations;
@@ -8,7 +7,7 @@ use crate::pod_control::PodControl;
 use crate::replicaset::ranking::pods_to_delete;
 use crate::status_counts::{omit_zero, to_i32};
 use podlab_client::{Call, Ctx, EventType, Plan, Recorder, Subresource, Verb, Verdict};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::batch::{Job, JobStatus};
 use podlab_model::{Meta, Object, Pod, time};
 
@@ -219,7 +218,7 @@ impl Sync {
             return Vec::new();
         }
         let completions = self.job.spec.as_ref().and_then(|spec| spec.completions).unwrap_or(0);
-        let mut by_index: BTreeMap<i32, Vec<Arc<Pod>>> = BTreeMap::new();
+        let mut by_index: SortedMap<i32, Vec<Arc<Pod>>> = SortedMap::new();
         for pod in &self.counts.active {
             by_index.entry(indexes::of_pod(pod).unwrap_or(-1)).or_default().push(Arc::clone(pod));
         }
@@ -435,7 +434,7 @@ impl Sync {
             return;
         };
         let uid = pod.metadata.uid();
-        let take = |uids: &mut BTreeSet<String>| i32::from(uids.remove(uid));
+        let take = |uids: &mut std::collections::BTreeSet<String>| i32::from(uids.remove(uid));
         self.counts.counted_succeeded =
             self.counts.counted_succeeded.wrapping_add(take(&mut self.counts.uncounted_succeeded));
         self.counts.counted_failed =

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort};
 use podlab_model::core::{Namespace, NamespaceCondition};
 use podlab_model::{Kind, time};
 
@@ -78,7 +78,7 @@ impl RemainingContent {
             "NamespaceContentRemaining" if !self.objects.is_empty() => {
                 let mut parts: Vec<_> =
                     self.objects.iter().map(|(kind, count)| (resource(*kind), *count)).collect();
-                parts.sort();
+                parts.stable_sort();
                 let parts: Vec<_> = parts
                     .iter()
                     .map(|(name, count)| format!("{name} has {count} resource instances"))

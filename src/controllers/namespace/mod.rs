@@ -5,14 +5,13 @@
 
 pub mod conditions;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, Payload, Plan,
     Propagation, Reason, Recorder, Request, Subresource, Verb, Verdict,
 };
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, Sort, SortedMap};
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::apiregistration::APIService;
 use podlab_model::core::Namespace;
@@ -36,7 +35,7 @@ const FINALIZE: u64 = 0x400;
 
 #[derive(Clone, Debug, Default)]
 pub struct NamespaceController {
-    syncs: BTreeMap<ObjectKey, Sync>,
+    syncs: SortedMap<ObjectKey, Sync>,
 }
 
 #[derive(Clone, Debug)]
@@ -310,7 +309,7 @@ fn unserved(caches: &Caches) -> Vec<String> {
             Some(format!("{}/{}", spec.group.as_deref()?, spec.version.as_deref()?))
         })
         .collect();
-    names.sort();
+    names.stable_sort();
     names
 }
 

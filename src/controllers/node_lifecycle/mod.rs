@@ -11,7 +11,7 @@ pub mod health;
 pub mod taints;
 pub mod zones;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::json;
@@ -20,7 +20,7 @@ use podlab_client::{
     Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, PatchType, Plan,
     Reason, Recorder, Subresource, Verb, Verdict, reference,
 };
-use podlab_engine::{FastMap, SimDuration, SimTime};
+use podlab_engine::{FastMap, SimDuration, SimTime, SortedSet};
 use podlab_model::coordination::Lease;
 use podlab_model::core::{Node, ObjectReference, Taint};
 use podlab_model::metav1::MicroTime;
@@ -49,7 +49,7 @@ pub struct NodeLifecycleController {
     nodes: FastMap<Arc<str>, NodeState>,
     /// The nodes that the next check must read: changed ones, and those that were not ready or had
     /// a taint to lose. For all others the lease is enough.
-    unsettled: BTreeSet<Arc<str>>,
+    unsettled: SortedSet<Arc<str>>,
     zones: BTreeMap<String, Zone>,
     started: bool,
 }

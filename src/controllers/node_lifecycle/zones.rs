@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::Meta;
 use podlab_model::core::Node;
 
@@ -53,7 +53,7 @@ pub struct Zone {
     next_at: SimTime,
     /// With ascending numbers, by which a node's place is found among thousands.
     waiting: VecDeque<(u64, Arc<str>)>,
-    numbers: BTreeMap<Arc<str>, u64>,
+    numbers: SortedMap<Arc<str>, u64>,
 }
 
 impl Default for Zone {
@@ -63,7 +63,7 @@ impl Default for Zone {
             interval: Some(NORMAL),
             next_at: SimTime::ZERO,
             waiting: VecDeque::new(),
-            numbers: BTreeMap::new(),
+            numbers: SortedMap::new(),
         }
     }
 }

@@ -10,14 +10,13 @@ pub mod pod_counts;
 pub mod ranking;
 pub mod status;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Recorder, Subresource, Verb,
     Verdict,
 };
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap};
 use podlab_model::apps::ReplicaSet;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource, Selector};
 
@@ -46,7 +45,7 @@ pub struct ReplicaSetController {
     expectations: Expectations,
     orphans: Orphans,
     pod_counters: PodCounters,
-    syncs: BTreeMap<ObjectKey, Sync>,
+    syncs: SortedMap<ObjectKey, Sync>,
 }
 
 #[derive(Clone, Debug)]

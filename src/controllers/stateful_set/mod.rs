@@ -11,13 +11,13 @@ mod rollout_status;
 pub mod state;
 pub mod status;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Reason, Recorder,
     Subresource, Verb, Verdict,
 };
+use podlab_engine::SortedMap;
 use podlab_model::apps::StatefulSet;
 use podlab_model::core::PersistentVolumeClaim;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, PodPhase, Resource, Selector};
@@ -42,7 +42,7 @@ const OWNER: u64 = 6;
 pub struct StatefulSetController {
     orphans: Orphans,
     orphan_revisions: Orphans,
-    syncs: BTreeMap<ObjectKey, Sync>,
+    syncs: SortedMap<ObjectKey, Sync>,
 }
 
 #[derive(Clone, Debug)]
@@ -51,7 +51,7 @@ struct Sync {
     state: StatefulSetState,
     status_written: bool,
     /// The claims that are being created, by name, with the Pod that needs them.
-    claims: BTreeMap<Arc<str>, String>,
+    claims: SortedMap<Arc<str>, String>,
 }
 
 impl Controller for StatefulSetController {
@@ -127,7 +127,7 @@ impl Controller for StatefulSetController {
             ctx.now,
         );
         let mut sync =
-            Sync { set: Arc::clone(set), state, status_written: false, claims: BTreeMap::new() };
+            Sync { set: Arc::clone(set), state, status_written: false, claims: SortedMap::new() };
         let mut plan = plan.stage(sync.claim_owner_updates(caches, ctx));
         // No expectations are needed: names are fixed, so a second creation fails with
         // AlreadyExists.

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use crate::rollout_status::{BlockingPod, RolloutStatus};
 use podlab_client::Caches;
+use podlab_engine::Sort;
 use podlab_model::apps::StatefulSet;
 use podlab_model::{Meta, Pod};
 
@@ -21,7 +22,7 @@ pub fn rollout_status(set: &Arc<StatefulSet>, caches: &Caches) -> RolloutStatus 
     let owned = caches.controlled_by::<Pod>(set.metadata.uid());
     let mut pods: Vec<(i32, &Arc<Pod>)> =
         owned.filter_map(|pod| Some((identity::ordinal(set, pod)?, pod))).collect();
-    pods.sort_by_key(|(ordinal, _)| *ordinal);
+    pods.stable_sort_by_key(|(ordinal, _)| *ordinal);
     if let Some((_, unhealthy)) = pods.iter().find(|(_, pod)| !is_healthy(pod)) {
         return RolloutStatus::WaitsForPod(BlockingPod::of(unhealthy));
     }

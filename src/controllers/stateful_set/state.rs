@@ -49,7 +49,8 @@ impl StatefulSetState {
         pods: impl Iterator<Item = Arc<Pod>>,
         now: SimTime,
     ) -> Self {
-        let pods = pods.filter_map(|pod| Some((identity::ordinal(set, &pod)?, pod))).collect();
+        let mut by_ordinal = BTreeMap::new();
+        by_ordinal.extend(pods.filter_map(|pod| Some((identity::ordinal(set, &pod)?, pod))));
 
         // Only the status remembers which revision was current before the update began.
         let named = set
@@ -67,7 +68,7 @@ impl StatefulSetState {
         Self {
             set: Arc::clone(set),
             now,
-            pods,
+            pods: by_ordinal,
             current,
             update: update.to_owned(),
             current_template,

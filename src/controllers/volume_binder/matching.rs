@@ -3,9 +3,9 @@
 //! Models `FindMatchingVolume` of
 //! `component-helpers/storage/volume/pv_helpers.go`, and `persistentvolume/index.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::storage::StorageClass;
 use podlab_model::{Meta, Quantity, Selector};
@@ -101,7 +101,7 @@ pub fn find<'a>(
     volumes: impl Iterator<Item = &'a Arc<PersistentVolume>>,
     delayed: bool,
 ) -> Option<&'a Arc<PersistentVolume>> {
-    let mut by_modes: BTreeMap<(usize, &[String]), Vec<&Arc<PersistentVolume>>> = BTreeMap::new();
+    let mut by_modes: SortedMap<(usize, &[String]), Vec<&Arc<PersistentVolume>>> = SortedMap::new();
     for volume in volumes.filter(|volume| has_modes(volume, claim)) {
         let modes = access_modes(volume);
         by_modes.entry((modes.len(), modes)).or_default().push(volume);

@@ -10,13 +10,13 @@ pub mod decision;
 pub mod matching;
 pub mod step;
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Reason, Recorder, Request, Verb,
     Verdict,
 };
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedMap};
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::{Kind, Object, ObjectKey};
 
@@ -30,7 +30,7 @@ const STEP: u64 = 2;
 
 #[derive(Clone, Debug, Default)]
 pub struct VolumeBinder {
-    syncs: BTreeMap<ObjectKey, Sync>,
+    syncs: SortedMap<ObjectKey, Sync>,
 }
 
 #[derive(Clone, Debug)]

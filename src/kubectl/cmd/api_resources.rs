@@ -2,8 +2,7 @@
 //!
 //! Source: `kubectl/pkg/cmd/apiresources/`.
 
-use std::collections::BTreeSet;
-
+use podlab_engine::{Sort, SortedSet};
 use podlab_model::{Kind, KindInfo, Scope};
 use podlab_printers::tabwriter::TableWriter;
 
@@ -49,9 +48,9 @@ pub(crate) fn resources(
         .filter(|served| matches_filters(flags, served))
         .collect();
     match flags.sort_by.get() {
-        None | Some("") => kinds.sort_by_key(|served| (served.group, served.info.plural)),
-        Some("name") => kinds.sort_by_key(|served| served.info.plural),
-        Some("kind") => kinds.sort_by_key(|served| served.info.name),
+        None | Some("") => kinds.stable_sort_by_key(|served| (served.group, served.info.plural)),
+        Some("name") => kinds.stable_sort_by_key(|served| served.info.plural),
+        Some("kind") => kinds.stable_sort_by_key(|served| served.info.name),
         Some(_) => return Err(Failure::client("--sort-by accepts only name or kind")),
     }
 
@@ -146,7 +145,7 @@ pub(crate) fn versions(session: &mut Session<'_>, args: &Args) -> Result<(), Fai
         return Err(Failure::usage("api-versions", &format!("unexpected arguments: [{arg}]")));
     }
 
-    let versions: BTreeSet<String> = Kind::all().flat_map(versions_of).collect();
+    let versions: SortedSet<String> = Kind::all().flat_map(versions_of).collect();
     for version in &versions {
         session.line(version);
     }

@@ -6,7 +6,7 @@
 use serde_json::Value;
 
 use podlab_apiserver::{FieldValidation, Reason};
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort};
 use podlab_model::{Kind, time, unified_diff, yaml};
 
 use super::apply;
@@ -57,7 +57,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DiffFlags) -> Result<(), Fa
 
     let mut pairs = pairs.to_vec();
     // `diff` walks a directory in name order.
-    pairs.sort_by(|one, other| one.0.cmp(&other.0));
+    pairs.stable_sort_by(|one, other| one.0.cmp(&other.0));
 
     let mut differ = false;
     for (name, before, after) in pairs {

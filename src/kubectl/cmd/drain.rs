@@ -2,10 +2,8 @@
 //!
 //! Source: `kubectl/pkg/drain/`, `kubectl/pkg/cmd/drain/drain.go`.
 
-use std::collections::BTreeMap;
-
 use podlab_apiserver::{Body, DeleteOptions, Reason, Subresource, Verb};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::{Meta, Object, ObjectKey, Pod, time};
 
 use super::cordon;
@@ -153,8 +151,8 @@ fn pods_to_evict(
     let list = session.list(podlab_model::Kind::Pod, "", labels, &fields)?;
 
     let mut to_evict = Vec::new();
-    let mut warned = BTreeMap::new();
-    let mut refused = BTreeMap::new();
+    let mut warned = SortedMap::new();
+    let mut refused = SortedMap::new();
     for pod in list.items.iter().filter_map(Object::get::<Pod>) {
         let key = format!("{}/{}", pod.metadata.namespace(), pod.metadata.name());
         let (notice, should_evict) = match drain_action(pod, flags, session.now()) {
@@ -187,7 +185,7 @@ fn pods_to_evict(
 }
 
 /// One message for each reason, with the Pods that it applies to.
-fn format_groups(list: &BTreeMap<&str, Vec<String>>) -> Vec<String> {
+fn format_groups(list: &SortedMap<&str, Vec<String>>) -> Vec<String> {
     // In the order of the filters.
     let known = [
         STORAGE_FATAL,

@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use podlab_apiserver::WatchEventKind;
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort};
 use podlab_model::core::Event;
 use podlab_model::{Kind, Meta, Object};
 use podlab_printers::describe::event_age;
@@ -76,7 +76,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &EventsFlags) -> Result<(), 
         return Ok(());
     }
 
-    events.sort_by_key(|event| last_seen(event));
+    events.stable_sort_by_key(|event| last_seen(event));
     if !format.is_human() {
         let values =
             events.iter().map(|event| printed::value(&Object::Event(Arc::clone(event)))).collect();

@@ -2,9 +2,9 @@
 //!
 //! Source: `kubectl/pkg/explain/v2/templates/plaintext.tmpl`.
 
-use std::collections::BTreeSet;
 use std::fmt::Write;
 
+use podlab_engine::SortedSet;
 use serde_json::Value;
 
 use podlab_model::{Kind, schema};
@@ -123,7 +123,7 @@ impl<'s> Explainer<'s> {
             writeln!(text, "DESCRIPTION:\n{}", indent(&wrap(&description, DESCRIPTION_WIDTH), 4));
 
         let mut fields = String::new();
-        self.write_fields(schema, 1, &mut BTreeSet::new(), &mut fields);
+        self.write_fields(schema, 1, &mut SortedSet::new(), &mut fields);
         if !fields.is_empty() {
             let _ = write!(text, "FIELDS:\n{fields}");
         }
@@ -148,7 +148,7 @@ impl<'s> Explainer<'s> {
         &self,
         schema: &'s Value,
         level: usize,
-        seen: &mut BTreeSet<&'s str>,
+        seen: &mut SortedSet<&'s str>,
         text: &mut String,
     ) {
         let reference = schema.get("$ref").and_then(Value::as_str);

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use podlab_engine::SortedMap;
 use serde_json::{Map, Value, json};
 
 use podlab_model::patch::apply_merge;
@@ -187,8 +188,8 @@ fn selector_of(value: &Value, kind: Kind) -> Result<BTreeMap<String, String>, St
 }
 
 /// The ports of an object, each with its protocols.
-fn ports_of(value: &mut Value, kind: Kind) -> BTreeMap<i64, Vec<String>> {
-    let mut ports: BTreeMap<i64, Vec<String>> = BTreeMap::new();
+fn ports_of(value: &mut Value, kind: Kind) -> SortedMap<i64, Vec<String>> {
+    let mut ports: SortedMap<i64, Vec<String>> = SortedMap::new();
     let mut add = |port: &Value, field: &str| {
         if let Some(number) = port[field].as_i64() {
             ports
@@ -218,7 +219,7 @@ fn ports_of(value: &mut Value, kind: Kind) -> BTreeMap<i64, Vec<String>> {
 fn service_ports(
     flags: &ExposeFlags,
     numbers: &[String],
-    declared_ports: &BTreeMap<i64, Vec<String>>,
+    declared_ports: &SortedMap<i64, Vec<String>>,
 ) -> Result<Vec<Value>, Failure> {
     let mut ports = Vec::new();
     for (index, text) in numbers.iter().enumerate() {

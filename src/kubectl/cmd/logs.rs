@@ -2,13 +2,12 @@
 //!
 //! Source: `kubectl/pkg/cmd/logs/logs.go`, `kubectl/pkg/polymorphichelpers/logsforobject.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_apiserver::{
     Body, LogOptions, Payload, Reason, Request, StreamChunk, Subresource, Verb,
 };
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedMap};
 use podlab_model::{Kind, Meta, Object, Pod, time};
 
 use super::{containers, target_pods};
@@ -194,7 +193,7 @@ struct OpenStream {
     rest: String,
 }
 
-type OpenStreams = BTreeMap<Handle, OpenStream>;
+type OpenStreams = SortedMap<Handle, OpenStream>;
 
 /// Prints several logs as they arrive.
 fn stream_logs(
@@ -202,7 +201,7 @@ fn stream_logs(
     flags: &LogsFlags,
     sources: &[LogSource],
 ) -> Result<(), Failure> {
-    let mut open: OpenStreams = BTreeMap::new();
+    let mut open: OpenStreams = SortedMap::new();
     for source in sources {
         let handle = session.send(request(session, flags, source));
         let prefix = match flags.prefix || flags.all_pods {

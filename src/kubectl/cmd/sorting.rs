@@ -4,6 +4,7 @@
 
 use std::cmp::Ordering;
 
+use podlab_engine::Sort;
 use serde_json::Value;
 
 use podlab_model::Quantity;
@@ -50,7 +51,7 @@ pub fn by_path<T>(
             }
         }
     } else {
-        keyed.sort_by(|(one, _), (other, _)| match (one, other) {
+        keyed.stable_sort_by(|(one, _), (other, _)| match (one, other) {
             (Some(one), Some(other)) => compare_values(one, other),
             (one, other) => one.is_some().cmp(&other.is_some()),
         });

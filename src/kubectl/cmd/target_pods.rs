@@ -5,6 +5,7 @@
 
 use std::sync::Arc;
 
+use podlab_engine::Sort;
 use podlab_model::selector::Selector;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 
@@ -90,7 +91,7 @@ pub fn best(mut pods: Vec<Arc<Pod>>) -> Option<Arc<Pod>> {
         _ => 1,
     };
 
-    pods.sort_by_key(|pod| {
+    pods.stable_sort_by_key(|pod| {
         let rank = (!pod.node_name().is_empty(), phase(pod), pod.is_ready());
         (
             std::cmp::Reverse(rank),

@@ -4,9 +4,8 @@
 //! order is unspecified (ties under `--sort-by`, nodes without metrics), rows are sorted by name.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, Sort, SortedMap};
 use podlab_model::core::Node;
 use podlab_model::metav1::WireQuantity;
 use podlab_model::metrics::{self, NodeMetrics, PodMetrics, Usage};
@@ -78,7 +77,8 @@ pub(crate) fn nodes(session: &mut Session<'_>, flags: &NodeFlags) -> Result<(), 
         Some(name) => vec![session.get(&ObjectKey::new(Kind::Node, "", name.as_str()))?],
         None => session.list(Kind::Node, "", flags.selector.or_empty(), "")?.items,
     };
-    let mut capacities: BTreeMap<String, BTreeMap<String, WireQuantity>> = BTreeMap::new();
+    let mut capacities: SortedMap<String, std::collections::BTreeMap<String, WireQuantity>> =
+        SortedMap::new();
     for node in objects.iter().filter_map(|object| object.get::<Node>()) {
         let status = node.status.as_ref();
         let capacity = if flags.show_capacity {
@@ -263,10 +263,10 @@ fn sort<T>(
     name: impl Fn(&T) -> (String, String),
     usage: impl Fn(&T) -> Usage,
 ) {
-    items.sort_by_cached_key(name);
+    items.stable_sort_by_key(name);
     match sort_by {
-        "cpu" => items.sort_by_key(|item| Reverse(usage(item).cpu.milli_value())),
-        "memory" => items.sort_by_key(|item| Reverse(usage(item).memory.value())),
+        "cpu" => items.stable_sort_by_key(|item| Reverse(usage(item).cpu.milli_value())),
+        "memory" => items.stable_sort_by_key(|item| Reverse(usage(item).memory.value())),
         _ => {}
     }
 }

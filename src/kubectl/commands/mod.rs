@@ -4,6 +4,7 @@
 
 use std::fmt::Display;
 
+use podlab_engine::Sort;
 use podlab_model::suggest::edit_distance;
 
 use super::failure::Failure;
@@ -227,7 +228,7 @@ fn suggestions(typed: &str) -> Vec<&'static str> {
     let is_misspelt = |name: &str| letters <= name.len() + 2 && edit_distance(&lower, name) <= 2;
     let near = |name: &&str| is_misspelt(name) || name.starts_with(&lower);
     let mut names: Vec<&'static str> = names().filter(near).collect();
-    names.sort_unstable();
+    names.stable_sort();
     names
 }
 
@@ -235,7 +236,7 @@ fn suggestions(typed: &str) -> Vec<&'static str> {
 pub fn names() -> impl Iterator<Item = &'static str> {
     let first = all_commands().filter_map(|command| command.path.split(' ').next());
     let mut names: Vec<&'static str> = first.chain(NOT_MODELLED.iter().copied()).collect();
-    names.sort_unstable();
+    names.stable_sort();
     names.dedup();
     names.into_iter()
 }

@@ -1,9 +1,8 @@
 //! `configMapGenerator` and `secretGenerator`.
 
-use std::collections::BTreeMap;
-
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use podlab_engine::SortedMap;
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
@@ -20,7 +19,7 @@ use crate::workspace::env_pairs;
 const BASE64_LINE: usize = 70;
 
 /// The bytes of each key.
-type Data = BTreeMap<String, Vec<u8>>;
+type Data = SortedMap<String, Vec<u8>>;
 
 pub(super) fn generate(
     file: &Kustomization,

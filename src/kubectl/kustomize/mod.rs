@@ -13,8 +13,8 @@ mod references;
 mod transformers;
 
 use std::cell::RefCell;
-use std::collections::BTreeSet;
 
+use podlab_engine::{Sort, SortedSet};
 use serde_json::Value;
 
 use podlab_model::{Kind, yaml};
@@ -216,7 +216,7 @@ impl Builder<'_> {
             );
         }
 
-        let mut ids = BTreeSet::new();
+        let mut ids = SortedSet::new();
         if let Some(twice) = resources.iter().find(|resource| !ids.insert(resource.id())) {
             return Err(format!(
                 "may not add resource with an already registered id: {}",
@@ -273,7 +273,7 @@ pub(crate) fn build(session: &mut Session<'_>, path: &str) -> Result<Vec<Value>,
         generators::append_hash(resource);
     }
     references::follow_renames(&mut resources);
-    resources.sort_by_cached_key(Resource::sort_key);
+    resources.stable_sort_by_key(Resource::sort_key);
     Ok(resources.into_iter().map(|resource| resource.value).collect())
 }
 

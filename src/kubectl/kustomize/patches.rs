@@ -1,5 +1,6 @@
 //! Strategic merge patches and JSON patches, and the resources that they are aimed at.
 
+use podlab_engine::Sort;
 use regex::Regex;
 use serde_json::Value;
 
@@ -85,7 +86,7 @@ fn put_patched_first(value: &mut Value, patch: &Value) {
                 let key = MERGE_KEYS.into_iter().find(|key| item.get(key).is_some())?;
                 patched.iter().position(|other| other[key] == item[key])
             };
-            items.sort_by_key(|item| position(item).unwrap_or(patched.len()));
+            items.stable_sort_by_key(|item| position(item).unwrap_or(patched.len()));
             for item in items {
                 if let Some(index) = position(item) {
                     put_patched_first(item, &patched[index]);

@@ -1,7 +1,6 @@
 //! Lets the references between resources follow a change of name or namespace.
 
-use std::collections::BTreeMap;
-
+use podlab_engine::SortedMap;
 use serde_json::Value;
 
 use super::{Resource, text, walk};
@@ -39,7 +38,7 @@ struct Referent {
 }
 
 pub(super) fn follow_renames(resources: &mut [Resource]) {
-    let mut by_name = BTreeMap::<_, Vec<Referent>>::new();
+    let mut by_name = SortedMap::<_, Vec<Referent>>::new();
     for resource in resources.iter() {
         for name in resource.names() {
             by_name.entry((resource.kind().to_owned(), name.to_owned())).or_default().push(

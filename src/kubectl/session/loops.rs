@@ -10,6 +10,9 @@ use super::Session;
 use crate::failure::Failure;
 use crate::journal::{Position, Progress};
 
+/// The body of a loop, which gets the session and the index of an item.
+type Iteration<'a, S, T> = dyn Fn(&mut S, usize) -> Result<T, Failure> + 'a;
+
 impl Session<'_> {
     /// Calls `body` for each item, up to the first failure.
     pub fn try_each<I, T: Clone + Send + Sync + 'static>(
@@ -17,11 +20,24 @@ impl Session<'_> {
         items: &[I],
         body: impl Fn(&mut Self, &I) -> Result<T, Failure>,
     ) -> Result<Arc<Vec<T>>, Failure> {
+        self.run_loop(items.len(), &|session, index| body(session, &items[index]))
+    }
+
+    /// [`Self::try_each`] by index, so that it is compiled for each type of result and not for each
+    /// caller.
+    fn run_loop<T: Clone + Send + Sync + 'static>(
+        &mut self,
+        len: usize,
+        body: &Iteration<'_, Self, T>,
+    ) -> Result<Arc<Vec<T>>, Failure> {
         self.check_suspended()?;
+
+        // Loops are told apart by the order in which a run comes to them.
         let number = self.loops;
         self.loops += 1;
-        let mut results = Arc::<Vec<T>>::default();
+
         // A replay jumps to the end of the last iteration that finished.
+        let mut results = Arc::<Vec<T>>::default();
         if let Some(saved) = self.journal.progress.remove(&number) {
             Position {
                 cursor: self.cursor,
@@ -33,8 +49,8 @@ impl Session<'_> {
         }
 
         let mut position = self.position();
-        let outcome = items[results.len()..].iter().try_for_each(|item| {
-            let result = body(self, item)?;
+        let outcome = (results.len()..len).try_for_each(|index| {
+            let result = body(self, index)?;
             // An iteration that still waits is not finished, whatever it returns.
             self.check_suspended()?;
             Arc::make_mut(&mut results).push(result);
@@ -53,7 +69,18 @@ impl Session<'_> {
         failures: &mut Vec<Failure>,
         body: impl Fn(&mut Self, &I) -> Result<T, Failure>,
     ) -> Result<Vec<T>, Failure> {
-        let results = self.try_each(items, |session, item| Ok(body(session, item)))?;
+        self.run_loop_past_errors(items.len(), failures, &|session, index| {
+            body(session, &items[index])
+        })
+    }
+
+    fn run_loop_past_errors<T: Clone + Send + Sync + 'static>(
+        &mut self,
+        len: usize,
+        failures: &mut Vec<Failure>,
+        body: &Iteration<'_, Self, T>,
+    ) -> Result<Vec<T>, Failure> {
+        let results = self.run_loop(len, &|session, index| Ok(body(session, index)))?;
 
         failures.extend(results.iter().filter_map(|result| result.as_ref().err().cloned()));
         Ok(results.iter().flatten().cloned().collect())
@@ -64,7 +91,7 @@ impl Session<'_> {
         &mut self,
         body: impl Fn(&mut Self) -> Result<T, Failure>,
     ) -> Result<T, Failure> {
-        Ok(self.try_each(&[()], |session, ()| body(session))?[0].clone())
+        Ok(self.run_loop(1, &|session, _| body(session))?[0].clone())
     }
 
     fn position(&self) -> Position {

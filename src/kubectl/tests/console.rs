@@ -1,11 +1,11 @@
 //! Test harness that runs kubectl against a standalone API server.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 use crate::{Defaults, Invocation, Reply, Step, Workspace};
 use podlab_apiserver::{CallId, Standalone};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 
 const COMMAND_TIMEOUT: SimDuration = SimDuration::from_secs(3600);
 
@@ -14,7 +14,7 @@ pub(super) type Printed = (String, Option<i32>);
 
 pub(super) struct Console {
     pub(super) server: Standalone,
-    pub(super) files: BTreeMap<String, Arc<str>>,
+    pub(super) files: std::collections::BTreeMap<String, Arc<str>>,
     pub(super) editor: VecDeque<fn(&str) -> String>,
     defaults: Defaults,
 }
@@ -24,7 +24,7 @@ impl Console {
         let server = Standalone::new(SimTime::from_secs(100));
         Self {
             server,
-            files: BTreeMap::new(),
+            files: std::collections::BTreeMap::new(),
             editor: VecDeque::new(),
             defaults: Defaults::admin(),
         }
@@ -54,8 +54,8 @@ impl Console {
         };
         let defaults = self.defaults.clone();
         let mut invocation = Invocation::new(line, workspace, defaults);
-        let mut call_ids: BTreeMap<CallId, u64> = BTreeMap::new();
-        let mut timers: BTreeMap<(SimTime, u64), u64> = BTreeMap::new();
+        let mut call_ids: SortedMap<CallId, u64> = SortedMap::new();
+        let mut timers: SortedMap<(SimTime, u64), u64> = SortedMap::new();
         let mut printed: Printed = (String::new(), None);
         let mut replies: VecDeque<Reply> = VecDeque::new();
         let end = self.server.now() + COMMAND_TIMEOUT;
@@ -85,8 +85,8 @@ impl Console {
     fn perform_step(
         &mut self,
         step: Step,
-        call_ids: &mut BTreeMap<CallId, u64>,
-        timers: &mut BTreeMap<(SimTime, u64), u64>,
+        call_ids: &mut SortedMap<CallId, u64>,
+        timers: &mut SortedMap<(SimTime, u64), u64>,
         printed: &mut Printed,
         replies: &mut VecDeque<Reply>,
     ) {

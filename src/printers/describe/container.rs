@@ -3,6 +3,7 @@
 use super::environment;
 use super::writer::{DescribeWriter, or_none, title_bool};
 use crate::date::rfc1123;
+use podlab_engine::Sort;
 use podlab_model::Pod;
 use podlab_model::core::{
     Container, ContainerPort, ContainerState, ContainerStatus, Probe, ResourceRequirements,
@@ -202,7 +203,7 @@ pub(super) fn int_or_string(value: &IntOrString) -> String {
 fn write_mounts(text: &mut DescribeWriter, container: &Container) {
     let mut mounts: Vec<_> = container.volume_mounts.iter().flatten().collect();
     text.line(2, if mounts.is_empty() { "Mounts:\t<none>" } else { "Mounts:" });
-    mounts.sort_by_key(|mount| &mount.mount_path);
+    mounts.stable_sort_by_key(|mount| &mount.mount_path);
     for mount in mounts {
         let mode = if mount.read_only == Some(true) { "ro" } else { "rw" };
         let path = mount.sub_path.as_ref().filter(|path| !path.is_empty());

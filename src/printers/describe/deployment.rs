@@ -7,6 +7,7 @@ use super::pod_template;
 use super::related::Related;
 use super::writer::{DescribeWriter, or_none};
 use crate::date::rfc1123;
+use podlab_engine::Sort;
 use podlab_model::Meta;
 use podlab_model::apps::{Deployment, ReplicaSet};
 use podlab_model::core::PodTemplateSpec;
@@ -85,14 +86,14 @@ fn write_replica_sets(text: &mut DescribeWriter, deployment: &Deployment, relate
 
     let template = deployment.spec.as_ref().map(|spec| without_hash(&spec.template));
     // The oldest ReplicaSet with a matching template is the new one (`FindNewReplicaSet`).
-    sets.sort_by_key(|set| set.metadata.created_at());
+    sets.stable_sort_by_key(|set| set.metadata.created_at());
     let is_new = |set: &&Arc<ReplicaSet>| {
         let own = set.spec.as_ref().and_then(|spec| spec.template.as_ref()).map(without_hash);
         own == template
     };
     let new = sets.iter().position(is_new).map(|index| sets.remove(index));
 
-    sets.sort_by(|one, other| one.metadata.name().cmp(other.metadata.name()));
+    sets.stable_sort_by(|one, other| one.metadata.name().cmp(other.metadata.name()));
     let line = |set: &Arc<ReplicaSet>| {
         let desired = set.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(0);
         let created = set.status.as_ref().map_or(0, |status| status.replicas);

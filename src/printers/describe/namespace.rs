@@ -5,6 +5,7 @@ use super::related::Related;
 use super::resource_quota::write_usage;
 use super::writer::DescribeWriter;
 use crate::date::rfc1123;
+use podlab_engine::Sort;
 use podlab_model::Meta;
 use podlab_model::core::{LimitRange, Namespace, ResourceQuota};
 
@@ -38,7 +39,7 @@ pub(super) fn describe(text: &mut DescribeWriter, namespace: &Namespace, related
         quota.metadata.namespace() == namespace.metadata.name()
     };
     let mut quotas: Vec<_> = related.of_kind::<ResourceQuota>().filter(in_namespace).collect();
-    quotas.sort_by(|one, other| one.metadata.name().cmp(other.metadata.name()));
+    quotas.stable_sort_by(|one, other| one.metadata.name().cmp(other.metadata.name()));
     text.line(0, if quotas.is_empty() { "No resource quota." } else { "Resource Quotas" });
     for quota in quotas {
         text.field(1, "Name", quota.metadata.name());
@@ -50,7 +51,7 @@ pub(super) fn describe(text: &mut DescribeWriter, namespace: &Namespace, related
         range.metadata.namespace() == namespace.metadata.name()
     };
     let mut ranges: Vec<_> = related.of_kind::<LimitRange>().filter(in_namespace).collect();
-    ranges.sort_by(|one, other| one.metadata.name().cmp(other.metadata.name()));
+    ranges.stable_sort_by(|one, other| one.metadata.name().cmp(other.metadata.name()));
     match ranges.split_first() {
         None => text.line(0, "No LimitRange resource."),
         Some((first, others)) => {

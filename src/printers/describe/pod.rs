@@ -3,6 +3,7 @@
 use super::writer::{DescribeWriter, or_none};
 use super::{container, volume};
 use crate::date::rfc1123;
+use podlab_engine::Sort;
 use podlab_model::core::{Container, PodSpec, TopologySpreadConstraint};
 use podlab_model::selector::format_typed;
 use podlab_model::{Meta, Pod, metav1};
@@ -151,7 +152,7 @@ pub(super) fn write_topology_spread(text: &mut DescribeWriter, spec: &PodSpec, i
         return;
     }
 
-    constraints.sort_by_key(|constraint| &constraint.topology_key);
+    constraints.stable_sort_by_key(|constraint| &constraint.topology_key);
     text.multiline(
         &format!("{indent}Topology Spread Constraints"),
         constraints.into_iter().map(constraint_line),

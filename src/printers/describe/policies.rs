@@ -1,9 +1,8 @@
 //! `kubectl describe` for PodDisruptionBudgets, LimitRanges and NetworkPolicies.
 
-use std::collections::BTreeSet;
-
 use super::container::int_or_string;
 use super::writer::DescribeWriter;
+use podlab_engine::SortedSet;
 use podlab_model::Meta;
 use podlab_model::core::{LimitRange, LimitRangeItem};
 use podlab_model::metav1::LabelSelector;
@@ -60,7 +59,7 @@ pub(super) fn write_limit_rows(text: &mut DescribeWriter, range: &LimitRange, in
 fn write_item_rows(text: &mut DescribeWriter, item: &LimitRangeItem, indent: &str) {
     let columns =
         [&item.min, &item.max, &item.default_request, &item.default, &item.max_limit_request_ratio];
-    let resources: BTreeSet<&String> =
+    let resources: SortedSet<&String> =
         columns.iter().flat_map(|amounts| amounts.iter().flatten()).map(|(key, _)| key).collect();
     for resource in resources {
         let amounts = columns.map(|amounts| {

@@ -2,6 +2,7 @@
 //! `roleBindingDescriber`, `rbac/helpers.go`.
 
 use super::writer::DescribeWriter;
+use podlab_engine::Sort;
 use podlab_model::Meta;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::rbac::{PolicyRule, RoleRef, Subject};
@@ -18,7 +19,7 @@ pub(super) fn describe_role(
 
     let mut rules: Vec<PolicyRule> =
         compact(rules.unwrap_or_default().iter().flat_map(break_down_rule).collect());
-    rules.sort_by_key(sort_key);
+    rules.stable_sort_by_key(sort_key);
     for rule in &rules {
         let list = |texts: &Option<Vec<String>>| texts.clone().unwrap_or_default().join(" ");
         text.line(

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort};
 use podlab_model::core::{Event, PersistentVolumeClaim};
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::selector::Selector;
@@ -62,7 +62,7 @@ impl<'o> Related<'o> {
     pub fn events_of(&self, object: &Object) -> Vec<&'o Arc<Event>> {
         let mut events: Vec<_> =
             self.of_kind::<Event>().filter(|event| is_about(event, object)).collect();
-        events.sort_by_key(|event| event.last_timestamp.as_ref().map(|at| at.0));
+        events.stable_sort_by_key(|event| event.last_timestamp.as_ref().map(|at| at.0));
         events
     }
 
@@ -94,7 +94,7 @@ impl<'o> Related<'o> {
 
         let in_namespace = |pod: &&Arc<Pod>| pod.metadata.namespace() == claim.metadata.namespace();
         let mut pods: Vec<_> = self.of_kind::<Pod>().filter(in_namespace).filter(uses).collect();
-        pods.sort_by(|one, other| one.metadata.name().cmp(other.metadata.name()));
+        pods.stable_sort_by(|one, other| one.metadata.name().cmp(other.metadata.name()));
         pods
     }
 }

@@ -1,6 +1,7 @@
 //! `kubectl describe` for ResourceQuotas.
 
 use super::writer::DescribeWriter;
+use podlab_engine::Sort;
 use podlab_model::core::ResourceQuota;
 use podlab_model::quantity::Quantity;
 use podlab_model::{Meta, metav1};
@@ -48,7 +49,7 @@ fn write_scopes(text: &mut DescribeWriter, quota: &ResourceQuota, level: usize) 
         return;
     }
 
-    scopes.sort();
+    scopes.stable_sort();
     text.field(level, "Scopes", scopes.join(", "));
     let bullet = if level == 0 { " * " } else { "* " };
     for help in scopes.iter().filter_map(|scope| scope_help(scope)) {

@@ -3,6 +3,7 @@
 //!
 //! Source: `genericDescriber` and `printUnstructuredContent` of `describe.go`, `fatih/camelcase`.
 
+use podlab_engine::Sort;
 use serde_json::{Map, Value};
 
 use super::writer::DescribeWriter;
@@ -29,7 +30,7 @@ pub(super) fn describe(text: &mut DescribeWriter, object: &Object) {
 
 fn write_fields(text: &mut DescribeWriter, level: usize, fields: &Map<String, Value>, path: &str) {
     let mut names: Vec<&String> = fields.keys().collect();
-    names.sort();
+    names.stable_sort();
     for name in names {
         let path = format!("{path}.{name}");
         let Some(value) = fields.get(name).filter(|_| !SKIPPED.contains(&path.as_str())) else {

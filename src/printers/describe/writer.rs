@@ -7,7 +7,7 @@ use super::event::event_line;
 use super::related::Related;
 use crate::date;
 use crate::tabwriter::{Spacing, align, escape_terminal};
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort};
 use podlab_model::core::{Taint, Toleration};
 use podlab_model::{Meta, Object, metav1};
 
@@ -108,7 +108,8 @@ impl DescribeWriter {
 
     pub(super) fn taints(&mut self, taints: &[Taint]) {
         let mut taints: Vec<&Taint> = taints.iter().collect();
-        taints.sort_by(|one, other| (&one.effect, &one.key).cmp(&(&other.effect, &other.key)));
+        taints
+            .stable_sort_by(|one, other| (&one.effect, &one.key).cmp(&(&other.effect, &other.key)));
         let line = |taint: &Taint| match taint.value.as_deref() {
             Some(value) if !value.is_empty() => format!("{}={value}:{}", taint.key, taint.effect),
             _ => format!("{}:{}", taint.key, taint.effect),
@@ -118,7 +119,7 @@ impl DescribeWriter {
 
     pub(super) fn tolerations(&mut self, title: &str, tolerations: Option<&[Toleration]>) {
         let mut tolerations: Vec<&Toleration> = tolerations.unwrap_or_default().iter().collect();
-        tolerations.sort_by_key(|toleration| toleration.key.as_deref().unwrap_or_default());
+        tolerations.stable_sort_by_key(|toleration| toleration.key.as_deref().unwrap_or_default());
         self.multiline(title, tolerations.into_iter().map(toleration_line));
     }
 

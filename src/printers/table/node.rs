@@ -1,9 +1,7 @@
 //! Rows of Nodes.
 
-use std::collections::BTreeSet;
-
 use super::{Column, NONE, age, column, name, text_or, wide};
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedSet};
 use podlab_model::core::Node;
 use podlab_model::node::NodeExt;
 use podlab_model::{Meta, metav1};
@@ -81,5 +79,5 @@ fn role_of<'a>((key, value): (&'a str, &'a str)) -> Option<&'a str> {
 #[must_use]
 pub fn roles(meta: &metav1::ObjectMeta) -> Vec<&str> {
     let labels = meta.label_map().iter().map(|(key, value)| (key.as_str(), value.as_str()));
-    labels.filter_map(role_of).collect::<BTreeSet<_>>().into_iter().collect()
+    labels.filter_map(role_of).collect::<SortedSet<_>>().into_iter().collect()
 }

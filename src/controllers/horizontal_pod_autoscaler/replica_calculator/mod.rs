@@ -3,10 +3,10 @@
 //! Models `pkg/controller/podautoscaler/replica_calculator.go`. What a Pod uses is counted in
 //! thousandths of the resource's unit.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_model::metrics::{PodMetrics, SampleWindow};
 use podlab_model::{Meta, Pod, PodPhase, Quantity, time};
 
@@ -53,9 +53,9 @@ pub struct Proposal {
 #[derive(Default)]
 struct Groups {
     ready: usize,
-    unready: BTreeSet<String>,
-    missing: BTreeSet<String>,
-    ignored: BTreeSet<String>,
+    unready: SortedSet<String>,
+    missing: SortedSet<String>,
+    ignored: SortedSet<String>,
 }
 
 /// The samples of a resource from the answer of the metrics API.
@@ -76,7 +76,9 @@ pub fn samples(metrics: &[PodMetrics], resource: &str, container: &str) -> Sampl
             Sample { value: value(pod)?, measured: pod.sample_window },
         ))
     };
-    metrics.iter().filter_map(sample).collect()
+    let mut samples = Samples::new();
+    samples.extend(metrics.iter().filter_map(sample));
+    samples
 }
 
 impl Calculation<'_> {
@@ -233,7 +235,7 @@ impl Calculation<'_> {
     }
 
     /// What each Pod requests, in thousandths. Source: `calculateRequests`.
-    fn requests(&self) -> Result<BTreeMap<String, i64>, String> {
+    fn requests(&self) -> Result<SortedMap<String, i64>, String> {
         self.pods
             .iter()
             .map(|pod| Ok((pod.metadata.name().to_owned(), self.request(pod)?)))

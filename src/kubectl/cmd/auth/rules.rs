@@ -4,6 +4,7 @@
 //! `component-helpers/auth/rbac/validation/policy_compact.go`.
 
 use podlab_apiserver::authorization::rbac::escalation::{break_down_rule, compact};
+use podlab_engine::Sort;
 use podlab_model::authorization::SubjectRulesReviewStatus;
 use podlab_model::rbac::PolicyRule;
 use podlab_printers::tabwriter::TableWriter;
@@ -26,7 +27,7 @@ pub(super) fn table(status: &SubjectRulesReviewStatus, with_header: bool) -> Str
 
     let rules: Vec<PolicyRule> = resources.chain(paths).collect();
     let mut rules = compact(rules.iter().flat_map(break_down_rule).collect());
-    rules.sort_by_key(sort_key);
+    rules.stable_sort_by_key(sort_key);
 
     let header = HEADER.map(str::to_owned).to_vec();
     let rows: Vec<Vec<String>> =

@@ -1,8 +1,8 @@
 //! Keys and values of ConfigMaps and Secrets: `--from-literal`, `--from-file`, `--from-env-file`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_model::names;
 
 use crate::failure::Failure;
@@ -29,8 +29,8 @@ pub(super) fn read(
     flags: &DataFlags,
     kind: &str,
     name: &str,
-) -> Result<BTreeMap<String, Vec<u8>>, Failure> {
-    let mut data = BTreeMap::new();
+) -> Result<SortedMap<String, Vec<u8>>, Failure> {
+    let mut data = SortedMap::new();
     let mut add = |key: &str, value: Vec<u8>| {
         let errors = names::config_map_key(key);
         if !errors.is_empty() {

@@ -2,8 +2,7 @@
 //!
 //! Source: `kubectl/pkg/cmd/create/create_{role,clusterrole,rolebinding,clusterrolebinding}.go`.
 
-use std::collections::BTreeMap;
-
+use podlab_engine::SortedMap;
 use serde_json::{Value, json};
 
 use podlab_model::Kind;
@@ -102,7 +101,7 @@ pub(crate) fn cluster_role(
             let message = "aggregation rule must be specified without nonResourceURLs, resources or resourceNames";
             return Err(Failure::client(message));
         }
-        let labels: BTreeMap<&str, &str> =
+        let labels: SortedMap<&str, &str> =
             aggregation.iter().filter_map(|pair| pair.split_once('=')).collect();
         value["rules"] = json!([]);
         value["aggregationRule"] = json!({"clusterRoleSelectors": [{"matchLabels": labels}]});
@@ -153,7 +152,7 @@ fn rules(
     flags: &RuleFlags,
     verbs: &[&str],
 ) -> Result<Vec<Value>, Failure> {
-    let mut groups: BTreeMap<&'static str, Vec<String>> = BTreeMap::new();
+    let mut groups: SortedMap<&'static str, Vec<String>> = SortedMap::new();
     for arg in flags.resource.split() {
         let (resource, subresource) = arg.split_once('/').unwrap_or((arg, ""));
         if resource == "*" {

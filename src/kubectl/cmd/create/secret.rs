@@ -1,9 +1,8 @@
 //! `kubectl create secret generic|tls|docker-registry NAME`.
 
-use std::collections::BTreeMap;
-
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use podlab_engine::SortedMap;
 use serde_json::{Map, json};
 
 use podlab_model::Kind;
@@ -58,7 +57,7 @@ pub(crate) fn generic(session: &mut Session<'_>, flags: &GenericFlags) -> Result
 /// `kubectl create secret tls`.
 pub(crate) fn tls(session: &mut Session<'_>, flags: &TlsFlags) -> Result<(), Failure> {
     let name = name_arg(&flags.args, "create secret tls")?;
-    let mut entries = BTreeMap::new();
+    let mut entries = SortedMap::new();
     for (flag, key) in [(&flags.cert, "tls.crt"), (&flags.key, "tls.key")] {
         let Some(path) = flag.get() else {
             return Err(Failure::client("key and cert must be specified"));
@@ -102,7 +101,7 @@ pub(crate) fn docker_registry(
     // Built by hand to keep the field order of the Go struct.
     let config = format!("{{\"auths\":{{{}:{login}}}}}", json!(server));
 
-    let entries = BTreeMap::from([(".dockerconfigjson".to_owned(), config.into_bytes())]);
+    let entries = SortedMap::from([(".dockerconfigjson".to_owned(), config.into_bytes())]);
     submit_secret(session, &flags.create, name, Some("kubernetes.io/dockerconfigjson"), &entries)
 }
 
@@ -111,7 +110,7 @@ fn submit_secret(
     flags: &CreateFlags,
     name: &str,
     type_: Option<&str>,
-    data: &BTreeMap<String, Vec<u8>>,
+    data: &SortedMap<String, Vec<u8>>,
 ) -> Result<(), Failure> {
     let mut value = json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}});
     if !data.is_empty() {

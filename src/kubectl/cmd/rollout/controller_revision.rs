@@ -3,9 +3,9 @@
 //!
 //! Source: `kubectl/pkg/polymorphichelpers/{history,rollback}.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use serde_json::Value;
 
 use podlab_apiserver::PatchType;
@@ -27,7 +27,7 @@ use crate::session::Session;
 pub(super) fn revisions(
     session: &mut Session<'_>,
     set: &Object,
-) -> Result<BTreeMap<i64, Arc<ControllerRevision>>, Failure> {
+) -> Result<SortedMap<i64, Arc<ControllerRevision>>, Failure> {
     let selector = Selector::from_typed(selector_of(set));
     let selector = selector.map_err(|error| Failure::client(error.to_string()))?.to_string();
     let list = session.list(Kind::ControllerRevision, set.namespace(), &selector, "")?;

@@ -2,9 +2,9 @@
 //!
 //! Source: `kubectl/pkg/polymorphichelpers/history.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use serde_json::Value;
 
 use podlab_model::apps::{ControllerRevision, ReplicaSet};
@@ -79,7 +79,10 @@ struct Revision {
 }
 
 /// The revisions of an object, by number.
-fn history(session: &mut Session<'_>, object: &Object) -> Result<BTreeMap<i64, Revision>, Failure> {
+fn history(
+    session: &mut Session<'_>,
+    object: &Object,
+) -> Result<SortedMap<i64, Revision>, Failure> {
     if let Workload::Deployment(deployment) =
         Workload::from_object(object, "no history viewer has been implemented for \"{}\"")?
     {

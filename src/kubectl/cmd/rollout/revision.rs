@@ -1,8 +1,8 @@
 //! The workloads that `kubectl rollout` supports, and a Deployment's revisions (its ReplicaSets).
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_model::apps::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use podlab_model::core::PodTemplateSpec;
 use podlab_model::{Kind, Meta, Object, Selector};
@@ -76,7 +76,7 @@ impl<'o> Workload<'o> {
 pub(super) fn revisions(
     session: &mut Session<'_>,
     deployment: &Deployment,
-) -> Result<BTreeMap<i64, Arc<ReplicaSet>>, Failure> {
+) -> Result<SortedMap<i64, Arc<ReplicaSet>>, Failure> {
     let selector = Selector::from_typed(deployment.spec.as_ref().map(|spec| &spec.selector));
     let selector = selector.map_err(|error| Failure::client(error.to_string()))?.to_string();
     let list = session.list(Kind::ReplicaSet, deployment.metadata.namespace(), &selector, "")?;
