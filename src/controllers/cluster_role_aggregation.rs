@@ -40,6 +40,7 @@ impl Controller for ClusterRoleAggregation {
         let Some(role) = caches.get::<ClusterRole>("", &key.name) else { return Plan::none() };
         let Some(aggregation) = &role.aggregation_rule else { return Plan::none() };
 
+        // Each write triggers another sync, so the comparison is what ends the loop.
         let rules = aggregated_rules(role, aggregation, caches);
         if rules == role.rules.as_deref().unwrap_or_default() {
             return Plan::none();
@@ -79,5 +80,6 @@ fn aggregated_rules(
             }
         }
     }
+
     rules
 }

@@ -6,17 +6,17 @@
 
 use std::sync::Arc;
 
-use podlab_engine::Sort;
 use serde_json::{Value, json};
 
-use podlab_client::{Caches, Call, Ctx, Request, Verb};
+use podlab_client::{Caches, Call, Ctx, Delta, Plan, Request, Verb};
+use podlab_engine::Sort;
 use podlab_model::apps::ControllerRevision;
 use podlab_model::core::PodTemplateSpec;
 use podlab_model::meta::controller_reference;
 use podlab_model::metav1::ObjectMeta;
-use podlab_model::{Kind, Meta, RawExtension, Selector, go_dump};
+use podlab_model::{Kind, Meta, Pod, RawExtension, Selector, go_dump};
 
-use super::controller_ref::{ClaimedObjects, Orphans, claim_objects};
+use super::controller_ref::{ClaimedObjects, Orphans, claim_objects, claim_plan};
 use super::deployment::hash;
 
 /// The label of a Pod with the hash of its revision. Source: `apps.ControllerRevisionHashLabelKey`,
@@ -26,6 +26,40 @@ pub const REVISION_LABEL: &str = "controller-revision-hash";
 const HASH_LABEL: &str = "controller.kubernetes.io/hash";
 /// The default of `revisionHistoryLimit`.
 const DEFAULT_LIMIT: i32 = 10;
+
+/// The Pods and ControllerRevisions without a controller, which a StatefulSet or DaemonSet may
+/// adopt.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct OrphanedDependents {
+    pub(crate) pods: Orphans,
+    pub(crate) revisions: Orphans,
+}
+
+impl OrphanedDependents {
+    pub(crate) fn observe(&mut self, delta: &Delta) {
+        match delta.object().kind() {
+            Kind::Pod => self.pods.observe(delta),
+            _ => self.revisions.observe(delta),
+        }
+    }
+}
+
+/// The first stages of a sync of `owner`, which adopt and release its revisions and Pods.
+pub(crate) fn claim_dependents(
+    kind: Kind,
+    owner: &ObjectMeta,
+    revisions: &ClaimedObjects<ControllerRevision>,
+    pods: &ClaimedObjects<Pod>,
+    ctx: &Ctx<'_>,
+) -> Plan {
+    // One read of the owner serves both kinds of adoption.
+    let check =
+        pods.owner_check(kind, owner, ctx).or_else(|| revisions.owner_check(kind, owner, ctx));
+
+    let mut patches = revisions.patches(kind, owner, ctx);
+    patches.extend(pods.patches(kind, owner, ctx));
+    claim_plan(check, patches)
+}
 
 /// The ControllerRevisions of one owner, oldest first.
 #[derive(Clone, Debug, Default)]
@@ -60,18 +94,18 @@ impl History {
         claim.claimed.append(&mut claim.release);
 
         let mut all = claim.claimed.clone();
-        all.stable_sort_by_key(|one| {
-            (one.revision, one.metadata.created_at(), one.metadata.name().to_owned())
+        all.stable_sort_by_key(|revision| {
+            (revision.revision, revision.metadata.created_at(), revision.metadata.name().to_owned())
         });
         (Self { all }, claim)
     }
 
     #[must_use]
     pub fn named(&self, name: &str) -> Option<&Arc<ControllerRevision>> {
-        self.all.iter().find(|one| one.metadata.name() == name)
+        self.all.iter().find(|revision| revision.metadata.name() == name)
     }
 
-    /// The revision of `template`, or a new one. `owner` is an object of `kind`; `collisions`
+    /// The revision of `template`, or a new revision. `owner` is an object of `kind`; `collisions`
     /// counts its hash collisions so far.
     #[must_use]
     pub fn template_revision(
@@ -86,8 +120,11 @@ impl History {
 
         // Equal data, not an equal hash, identifies a revision: the hash changes with each
         // collision.
-        let known =
-            self.all.iter().rev().find(|one| one.data.as_ref().is_some_and(|held| held.0 == data));
+        let known = self
+            .all
+            .iter()
+            .rev()
+            .find(|revision| revision.data.as_ref().is_some_and(|held| held.0 == data));
         match known {
             Some(known) if known.revision.wrapping_add(1) == next => {
                 TemplateRevision::Current(Arc::clone(known))
@@ -98,7 +135,7 @@ impl History {
                 TemplateRevision::Earlier(earlier)
             }
             None => {
-                TemplateRevision::New(revision(kind, owner, template, data, (next, collisions)))
+                TemplateRevision::New(new_revision(kind, owner, template, data, next, collisions))
             }
         }
     }
@@ -110,8 +147,12 @@ impl History {
         limit: usize,
         is_live: impl Fn(&str) -> bool,
     ) -> Vec<Arc<ControllerRevision>> {
-        let unused: Vec<_> =
-            self.all.iter().filter(|one| !is_live(one.metadata.name())).cloned().collect();
+        let unused: Vec<_> = self
+            .all
+            .iter()
+            .filter(|revision| !is_live(revision.metadata.name()))
+            .cloned()
+            .collect();
         let count = unused.len().saturating_sub(limit);
         unused.into_iter().take(count).collect()
     }
@@ -125,11 +166,11 @@ impl History {
         ctx: &Ctx<'_>,
     ) -> Vec<Call> {
         let limit = usize::try_from(limit.unwrap_or(DEFAULT_LIMIT)).unwrap_or(0);
-        let delete = |revision: &Arc<ControllerRevision>| Call {
-            request: ctx.deletion(Kind::ControllerRevision, &revision.metadata),
-            tag,
-        };
-        self.surplus(limit, is_live).iter().map(delete).collect()
+        self.surplus(limit, is_live)
+            .iter()
+            .map(|revision| ctx.deletion(Kind::ControllerRevision, &revision.metadata))
+            .map(|request| Call { request, tag })
+            .collect()
     }
 }
 
@@ -162,12 +203,13 @@ impl TemplateRevision {
     }
 }
 
-fn revision(
+fn new_revision(
     kind: Kind,
     owner: &ObjectMeta,
     template: &PodTemplateSpec,
     data: Value,
-    (number, collisions): (i64, Option<i32>),
+    number: i64,
+    collisions: Option<i32>,
 ) -> ControllerRevision {
     // The name of a DaemonSet's revision has the hash of the template, that of a StatefulSet's the
     // hash of the data.

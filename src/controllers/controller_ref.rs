@@ -26,6 +26,17 @@ pub fn controller_uid(meta: &impl Meta) -> Option<&str> {
     meta.controller().map(|owner| owner.uid.as_str())
 }
 
+/// The cached object that controls `dependent`, if it is an `R`. One that has only the name of the
+/// owner, and another UID, is not it.
+pub(crate) fn controller_of<'c, R: Resource>(
+    dependent: &impl Meta,
+    caches: &'c Caches,
+) -> Option<&'c Arc<R>> {
+    let reference = dependent.controller().filter(|owner| owner.kind == R::KIND.name())?;
+    let owner = caches.get::<R>(dependent.namespace(), &reference.name)?;
+    (owner.meta().uid() == reference.uid).then_some(owner)
+}
+
 /// Objects of one kind without a controller, by namespace.
 #[derive(Clone, Debug, Default)]
 pub struct Orphans(SortedMap<Arc<str>, SortedSet<Arc<str>>>);
@@ -123,43 +134,62 @@ impl<R: Resource> ClaimedObjects<R> {
         owner: &ObjectMeta,
         ctx: &Ctx<'_>,
     ) -> Vec<Request> {
-        let adopt = |one: &Arc<R>| {
-            let finalizers = finalizer.map(|name| ("finalizers", json!([name])));
-            patch(ctx, one.as_ref(), json!([controller_reference(kind, owner)]), finalizers)
-        };
-        let release = |one: &Arc<R>| {
-            let finalizers =
-                finalizer.map(|name| ("$deleteFromPrimitiveList/finalizers", json!([name])));
-            patch(ctx, one.as_ref(), json!([{"$patch": "delete", "uid": owner.uid()}]), finalizers)
-        };
-        self.adopt.iter().map(adopt).chain(self.release.iter().map(release)).collect()
+        let mut patches = Vec::new();
+        for object in &self.adopt {
+            patches.push(adoption(R::KIND, object.meta(), kind, owner, finalizer, ctx));
+        }
+        for object in &self.release {
+            patches.push(release(R::KIND, object.meta(), owner, finalizer, ctx));
+        }
+        patches
     }
 }
 
 /// The first stages of a sync: [`ClaimedObjects::owner_check`], then the patches. Their calls have
 /// the tags [`CHECK`] and [`CLAIM`].
 pub(crate) fn claim_plan(check: Option<Request>, patches: Vec<Request>) -> Plan {
-    let tagged = |tag| move |request| Call { request, tag };
-    Plan::none()
-        .stage(check.into_iter().map(tagged(CHECK)).collect())
-        .stage(patches.into_iter().map(tagged(CLAIM)).collect())
+    let check = check.into_iter().map(|request| Call { request, tag: CHECK });
+    let patches = patches.into_iter().map(|request| Call { request, tag: CLAIM });
+    Plan::none().stage(check.collect()).stage(patches.collect())
 }
 
-fn patch<R: Resource>(
+fn adoption(
+    kind: Kind,
+    object: &ObjectMeta,
+    owner_kind: Kind,
+    owner: &ObjectMeta,
+    finalizer: Option<&str>,
     ctx: &Ctx<'_>,
-    object: &R,
-    references: Value,
-    more: Option<(&str, Value)>,
 ) -> Request {
-    let meta = object.meta();
-    // With the UID the patch fails if the object was replaced by another one of the same name.
-    let mut body = json!({"metadata": {"ownerReferences": references, "uid": meta.uid()}});
-    if let Some((field, value)) = more {
-        body["metadata"][field] = value;
+    let mut body = owners_patch(object, json!([controller_reference(owner_kind, owner)]));
+    if let Some(finalizer) = finalizer {
+        body["metadata"]["finalizers"] = json!([finalizer]);
     }
-    ctx.request(Verb::Patch, R::KIND, meta.namespace())
-        .named(meta.name())
-        .body(Body::Patch(PatchType::Strategic, body))
+    strategic_patch(kind, object, body, ctx)
+}
+
+fn release(
+    kind: Kind,
+    object: &ObjectMeta,
+    owner: &ObjectMeta,
+    finalizer: Option<&str>,
+    ctx: &Ctx<'_>,
+) -> Request {
+    let mut body = owners_patch(object, json!([{"$patch": "delete", "uid": owner.uid()}]));
+    if let Some(finalizer) = finalizer {
+        body["metadata"]["$deleteFromPrimitiveList/finalizers"] = json!([finalizer]);
+    }
+    strategic_patch(kind, object, body, ctx)
+}
+
+fn owners_patch(object: &ObjectMeta, references: Value) -> Value {
+    // With the UID the patch fails if the object was replaced by another one of the same name.
+    json!({"metadata": {"ownerReferences": references, "uid": object.uid()}})
+}
+
+fn strategic_patch(kind: Kind, object: &ObjectMeta, body: Value, ctx: &Ctx<'_>) -> Request {
+    let request = ctx.request(Verb::Patch, kind, object.namespace()).named(object.name());
+    request.body(Body::Patch(PatchType::Strategic, body))
 }
 
 /// Enqueues the owners of one kind whose selector matches an orphan.
@@ -199,9 +229,9 @@ pub fn patch_verdict(outcome: &Outcome) -> Verdict {
 /// being deleted must not adopt.
 #[must_use]
 pub fn owner_check_verdict(uid: &str, outcome: &Outcome) -> Verdict {
-    let same = |object: &Object| object.meta().uid() == uid && !object.meta().is_terminating();
-    match outcome {
-        Ok(response) if response.object().is_some_and(same) => Verdict::Continue,
+    let Ok(response) = outcome else { return Verdict::Retry };
+    match response.object() {
+        Some(owner) if owner.uid() == uid && !owner.is_terminating() => Verdict::Continue,
         _ => Verdict::Retry,
     }
 }

@@ -18,6 +18,7 @@ use podlab_model::{Kind, Meta, ObjectKey};
 /// `CustomResourceCleanupFinalizer`.
 const FINALIZER: &str = "customresourcecleanup.apiextensions.k8s.io";
 
+// The tags of calls.
 const DELETE: u64 = 1;
 const LIST: u64 = 2;
 const FINALIZE: u64 = 3;
@@ -67,7 +68,9 @@ impl Controller for CustomResourceFinalizer {
         // A merge patch replaces the whole list; the resource version guards against a lost update.
         let remaining: Vec<&String> =
             meta.finalizers.iter().flatten().filter(|one| *one != FINALIZER).collect();
-        let patch = json!({"metadata": {"finalizers": remaining, "resourceVersion": meta.resource_version}});
+        let patch = json!({
+            "metadata": {"finalizers": remaining, "resourceVersion": meta.resource_version},
+        });
         let request = ctx.request(Verb::Patch, key.kind, "").named(key.name.clone());
         let finalize =
             Call { request: request.body(Body::Patch(PatchType::Merge, patch)), tag: FINALIZE };

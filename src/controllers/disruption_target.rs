@@ -9,17 +9,16 @@ use podlab_model::{Meta, Pod, time};
 /// The Pod with the condition; `None` when it has it already.
 #[must_use]
 pub fn with_disruption_target(pod: &Pod, reason: &str, message: &str, now: SimTime) -> Option<Pod> {
-    let current = pod.condition("DisruptionTarget");
-    let same = |condition: &PodCondition| {
-        condition.status == "True"
-            && condition.reason.as_deref() == Some(reason)
-            && condition.message.as_deref() == Some(message)
-    };
-    if current.is_some_and(same) {
+    let already_true =
+        pod.condition("DisruptionTarget").filter(|condition| condition.status == "True");
+    if let Some(current) = already_true
+        && current.reason.as_deref() == Some(reason)
+        && current.message.as_deref() == Some(message)
+    {
         return None;
     }
 
-    let already_true = current.filter(|condition| condition.status == "True");
+    // The transition time changes only with the status.
     let since = already_true.and_then(|condition| condition.last_transition_time.clone());
     let condition = PodCondition {
         type_: "DisruptionTarget".to_owned(),

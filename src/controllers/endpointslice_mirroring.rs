@@ -7,8 +7,8 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan,
-    Reason, Recorder, Request, Verb, Verdict,
+    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Reason,
+    Recorder, Verb, Verdict,
 };
 use podlab_engine::{SimDuration, Sort, SortedMap};
 use podlab_model::core::{EndpointAddress, Endpoints, Service};
@@ -22,6 +22,7 @@ use super::endpointslice::slices::{MANAGED_BY, PortKey, SERVICE_NAME, port_key};
 use super::endpointslice::tracker::Tracker;
 use super::endpointslice::trigger;
 use super::rejection::is_namespace_terminating;
+use crate::calls::deletion_by_uid;
 
 /// The name of this controller in the label [`MANAGED_BY`].
 const MANAGER: &str = "endpointslicemirroring-controller.k8s.io";
@@ -86,27 +87,18 @@ impl Controller for EndpointSliceMirroringController {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Plan {
-        let of_service = |slice: &&Arc<EndpointSlice>| {
-            slice.metadata.label(SERVICE_NAME) == Some(&*key.name)
-                && slice.metadata.label(MANAGED_BY) == Some(MANAGER)
-        };
-        let existing: Vec<_> =
-            caches.list::<EndpointSlice>(&key.namespace).filter(of_service).cloned().collect();
+        let existing: Vec<_> = caches
+            .list::<EndpointSlice>(&key.namespace)
+            .filter(|slice| is_mirror_of(slice, &key.name))
+            .cloned()
+            .collect();
 
-        let endpoints = caches.get::<Endpoints>(&key.namespace, &key.name);
-        let service = caches.get::<Service>(&key.namespace, &key.name);
-        // A Service with a selector gets its slices from the EndpointSlice controller.
-        let has_no_selector = |service: &&Arc<Service>| {
-            service.spec.as_ref().is_none_or(|spec| spec.selector.is_none())
-        };
-        let endpoints = endpoints.filter(|endpoints| is_mirrored(&endpoints.metadata));
-        let (Some(endpoints), Some(_)) = (endpoints, service.filter(has_no_selector)) else {
+        let Some(endpoints) = endpoints_to_mirror(key, caches) else {
             self.tracker.forget(key);
-            return existing
-                .iter()
-                .fold(Plan::none(), |plan, slice| plan.then(deletion(slice, ctx)));
+            return delete_all(Plan::none(), existing.iter(), ctx);
         };
 
+        // A cache that lacks the last writes would make this sync create the same slices again.
         if self.tracker.is_stale(key, &existing) {
             return Plan::failed();
         }
@@ -151,27 +143,33 @@ impl Controller for EndpointSliceMirroringController {
 impl EndpointSliceMirroringController {
     /// Syncs the Endpoints when somebody else has changed a mirrored slice.
     fn on_slice(&mut self, delta: &Delta, enqueue: &mut Enqueue) {
-        let Some(slice) = delta.object().get::<EndpointSlice>() else { return };
-        if slice.metadata.label(MANAGED_BY) != Some(MANAGER) {
-            return;
-        }
-        let Some(name) = slice.metadata.label(SERVICE_NAME) else { return };
-        let key = ObjectKey::new(Kind::Endpoints, slice.metadata.namespace(), name);
-        let is_foreign = if delta.is_removal() {
-            self.tracker.observe_deletion(&key, slice.metadata.uid())
-        } else {
-            self.tracker.is_foreign_change(&key, slice)
-        };
-        if is_foreign {
+        if let Some(key) = self.tracker.observe(delta, MANAGER, Kind::Endpoints) {
             enqueue.add(key);
         }
     }
+}
+
+fn is_mirror_of(slice: &EndpointSlice, service: &str) -> bool {
+    slice.metadata.label(SERVICE_NAME) == Some(service)
+        && slice.metadata.label(MANAGED_BY) == Some(MANAGER)
+}
+
+fn endpoints_to_mirror<'c>(key: &ObjectKey, caches: &'c Caches) -> Option<&'c Arc<Endpoints>> {
+    // A Service with a selector gets its slices from the EndpointSlice controller.
+    let service = caches.get::<Service>(&key.namespace, &key.name)?;
+    if service.spec.as_ref().is_some_and(|spec| spec.selector.is_some()) {
+        return None;
+    }
+
+    let endpoints = caches.get::<Endpoints>(&key.namespace, &key.name)?;
+    is_mirrored(&endpoints.metadata).then_some(endpoints)
 }
 
 fn is_mirrored(meta: &ObjectMeta) -> bool {
     meta.label(SKIP) != Some("true") && meta.annotation(LEADER).is_none()
 }
 
+/// The contents of the slices that mirror `endpoints`. Addresses that are left out get an Event.
 fn wanted(
     endpoints: &Arc<Endpoints>,
     recorder: &mut Recorder,
@@ -212,7 +210,8 @@ fn wanted(
     if skipped > 0 {
         let skipped = skipped + invalid;
         let text = format!(
-            "A max of {MAX_PER_SUBSET} addresses can be mirrored to EndpointSlices per Endpoints subset. {skipped} addresses were skipped"
+            "A max of {MAX_PER_SUBSET} addresses can be mirrored to EndpointSlices per Endpoints \
+             subset. {skipped} addresses were skipped"
         );
         recorder.event(ctx, &object, EventType::Warning, "TooManyAddressesToMirror", text);
     }
@@ -254,11 +253,11 @@ fn plan(
     let mut create = Vec::new();
     let mut update = Vec::new();
     for ((family, key), SliceContent { ports, members }) in wanted {
-        let fits = |slice: &&Arc<EndpointSlice>| {
+        let fitting = spare.iter().position(|slice| {
             slice.address_type == family
                 && port_key(slice.ports.as_deref().unwrap_or_default()) == key
-        };
-        let found = spare.iter().position(fits).map(|index| spare.remove(index));
+        });
+        let found = fitting.map(|index| spare.remove(index));
         let slice = slice(endpoints, family, ports, members);
         match found {
             Some(found) if is_equal(found, &slice) => {}
@@ -280,7 +279,7 @@ fn plan(
     for slice in update {
         plan = plan.then(ctx.request_with(Verb::Update, slice));
     }
-    spare.into_iter().fold(plan, |plan, slice| plan.then(deletion(slice, ctx)))
+    delete_all(plan, spare.into_iter(), ctx)
 }
 
 fn slice(
@@ -317,18 +316,17 @@ fn slice(
 }
 
 fn is_equal(old: &EndpointSlice, new: &EndpointSlice) -> bool {
-    let sorted = |slice: &EndpointSlice| {
-        let mut all = slice.endpoints.clone().unwrap_or_default();
-        all.stable_sort_by(|one, two| one.addresses.cmp(&two.addresses));
-        all
-    };
-    let annotations =
-        |slice: &EndpointSlice| slice.metadata.annotations.clone().unwrap_or_default();
     old.metadata.labels == new.metadata.labels
-        && annotations(old) == annotations(new)
+        && old.metadata.annotations.iter().flatten().eq(new.metadata.annotations.iter().flatten())
         && old.metadata.owners().first().map(|owner| &owner.uid)
             == new.metadata.owners().first().map(|owner| &owner.uid)
-        && sorted(old) == sorted(new)
+        && sorted_endpoints(old) == sorted_endpoints(new)
+}
+
+fn sorted_endpoints(slice: &EndpointSlice) -> Vec<&Endpoint> {
+    let mut endpoints: Vec<_> = slice.endpoints.iter().flatten().collect();
+    endpoints.stable_sort_by(|one, two| one.addresses.cmp(&two.addresses));
+    endpoints
 }
 
 /// The new content with the name of an old slice.
@@ -338,9 +336,13 @@ fn renamed(mut slice: EndpointSlice, old: &EndpointSlice) -> EndpointSlice {
     slice
 }
 
-fn deletion(slice: &EndpointSlice, ctx: &Ctx<'_>) -> Request {
-    let options =
-        DeleteOptions { uid: Some(slice.metadata.uid().into()), ..DeleteOptions::default() };
-    let request = ctx.request(Verb::Delete, Kind::EndpointSlice, slice.metadata.namespace());
-    request.named(slice.metadata.name()).body(Body::Delete(options))
+fn delete_all<'s>(
+    mut plan: Plan,
+    slices: impl Iterator<Item = &'s Arc<EndpointSlice>>,
+    ctx: &Ctx<'_>,
+) -> Plan {
+    for slice in slices {
+        plan = plan.then(deletion_by_uid(Kind::EndpointSlice, &slice.metadata, ctx));
+    }
+    plan
 }

@@ -11,6 +11,8 @@ use podlab_model::core::{PersistentVolumeClaim, PersistentVolumeClaimTemplate};
 use podlab_model::meta::controller_reference;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 
+use crate::keys::key_of;
+
 #[derive(Clone, Debug)]
 pub struct EphemeralVolumeController;
 
@@ -28,22 +30,12 @@ impl Controller for EphemeralVolumeController {
     }
 
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
-        let mut add = |pod: &Arc<Pod>| {
-            if pod.spec.volumes.iter().flatten().any(|volume| volume.ephemeral.is_some()) {
-                enqueue.add(ObjectKey::new(
-                    Kind::Pod,
-                    pod.metadata.namespace(),
-                    pod.metadata.name(),
-                ));
-            }
-        };
-
         match delta.object() {
-            Object::Pod(pod) if delta.old.is_none() => add(pod),
+            Object::Pod(pod) if delta.old.is_none() => enqueue_if_ephemeral(pod, enqueue),
             // A claim that is deleted while its Pod exists is created again.
             Object::PersistentVolumeClaim(claim) if delta.is_removal() => {
                 for pod in caches.list::<Pod>(claim.metadata.namespace()) {
-                    add(pod);
+                    enqueue_if_ephemeral(pod, enqueue);
                 }
             }
             _ => {}
@@ -78,15 +70,11 @@ impl Controller for EphemeralVolumeController {
                 let namespace = &key.namespace;
                 let pod_name = &key.name;
                 let text = format!(
-                    "ephemeral volume {volume}: PVC {namespace}/{name} was not created for pod {namespace}/{pod_name} (pod is not owner)"
+                    "ephemeral volume {volume}: PVC {namespace}/{name} was not created for pod \
+                     {namespace}/{pod_name} (pod is not owner)"
                 );
-                recorder.event(
-                    ctx,
-                    &Object::Pod(Arc::clone(pod)),
-                    EventType::Warning,
-                    "FailedBinding",
-                    text,
-                );
+                let object = Object::Pod(Arc::clone(pod));
+                recorder.event(ctx, &object, EventType::Warning, "FailedBinding", text);
             }
         }
         plan
@@ -94,6 +82,12 @@ impl Controller for EphemeralVolumeController {
 
     fn clone_box(&self) -> Box<dyn Controller> {
         Box::new(self.clone())
+    }
+}
+
+fn enqueue_if_ephemeral(pod: &Pod, enqueue: &mut Enqueue) {
+    if pod.spec.volumes.iter().flatten().any(|volume| volume.ephemeral.is_some()) {
+        enqueue.add(key_of(Kind::Pod, &pod.metadata));
     }
 }
 

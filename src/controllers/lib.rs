@@ -8,6 +8,7 @@
 //! Reading order: [`manager`], [`expectations`], [`controller_ref`], [`replicaset`],
 //! [`deployment`], then any other.
 
+mod calls;
 pub mod cluster_role_aggregation;
 pub mod controller_history;
 pub mod controller_ref;
@@ -25,6 +26,7 @@ pub mod expectations;
 pub mod garbage_collector;
 pub mod horizontal_pod_autoscaler;
 pub mod job;
+mod keys;
 pub mod manager;
 pub mod namespace;
 pub mod node_ipam;

@@ -8,7 +8,7 @@ use podlab_client::{
     Caches, CallId, Component, Controller, Ctx, Delta, Election, Incoming, Informer, LeaderElector,
     Runner, Timer,
 };
-use podlab_engine::{CauseId, Sort, SortedMap, SortedSet};
+use podlab_engine::{CauseId, SortedMap, SortedSet};
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::{Kind, Resource};
 
@@ -43,24 +43,19 @@ impl ControllerManager {
 
     #[must_use]
     pub fn with(controllers: Vec<Box<dyn Controller>>) -> Self {
-        let mut kinds: Vec<Kind> =
-            controllers.iter().flat_map(|one| one.watches()).copied().collect();
-        kinds.stable_sort();
-        kinds.dedup();
-
-        let wants = |kind: &Kind| {
-            (0..controllers.len())
-                .filter(|one| controllers[*one].watches().contains(kind))
-                .collect()
-        };
-        let listeners = kinds.iter().map(|kind| (*kind, wants(kind))).collect();
+        let mut listeners: SortedMap<Kind, Vec<usize>> = SortedMap::new();
+        for (number, controller) in controllers.iter().enumerate() {
+            for kind in controller.watches() {
+                listeners.entry(*kind).or_default().push(number);
+            }
+        }
 
         let runners = (0..)
             .zip(controllers)
-            .map(|(number, one)| Runner::new(number, one).with_account())
+            .map(|(number, controller)| Runner::new(number, controller).with_account())
             .collect();
         Self {
-            caches: Caches::of(kinds),
+            caches: Caches::of(listeners.keys().copied()),
             runners,
             listeners,
             busy: SortedSet::new(),
@@ -130,6 +125,7 @@ impl ControllerManager {
                 continue;
             }
 
+            // A custom kind: each runner decides whether it wants it.
             for (number, runner) in self.runners.iter_mut().enumerate() {
                 runner.on_delta(delta, &self.caches, ctx.now);
                 self.busy.insert(number);
@@ -157,6 +153,7 @@ impl ControllerManager {
         let Some(informer) = self.caches.informer_for(&incoming) else { return };
         let deltas = informer.handle(incoming, ctx);
         self.watch_custom_kinds(&deltas, ctx);
+        // A standby keeps its caches filled, so that it can take over at once.
         if self.leads() {
             self.distribute(&deltas, ctx);
             self.work(ctx);
@@ -171,6 +168,7 @@ impl ControllerManager {
             if !self.runners.iter().any(|runner| runner.controller().watches_custom()) {
                 return;
             }
+
             let Some(kind) = preferred_kind(definition) else { continue };
             if delta.is_removal() {
                 if let Some(mut informer) = self.caches.take(kind) {
@@ -216,6 +214,7 @@ impl Component for ControllerManager {
         let mut elector = LeaderElector::new(NAME, identity, NAME);
         elector.start(ctx);
         self.elector = Some(elector);
+
         for informer in self.caches.informers_mut() {
             informer.start(ctx);
         }

@@ -6,13 +6,13 @@
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
-use podlab_engine::{SortedMap, SortedSet};
 use serde_json::json;
 
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, PatchType, Plan,
     Reason, Recorder, Verb, Verdict,
 };
+use podlab_engine::{SortedMap, SortedSet};
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, Object, ObjectKey};
 
@@ -49,9 +49,10 @@ impl CidrSet {
     /// The ranges with prefix length `mask` in `cluster`.
     #[must_use]
     pub fn new(cluster: (Ipv4Addr, u8), mask: u8) -> Self {
-        let bits = u32::from(mask.saturating_sub(cluster.1)).min(31);
+        let (base, cluster_mask) = cluster;
+        let bits = u32::from(mask.saturating_sub(cluster_mask)).min(31);
         Self {
-            base: cluster.0.to_bits(),
+            base: base.to_bits(),
             mask: mask.clamp(1, 32),
             count: 1 << bits,
             taken: SortedSet::new(),
@@ -117,17 +118,15 @@ impl Controller for NodeIpamController {
     }
 
     fn on_change(&mut self, delta: &Delta, _: &Caches, enqueue: &mut Enqueue) {
-        if let Some(gone) =
-            delta.old.as_ref().filter(|_| delta.is_removal()).and_then(|old| old.get::<Node>())
-        {
-            if let Some(cidr) = range_of(gone) {
+        let Some(node) = delta.object().get::<Node>() else { return };
+        if delta.is_removal() {
+            if let Some(cidr) = range_of(node) {
                 self.cidrs.release(cidr);
             }
             return;
         }
 
         // The allocations are stored only in the nodes, from which a new leader learns them.
-        let Some(node) = delta.new.as_ref().and_then(|new| new.get::<Node>()) else { return };
         match range_of(node) {
             Some(cidr) => self.cidrs.occupy(cidr),
             None if !node.metadata.is_terminating() => enqueue.add(delta.object().key()),
@@ -151,13 +150,8 @@ impl Controller for NodeIpamController {
         // The range is reserved before the patch is sent, so parallel syncs get different ones.
         let Some(index) = self.cidrs.allocate_next() else {
             let text = format!("Node {} status is now: CIDRNotAvailable", key.name);
-            recorder.event(
-                ctx,
-                &Object::from(Arc::clone(node)),
-                EventType::Normal,
-                "CIDRNotAvailable",
-                text,
-            );
+            let object = Object::from(Arc::clone(node));
+            recorder.event(ctx, &object, EventType::Normal, "CIDRNotAvailable", text);
             return Plan::failed();
         };
 
@@ -180,6 +174,8 @@ impl Controller for NodeIpamController {
     ) -> Verdict {
         let pending = self.pending.remove(&key.name);
         let Err(status) = outcome else { return Verdict::Continue };
+
+        // The retry allocates again, so the reserved range would leak.
         if let Some(index) = pending {
             let cidr = self.cidrs.cidr(index);
             self.cidrs.release(&cidr);

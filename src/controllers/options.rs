@@ -23,9 +23,12 @@ impl Options {
     #[must_use]
     pub fn for_nodes(nodes: usize) -> Self {
         let options = Self::default();
-        let ranges = 1_usize << (options.node_mask - options.cluster_cidr.1);
-        let wide = (Ipv4Addr::new(10, 128, 0, 0), 9);
-        if nodes <= ranges { options } else { Self { cluster_cidr: wide, ..options } }
+        let (_, cluster_mask) = options.cluster_cidr;
+        let ranges = 1_usize << (options.node_mask - cluster_mask);
+        if nodes <= ranges {
+            return options;
+        }
+        Self { cluster_cidr: (Ipv4Addr::new(10, 128, 0, 0), 9), ..options }
     }
 }
 

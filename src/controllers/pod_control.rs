@@ -63,8 +63,10 @@ impl PodControl {
         expectations: &mut Expectations,
         ctx: &Ctx<'_>,
     ) -> Vec<Call> {
-        let call = |pod| Call { request: ctx.request_with(Verb::Create, pod), tag };
-        let calls: Vec<Call> = pods.into_iter().map(call).collect();
+        let calls: Vec<Call> = pods
+            .into_iter()
+            .map(|pod| Call { request: ctx.request_with(Verb::Create, pod), tag })
+            .collect();
         self.to_create = calls.len();
         self.expect(expectations, ctx);
         calls
@@ -83,8 +85,10 @@ impl PodControl {
             .map(|pod| (pod.metadata.shared_name(), pod.metadata.shared_uid()))
             .collect();
         self.expect(expectations, ctx);
-        let call = |pod: &Arc<Pod>| Call { request: ctx.deletion(Kind::Pod, &pod.metadata), tag };
-        victims.iter().map(call).collect()
+        victims
+            .iter()
+            .map(|pod| Call { request: ctx.deletion(Kind::Pod, &pod.metadata), tag })
+            .collect()
     }
 
     fn expect(&self, expectations: &mut Expectations, ctx: &Ctx<'_>) {

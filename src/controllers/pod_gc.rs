@@ -14,6 +14,8 @@ use podlab_model::node::NodeExt;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, PodPhase};
 
 use super::disruption_target::with_disruption_target;
+use crate::calls::{live_get, tagged_call};
+use crate::keys::key_of;
 
 /// How often it looks. Source: `gc_controller.go`, `gcCheckPeriod`.
 const PERIOD: SimDuration = SimDuration::from_secs(20);
@@ -25,19 +27,25 @@ const THRESHOLD: usize = 12_500;
 /// `core/v1/well_known_taints.go`.
 const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
 
+/// The tag of the call that reads a node.
 const NODE: u64 = 1;
 
 #[derive(Clone, Debug, Default)]
 pub struct PodGarbageCollector {
-    /// Terminated Pods: whether they were evicted (those are deleted first), and when they were
-    /// created.
-    terminated: SortedMap<ObjectKey, (bool, SimTime)>,
+    terminated: SortedMap<ObjectKey, Terminated>,
     /// Pods that are being deleted and were never bound to a node.
     unscheduled: SortedSet<ObjectKey>,
     /// Missing nodes, and since when they are known to be missing.
     missing: SortedMap<Arc<str>, SimTime>,
     /// The Pods of a node that is being looked up.
     orphans: SortedMap<ObjectKey, Vec<Arc<Pod>>>,
+}
+
+/// What decides which terminated Pods go first: the evicted ones, then the oldest.
+#[derive(Clone, Copy, Debug)]
+struct Terminated {
+    was_evicted: bool,
+    created_at: SimTime,
 }
 
 impl Controller for PodGarbageCollector {
@@ -58,6 +66,7 @@ impl Controller for PodGarbageCollector {
         let exists = !delta.is_removal();
         let has_terminated = exists && pod.is_terminal();
         let is_unscheduled = exists && pod.metadata.is_terminating() && pod.node_name().is_empty();
+
         // The tests for emptiness save building a key for each change of each Pod.
         if has_terminated || !self.terminated.is_empty() {
             self.terminated.remove(&delta.object().key());
@@ -67,8 +76,11 @@ impl Controller for PodGarbageCollector {
         }
 
         if has_terminated {
-            let evicted = pod.status.reason.as_deref() == Some("Evicted");
-            self.terminated.insert(delta.object().key(), (evicted, pod.metadata.created_at()));
+            let terminated = Terminated {
+                was_evicted: pod.status.reason.as_deref() == Some("Evicted"),
+                created_at: pod.metadata.created_at(),
+            };
+            self.terminated.insert(delta.object().key(), terminated);
         }
         if is_unscheduled {
             self.unscheduled.insert(delta.object().key());
@@ -83,7 +95,7 @@ impl Controller for PodGarbageCollector {
         let mut to_delete: Vec<ObjectKey> = Vec::new();
         if self.terminated.len() > THRESHOLD {
             let mut oldest: Vec<_> = self.terminated.iter().collect();
-            oldest.stable_sort_by_key(|(_, (evicted, created))| (!*evicted, *created));
+            oldest.stable_sort_by_key(|(_, pod)| (!pod.was_evicted, pod.created_at));
             let surplus = self.terminated.len() - THRESHOLD;
             to_delete.extend(oldest.into_iter().take(surplus).map(|(key, _)| key.clone()));
         }
@@ -107,8 +119,7 @@ impl Controller for PodGarbageCollector {
         // A node that the cache lacks may just be new, so the API server is asked.
         if key.kind == Kind::Node {
             self.orphans.insert(key.clone(), caches.pods_on(&key.name).cloned().collect());
-            let request = ctx.request(Verb::Get, Kind::Node, "").named(key.name.clone());
-            return Plan::none().stage(vec![Call { request, tag: NODE }]);
+            return tagged_call(live_get(key, ctx), NODE);
         }
 
         let Some(pod) = caches.get::<Pod>(&key.namespace, &key.name) else { return Plan::none() };
@@ -149,11 +160,8 @@ impl Controller for PodGarbageCollector {
         }
 
         if ctx.trace.is_recording() {
-            ctx.record(
-                "collect",
-                key.path(),
-                format!("the node is gone: {} Pods go too", pods.len()),
-            );
+            let why = format!("the node is gone: {} Pods go too", pods.len());
+            ctx.record("collect", key.path(), why);
         }
         delete(&pods, Some(("DeletionByPodGC", "PodGC: node no longer exists")), ctx)
     }
@@ -168,6 +176,7 @@ impl PodGarbageCollector {
         let names = caches.store(Kind::Pod).into_iter().flat_map(|pods| pods.node_names());
         let missing: SortedSet<Arc<str>> =
             names.filter(|name| caches.get::<Node>("", name).is_none()).map(Arc::from).collect();
+
         self.missing.retain(|name, _| missing.contains(name));
         for name in missing {
             let since = *self.missing.entry(Arc::clone(&name)).or_insert(enqueue.now);
@@ -180,14 +189,15 @@ impl PodGarbageCollector {
 
 /// Pods that are being deleted on nodes with the taint [`OUT_OF_SERVICE`].
 fn out_of_service(caches: &Caches) -> Vec<ObjectKey> {
-    let is_down = |node: &&Arc<Node>| {
-        node.taints().iter().any(|taint| taint.key == OUT_OF_SERVICE) && !node.is_ready()
-    };
-    let pods =
-        caches.all::<Node>().filter(is_down).flat_map(|node| caches.pods_on(node.metadata.name()));
-    let key =
-        |pod: &Arc<Pod>| ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
-    pods.filter(|pod| pod.metadata.is_terminating()).map(key).collect()
+    let nodes = caches.all::<Node>().filter(|node| is_out_of_service(node));
+    let pods = nodes.flat_map(|node| caches.pods_on(node.metadata.name()));
+    pods.filter(|pod| pod.metadata.is_terminating())
+        .map(|pod| key_of(Kind::Pod, &pod.metadata))
+        .collect()
+}
+
+fn is_out_of_service(node: &Node) -> bool {
+    node.taints().iter().any(|taint| taint.key == OUT_OF_SERVICE) && !node.is_ready()
 }
 
 /// Sets the phase Failed and deletes the Pods with grace period 0, as there is no kubelet that

@@ -9,6 +9,7 @@ use podlab_model::meta::controller_reference;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, LazyMeta, Meta, Pod, names};
 
+/// The Pod that a template describes. Its copies share their metadata and spec.
 #[derive(Clone, Debug)]
 pub struct PodTemplate(Pod);
 
@@ -27,6 +28,7 @@ impl PodTemplate {
             ..ObjectMeta::default()
         });
         metadata.make_compact(Arc::new);
+
         let mut pod = Pod::new(ObjectMeta::default(), template.spec.clone().unwrap_or_default());
         pod.metadata = metadata;
         Self(pod)

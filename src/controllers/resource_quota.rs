@@ -7,11 +7,14 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use podlab_client::quota::{Usage, applies, usage_of};
-use podlab_client::{Caches, Controller, Ctx, Delta, Enqueue, Plan, Recorder, Subresource, Verb};
+use podlab_client::{Caches, Controller, Ctx, Delta, Enqueue, Plan, Recorder};
 use podlab_engine::{SimDuration, SimTime};
-use podlab_model::core::{PersistentVolumeClaim, ResourceQuota, ResourceQuotaStatus};
+use podlab_model::core::{ResourceQuota, ResourceQuotaStatus};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Quantity, time};
+
+use crate::calls::status_update;
+use crate::keys::key_of;
 
 /// `--resource-quota-sync-period`.
 const RESYNC: SimDuration = SimDuration::from_secs(300);
@@ -36,8 +39,6 @@ impl Controller for ResourceQuotaController {
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         // A change of the status alone comes from admission or from this controller.
         if let Some(quota) = delta.new.as_ref().and_then(|new| new.get::<ResourceQuota>()) {
-            let hard =
-                |quota: &ResourceQuota| quota.spec.as_ref().and_then(|spec| spec.hard.clone());
             let old = delta.old.as_ref().and_then(|old| old.get::<ResourceQuota>());
             if old.is_none_or(|old| hard(old) != hard(quota)) {
                 enqueue.add(delta.object().key());
@@ -46,11 +47,7 @@ impl Controller for ResourceQuotaController {
 
         if releases(delta) {
             for quota in caches.list::<ResourceQuota>(delta.object().namespace()) {
-                enqueue.add(ObjectKey::new(
-                    Kind::ResourceQuota,
-                    quota.metadata.namespace(),
-                    quota.metadata.name(),
-                ));
+                enqueue.add(key_of(Kind::ResourceQuota, &quota.metadata));
             }
         }
     }
@@ -61,11 +58,7 @@ impl Controller for ResourceQuotaController {
 
     fn on_tick(&mut self, caches: &Caches, enqueue: &mut Enqueue, _: &mut Ctx<'_>) {
         for quota in caches.all::<ResourceQuota>() {
-            enqueue.add(ObjectKey::new(
-                Kind::ResourceQuota,
-                quota.metadata.namespace(),
-                quota.metadata.name(),
-            ));
+            enqueue.add(key_of(Kind::ResourceQuota, &quota.metadata));
         }
     }
 
@@ -80,7 +73,7 @@ impl Controller for ResourceQuotaController {
             return Plan::none();
         };
 
-        let hard = quota.spec.as_ref().and_then(|spec| spec.hard.clone()).unwrap_or_default();
+        let hard = hard(quota).cloned().unwrap_or_default();
         let used = usage(quota, caches, ctx.now);
         let status = quota.status.clone().unwrap_or_default();
         if status.hard.as_ref() == Some(&hard)
@@ -95,12 +88,16 @@ impl Controller for ResourceQuotaController {
         }
         let mut quota = (**quota).clone();
         quota.status = Some(ResourceQuotaStatus { hard: Some(hard), used: Some(amounts) });
-        Plan::call(ctx.request_with(Verb::Update, quota).part(Subresource::Status))
+        Plan::call(status_update(quota, ctx))
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {
         Box::new(*self)
     }
+}
+
+fn hard(quota: &ResourceQuota) -> Option<&BTreeMap<String, WireQuantity>> {
+    quota.spec.as_ref()?.hard.as_ref()
 }
 
 /// The usage of every resource that the quota limits.
@@ -109,6 +106,7 @@ pub fn usage(quota: &ResourceQuota, caches: &Caches, now: SimTime) -> Usage {
     let hard = quota.spec.iter().flat_map(|spec| spec.hard.iter().flatten());
     let mut used = Usage::new();
     used.extend(hard.map(|(resource, _)| (resource.clone(), Quantity::ZERO)));
+
     let namespace = quota.metadata.namespace();
     for store in COUNTED.iter().filter_map(|kind| caches.store(*kind)) {
         for object in store
@@ -128,15 +126,17 @@ pub fn usage(quota: &ResourceQuota, caches: &Caches, now: SimTime) -> Usage {
 /// A Pod whose grace period is over does not count, even if its kubelet has not confirmed its end.
 /// Source: `pkg/quota/v1/evaluator/core/pods.go`, `QuotaV1Pod`.
 fn counts(object: &Object, now: SimTime) -> bool {
-    let meta = object.meta();
     if object.kind() != Kind::Pod {
         return true;
     }
-    meta.deletion_timestamp.as_ref().zip(meta.deletion_grace_period_seconds).is_none_or(
-        |(at, grace)| {
-            time::sim_time(at.0) + SimDuration::from_secs(u64::try_from(grace).unwrap_or(0)) >= now
-        },
-    )
+    let meta = object.meta();
+    let (Some(at), Some(grace)) = (&meta.deletion_timestamp, meta.deletion_grace_period_seconds)
+    else {
+        return true;
+    };
+
+    let grace = SimDuration::from_secs(u64::try_from(grace).unwrap_or(0));
+    time::sim_time(at.0) + grace >= now
 }
 
 fn same(status: &BTreeMap<String, WireQuantity>, used: &Usage) -> bool {
@@ -155,10 +155,8 @@ fn releases(delta: &Delta) -> bool {
             old.spec.as_ref().map(|spec| &spec.type_) != new.spec.as_ref().map(|spec| &spec.type_)
         }
         (Object::PersistentVolumeClaim(old), Object::PersistentVolumeClaim(new)) => {
-            let resources = |claim: &PersistentVolumeClaim| {
-                claim.spec.as_ref().map(|spec| spec.resources.clone())
-            };
-            resources(old) != resources(new)
+            old.spec.as_ref().map(|spec| &spec.resources)
+                != new.spec.as_ref().map(|spec| &spec.resources)
         }
         _ => false,
     }

@@ -11,15 +11,12 @@ use podlab_model::custom_kind::{is_established, kinds_of};
 /// The kind for `apiVersion` and `kind` of an object; `None` if it is not served.
 #[must_use]
 pub fn kind_of(api_version: &str, kind: &str, caches: &Caches) -> Option<Kind> {
-    let declared = || {
-        let definitions = caches
-            .all::<CustomResourceDefinition>()
-            .filter(|definition| is_established(definition));
+    Kind::from_gvk(api_version, kind).or_else(|| {
+        let definitions = caches.all::<CustomResourceDefinition>();
         definitions
             .filter_map(|definition| preferred_kind(definition))
-            .find(|one| one.info().matches_gvk(api_version, kind))
-    };
-    Kind::from_gvk(api_version, kind).or_else(declared)
+            .find(|custom| custom.info().matches_gvk(api_version, kind))
+    })
 }
 
 /// The preferred kind of a definition, if it is served.

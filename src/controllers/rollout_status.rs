@@ -75,20 +75,19 @@ fn reason(pod: &Pod) -> String {
         return "Terminating".to_owned();
     }
 
-    let statuses =
+    // The earliest obstacle is the one to show: scheduling, then a container, then readiness.
+    let mut statuses =
         pod.status.init_container_statuses.iter().flatten().chain(pod.container_statuses());
-    let mut states =
-        statuses.filter_map(|status| status.state.as_ref()?.waiting.as_ref()?.reason.clone());
-    let condition = |type_: &str| {
-        let condition = pod.condition(type_).filter(|condition| condition.status == "False")?;
-        condition.reason.clone()
-    };
+    let waiting =
+        statuses.find_map(|status| status.state.as_ref()?.waiting.as_ref()?.reason.as_deref());
+    let reason = false_condition_reason(pod, "PodScheduled")
+        .or(waiting)
+        .or_else(|| false_condition_reason(pod, "Ready"));
+    reason.unwrap_or_else(|| pod.phase()).to_owned()
+}
 
-    let container = states.next();
-    condition("PodScheduled")
-        .or(container)
-        .or_else(|| condition("Ready"))
-        .unwrap_or_else(|| pod.phase().to_owned())
+fn false_condition_reason<'p>(pod: &'p Pod, type_: &str) -> Option<&'p str> {
+    pod.condition(type_).filter(|condition| condition.status == "False")?.reason.as_deref()
 }
 
 /// `None` for kinds without a rollout.

@@ -6,21 +6,21 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
-    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Reason, Recorder, Verb, Verdict,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Recorder, Verb, Verdict,
 };
 use podlab_model::core::{ConfigMap, Namespace};
 use podlab_model::{Kind, Meta, ObjectKey};
 
-use super::rejection::is_namespace_terminating;
+use super::rejection::namespace_default_verdict;
 use super::service_account::is_active;
 
 /// The ConfigMap and its key.
 const NAME: &str = "kube-root-ca.crt";
 const KEY: &str = "ca.crt";
 const DESCRIPTION_KEY: &str = "kubernetes.io/description";
-const DESCRIPTION: &str = "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints \
-    such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of \
-    Kubernetes clusters.";
+const DESCRIPTION: &str = "Contains a CA bundle that can be used to verify the kube-apiserver when \
+    using internal endpoints such as the internal service IP or kubernetes.default.svc. No other \
+    usage is guaranteed across distributions of Kubernetes clusters.";
 
 #[derive(Clone, Debug)]
 pub struct RootCaPublisher {
@@ -71,6 +71,7 @@ impl Controller for RootCaPublisher {
         let mut data = BTreeMap::new();
         data.insert(KEY.to_owned(), self.root_ca.to_string());
         let description = (DESCRIPTION_KEY.to_owned(), DESCRIPTION.to_owned());
+
         match caches.get::<ConfigMap>(&key.name, NAME) {
             None => {
                 let mut map = ConfigMap { data: Some(data), ..ConfigMap::default() };
@@ -106,14 +107,7 @@ impl Controller for RootCaPublisher {
         _: &mut Recorder,
         _: &mut Ctx<'_>,
     ) -> Verdict {
-        match outcome {
-            Ok(_) => Verdict::Continue,
-            // If somebody else has created it, the watch triggers the next sync.
-            Err(status) if status.is(Reason::AlreadyExists) || is_namespace_terminating(status) => {
-                Verdict::Continue
-            }
-            Err(_) => Verdict::Retry,
-        }
+        namespace_default_verdict(outcome)
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {

@@ -95,6 +95,7 @@ impl<T: Default> SelectedPods<T> {
                 Some(pod) => selection.pods.insert(Arc::clone(&name), Arc::clone(pod)),
                 None => selection.pods.remove(&name),
             };
+
             match (&old, &new) {
                 (None, None) => continue,
                 (None, Some(_)) => owners.entry(name).or_default().push(Arc::clone(&owner.name)),

@@ -3,12 +3,12 @@
 //! Models `pkg/controller/serviceaccount/serviceaccounts_controller.go`.
 
 use podlab_client::{
-    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Reason, Recorder, Verb, Verdict,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Recorder, Verb, Verdict,
 };
 use podlab_model::core::{Namespace, ServiceAccount};
 use podlab_model::{Kind, ObjectKey};
 
-use super::rejection::is_namespace_terminating;
+use super::rejection::namespace_default_verdict;
 
 /// The ServiceAccount that every namespace has.
 const DEFAULT: &str = "default";
@@ -64,13 +64,7 @@ impl Controller for ServiceAccountController {
         _: &mut Recorder,
         _: &mut Ctx<'_>,
     ) -> Verdict {
-        match outcome {
-            Ok(_) => Verdict::Continue,
-            Err(status) if status.is(Reason::AlreadyExists) || is_namespace_terminating(status) => {
-                Verdict::Continue
-            }
-            Err(_) => Verdict::Retry,
-        }
+        namespace_default_verdict(outcome)
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {

@@ -3,19 +3,21 @@
 //!
 //! Models `pkg/controller/serviceaccount/tokens_controller.go`.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::{Map, Value};
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, Plan, Reason,
-    Recorder, Verb, Verdict,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Recorder, Verb, Verdict,
 };
 use podlab_model::core::{Secret, ServiceAccount};
 use podlab_model::jwt::{Key, LEGACY_CLAIMS, LEGACY_ISSUER};
 use podlab_model::{ByteString, Kind, Meta, ObjectKey, Resource};
 
 use super::options::Options;
+use crate::calls::deletion_by_uid;
+use crate::keys::key_of;
 
 const TYPE: &str = "kubernetes.io/service-account-token";
 /// The annotations that name the ServiceAccount of a Secret.
@@ -36,23 +38,18 @@ impl TokensController {
 
     /// The Secret with its missing fields; `None` when it is complete.
     fn filled(&self, secret: &Secret, account: &ServiceAccount) -> Option<Secret> {
-        let namespace = secret.metadata.namespace();
-        let uid = account.metadata.uid();
         let mut filled = secret.clone();
+
+        // What the Secret has already is kept, so a token stays valid.
         let data = filled.data.get_or_insert_default();
-        let mut fill = |key: &str, make: &dyn Fn() -> String| {
-            if data.get(key).is_none_or(|value| value.0.is_empty()) {
-                data.insert(key.to_owned(), ByteString(make().into_bytes()));
-            }
-        };
         if !self.root_ca.is_empty() {
-            fill("ca.crt", &|| self.root_ca.to_string());
+            fill(data, "ca.crt", || self.root_ca.to_string());
         }
-        fill("namespace", &|| namespace.to_owned());
-        fill("token", &|| self.token(secret, account));
+        fill(data, "namespace", || secret.metadata.namespace().to_owned());
+        fill(data, "token", || self.token(secret, account));
 
         let annotations = filled.metadata.annotations.get_or_insert_default();
-        annotations.insert(ACCOUNT_UID.to_owned(), uid.to_owned());
+        annotations.insert(ACCOUNT_UID.to_owned(), account.metadata.uid().to_owned());
         (filled != *secret).then_some(filled)
     }
 
@@ -66,6 +63,12 @@ impl TokensController {
         claims.insert("iss".into(), LEGACY_ISSUER.into());
         claims.insert("sub".into(), format!("system:serviceaccount:{namespace}:{name}").into());
         self.key.sign(&Value::Object(claims))
+    }
+}
+
+fn fill(data: &mut BTreeMap<String, ByteString>, key: &str, value: impl FnOnce() -> String) {
+    if data.get(key).is_none_or(|present| present.0.is_empty()) {
+        data.insert(key.to_owned(), ByteString(value().into_bytes()));
     }
 }
 
@@ -98,11 +101,7 @@ impl Controller for TokensController {
             let secrets = caches.list::<Secret>(object.namespace());
             let own = secrets.filter(|secret| account_of(secret) == Some(object.name()));
             for secret in own {
-                enqueue.add(ObjectKey::new(
-                    Kind::Secret,
-                    object.namespace(),
-                    secret.metadata.name(),
-                ));
+                enqueue.add(key_of(Kind::Secret, &secret.metadata));
             }
         }
     }
@@ -127,15 +126,7 @@ impl Controller for TokensController {
                 Some(filled) => Plan::call(ctx.request_with(Verb::Update, filled)),
                 None => Plan::none(),
             },
-            None => {
-                let options = DeleteOptions {
-                    uid: Some(secret.metadata.uid().into()),
-                    ..DeleteOptions::default()
-                };
-                let delete =
-                    ctx.request(Verb::Delete, Kind::Secret, &key.namespace).named(key.name.clone());
-                Plan::call(delete.body(Body::Delete(options)))
-            }
+            None => Plan::call(deletion_by_uid(Kind::Secret, &secret.metadata, ctx)),
         }
     }
 
@@ -147,11 +138,7 @@ impl Controller for TokensController {
         _: &mut Recorder,
         _: &mut Ctx<'_>,
     ) -> Verdict {
-        match outcome {
-            Ok(_) => Verdict::Continue,
-            Err(status) if status.is(Reason::NotFound) => Verdict::Drop,
-            Err(_) => Verdict::Retry,
-        }
+        Verdict::from_outcome(outcome, Verdict::Drop)
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {

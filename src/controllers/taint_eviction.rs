@@ -6,16 +6,18 @@
 use std::sync::Arc;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan,
-    Reason, Recorder, Subresource, Verb, Verdict,
+    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Reason,
+    Recorder, Subresource, Verb, Verdict,
 };
 use podlab_engine::{SimDuration, SimTime, SortedMap};
-use podlab_model::core::{Node, ObjectReference, Taint, Toleration};
+use podlab_model::core::{Node, Taint, Toleration};
 use podlab_model::node::NodeExt;
 use podlab_model::toleration::tolerates;
-use podlab_model::{Kind, Meta, ObjectKey, Pod};
+use podlab_model::{Kind, ObjectKey, Pod};
 
 use super::disruption_target::with_disruption_target;
+use crate::calls::deletion_by_uid;
+use crate::keys::{core_reference, key_of};
 
 #[derive(Clone, Debug, Default)]
 pub struct TaintEvictionController {
@@ -25,6 +27,7 @@ pub struct TaintEvictionController {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Scheduled {
+    /// When the controller first saw the taints.
     since: SimTime,
     at: SimTime,
 }
@@ -77,40 +80,9 @@ impl Controller for TaintEvictionController {
     }
 
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
-        let old = delta.old.as_ref();
-        let new = delta.new.as_ref();
-        if delta.object().kind() == Kind::Node {
-            let taints = |node: Option<&Arc<Node>>| {
-                node.map(|node| no_execute_taints(node).cloned().collect::<Vec<_>>())
-            };
-            let old = taints(old.and_then(|old| old.get()));
-            let new = taints(new.and_then(|new| new.get()));
-            if old.unwrap_or_default() != new.unwrap_or_default() {
-                for pod in caches.pods_on(delta.object().name()) {
-                    enqueue.add(key_of(pod));
-                }
-            }
-            return;
-        }
-
-        let Some(pod) = new.or(old).and_then(|object| object.get::<Pod>()) else { return };
-        let before = old.and_then(|object| object.get::<Pod>()).filter(|_| new.is_some());
-
-        // Of a Pod only its node and its tolerations matter.
-        let same_tolerations = |old: &Pod| {
-            Arc::ptr_eq(&old.spec, &pod.spec) || old.spec.tolerations == pod.spec.tolerations
-        };
-        let moved =
-            before.is_none_or(|old| old.node_name() != pod.node_name() || !same_tolerations(old));
-        let gone = new.is_none() && self.scheduled.contains_key(&key_of(pod));
-        let tainted = || {
-            caches
-                .get::<Node>("", pod.node_name())
-                .is_some_and(|node| no_execute_taints(node).next().is_some())
-        };
-
-        if gone || (moved && new.is_some() && !pod.node_name().is_empty() && tainted()) {
-            enqueue.add(key_of(pod));
+        match delta.object().kind() {
+            Kind::Node => on_node(delta, caches, enqueue),
+            _ => self.on_pod(delta, caches, enqueue),
         }
     }
 
@@ -122,15 +94,8 @@ impl Controller for TaintEvictionController {
         ctx: &mut Ctx<'_>,
     ) -> Plan {
         let pod = caches.get::<Pod>(&key.namespace, &key.name);
-        let node = pod.and_then(|pod| caches.get::<Node>("", pod.node_name()));
-        let toleration_time = pod.zip(node).map_or(TolerationTime::Forever, |(pod, node)| {
-            toleration_time(
-                no_execute_taints(node),
-                pod.spec.tolerations.as_deref().unwrap_or_default(),
-            )
-        });
-
-        let Some((pod, TolerationTime::For(span))) = pod.map(|pod| (pod, toleration_time)) else {
+        let tolerated = pod.map(|pod| (pod, toleration_time_on_node(pod, caches)));
+        let Some((pod, TolerationTime::For(span))) = tolerated else {
             self.cancel(key, recorder, ctx);
             return Plan::none();
         };
@@ -168,6 +133,7 @@ impl Controller for TaintEvictionController {
             Ok(_) => Verdict::Continue,
             Err(status) if status.is(Reason::NotFound) => Verdict::Continue,
             Err(_) => {
+                // The retry must find the eviction due, and not done.
                 self.schedule(key, ctx.now, ctx.now);
                 Verdict::Retry
             }
@@ -189,6 +155,30 @@ impl TaintEvictionController {
         self.scheduled.iter().filter_map(|(key, scheduled)| Some((key, scheduled.as_ref()?.at)))
     }
 
+    fn on_pod(&self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
+        let Some(pod) = delta.object().get::<Pod>() else { return };
+        if delta.is_removal() {
+            let key = key_of(Kind::Pod, &pod.metadata);
+            if self.scheduled.contains_key(&key) {
+                enqueue.add(key);
+            }
+            return;
+        }
+
+        // Of a Pod only its node and its tolerations matter.
+        if let Some(old) = delta.old.as_ref().and_then(|old| old.get::<Pod>())
+            && old.node_name() == pod.node_name()
+            && (Arc::ptr_eq(&old.spec, &pod.spec) || old.spec.tolerations == pod.spec.tolerations)
+        {
+            return;
+        }
+
+        let node = caches.get::<Node>("", pod.node_name());
+        if node.is_some_and(|node| no_execute_taints(node).next().is_some()) {
+            enqueue.add(key_of(Kind::Pod, &pod.metadata));
+        }
+    }
+
     fn schedule(&mut self, key: &ObjectKey, since: SimTime, at: SimTime) -> SimTime {
         self.scheduled.insert(key.clone(), Some(Scheduled { since, at }));
         at
@@ -197,29 +187,40 @@ impl TaintEvictionController {
     fn cancel(&mut self, key: &ObjectKey, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
         if let Some(Some(_)) = self.scheduled.remove(key) {
             let text = format!("Cancelling deletion of Pod {}", key.namespaced_name());
-            recorder.event_about(ctx, about(key), EventType::Normal, "TaintManagerEviction", text);
+            recorder.event_about(
+                ctx,
+                core_reference(key),
+                EventType::Normal,
+                "TaintManagerEviction",
+                text,
+            );
         }
     }
 }
 
-fn key_of(pod: &Pod) -> ObjectKey {
-    ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name())
+/// Enqueues the Pods of a node whose NoExecute taints have changed.
+fn on_node(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
+    let [old, new] = [&delta.old, &delta.new].map(|side| {
+        let node = side.as_ref().and_then(|object| object.get::<Node>());
+        node.into_iter().flat_map(|node| no_execute_taints(node))
+    });
+    if old.ne(new) {
+        for pod in caches.pods_on(delta.object().name()) {
+            enqueue.add(key_of(Kind::Pod, &pod.metadata));
+        }
+    }
 }
 
-/// A reference without UID, as the Pod may be gone.
-fn about(key: &ObjectKey) -> ObjectReference {
-    ObjectReference {
-        api_version: Some("v1".to_owned()),
-        kind: Some("Pod".to_owned()),
-        namespace: Some(key.namespace.to_string()),
-        name: Some(key.name.to_string()),
-        ..ObjectReference::default()
-    }
+fn toleration_time_on_node(pod: &Pod, caches: &Caches) -> TolerationTime {
+    let Some(node) = caches.get::<Node>("", pod.node_name()) else {
+        return TolerationTime::Forever;
+    };
+    toleration_time(no_execute_taints(node), pod.spec.tolerations.as_deref().unwrap_or_default())
 }
 
 fn evict(pod: &Arc<Pod>, key: &ObjectKey, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
     let text = format!("Marking for deletion Pod {}", key.namespaced_name());
-    recorder.event_about(ctx, about(key), EventType::Normal, "TaintManagerEviction", text);
+    recorder.event_about(ctx, core_reference(key), EventType::Normal, "TaintManagerEviction", text);
     if ctx.trace.is_recording() {
         ctx.record("evict", key.path(), "a taint of its node is not tolerated any longer");
     }
@@ -232,10 +233,7 @@ fn evict(pod: &Arc<Pod>, key: &ObjectKey, recorder: &mut Recorder, ctx: &mut Ctx
     }
 
     // A plain deletion and not an eviction: disruption budgets do not apply.
-    let options =
-        DeleteOptions { uid: Some(pod.metadata.uid().into()), ..DeleteOptions::default() };
-    let request = ctx.request(Verb::Delete, Kind::Pod, &key.namespace).named(key.name.clone());
-    plan.then(request.body(Body::Delete(options)))
+    plan.then(deletion_by_uid(Kind::Pod, &pod.metadata, ctx))
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@
 
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, Plan, Propagation,
-    Reason, Recorder, Verb, Verdict,
+    Recorder, Verb, Verdict,
 };
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::batch::Job;
@@ -40,12 +40,12 @@ impl Controller for TtlAfterFinishedController {
         _: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Plan {
-        let job = caches
-            .get::<Job>(&key.namespace, &key.name)
-            .filter(|job| !job.metadata.is_terminating());
-        let Some((job, at)) = job.and_then(|job| Some((job, expires_at(job)?))) else {
+        let Some(job) = caches.get::<Job>(&key.namespace, &key.name) else { return Plan::none() };
+        if job.metadata.is_terminating() {
             return Plan::none();
-        };
+        }
+
+        let Some(at) = expires_at(job) else { return Plan::none() };
         if at > ctx.now {
             return Plan::after(at.since(ctx.now));
         }
@@ -69,10 +69,7 @@ impl Controller for TtlAfterFinishedController {
         _: &mut Recorder,
         _: &mut Ctx<'_>,
     ) -> Verdict {
-        match outcome {
-            Err(status) if !status.is(Reason::NotFound) => Verdict::Retry,
-            _ => Verdict::Continue,
-        }
+        Verdict::from_outcome(outcome, Verdict::Continue)
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {

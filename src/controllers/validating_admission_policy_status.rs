@@ -2,7 +2,7 @@
 //!
 //! Models `pkg/controller/validatingadmissionpolicystatus/controller.go`.
 
-use podlab_client::{Caches, Controller, Ctx, Delta, Enqueue, Plan, Recorder, Subresource, Verb};
+use podlab_client::{Caches, Controller, Ctx, Delta, Enqueue, Plan, Recorder};
 use podlab_engine::Sort;
 use podlab_model::admissionregistration::{
     ExpressionWarning, NamedRuleWithOperations, TypeChecking, ValidatingAdmissionPolicy,
@@ -10,6 +10,8 @@ use podlab_model::admissionregistration::{
 };
 use podlab_model::cel::field_check::undefined_fields;
 use podlab_model::{Kind, ObjectKey};
+
+use crate::calls::status_update;
 
 /// At most this many kinds are checked. Source: `typechecking.go`, `maxTypesToCheck`.
 const KINDS_MAX: usize = 10;
@@ -40,6 +42,7 @@ impl Controller for ValidatingAdmissionPolicyStatus {
         let Some(policy) = caches.get::<ValidatingAdmissionPolicy>("", &key.name) else {
             return Plan::none();
         };
+        // Each generation is checked once.
         let status = policy.status.clone().unwrap_or_default();
         if status.observed_generation == policy.metadata.generation {
             return Plan::none();
@@ -50,7 +53,7 @@ impl Controller for ValidatingAdmissionPolicyStatus {
         let status = policy.status.get_or_insert_default();
         status.observed_generation = policy.metadata.generation;
         status.type_checking = Some(TypeChecking { expression_warnings: warnings });
-        Plan::call(ctx.request_with(Verb::Update, policy).part(Subresource::Status))
+        Plan::call(status_update(policy, ctx))
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {
@@ -69,43 +72,55 @@ fn warnings(spec: &ValidatingAdmissionPolicySpec) -> Vec<ExpressionWarning> {
     kinds.truncate(KINDS_MAX);
 
     let mut warnings = Vec::new();
-    let mut check = |source: &str, field_ref: String| {
-        let errors = kinds.iter().filter_map(|kind| {
-            let found = undefined_fields(source, *kind);
-            let group = kind.info().group;
-            let version = kind.info().version;
-            let named = format!("{group}/{version}, Kind={}", kind.name());
-            (!found.is_empty()).then(|| format!("{named}: {}\n", found.join("\n")))
-        });
-        let lines: Vec<String> = errors.collect();
-        if !lines.is_empty() {
-            warnings.push(ExpressionWarning { field_ref, warning: lines.join("\n") });
-        }
-    };
-
-    for (index, one) in spec.validations.iter().flatten().enumerate() {
-        check(&one.expression, format!("spec.validations[{index}].expression"));
-        if let Some(source) = &one.message_expression {
-            check(source, format!("spec.validations[{index}].messageExpression"));
+    for (index, validation) in spec.validations.iter().flatten().enumerate() {
+        let expressions = [
+            ("expression", Some(&validation.expression)),
+            ("messageExpression", validation.message_expression.as_ref()),
+        ];
+        for (field, source) in expressions {
+            if let Some(warning) = source.and_then(|source| type_errors(source, &kinds)) {
+                let field_ref = format!("spec.validations[{index}].{field}");
+                warnings.push(ExpressionWarning { field_ref, warning });
+            }
         }
     }
     warnings
 }
 
+/// The errors of one expression, with a paragraph for each kind that has any.
+fn type_errors(source: &str, kinds: &[Kind]) -> Option<String> {
+    let mut paragraphs = Vec::new();
+    for kind in kinds {
+        let errors = undefined_fields(source, *kind);
+        if !errors.is_empty() {
+            let info = kind.info();
+            let errors = errors.join("\n");
+            paragraphs.push(format!(
+                "{}/{}, Kind={}: {errors}\n",
+                info.group,
+                info.version,
+                kind.name()
+            ));
+        }
+    }
+    (!paragraphs.is_empty()).then(|| paragraphs.join("\n"))
+}
+
 /// The kinds of a rule; none with a wildcard in groups or versions. Source: `typesToCheck`.
 fn kinds(rule: &NamedRuleWithOperations) -> Vec<Kind> {
-    let names = |list: &Option<Vec<String>>| list.clone().unwrap_or_default();
-    let groups = names(&rule.api_groups);
-    let versions = names(&rule.api_versions);
-    let resources = names(&rule.resources);
-
-    if groups.iter().chain(&versions).any(|name| name.contains('*')) {
+    let groups = rule.api_groups.as_deref().unwrap_or_default();
+    let versions = rule.api_versions.as_deref().unwrap_or_default();
+    let resources = rule.resources.as_deref().unwrap_or_default();
+    if groups.iter().chain(versions).any(|name| name.contains('*')) {
         return Vec::new();
     }
-    let is_meant = |kind: &Kind| {
-        let info = kind.info();
-        let has = |list: &[String], name: &str| list.iter().any(|one| one == name);
-        has(&groups, info.group) && has(&versions, info.version) && has(&resources, info.plural)
-    };
-    Kind::all().filter(is_meant).collect()
+
+    Kind::all()
+        .filter(|kind| {
+            let info = kind.info();
+            groups.iter().any(|group| group == info.group)
+                && versions.iter().any(|version| version == info.version)
+                && resources.iter().any(|resource| resource == info.plural)
+        })
+        .collect()
 }

@@ -15,10 +15,13 @@ use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource};
 
+use crate::calls::tagged_call;
+
 /// The finalizers. Source: `pkg/volume/util/finalizer.go`.
 const CLAIM_FINALIZER: &str = "kubernetes.io/pvc-protection";
 const VOLUME_FINALIZER: &str = "kubernetes.io/pv-protection";
 
+/// The tag of the call that lists the Pods.
 const LIST: u64 = 1;
 
 /// Keeps a claim while a Pod uses it.
@@ -91,8 +94,7 @@ impl Controller for ClaimProtection {
 
         // The cache may not have the newest Pods.
         self.pending.insert(key.clone(), Arc::clone(claim));
-        let request = ctx.request(Verb::List, Kind::Pod, &key.namespace);
-        Plan::none().stage(vec![Call { request, tag: LIST }])
+        tagged_call(ctx.request(Verb::List, Kind::Pod, &key.namespace), LIST)
     }
 
     fn on_outcome(
@@ -111,7 +113,7 @@ impl Controller for ClaimProtection {
         {
             self.pending.remove(key);
         }
-        verdict(outcome)
+        Verdict::from_outcome(outcome, Verdict::Continue)
     }
 
     fn next_plan(
@@ -197,10 +199,6 @@ where
     let mut object = object.clone();
     object.meta_mut().finalizers.get_or_insert_default().retain(|one| one != finalizer);
     ctx.request_with(Verb::Update, object)
-}
-
-fn verdict(outcome: &Outcome) -> Verdict {
-    Verdict::from_outcome(outcome, Verdict::Continue)
 }
 
 /// The claims that a Pod names, and those of its ephemeral volumes.

@@ -4,9 +4,11 @@
 
 use std::sync::Arc;
 
-use crate::job::conditions::holding;
 use podlab_engine::Sort;
 use podlab_model::batch::{CronJob, Job};
+use podlab_model::time::Timestamp;
+
+use crate::job::conditions::holding;
 
 /// The finished Jobs beyond the history limits, oldest first. Source of the defaults:
 /// `pkg/apis/batch/v1/defaults.go`.
@@ -15,19 +17,23 @@ pub fn surplus(cron: &CronJob, jobs: &[Arc<Job>]) -> Vec<Arc<Job>> {
     let spec = &cron.spec;
     let succeeded = spec.successful_jobs_history_limit.unwrap_or(3);
     let failed = spec.failed_jobs_history_limit.unwrap_or(1);
+
     let mut surplus = oldest(jobs, "Complete", succeeded);
     surplus.extend(oldest(jobs, "Failed", failed));
     surplus
 }
 
+/// The Jobs with the condition `ending`, except for the `limit` that started last.
 fn oldest(jobs: &[Arc<Job>], ending: &str, limit: i32) -> Vec<Arc<Job>> {
     let mut ended: Vec<_> =
         jobs.iter().filter(|job| holding(job, ending).is_some()).cloned().collect();
-    let started = |job: &Job| {
-        job.status.as_ref().and_then(|status| status.start_time.as_ref().map(|at| at.0))
-    };
-    ended.stable_sort_by_key(|job| (started(job), job.metadata.name.clone()));
+    ended.stable_sort_by_key(|job| (start_time(job), job.metadata.name.clone()));
+
     let count = ended.len().saturating_sub(usize::try_from(limit).unwrap_or(0));
     ended.truncate(count);
     ended
+}
+
+fn start_time(job: &Job) -> Option<Timestamp> {
+    Some(job.status.as_ref()?.start_time.as_ref()?.0)
 }

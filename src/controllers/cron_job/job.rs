@@ -24,9 +24,11 @@ pub fn name(cron: &CronJob, due: SimTime) -> String {
 pub fn job(cron: &CronJob, due: SimTime) -> Job {
     let template = cron.spec.job_template.clone();
     let own = template.metadata.unwrap_or_default();
+
     let mut annotations = own.annotations.unwrap_or_default();
     let zone = cron.spec.time_zone.as_deref().and_then(time::zone).unwrap_or(TimeZone::UTC);
     annotations.insert(SCHEDULED.into(), time::rfc3339_in(due, zone));
+
     Job {
         metadata: ObjectMeta {
             name: Some(name(cron, due)),

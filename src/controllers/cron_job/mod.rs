@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan,
-    Propagation, Reason, Recorder, Subresource, Verb, Verdict,
+    Propagation, Reason, Recorder, Verb, Verdict,
 };
 use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::batch::{CronJob, CronJobStatus, Job};
@@ -24,9 +24,14 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, time};
 
 use super::job::conditions::{holding, is_finished};
 use super::rejection::is_namespace_terminating;
-pub use rollout_status::rollout_status;
+use crate::calls::{live_get, status_update, tagged_call};
+use crate::controller_ref::controller_of;
+use crate::keys::key_of;
 use times::ZonedSchedule;
 
+pub use rollout_status::rollout_status;
+
+// The tags of calls.
 const CREATE: u64 = 1;
 const DELETE: u64 = 2;
 const GET: u64 = 3;
@@ -73,13 +78,8 @@ impl Controller for CronJobController {
             return;
         }
 
-        let Some(owner) = object.controller().filter(|owner| owner.kind == Kind::CronJob.name())
-        else {
-            return;
-        };
-        let cron = caches.get::<CronJob>(object.namespace(), &owner.name);
-        if cron.is_some_and(|cron| cron.metadata.uid() == owner.uid) {
-            enqueue.add(ObjectKey::new(Kind::CronJob, object.namespace(), owner.name.as_str()));
+        if let Some(cron) = controller_of::<CronJob>(object, caches) {
+            enqueue.add(key_of(Kind::CronJob, &cron.metadata));
         }
     }
 
@@ -117,9 +117,7 @@ impl Controller for CronJobController {
         sync.is_refreshing = sync.jobs.iter().any(|job| !is_finished(job) && !sync.is_active(job));
 
         let plan = if sync.is_refreshing {
-            let request =
-                ctx.request(Verb::Get, Kind::CronJob, &key.namespace).named(key.name.clone());
-            Plan::none().stage(vec![Call { request, tag: GET }])
+            tagged_call(live_get(key, ctx), GET)
         } else {
             sync.work(recorder, ctx)
         };
@@ -137,7 +135,8 @@ impl Controller for CronJobController {
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
         let sync = self.syncs.get_mut(key).expect("calls are made by a sync");
-        let object = Object::from(Arc::clone(&sync.cron));
+        let object = sync.object();
+
         match (call.tag, outcome) {
             (GET, Ok(response)) => {
                 if let Some(Object::CronJob(cron)) = response.object() {
@@ -198,7 +197,7 @@ impl Controller for CronJobController {
             if sync.cron.status.as_ref() != Some(&sync.status) {
                 let mut cron = (*sync.cron).clone();
                 cron.status = Some(sync.status.clone());
-                return Plan::call(ctx.request_with(Verb::Update, cron).part(Subresource::Status));
+                return Plan::call(status_update(cron, ctx));
             }
         }
 
@@ -229,11 +228,7 @@ impl Sync {
     }
 
     fn is_active(&self, job: &Job) -> bool {
-        self.status
-            .active
-            .iter()
-            .flatten()
-            .any(|one| one.uid.as_deref() == Some(job.metadata.uid()))
+        self.status.active.iter().flatten().any(|reference| refers_to(reference, job))
     }
 
     /// Updates the status, deletes old Jobs and creates the next one. The CronJob is up to date
@@ -241,6 +236,7 @@ impl Sync {
     fn work(&mut self, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
         let jobs = std::mem::take(&mut self.jobs);
         self.sync_active(&jobs, recorder, ctx);
+
         let surplus = history::surplus(&self.cron, &jobs);
         let plan = Plan::none().stage(surplus.iter().map(|job| delete(job, ctx)).collect());
         self.schedule(plan, &jobs, recorder, ctx)
@@ -251,8 +247,7 @@ impl Sync {
     fn sync_active(&mut self, jobs: &[Arc<Job>], recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
         for job in jobs {
             let active = self.status.active.get_or_insert_default();
-            let known =
-                active.iter().position(|one| one.uid.as_deref() == Some(job.metadata.uid()));
+            let known = active.iter().position(|reference| refers_to(reference, job));
             match (known, is_finished(job)) {
                 // The controller crashed between creating it and writing the status, or somebody
                 // made it by hand.
@@ -277,11 +272,10 @@ impl Sync {
 
         // A Job that was deleted while it ran would stay active for ever, and block a policy of
         // Forbid.
-        let is_listed = |gone: &ObjectReference| {
-            self.status.active.iter().flatten().any(|one| one.uid == gone.uid)
-        };
-        let missing: Vec<_> =
-            std::mem::take(&mut self.missing).into_iter().filter(is_listed).collect();
+        let mut missing = std::mem::take(&mut self.missing);
+        missing.retain(|gone| {
+            self.status.active.iter().flatten().any(|listed| listed.uid == gone.uid)
+        });
         for gone in missing {
             let text =
                 format!("Active job went missing: {}", gone.name.clone().unwrap_or_default());
@@ -302,6 +296,8 @@ impl Sync {
         }
     }
 
+    /// Adds the creation of the Job that is due, if there is one and the concurrency policy allows
+    /// it.
     fn schedule(
         &mut self,
         mut plan: Plan,
@@ -344,7 +340,8 @@ impl Sync {
         let Some(due) = missed.last().copied() else { return plan };
 
         if missed.len() > MISSED_MAX {
-            let text = "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew";
+            let text = "too many missed start times. Set or decrease .spec.startingDeadlineSeconds \
+                or check clock skew";
             self.event(EventType::Warning, "TooManyMissedTimes", text, recorder, ctx);
         }
         if deadline.is_some_and(|deadline| due + deadline < ctx.now) {
@@ -363,17 +360,17 @@ impl Sync {
         match spec.concurrency_policy.as_deref() {
             // The time is not used up: the Job may still start once the active one has ended.
             Some("Forbid") if is_busy => {
-                let text = "Not starting job because prior execution is running and concurrency policy is Forbid";
+                let text = "Not starting job because prior execution is running and concurrency \
+                    policy is Forbid";
                 self.event(EventType::Normal, "JobAlreadyActive", text, recorder, ctx);
                 return plan;
             }
             Some("Replace") if is_busy => {
                 let active = self.status.active.take().unwrap_or_default();
-                let is_active = |job: &&Arc<Job>| {
-                    active.iter().any(|one| one.uid.as_deref() == Some(job.metadata.uid()))
-                };
-                plan =
-                    plan.stage(jobs.iter().filter(is_active).map(|job| delete(job, ctx)).collect());
+                let running = jobs
+                    .iter()
+                    .filter(|job| active.iter().any(|reference| refers_to(reference, job)));
+                plan = plan.stage(running.map(|job| delete(job, ctx)).collect());
             }
             _ => {}
         }
@@ -388,11 +385,18 @@ impl Sync {
 
 /// Jobs in `status.active` that the cache does not have.
 fn missing(status: &CronJobStatus, namespace: &str, caches: &Caches) -> Vec<ObjectReference> {
-    let is_missing = |one: &&ObjectReference| {
-        let job = caches.get::<Job>(namespace, one.name.as_deref().unwrap_or_default());
-        job.is_none_or(|job| Some(job.metadata.uid()) != one.uid.as_deref())
-    };
-    status.active.iter().flatten().filter(is_missing).cloned().collect()
+    let mut missing = Vec::new();
+    for reference in status.active.iter().flatten() {
+        let job = caches.get::<Job>(namespace, reference.name.as_deref().unwrap_or_default());
+        if !job.is_some_and(|job| refers_to(reference, job)) {
+            missing.push(reference.clone());
+        }
+    }
+    missing
+}
+
+fn refers_to(reference: &ObjectReference, job: &Job) -> bool {
+    reference.uid.as_deref() == Some(job.metadata.uid())
 }
 
 fn delete(job: &Arc<Job>, ctx: &Ctx<'_>) -> Call {

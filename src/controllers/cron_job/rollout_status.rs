@@ -1,12 +1,12 @@
 //! The next run of a CronJob, for screens.
 
-use crate::rollout_status::RolloutStatus;
 use podlab_engine::SimTime;
 use podlab_model::batch::CronJob;
 use podlab_model::cron::Schedule;
 use podlab_model::time::{self, TimeZone};
 
 use super::times::{self, ZonedSchedule};
+use crate::rollout_status::RolloutStatus;
 
 /// `None` when the schedule cannot be parsed; Events report that.
 #[must_use]

@@ -25,10 +25,11 @@ pub struct ZonedSchedule<'a> {
 /// The first scheduled time after `after`.
 #[must_use]
 pub fn next(schedule: &ZonedSchedule<'_>, after: SimTime) -> Option<SimTime> {
+    // Schedules have a resolution of one minute.
     let mut at = (after.as_secs() / MINUTE + 1) * MINUTE;
     let end = at + DAYS_MAX * DAY;
     while at < end {
-        let (minute, hour, day, month, weekday) = fields(at, &schedule.zone);
+        let LocalTime { minute, hour, day, month, weekday } = LocalTime::at(at, &schedule.zone);
         if !schedule.schedule.has_day(day, month, weekday) {
             // Goes on to the next midnight. Days with a change of the clock are an hour longer or
             // shorter, so the last hours are single steps.
@@ -51,6 +52,7 @@ pub fn next(schedule: &ZonedSchedule<'_>, after: SimTime) -> Option<SimTime> {
 pub fn missed(schedule: &ZonedSchedule<'_>, earliest: SimTime, now: SimTime) -> Vec<SimTime> {
     // More than 100 are reported as too many, so a few more than that are enough.
     const MAX_TIMES: usize = 128;
+
     let mut found = Vec::new();
     let mut at = earliest;
     while let Some(due) = next(schedule, at).filter(|due| *due <= now) {
@@ -73,9 +75,12 @@ pub fn earliest(
 ) -> SimTime {
     let last = status.last_schedule_time.as_ref().map(|at| time::sim_time(at.0));
     let begin = last.unwrap_or_else(|| cron.metadata.created_at());
-    let reach = deadline
-        .map(|deadline| SimTime::from_micros(now.as_micros().saturating_sub(deadline.as_micros())));
-    reach.map_or(begin, |reach| begin.max(reach))
+
+    // Times that are older than the deadline could not be started anyway.
+    match deadline {
+        Some(deadline) => begin.max(now.saturating_sub(deadline)),
+        None => begin,
+    }
 }
 
 /// The time format of Events. Source: `time.RFC1123Z`.
@@ -84,18 +89,27 @@ pub fn text(at: SimTime) -> String {
     time::timestamp(at).strftime("%a, %d %b %Y %H:%M:%S +0000").to_string()
 }
 
-/// Minute, hour, day of the month, month and day of the week, in the order of a cron expression.
-fn fields(at: u64, zone: &TimeZone) -> (u32, u32, u32, u32, u32) {
-    let local = time::timestamp(SimTime::from_secs(at)).to_zoned(zone.clone());
-    let number = |value: i8| u32::try_from(value).unwrap_or(0);
-    let weekday = number(local.weekday().to_sunday_zero_offset());
-    (
-        number(local.minute()),
-        number(local.hour()),
-        number(local.day()),
-        number(local.month()),
-        weekday,
-    )
+/// The fields that a cron expression is matched against.
+struct LocalTime {
+    minute: u32,
+    hour: u32,
+    day: u32,
+    month: u32,
+    /// 0 is Sunday.
+    weekday: u32,
+}
+
+impl LocalTime {
+    fn at(seconds: u64, zone: &TimeZone) -> Self {
+        let local = time::timestamp(SimTime::from_secs(seconds)).to_zoned(zone.clone());
+        Self {
+            minute: local.minute().unsigned_abs().into(),
+            hour: local.hour().unsigned_abs().into(),
+            day: local.day().unsigned_abs().into(),
+            month: local.month().unsigned_abs().into(),
+            weekday: local.weekday().to_sunday_zero_offset().unsigned_abs().into(),
+        }
+    }
 }
 
 #[cfg(test)]

@@ -14,20 +14,29 @@ const MAX: SimDuration = SimDuration::from_secs(15 * 60);
 pub type BackoffKey = (String, i64, String);
 
 #[derive(Clone, Debug, Default)]
-pub struct FailedPodsBackoff(SortedMap<BackoffKey, (SimDuration, SimTime)>);
+pub struct FailedPodsBackoff(SortedMap<BackoffKey, Backoff>);
+
+#[derive(Clone, Copy, Debug)]
+struct Backoff {
+    delay: SimDuration,
+    since: SimTime,
+}
 
 impl FailedPodsBackoff {
     /// How long a failed Pod must stay. `None` when it may be deleted now; then the next one has a
     /// longer back-off.
     pub fn wait(&mut self, key: BackoffKey, now: SimTime) -> Option<SimDuration> {
-        let known = self.0.get(&key).copied();
         // An entry expires after twice the longest back-off.
-        let known = known.filter(|(_, at)| now.since(*at) <= MAX * 2);
-        if let Some((wait, _)) = known.filter(|(wait, at)| now.since(*at) < *wait) {
-            return Some(wait);
-        }
-        let next = known.map_or(INITIAL, |(wait, _)| (wait * 2).min(MAX));
-        self.0.insert(key, (next, now));
+        let known = self.0.get(&key).filter(|backoff| now.since(backoff.since) <= MAX * 2);
+        let delay = match known {
+            Some(backoff) if now.since(backoff.since) < backoff.delay => {
+                return Some(backoff.delay);
+            }
+            Some(backoff) => (backoff.delay * 2).min(MAX),
+            None => INITIAL,
+        };
+
+        self.0.insert(key, Backoff { delay, since: now });
         None
     }
 }

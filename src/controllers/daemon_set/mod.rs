@@ -17,8 +17,7 @@ pub mod status;
 use std::sync::Arc;
 
 use podlab_client::{
-    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Subresource,
-    Verb, Verdict,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Verdict,
 };
 use podlab_engine::{SimDuration, SortedMap};
 use podlab_model::apps::{DaemonSet, DaemonSetStatus};
@@ -26,18 +25,22 @@ use podlab_model::core::Node;
 use podlab_model::metav1::LabelSelector;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource, Selector};
 
-use super::controller_history::History;
+use super::controller_history::{History, OrphanedDependents, claim_dependents};
 use super::controller_ref::{
-    CHECK, CLAIM, ClaimedObjects, Orphans, claim_objects, claim_plan, enqueue_adopters,
+    CHECK, CLAIM, ClaimedObjects, claim_objects, controller_of, enqueue_adopters,
     owner_check_verdict, patch_verdict,
 };
 use super::expectations::Expectations;
 use super::pod_control::PodControl;
 use super::replicaset::status::availability_delay;
+use crate::calls::status_update;
+use crate::keys::key_of;
 use backoff::FailedPodsBackoff;
-pub use rollout_status::rollout_status;
 use state::DaemonSetState;
 
+pub use rollout_status::rollout_status;
+
+// The tags of calls.
 const REVISION: u64 = 1;
 const CREATE: u64 = 2;
 const DELETE: u64 = 3;
@@ -45,10 +48,10 @@ const PRUNE: u64 = 4;
 
 #[derive(Clone, Debug, Default)]
 pub struct DaemonSetController {
-    orphans: Orphans,
-    orphan_revisions: Orphans,
+    orphans: OrphanedDependents,
     expectations: Expectations,
     syncs: SortedMap<ObjectKey, Sync>,
+    /// What the last sync found, so that the next one reads only the nodes that have changed.
     states: SortedMap<ObjectKey, DaemonSetState>,
     failed_pods: FailedPodsBackoff,
 }
@@ -92,18 +95,7 @@ impl Controller for DaemonSetController {
                 }
                 enqueue.add(object.key());
             }
-            Kind::Node => {
-                for state in self.states.values_mut() {
-                    state.observe_node(object.name());
-                }
-                if let Some(node) = Node::of(object).filter(|_| node::is_relevant(delta)) {
-                    for set in
-                        caches.all::<DaemonSet>().filter(|set| node::affects(set, node, caches))
-                    {
-                        enqueue.add(Object::from(Arc::clone(set)).key());
-                    }
-                }
-            }
+            Kind::Node => self.on_node(delta, caches, enqueue),
             _ => self.on_dependent(delta, caches, enqueue),
         }
     }
@@ -133,14 +125,14 @@ impl Controller for DaemonSetController {
         // Every template is kept as a ControllerRevision. Its hash labels the Pods, which is how
         // old Pods are told from new ones.
         let (history, revisions) =
-            History::of(&set.metadata, &selector, &self.orphan_revisions, caches);
+            History::of(&set.metadata, &selector, &self.orphans.revisions, caches);
         let collisions = set.status.as_ref().and_then(|status| status.collision_count);
         let template_revision =
             history.template_revision(Kind::DaemonSet, &set.metadata, &spec.template, collisions);
         let hash = hash_of(template_revision.name());
 
         // The state of the last sync is reused unless a Pod has to be adopted or released.
-        let orphans = || self.orphans.in_namespace::<Pod>(&key.namespace, caches);
+        let orphans = || self.orphans.pods.in_namespace::<Pod>(&key.namespace, caches);
         let known = self
             .states
             .remove(key)
@@ -156,18 +148,14 @@ impl Controller for DaemonSetController {
             ),
         };
 
-        let check = daemons.owner_check(Kind::DaemonSet, &set.metadata, ctx);
-        let check = check.or_else(|| revisions.owner_check(Kind::DaemonSet, &set.metadata, ctx));
-        let mut patches = revisions.patches(Kind::DaemonSet, &set.metadata, ctx);
-        patches.extend(daemons.patches(Kind::DaemonSet, &set.metadata, ctx));
-        let mut plan = claim_plan(check, patches);
+        let mut plan = claim_dependents(Kind::DaemonSet, &set.metadata, &revisions, &daemons, ctx);
 
         // The collision count is a part of the hash, so the next sync finds another name.
         if template_revision.collides(caches) {
             let mut set = (**set).clone();
             set.status.get_or_insert_default().collision_count =
                 Some(collisions.unwrap_or(0).saturating_add(1));
-            return plan.then(ctx.request_with(Verb::Update, set).part(Subresource::Status));
+            return plan.then(status_update(set, ctx));
         }
 
         if let Some(request) = template_revision.request(ctx) {
@@ -197,6 +185,7 @@ impl Controller for DaemonSetController {
         let is_live = |name: &str| name == template_revision.name() || state.uses(hash_of(name));
         plan = plan.stage(history.prune(spec.revision_history_limit, is_live, PRUNE, ctx));
 
+        // An adoption or release may still fail, so a state that assumes it is not kept.
         if daemons.adopt.is_empty() && daemons.release.is_empty() {
             self.states.insert(key.clone(), state);
         }
@@ -212,6 +201,7 @@ impl Controller for DaemonSetController {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
+        // A sync that ends with a collision or a new revision keeps no state.
         let Some(sync) = self.syncs.get_mut(key) else {
             return if outcome.is_ok() { Verdict::Continue } else { Verdict::Retry };
         };
@@ -241,12 +231,12 @@ impl Controller for DaemonSetController {
         sync.pods.forget_skipped(&mut self.expectations);
 
         // The status is written even if creating or deleting a Pod has failed.
-        if let Some(wanted) =
-            sync.status.take().filter(|wanted| sync.set.status.as_ref() != Some(wanted))
+        if let Some(wanted) = sync.status.take()
+            && sync.set.status.as_ref() != Some(&wanted)
         {
             let mut set = (*sync.set).clone();
             set.status = Some(wanted);
-            return Plan::call(ctx.request_with(Verb::Update, set).part(Subresource::Status));
+            return Plan::call(status_update(set, ctx));
         }
 
         let requeue_after = sync.retry_after;
@@ -260,12 +250,25 @@ impl Controller for DaemonSetController {
 }
 
 impl DaemonSetController {
+    fn on_node(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
+        let object = delta.object();
+        for state in self.states.values_mut() {
+            state.observe_node(object.name());
+        }
+
+        let Some(node) = Node::of(object) else { return };
+        if !node::is_relevant(delta) {
+            return;
+        }
+        for set in caches.all::<DaemonSet>().filter(|set| node::affects(set, node, caches)) {
+            enqueue.add(key_of(Kind::DaemonSet, &set.metadata));
+        }
+    }
+
     /// A Pod or ControllerRevision has changed.
     fn on_dependent(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         let object = delta.object();
-        let orphans =
-            if object.kind() == Kind::Pod { &mut self.orphans } else { &mut self.orphan_revisions };
-        orphans.observe(delta);
+        self.orphans.observe(delta);
 
         for pod in delta.old.iter().chain(&delta.new).filter_map(Pod::of) {
             for state in self.states.values_mut() {
@@ -281,23 +284,20 @@ impl DaemonSetController {
             );
         }
 
-        let Some(owner) = object.controller().filter(|owner| owner.kind == Kind::DaemonSet.name())
-        else {
-            return;
-        };
-        let key = ObjectKey::new(Kind::DaemonSet, object.namespace(), owner.name.as_str());
-        let set = caches.get::<DaemonSet>(&key.namespace, &key.name);
-        let Some(set) = set.filter(|set| set.metadata.uid() == owner.uid) else { return };
+        let Some(set) = controller_of::<DaemonSet>(object, caches) else { return };
+        let key = key_of(Kind::DaemonSet, &set.metadata);
 
         if object.kind() == Kind::Pod {
             if delta.old.is_none() {
                 self.expectations.creation_observed(&key);
             }
+
             // A graceful deletion can take long, so it counts from the deletion timestamp on.
             let was_terminating = delta.old.as_ref().is_some_and(|old| old.is_terminating());
             if delta.is_removal() || (object.is_terminating() && !was_terminating) {
                 self.expectations.deletion_observed(&key, object.uid());
             }
+
             let min_ready = set.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
             if min_ready > 0 && Pod::of(object).is_some_and(|pod| pod.is_ready()) {
                 enqueue.add_after(key.clone(), availability_delay(min_ready));
@@ -309,6 +309,7 @@ impl DaemonSetController {
 }
 
 impl Sync {
+    /// Adds the creations and deletions of Pods to `plan`.
     fn manage(
         &mut self,
         state: &DaemonSetState,
@@ -329,7 +330,8 @@ impl Sync {
                 self.retry_after = Some(self.retry_after.map_or(wait, |earlier| earlier.min(wait)));
                 continue;
             }
-            let name = Object::from(Arc::clone(&pod)).key().namespaced_name();
+
+            let name = key_of(Kind::Pod, &pod.metadata).namespaced_name();
             let text =
                 format!("Found failed daemon pod {name} on node {node}, will try to kill it");
             recorder.event(ctx, &owner, EventType::Warning, "FailedDaemonPod", text);
@@ -337,7 +339,7 @@ impl Sync {
         }
 
         for (pod, node) in std::mem::take(&mut steps.succeeded) {
-            let name = Object::from(Arc::clone(&pod)).key().namespaced_name();
+            let name = key_of(Kind::Pod, &pod.metadata).namespaced_name();
             let text =
                 format!("Found succeeded daemon pod {name} on node {node}, will try to delete it");
             recorder.event(ctx, &owner, EventType::Normal, "SucceededDaemonPod", text);

@@ -4,9 +4,10 @@
 
 use podlab_client::{Caches, Delta};
 use podlab_model::apps::DaemonSet;
-use podlab_model::core::{Node, PodSpec, Toleration};
+use podlab_model::core::{Node, PodSpec, Taint, Toleration};
+use podlab_model::node::NodeExt;
 use podlab_model::node_selector::NodeTerms;
-use podlab_model::{Meta, Object, Resource, toleration};
+use podlab_model::{Meta, Resource, toleration};
 
 use super::pods;
 
@@ -52,6 +53,7 @@ fn is_selected(spec: &PodSpec, node: &Node) -> bool {
     let labels = node.metadata.label_map();
     let selected =
         spec.node_selector.iter().flatten().all(|(key, value)| labels.get(key) == Some(value));
+
     let affinity = spec.affinity.as_ref().and_then(|affinity| affinity.node_affinity.as_ref());
     let required = affinity
         .and_then(|affinity| affinity.required_during_scheduling_ignored_during_execution.as_ref());
@@ -62,11 +64,7 @@ fn is_selected(spec: &PodSpec, node: &Node) -> bool {
 }
 
 fn tolerates(tolerations: &[Toleration], node: &Node, effect: &str) -> bool {
-    let mut taints = node
-        .spec
-        .iter()
-        .flat_map(|spec| spec.taints.iter().flatten())
-        .filter(|taint| taint.effect == effect);
+    let mut taints = node.taints().iter().filter(|taint| taint.effect == effect);
     taints.all(|taint| toleration::is_tolerated(tolerations, taint))
 }
 
@@ -74,11 +72,13 @@ fn tolerates(tolerations: &[Toleration], node: &Node, effect: &str) -> bool {
 /// deletions of its Pods trigger the sync. Source: `shouldIgnoreNodeUpdate`.
 #[must_use]
 pub fn is_relevant(delta: &Delta) -> bool {
-    let node = |side: &Option<Object>| side.as_ref().and_then(Node::of).cloned();
-    let Some(new) = node(&delta.new) else { return false };
-    let old = node(&delta.old);
-    let taints = |node: &Node| node.spec.as_ref().and_then(|spec| spec.taints.clone());
-    old.is_none_or(|old| old.metadata.labels != new.metadata.labels || taints(&old) != taints(&new))
+    let Some(new) = delta.new.as_ref().and_then(Node::of) else { return false };
+    let Some(old) = delta.old.as_ref().and_then(Node::of) else { return true };
+    old.metadata.labels != new.metadata.labels || taints(old) != taints(new)
+}
+
+fn taints(node: &Node) -> Option<&[Taint]> {
+    node.spec.as_ref()?.taints.as_deref()
 }
 
 /// Whether `set` must be synced after a change of `node`. A new NoSchedule taint is not enough: the
@@ -89,6 +89,7 @@ pub fn affects(set: &DaemonSet, node: &Node, caches: &Caches) -> bool {
         .pods_on(node.metadata.name())
         .any(|pod| pod.metadata.controller().is_some_and(|owner| owner.uid == set.metadata.uid()));
     let has_misscheduled = set.status.as_ref().is_some_and(|status| status.number_misscheduled > 0);
+
     match fit(set, node) {
         NodeFit::ShouldRun => !has_pod || has_misscheduled,
         NodeFit::ShouldContinueRunning => has_pod && has_misscheduled,

@@ -2,13 +2,14 @@
 //!
 //! Models `pkg/controller/daemon/util/daemonset_util.go`.
 
-use crate::controller_history::REVISION_LABEL;
-use crate::pod_template::PodTemplate;
 use podlab_model::apps::DaemonSet;
 use podlab_model::core::{
     Affinity, NodeAffinity, NodeSelectorRequirement, NodeSelectorTerm, PodSpec, Toleration,
 };
 use podlab_model::{Kind, Meta, Pod};
+
+use crate::controller_history::REVISION_LABEL;
+use crate::pod_template::PodTemplate;
 
 /// Source: `extensions.DaemonSetTemplateGenerationKey`, `apps.DeprecatedTemplateGeneration`.
 const GENERATION_LABEL: &str = "pod-template-generation";
@@ -38,12 +39,13 @@ pub fn tolerations(spec: &PodSpec) -> Vec<Toleration> {
             effect: Some(effect.into()),
             ..Toleration::default()
         };
+
         // One of the template with a time limit is replaced, or it would evict the Pod from a lost
         // node.
-        let is_same = |own: &&mut Toleration| {
-            Toleration { toleration_seconds: None, ..(**own).clone() } == toleration
-        };
-        match all.iter_mut().find(is_same) {
+        let own = all
+            .iter_mut()
+            .find(|own| Toleration { toleration_seconds: None, ..(**own).clone() } == toleration);
+        match own {
             Some(own) => *own = toleration,
             None => all.push(toleration),
         }
@@ -56,6 +58,7 @@ pub fn tolerations(spec: &PodSpec) -> Vec<Toleration> {
 pub fn pod(set: &DaemonSet, node: &str, hash: &str) -> Pod {
     let template = set.spec.as_ref().map(|spec| spec.template.clone()).unwrap_or_default();
     let mut pod = PodTemplate::new(&template, Kind::DaemonSet, &set.metadata).pod();
+
     let labels = pod.metadata.labels.get_or_insert_default();
     labels.insert(REVISION_LABEL.into(), hash.to_owned());
     if let Some(generation) = set.metadata.annotation(GENERATION) {
@@ -78,10 +81,12 @@ fn set_node_affinity(spec: &mut PodSpec, node: &str) {
         operator: "In".into(),
         values: Some(vec![node.to_owned()]),
     };
+
     let affinity: &mut Affinity = spec.affinity.get_or_insert_default();
     let nodes: &mut NodeAffinity = affinity.node_affinity.get_or_insert_default();
     let required =
         nodes.required_during_scheduling_ignored_during_execution.get_or_insert_default();
+
     // As in the original, this replaces all terms: they were already used to choose the node.
     required.node_selector_terms =
         vec![NodeSelectorTerm { match_fields: Some(vec![name]), match_expressions: None }];

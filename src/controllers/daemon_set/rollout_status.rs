@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
+use podlab_client::Caches;
+use podlab_model::apps::{ControllerRevision, DaemonSet};
+use podlab_model::{Meta, Pod};
+
 use crate::controller_history::REVISION_LABEL;
 use crate::deployment::bounds::scaled;
 use crate::rollout_status::{BlockingPod, RollingUpdateStatus, RolloutStatus};
 use crate::status_counts::to_i32;
-use podlab_client::Caches;
-use podlab_model::apps::{ControllerRevision, DaemonSet};
-use podlab_model::{Meta, Pod};
 
 #[must_use]
 pub fn rollout_status(set: &Arc<DaemonSet>, caches: &Caches) -> RolloutStatus {
@@ -49,15 +50,18 @@ pub fn rollout_status(set: &Arc<DaemonSet>, caches: &Caches) -> RolloutStatus {
     }
 
     let rolling = strategy.and_then(|strategy| strategy.rolling_update.as_ref());
-    let limit = |number| scaled(number, desired, true);
-    let surge = limit(rolling.and_then(|rolling| rolling.max_surge.as_ref()));
-    let max_unavailable = rolling
-        .and_then(|rolling| rolling.max_unavailable.as_ref())
-        .map_or(1, |number| limit(Some(number)));
+    let surge = scaled(rolling.and_then(|rolling| rolling.max_surge.as_ref()), desired, true);
+    let max_unavailable = match rolling.and_then(|rolling| rolling.max_unavailable.as_ref()) {
+        Some(limit) => scaled(Some(limit), desired, true),
+        None => 1,
+    };
+
+    // Without a surge one Pod must be allowed to be unavailable, or the rollout could not begin.
+    let max_unavailable = max_unavailable.max(i32::from(surge == 0));
     RolloutStatus::WaitsForNewPods(RollingUpdateStatus {
         updated: (updated, desired),
         total: (to_i32(pods.len()), desired.saturating_add(surge)),
-        available: (available, desired.saturating_sub(max_unavailable.max(i32::from(surge == 0)))),
+        available: (available, desired.saturating_sub(max_unavailable)),
         pods: not_ready,
         timed_out: false,
     })

@@ -6,11 +6,9 @@
 
 use std::sync::Arc;
 
-use crate::controller_history::REVISION_LABEL;
-use crate::replicaset::status::until_available;
 use podlab_client::Caches;
 use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
-use podlab_model::apps::DaemonSet;
+use podlab_model::apps::{DaemonSet, RollingUpdateDaemonSet};
 use podlab_model::core::Node;
 use podlab_model::metav1::IntOrString;
 use podlab_model::{Meta, Pod, PodPhase, Selector};
@@ -18,6 +16,8 @@ use podlab_model::{Meta, Pod, PodPhase, Selector};
 use super::node::{self, NodeFit};
 use super::node_groups::{Group, NodeGroups};
 use super::pods;
+use crate::controller_history::REVISION_LABEL;
+use crate::replicaset::status::until_available;
 
 /// The most Pods that one sync creates or deletes. Source: `BurstReplicas`.
 const BURST: usize = 250;
@@ -47,6 +47,7 @@ pub struct NodePods {
     groups: Vec<Group>,
 }
 
+/// What one sync does.
 #[derive(Clone, Debug, Default)]
 pub struct Steps {
     /// The nodes that need a Pod.
@@ -132,12 +133,15 @@ impl DaemonSetState {
         for (node, mut names) in std::mem::take(&mut self.dirty) {
             let known = self.nodes.get(&node).into_iter().flat_map(|node_pods| &node_pods.pods);
             names.extend(known.map(|pod| pod.metadata.name().to_owned()));
+
             let current =
                 names.iter().filter_map(|name| caches.get::<Pod>(set.metadata.namespace(), name));
             let mut owned: Vec<_> = current.filter(|pod| self.owns(pod)).cloned().collect();
+            // A Pod that the selector no longer matches must be released, which takes a full sync.
             if !owned.iter().all(|pod| selector.matches(pod.metadata.label_map())) {
                 return None;
             }
+
             owned.retain(|pod| pods::target_node(pod) == Some(&*node));
             self.set_node(node, owned, caches);
         }
@@ -156,6 +160,7 @@ impl DaemonSetState {
             nodes.remove(&name).map(|old| (old.pods, old.groups)).unwrap_or_default();
         Arc::make_mut(&mut self.groups).move_node(&name, &old_groups, &groups);
 
+        // A revision that no Pod uses may be pruned, so its Pods are counted.
         for hash in pods.iter().filter_map(|pod| pod.metadata.label(REVISION_LABEL)) {
             *self.revisions.entry(hash.to_owned()).or_default() += 1;
         }
@@ -178,6 +183,7 @@ impl DaemonSetState {
         let may_be_deleted = !oldest.metadata.is_terminating()
             && (fit == NodeFit::ShouldNotRun || oldest.is_terminal());
         let (old, new) = self.old_and_new(pods);
+
         let memberships = [
             (Group::Desired, is_desired),
             (Group::Misscheduled, !is_desired),
@@ -198,6 +204,7 @@ impl DaemonSetState {
             (Group::OldAndNew, old.is_some() && new.is_some()),
             (Group::Replacing, old.is_none() && new.is_none_or(|new| !self.is_available(new))),
         ];
+
         memberships
             .into_iter()
             .filter_map(|(group, is_member)| is_member.then_some(group))
@@ -315,24 +322,37 @@ impl DaemonSetState {
     }
 
     fn max_surge(&self) -> usize {
-        self.limit(|rolling| rolling.max_surge.clone(), 0)
+        self.limit(self.rolling_update_spec().and_then(|rolling| rolling.max_surge.as_ref()))
     }
 
-    fn limit(
-        &self,
-        field: impl Fn(&podlab_model::apps::RollingUpdateDaemonSet) -> Option<IntOrString>,
-        default: usize,
-    ) -> usize {
-        let strategy = self.set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref());
-        match strategy.and_then(|strategy| strategy.rolling_update.as_ref()).and_then(field) {
-            None => default,
-            Some(IntOrString::Int(number)) => usize::try_from(number).unwrap_or(0),
+    /// At least 1: it is used only without a surge, and the rollout could not begin otherwise.
+    fn max_unavailable(&self) -> usize {
+        let limit = self.rolling_update_spec().and_then(|rolling| rolling.max_unavailable.as_ref());
+        self.limit(limit).max(1)
+    }
+
+    fn rolling_update_spec(&self) -> Option<&RollingUpdateDaemonSet> {
+        self.set.spec.as_ref()?.update_strategy.as_ref()?.rolling_update.as_ref()
+    }
+
+    /// A number, or a percentage of the nodes that should run a Pod, rounded up.
+    fn limit(&self, value: Option<&IntOrString>) -> usize {
+        match value {
+            None => 0,
+            Some(IntOrString::Int(number)) => usize::try_from(*number).unwrap_or(0),
             Some(IntOrString::String(text)) => {
                 let percent: usize =
                     text.strip_suffix('%').and_then(|digits| digits.parse().ok()).unwrap_or(0);
                 self.desired().saturating_mul(percent).div_ceil(100)
             }
         }
+    }
+
+    fn old_pods_in(&self, group: Group) -> impl Iterator<Item = Arc<Pod>> {
+        self.pods_in(group).take(BURST).filter_map(|pods| {
+            let (old, _) = self.old_and_new(pods);
+            old.cloned()
+        })
     }
 
     /// Replaces Pods of old revisions: unavailable ones at once, the others within `maxUnavailable`
@@ -343,20 +363,15 @@ impl DaemonSetState {
             return self.surge(surge, steps);
         }
 
-        let max_unavailable = self.limit(|rolling| rolling.max_unavailable.clone(), 1).max(1);
         // Nodes without a Pod do not count: one is being created, or none should run there.
-        let unavailable = [Group::OldUnavailable, Group::OldAndNew, Group::Replacing]
-            .map(|group| self.groups.count(group));
+        let unavailable = self.groups.count(Group::OldUnavailable)
+            + self.groups.count(Group::OldAndNew)
+            + self.groups.count(Group::Replacing);
+        let allowed = self.max_unavailable().saturating_sub(unavailable);
 
-        let old_pods = |group| {
-            self.pods_in(group).take(BURST).filter_map(|pods| self.old_and_new(pods).0.cloned())
-        };
         // Deleting a Pod that is unavailable anyway costs no availability.
-        steps.delete.extend(old_pods(Group::OldUnavailable));
-        steps.delete.extend(
-            old_pods(Group::OldAvailable)
-                .take(max_unavailable.saturating_sub(unavailable.iter().sum())),
-        );
+        steps.delete.extend(self.old_pods_in(Group::OldUnavailable));
+        steps.delete.extend(self.old_pods_in(Group::OldAvailable).take(allowed));
     }
 
     fn surge(&self, max_surge: usize, steps: &mut Steps) {
@@ -373,8 +388,7 @@ impl DaemonSetState {
 
         // An unavailable Pod is replaced without using the surge.
         steps.create.extend(self.names_in(Group::OldUnavailable));
-        steps
-            .create
-            .extend(self.names_in(Group::OldAvailable).take(max_surge.saturating_sub(surging)));
+        let allowed = max_surge.saturating_sub(surging);
+        steps.create.extend(self.names_in(Group::OldAvailable).take(allowed));
     }
 }

@@ -94,12 +94,12 @@ pub fn annotate_new(
 
 /// Sets the annotations with the desired and the maximal size. Returns whether they changed.
 pub fn set_sizes(deployment: &Deployment, rs: &mut ReplicaSet) -> bool {
-    let replicas = bounds::replicas(deployment);
-    let desired = set(rs, DESIRED_REPLICAS, &replicas.to_string());
-    set(rs, MAX_REPLICAS, &replicas.wrapping_add(bounds::max_surge(deployment)).to_string())
-        || desired
+    let desired_changed = set(rs, DESIRED_REPLICAS, &bounds::replicas(deployment).to_string());
+    let max_changed = set(rs, MAX_REPLICAS, &bounds::max_total(deployment).to_string());
+    desired_changed || max_changed
 }
 
+/// Returns whether the value has changed.
 fn set(rs: &mut ReplicaSet, key: &str, value: &str) -> bool {
     let annotations = rs.metadata.annotations.get_or_insert_default();
     annotations.insert(key.to_owned(), value.to_owned()).as_deref() != Some(value)
@@ -110,6 +110,7 @@ fn append_revision(history: &str, revision: &str) -> String {
     if history.is_empty() {
         return revision.to_owned();
     }
+
     let mut rest = history;
     while rest.len() + revision.len() + 1 > HISTORY_LIMIT {
         let Some((_, shorter)) = rest.split_once(',') else { return revision.to_owned() };

@@ -23,7 +23,7 @@ pub fn is_rolling(deployment: &Deployment) -> bool {
 
 #[must_use]
 pub fn max_surge(deployment: &Deployment) -> i32 {
-    if is_rolling(deployment) { resolve(deployment).0 } else { 0 }
+    if is_rolling(deployment) { resolve(deployment).surge } else { 0 }
 }
 
 /// The desired Pods and the surge.
@@ -40,21 +40,34 @@ pub(super) fn min_available(deployment: &Deployment) -> i32 {
 #[must_use]
 pub fn max_unavailable(deployment: &Deployment) -> i32 {
     let replicas = replicas(deployment);
-    if is_rolling(deployment) && replicas > 0 { resolve(deployment).1.min(replicas) } else { 0 }
+    if is_rolling(deployment) && replicas > 0 {
+        resolve(deployment).unavailable.min(replicas)
+    } else {
+        0
+    }
+}
+
+/// `maxSurge` and `maxUnavailable` as numbers of Pods.
+struct Limits {
+    surge: i32,
+    unavailable: i32,
 }
 
 /// Surge is rounded up and unavailability down. If both are 0, one Pod may be unavailable, or the
 /// rollout could not begin.
-fn resolve(deployment: &Deployment) -> (i32, i32) {
+fn resolve(deployment: &Deployment) -> Limits {
     let strategy = deployment.spec.as_ref().and_then(|spec| spec.strategy.as_ref());
     let rolling = strategy.and_then(|strategy| strategy.rolling_update.as_ref());
     let replicas = replicas(deployment);
+
     let quarter = IntOrString::String("25%".to_owned());
     let surge = rolling.map_or(Some(&quarter), |rolling| rolling.max_surge.as_ref());
     let unavailable = rolling.map_or(Some(&quarter), |rolling| rolling.max_unavailable.as_ref());
+
     let surge = scaled(surge, replicas, true);
     let unavailable = scaled(unavailable, replicas, false);
-    if surge == 0 && unavailable == 0 { (0, 1) } else { (surge, unavailable) }
+    let unavailable = if surge == 0 && unavailable == 0 { 1 } else { unavailable };
+    Limits { surge, unavailable }
 }
 
 /// A number, or a percentage of `total`.

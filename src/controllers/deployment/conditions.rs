@@ -70,6 +70,7 @@ pub fn set(status: &mut DeploymentStatus, mut new: DeploymentCondition) {
             new.last_transition_time.clone_from(&old.last_transition_time);
         }
     }
+
     remove(status, &new.type_);
     status.conditions.get_or_insert_default().push(new);
 }

@@ -68,8 +68,10 @@ fn rolling_update(view: &mut View) -> Vec<Step> {
     if view.new.is_some() {
         return rolling::plan(view);
     }
+
     let new = revision::new_replica_set(view);
     let create = Step::Create(Box::new(new.clone()));
+
     // The old ReplicaSets can be scaled down in the same sync.
     view.new = Some(Arc::new(new));
     let mut steps = vec![create];
@@ -80,6 +82,7 @@ fn rolling_update(view: &mut View) -> Vec<Step> {
 fn recreate(view: &View, old_pods: bool) -> Vec<Step> {
     match recreate::phase(view, old_pods) {
         Phase::ScaleDown(steps) => steps,
+        // The sync comes again when the last old Pod is gone.
         Phase::Wait => Vec::new(),
         Phase::ScaleUp if view.new.is_none() => {
             vec![Step::Create(Box::new(revision::new_replica_set(view)))]

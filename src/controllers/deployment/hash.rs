@@ -15,12 +15,14 @@ pub fn hash(template: &PodTemplateSpec, collisions: Option<i32>) -> String {
     // Serialising plain data has no way to fail: every map key is a string.
     let template = serde_json::to_value(template).expect("a template is valid JSON");
     let mut bytes = go_dump::dump("v1.PodTemplateSpec", &template).into_bytes();
+
     // Upstream writes four bytes into a buffer of eight, and hashes all eight.
     if let Some(count) = collisions {
         let mut tail = [0_u8; 8];
         tail[..4].copy_from_slice(&count.to_le_bytes());
         bytes.extend(tail);
     }
+
     go_dump::safe_encode(go_dump::fnv32a(&bytes))
 }
 
@@ -31,6 +33,7 @@ pub fn same_template(one: &PodTemplateSpec, two: &PodTemplateSpec) -> bool {
         return false;
     }
 
+    // A missing `metadata` equals an empty one, as in Go.
     let nothing = ObjectMeta::default();
     let one = one.metadata.as_ref().unwrap_or(&nothing);
     let two = two.metadata.as_ref().unwrap_or(&nothing);

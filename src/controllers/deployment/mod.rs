@@ -31,8 +31,7 @@ mod sync;
 use std::sync::Arc;
 
 use podlab_client::{
-    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Subresource,
-    Verb, Verdict,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Verdict,
 };
 use podlab_engine::{FastMap, SortedMap};
 use podlab_model::apps::{Deployment, ReplicaSet};
@@ -40,13 +39,16 @@ use podlab_model::metav1::LabelSelector;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource};
 
 use super::controller_ref::{
-    CHECK, CLAIM, Orphans, claim_objects, claim_plan, controller_uid, enqueue_adopters,
-    owner_check_verdict, patch_verdict,
+    CHECK, CLAIM, Orphans, claim_objects, claim_plan, controller_of, controller_uid,
+    enqueue_adopters, owner_check_verdict, patch_verdict,
 };
+use crate::calls::status_update;
+use crate::keys::key_of;
 use parsed_spec::ParsedSpec;
 use replica_sets::View;
-pub use rollout_status::rollout_status;
 use sync::Sync;
+
+pub use rollout_status::rollout_status;
 
 #[derive(Clone, Debug, Default)]
 pub struct DeploymentController {
@@ -142,6 +144,7 @@ impl Controller for DeploymentController {
             self.syncs.remove(key);
             return Plan::none();
         };
+
         let plan = sync.next(ctx);
         if plan.stages.is_empty() {
             self.syncs.remove(key);
@@ -157,13 +160,8 @@ impl Controller for DeploymentController {
 /// An empty selector matches every Pod of the namespace. It is reported, and nothing else is done.
 fn selects_all(deployment: &Arc<Deployment>, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
     let text = "This deployment is selecting all pods. A non-empty selector is required.";
-    recorder.event(
-        ctx,
-        &Object::from(Arc::clone(deployment)),
-        EventType::Warning,
-        "SelectingAll",
-        text,
-    );
+    let object = Object::from(Arc::clone(deployment));
+    recorder.event(ctx, &object, EventType::Warning, "SelectingAll", text);
 
     let generation = deployment.metadata.generation;
     if deployment.status.as_ref().and_then(|status| status.observed_generation) >= generation {
@@ -171,18 +169,12 @@ fn selects_all(deployment: &Arc<Deployment>, recorder: &mut Recorder, ctx: &mut 
     }
     let mut deployment = (**deployment).clone();
     deployment.status.get_or_insert_default().observed_generation = generation;
-    Plan::call(ctx.request_with(Verb::Update, deployment).part(Subresource::Status))
+    Plan::call(status_update(deployment, ctx))
 }
 
 /// The Deployment that controls a ReplicaSet, if the cached one has the same UID.
 fn owner<'a>(rs: &ReplicaSet, caches: &'a Caches) -> Option<&'a Arc<Deployment>> {
-    let owner = rs.metadata.controller().filter(|owner| owner.kind == Kind::Deployment.name())?;
-    let deployment = caches.get::<Deployment>(rs.metadata.namespace(), &owner.name)?;
-    (deployment.metadata.uid() == owner.uid).then_some(deployment)
-}
-
-fn key_of(deployment: &Deployment) -> ObjectKey {
-    ObjectKey::new(Kind::Deployment, deployment.metadata.namespace(), deployment.metadata.name())
+    controller_of(&rs.metadata, caches)
 }
 
 fn on_replica_set(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
@@ -193,17 +185,17 @@ fn on_replica_set(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
     let moved =
         old.map(|rs| controller_uid(&rs.metadata)) != new.map(|rs| controller_uid(&rs.metadata));
     if moved && let Some(deployment) = old.and_then(|rs| owner(rs, caches)) {
-        enqueue.add(key_of(deployment));
+        enqueue.add(key_of(Kind::Deployment, &deployment.metadata));
     }
 
     let Some(rs) = new else { return };
     if let Some(deployment) = owner(rs, caches) {
-        enqueue.add(key_of(deployment));
+        enqueue.add(key_of(Kind::Deployment, &deployment.metadata));
     } else {
         let orphan = Object::from(Arc::clone(rs));
         enqueue_adopters::<Deployment>(
             &orphan,
-            |one| Some(&one.spec.as_ref()?.selector),
+            |deployment| Some(&deployment.spec.as_ref()?.selector),
             caches,
             enqueue,
         );
@@ -227,17 +219,17 @@ fn on_pod_gone(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
 
     let mut sets = caches.controlled_by::<ReplicaSet>(deployment.metadata.uid());
     if sets.all(|rs| caches.controlled_by::<Pod>(rs.metadata.uid()).next().is_none()) {
-        enqueue.add(key_of(deployment));
+        enqueue.add(key_of(Kind::Deployment, &deployment.metadata));
     }
 }
 
 /// Whether a Pod of an old ReplicaSet is still running; only checked for the strategy Recreate.
 fn has_old_pods(view: &View, caches: &Caches) -> bool {
-    !bounds::is_rolling(&view.deployment)
-        && view
-            .old
-            .iter()
-            .any(|rs| caches.controlled_by::<Pod>(rs.metadata.uid()).any(|pod| !pod.is_terminal()))
+    if bounds::is_rolling(&view.deployment) {
+        return false;
+    }
+    let mut pods = view.old.iter().flat_map(|rs| caches.controlled_by::<Pod>(rs.metadata.uid()));
+    pods.any(|pod| !pod.is_terminal())
 }
 
 #[cfg(test)]

@@ -31,14 +31,13 @@ impl ParsedSpec {
 
     /// Whether a ReplicaSet has the current template.
     pub(super) fn is_new(&mut self, rs: &ReplicaSet) -> bool {
-        if self
-            .matching
-            .as_ref()
-            .zip(rs.spec.as_ref())
-            .is_some_and(|(known, spec)| Arc::ptr_eq(known, spec))
+        // Comparing templates is slow, and a write of the status keeps the same shared spec.
+        if let (Some(known), Some(spec)) = (&self.matching, &rs.spec)
+            && Arc::ptr_eq(known, spec)
         {
             return true;
         }
+
         let is_new = has_template(rs, &self.spec.template);
         if is_new {
             self.matching.clone_from(&rs.spec);

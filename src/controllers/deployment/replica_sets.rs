@@ -32,9 +32,9 @@ impl View {
         now: SimTime,
     ) -> Self {
         let spec = deployment.spec.clone();
-        let is_new =
-            |rs: &ReplicaSet| spec.as_ref().is_some_and(|spec| has_template(rs, &spec.template));
-        Self::split_by(deployment, replica_sets, now, is_new)
+        Self::split_by(deployment, replica_sets, now, |rs| {
+            spec.as_ref().is_some_and(|spec| has_template(rs, &spec.template))
+        })
     }
 
     pub(super) fn split_by(
@@ -44,6 +44,7 @@ impl View {
         mut is_new: impl FnMut(&ReplicaSet) -> bool,
     ) -> Self {
         replica_sets.stable_sort_by(|one, two| by_creation(one, two));
+
         // Several can have the same template, as after an upgrade that changed the hash; then the
         // oldest one counts.
         let new =
@@ -74,13 +75,9 @@ impl View {
 
     /// Stores the newer state of a ReplicaSet.
     pub fn replace(&mut self, rs: &Arc<ReplicaSet>) {
-        let mine = self
-            .old
-            .iter_mut()
-            .chain(&mut self.new)
-            .find(|one| one.metadata.uid() == rs.metadata.uid());
-        if let Some(mine) = mine {
-            *mine = Arc::clone(rs);
+        let mut all = self.old.iter_mut().chain(&mut self.new);
+        if let Some(known) = all.find(|known| known.metadata.uid() == rs.metadata.uid()) {
+            *known = Arc::clone(rs);
         }
     }
 }
@@ -95,8 +92,8 @@ pub(super) fn has_template(rs: &ReplicaSet, template: &PodTemplateSpec) -> bool 
 /// Oldest first, then by name.
 #[must_use]
 pub fn by_creation(one: &ReplicaSet, two: &ReplicaSet) -> std::cmp::Ordering {
-    let key = |rs: &ReplicaSet| rs.metadata.created_at();
-    key(one).cmp(&key(two)).then_with(|| one.metadata.name().cmp(two.metadata.name()))
+    let by_time = one.metadata.created_at().cmp(&two.metadata.created_at());
+    by_time.then_with(|| one.metadata.name().cmp(two.metadata.name()))
 }
 
 /// `spec.replicas`.
@@ -105,6 +102,7 @@ pub fn replicas(rs: &ReplicaSet) -> i32 {
     rs.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1)
 }
 
+/// `status.replicas`.
 #[must_use]
 pub fn actual(rs: &ReplicaSet) -> i32 {
     rs.status.as_ref().map_or(0, |status| status.replicas)

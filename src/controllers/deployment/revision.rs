@@ -38,6 +38,7 @@ pub fn sync(view: &mut View) -> Vec<Step> {
         if !same_min_ready {
             rs.spec_mut().min_ready_seconds = Some(min_ready).filter(|seconds| *seconds != 0);
         }
+
         let rs = Arc::new(rs);
         view.replace(&rs);
         return vec![Step::Update(rs)];
@@ -77,6 +78,7 @@ pub fn new_replica_set(view: &View) -> ReplicaSet {
     let labels = template.metadata.get_or_insert_default().labels.get_or_insert_default();
     labels.extend([label.clone()]);
     let labels = Some(labels.clone());
+
     let mut selector = spec.selector.clone();
     selector.match_labels.get_or_insert_default().extend([label]);
 
@@ -92,10 +94,12 @@ pub fn new_replica_set(view: &View) -> ReplicaSet {
     let min_ready_seconds = spec.min_ready_seconds;
     let spec = ReplicaSetSpec { replicas, min_ready_seconds, selector, template: Some(template) };
     let mut rs = ReplicaSet { metadata, spec: Some(Arc::new(spec)), status: None };
+
     annotate_new(deployment, &mut rs, next_revision(view.old.iter().map(|rs| &**rs)), false);
     rs
 }
 
+/// `DEPLOYMENT-HASH`. A long name of a Deployment is cut, never the hash.
 fn name(deployment: &str, hash: &str) -> String {
     let room = NAME_LIMIT.saturating_sub(hash.len() + 1).min(deployment.len());
     format!("{}-{hash}", deployment.get(..room).unwrap_or(deployment))
@@ -134,6 +138,7 @@ pub fn after_collision(deployment: &Deployment) -> Deployment {
     deployment
 }
 
+/// Returns whether the annotation has changed.
 fn set_revision(deployment: &mut Deployment, revision: &str) -> bool {
     let annotations = deployment.metadata.annotations.get_or_insert_default();
     annotations.insert(REVISION.to_owned(), revision.to_owned()).as_deref() != Some(revision)

@@ -9,8 +9,9 @@ use podlab_engine::Sort;
 use podlab_model::Meta;
 use podlab_model::apps::ReplicaSet;
 
+use super::annotations::revision;
 use super::bounds;
-use super::replica_sets::{View, available, replicas};
+use super::replica_sets::{View, actual, available, replicas};
 use super::step::Step;
 
 /// Scales the new ReplicaSet up, or else the old ones down. Empty when the rollout has to wait.
@@ -18,8 +19,7 @@ use super::step::Step;
 pub fn plan(view: &View) -> Vec<Step> {
     let Some(new) = &view.new else { return Vec::new() };
     let wanted = bounds::replicas(&view.deployment);
-    let grown = new_size(view);
-    let size = if replicas(new) > wanted { wanted } else { grown };
+    let size = if replicas(new) > wanted { wanted } else { new_size(view) };
 
     if replicas(new) != size {
         return vec![Step::scale(new, size)];
@@ -94,15 +94,15 @@ pub fn surplus_history(view: &View) -> Vec<Step> {
     let Some(limit) = limit.filter(|limit| *limit != i32::MAX) else { return Vec::new() };
 
     let mut alive: Vec<_> = view.old.iter().filter(|rs| !rs.metadata.is_terminating()).collect();
-    alive.stable_sort_by_key(|rs| super::annotations::revision(rs));
+    alive.stable_sort_by_key(|rs| revision(rs));
     let surplus = alive.len().saturating_sub(usize::try_from(limit).unwrap_or(0));
 
     // A ReplicaSet that still has Pods, or whose status may be stale, is kept.
-    let is_empty = |rs: &&&Arc<ReplicaSet>| {
-        let observed = rs.status.as_ref().and_then(|status| status.observed_generation);
-        replicas(rs) == 0
-            && super::replica_sets::actual(rs) == 0
-            && rs.metadata.generation <= observed
-    };
-    alive.iter().take(surplus).filter(is_empty).map(|rs| Step::Delete(Arc::clone(rs))).collect()
+    let deletable = alive.into_iter().take(surplus).filter(|rs| is_known_empty(rs));
+    deletable.map(|rs| Step::Delete(Arc::clone(rs))).collect()
+}
+
+fn is_known_empty(rs: &ReplicaSet) -> bool {
+    let observed = rs.status.as_ref().and_then(|status| status.observed_generation);
+    replicas(rs) == 0 && actual(rs) == 0 && rs.metadata.generation <= observed
 }

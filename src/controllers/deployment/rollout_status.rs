@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use crate::rollout_status::{BlockingPod, RollingUpdateStatus, RolloutStatus};
 use podlab_client::Caches;
 use podlab_engine::SimTime;
 use podlab_model::apps::{Deployment, ReplicaSet};
@@ -11,6 +10,7 @@ use podlab_model::{Meta, Pod};
 use super::conditions::{REPLICA_FAILURE, of, progress_reason, reason};
 use super::replica_sets::{View, actual, available, replicas};
 use super::{bounds, decision, status};
+use crate::rollout_status::{BlockingPod, RollingUpdateStatus, RolloutStatus};
 
 /// The status of a rollout, from the caches of the controller.
 #[must_use]
@@ -47,6 +47,7 @@ pub fn rollout_status(deployment: &Arc<Deployment>, caches: &Caches) -> RolloutS
     waiting(&view, caches).map_or(RolloutStatus::Progressing, RolloutStatus::WaitsForNewPods)
 }
 
+/// The counts of a rolling update whose new ReplicaSet has Pods that are not available.
 fn waiting(view: &View, caches: &Caches) -> Option<RollingUpdateStatus> {
     let deployment = &view.deployment;
     let new = view.new.as_ref()?;

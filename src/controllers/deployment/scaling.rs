@@ -26,9 +26,10 @@ pub fn plan(view: &View) -> Vec<Step> {
     let active: Vec<&Arc<ReplicaSet>> = view.active().collect();
     match active[..] {
         // Scaled up from zero: the new ReplicaSet gets the Pods, or else the youngest old one.
-        [] => {
-            view.new.as_ref().or(view.old.last()).map(|rs| to_size(rs, wanted)).unwrap_or_default()
-        }
+        [] => match view.new.as_ref().or(view.old.last()) {
+            Some(rs) => to_size(rs, wanted),
+            None => Vec::new(),
+        },
         [only] => to_size(only, wanted),
         _ if is_saturated(view) => view.old.iter().flat_map(|rs| to_size(rs, 0)).collect(),
         _ if bounds::is_rolling(&view.deployment) => in_proportion(view, active),
@@ -72,7 +73,9 @@ fn in_proportion(view: &View, mut active: Vec<&Arc<ReplicaSet>>) -> Vec<Step> {
     }
 
     // What rounding has left over goes to the largest ReplicaSet.
-    if let Some(largest) = sizes.first_mut().filter(|_| to_add != 0) {
+    if to_add != 0
+        && let Some(largest) = sizes.first_mut()
+    {
         *largest = largest.wrapping_add(to_add).wrapping_sub(added).max(0);
     }
 
@@ -86,11 +89,14 @@ fn share(view: &View, rs: &ReplicaSet, to_add: i32, added: i32) -> i32 {
     if size == 0 || to_add == 0 || to_add == added {
         return 0;
     }
+
     let fraction = fraction(view, rs);
     let left = to_add.wrapping_sub(added);
     if to_add > 0 { fraction.min(left) } else { fraction.max(left) }
 }
 
+/// By how many Pods a ReplicaSet must change to keep its share of the total. Source:
+/// `getReplicaSetFraction`.
 fn fraction(view: &View, rs: &ReplicaSet) -> i32 {
     let wanted = bounds::replicas(&view.deployment);
     let size = replicas(rs);

@@ -25,6 +25,7 @@ pub fn counted(view: &View) -> DeploymentStatus {
     let deployment = &view.deployment;
     let before = deployment.status.as_ref();
     let available = view.total(replica_sets::available);
+
     // The sum is unknown as long as one ReplicaSet does not report the count.
     let terminating = view.all().try_fold(0_i32, |sum, rs| {
         Some(sum.wrapping_add(rs.status.as_ref()?.terminating_replicas?))
@@ -126,15 +127,20 @@ pub fn is_complete(deployment: &Deployment, status: &DeploymentStatus) -> bool {
 }
 
 fn has_progressed(old: Option<&DeploymentStatus>, new: &DeploymentStatus) -> bool {
-    let updated = |status: &DeploymentStatus| status.updated_replicas.unwrap_or(0);
-    let outdated =
-        |status: &DeploymentStatus| status.replicas.unwrap_or(0).wrapping_sub(updated(status));
     let nothing = DeploymentStatus::default();
     let before = old.unwrap_or(&nothing);
     updated(new) > updated(before)
         || outdated(new) < outdated(before)
         || new.ready_replicas > before.ready_replicas
         || new.available_replicas > before.available_replicas
+}
+
+fn updated(status: &DeploymentStatus) -> i32 {
+    status.updated_replicas.unwrap_or(0)
+}
+
+fn outdated(status: &DeploymentStatus) -> i32 {
+    status.replicas.unwrap_or(0).wrapping_sub(updated(status))
 }
 
 fn has_timed_out(status: &DeploymentStatus, deadline: SimDuration, now: SimTime) -> bool {
@@ -159,49 +165,48 @@ pub fn next_check(view: &View, status: &DeploymentStatus) -> Option<SimDuration>
     {
         return None;
     }
+
     // One more second, since timestamps are cut to whole ones.
     Some((updated_at(current) + deadline).since(view.now) + SimDuration::from_secs(1))
 }
 
 /// The failure condition of the new ReplicaSet, or of any other.
 fn failure(view: &View) -> Option<DeploymentCondition> {
-    let failure_of = |rs: &ReplicaSet| {
-        let conditions = rs.status.as_ref()?.conditions.as_ref()?;
-        let failed = conditions.iter().find(|condition| condition.type_ == REPLICA_FAILURE)?;
-        Some(DeploymentCondition {
-            type_: failed.type_.clone(),
-            status: failed.status.clone(),
-            reason: failed.reason.clone(),
-            message: failed.message.clone(),
-            last_transition_time: failed.last_transition_time.clone(),
-            last_update_time: failed.last_transition_time.clone(),
-        })
-    };
+    view.new.iter().chain(&view.old).find_map(|rs| failure_of(rs))
+}
 
-    view.new
-        .as_deref()
-        .and_then(failure_of)
-        .or_else(|| view.old.iter().find_map(|rs| failure_of(rs)))
+fn failure_of(rs: &ReplicaSet) -> Option<DeploymentCondition> {
+    let conditions = rs.status.as_ref()?.conditions.as_ref()?;
+    let failed = conditions.iter().find(|condition| condition.type_ == REPLICA_FAILURE)?;
+    Some(DeploymentCondition {
+        type_: failed.type_.clone(),
+        status: failed.status.clone(),
+        reason: failed.reason.clone(),
+        message: failed.message.clone(),
+        last_transition_time: failed.last_transition_time.clone(),
+        last_update_time: failed.last_transition_time.clone(),
+    })
 }
 
 /// Whether two statuses are equal; a missing count is 0.
 #[must_use]
 pub fn same(one: Option<&DeploymentStatus>, two: &DeploymentStatus) -> bool {
     let nothing = DeploymentStatus::default();
-    let counts = |status: &DeploymentStatus| {
-        [
-            status.replicas,
-            status.updated_replicas,
-            status.ready_replicas,
-            status.available_replicas,
-            status.unavailable_replicas,
-        ]
-        .map(|count| count.unwrap_or(0))
-    };
     let one = one.unwrap_or(&nothing);
     counts(one) == counts(two)
         && one.terminating_replicas == two.terminating_replicas
         && one.collision_count == two.collision_count
         && one.observed_generation == two.observed_generation
         && one.conditions == two.conditions
+}
+
+fn counts(status: &DeploymentStatus) -> [i32; 5] {
+    [
+        status.replicas,
+        status.updated_replicas,
+        status.ready_replicas,
+        status.available_replicas,
+        status.unavailable_replicas,
+    ]
+    .map(|count| count.unwrap_or(0))
 }

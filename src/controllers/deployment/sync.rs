@@ -5,30 +5,38 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use podlab_client::{
-    Caches, Ctx, EventType, Outcome, Plan, Reason, Recorder, Request, Response, Status,
-    Subresource, Verb, Verdict,
+    Caches, Ctx, EventType, Outcome, Plan, Reason, Recorder, Request, Response, Status, Verb,
+    Verdict,
 };
 use podlab_model::apps::{Deployment, ReplicaSet};
+use podlab_model::core::PodTemplateSpec;
 use podlab_model::{Kind, Meta, Object, Resource};
-
-use crate::rejection::is_namespace_terminating;
 
 use super::replica_sets::{View, replicas};
 use super::step::{Decision, Finish, Step};
 use super::{annotations, hash, revision, status};
+use crate::calls::status_update;
+use crate::rejection::is_namespace_terminating;
 
 #[derive(Clone, Debug)]
 pub(super) struct Sync {
     view: View,
     steps: VecDeque<Step>,
     finish: Option<Finish>,
-    /// The step in progress, and the size before it. `None` for a write of the Deployment, which
-    /// the server would have to copy.
-    running: Option<(Step, i32)>,
+    /// `None` for a write of the Deployment: holding on to the object would make the server copy
+    /// it.
+    running: Option<RunningStep>,
     /// A step failed, and the next sync must try again.
     fails: bool,
     /// The cached ReplicaSet that already has the name of the new one.
     same_name: Option<Arc<ReplicaSet>>,
+}
+
+#[derive(Clone, Debug)]
+struct RunningStep {
+    step: Step,
+    /// The size of its ReplicaSet before, for the Event.
+    replicas_before: i32,
 }
 
 impl Sync {
@@ -95,17 +103,16 @@ impl Sync {
                 let scaled = resized(&self.view.deployment, rs, *to)?;
                 if ctx.trace.is_recording() {
                     let why = format!("{} from {before} to {to}", rs.metadata.name());
-                    ctx.record(
-                        "scale",
-                        Object::from(Arc::clone(&self.view.deployment)).key().path(),
-                        why,
-                    );
+                    ctx.record("scale", self.deployment().key().path(), why);
                 }
                 ctx.request_with(Verb::Update, scaled)
             }
         };
 
-        self.running = (!matches!(step, Step::Write(_))).then(|| (step.clone(), before));
+        self.running = match step {
+            Step::Write(_) => None,
+            _ => Some(RunningStep { step: step.clone(), replicas_before: before }),
+        };
         Some(request)
     }
 
@@ -116,7 +123,7 @@ impl Sync {
         if deployment.metadata.resource_version != *newest {
             Arc::make_mut(&mut deployment).metadata.resource_version.clone_from(newest);
         }
-        ctx.request_with(Verb::Update, deployment).part(Subresource::Status)
+        status_update(deployment, ctx)
     }
 
     /// Handles the outcome of the step in progress.
@@ -126,15 +133,17 @@ impl Sync {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
-        let Some((step, before)) = self.running.take() else {
-            let written = outcome.as_ref().ok().and_then(Response::object).and_then(Deployment::of);
-            self.view.deployment = Arc::clone(written.unwrap_or(&self.view.deployment));
-            return if outcome.is_ok() { Verdict::Continue } else { Verdict::Retry };
+        let Some(RunningStep { step, replicas_before }) = self.running.take() else {
+            let Ok(response) = outcome else { return Verdict::Retry };
+            if let Some(written) = response.object().and_then(Deployment::of) {
+                self.view.deployment = Arc::clone(written);
+            }
+            return Verdict::Continue;
         };
 
         match outcome {
             Ok(response) => {
-                self.on_success(&step, before, response, recorder, ctx);
+                self.on_success(&step, replicas_before, response, recorder, ctx);
                 Verdict::Continue
             }
             Err(status) => self.on_failure(&step, status, recorder, ctx),
@@ -149,10 +158,10 @@ impl Sync {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) {
-        let Some(object) = response.object() else { return };
-        let Some(rs) = ReplicaSet::of(object).filter(|_| !matches!(step, Step::Delete(_))) else {
+        if matches!(step, Step::Delete(_)) {
             return;
-        };
+        }
+        let Some(rs) = response.object().and_then(ReplicaSet::of) else { return };
 
         if matches!(step, Step::Create(_)) {
             self.view.new = Some(Arc::clone(rs));
@@ -201,6 +210,7 @@ impl Sync {
         // The remaining steps assume that the new ReplicaSet exists.
         self.steps.clear();
         self.fails = true;
+
         if status.is(Reason::AlreadyExists) {
             // If the cache does not know the ReplicaSet, the watch will deliver it. If it has
             // another owner or template, two templates have the same hash.
@@ -226,9 +236,6 @@ impl Sync {
     }
 
     fn is_own(&self, same_name: &ReplicaSet, rs: &ReplicaSet) -> bool {
-        let template = |rs: &ReplicaSet| {
-            rs.spec.as_ref().and_then(|spec| spec.template.clone()).unwrap_or_default()
-        };
         same_name.metadata.controller().is_some_and(|owner| owner.uid == self.uid())
             && hash::same_template(&template(same_name), &template(rs))
     }
@@ -247,4 +254,8 @@ fn resized(deployment: &Deployment, rs: &ReplicaSet, to: i32) -> Option<ReplicaS
     }
     scaled.spec_mut().replicas = Some(to);
     Some(scaled)
+}
+
+fn template(rs: &ReplicaSet) -> PodTemplateSpec {
+    rs.spec.as_ref().and_then(|spec| spec.template.clone()).unwrap_or_default()
 }

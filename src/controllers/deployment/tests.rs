@@ -2,16 +2,17 @@
 
 use std::sync::Arc;
 
-use super::decision::decide;
-use super::replica_sets::{View, replicas};
-use super::step::Step;
-use super::{annotations, revision, scaling};
 use podlab_engine::SimTime;
 use podlab_model::Meta;
 use podlab_model::apps::{
     Deployment, DeploymentSpec, DeploymentStrategy, ReplicaSet, ReplicaSetStatus,
 };
 use podlab_model::core::{Container, PodSpec, PodTemplateSpec};
+
+use super::decision::decide;
+use super::replica_sets::{View, replicas};
+use super::step::Step;
+use super::{annotations, revision, scaling};
 
 fn template(image: &str) -> PodTemplateSpec {
     let container = Container { image: Some(image.into()), ..Container::default() };

@@ -9,8 +9,15 @@ use podlab_model::{Meta, Pod};
 pub(super) struct PodCounts {
     pub(super) healthy: usize,
     pub(super) unmanaged: usize,
-    /// By API version, kind and name of the controller, then by name.
-    managed: SortedMap<[String; 3], SortedMap<String, Arc<Pod>>>,
+    /// By controller, then by name.
+    managed: SortedMap<ControllerName, SortedMap<String, Arc<Pod>>>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct ControllerName {
+    api_version: String,
+    kind: String,
+    name: String,
 }
 
 impl PodCounts {
@@ -31,6 +38,7 @@ impl PodCounts {
             self.unmanaged -= 1;
             return;
         };
+
         let pods = self.managed.get_mut(&key).expect("the Pod was added");
         pods.remove(pod.metadata.name());
         if pods.is_empty() {
@@ -51,8 +59,11 @@ fn is_healthy(pod: &Pod) -> bool {
     pod.is_ready() && !pod.metadata.is_terminating()
 }
 
-fn controller(pod: &Pod) -> Option<[String; 3]> {
-    pod.metadata
-        .controller()
-        .map(|owner| [&owner.api_version, &owner.kind, &owner.name].map(String::clone))
+fn controller(pod: &Pod) -> Option<ControllerName> {
+    let owner = pod.metadata.controller()?;
+    Some(ControllerName {
+        api_version: owner.api_version.clone(),
+        kind: owner.kind.clone(),
+        name: owner.name.clone(),
+    })
 }

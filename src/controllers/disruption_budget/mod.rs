@@ -21,10 +21,13 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector, time};
 
 use super::deployment::bounds::scaled;
 use super::selected_pods::SelectedPods;
+use crate::calls::status_update;
+use crate::keys::key_of;
 use crate::status_counts::to_i32;
 use counts::PodCounts;
 use owners::Owners;
 
+/// The tag of the calls that read the scale of a workload.
 const SCALE: u64 = 1;
 
 /// A Pod whose eviction was allowed counts as disrupted for this long, even if it is not deleted.
@@ -84,7 +87,7 @@ impl Controller for DisruptionController {
                     if selector(budget)
                         .is_some_and(|selector| selector.matches(pod.metadata.label_map()))
                     {
-                        enqueue.add(Object::from(Arc::clone(budget)).key());
+                        enqueue.add(key_of(Kind::PodDisruptionBudget, &budget.metadata));
                     }
                 }
             }
@@ -115,6 +118,7 @@ impl Controller for DisruptionController {
         for pod in changed.iter().filter_map(|change| change.new.as_ref()) {
             counts.add(pod);
         }
+
         if pods.is_empty() {
             let object = Object::from(Arc::clone(budget));
             recorder.event(ctx, &object, EventType::Normal, "NoPods", "No matching pods found");
@@ -128,14 +132,11 @@ impl Controller for DisruptionController {
             Owners::default()
         };
 
-        let call = |(kind, name): (Kind, &str)| Call {
-            request: ctx
-                .request(Verb::Get, kind, &key.namespace)
-                .named(name)
-                .part(Subresource::Scale),
-            tag: SCALE,
-        };
-        let calls = owners.missing_scales().map(call).collect();
+        let mut calls = Vec::new();
+        for (kind, name) in owners.missing_scales() {
+            let request = ctx.request(Verb::Get, kind, &key.namespace).named(name);
+            calls.push(Call { request: request.part(Subresource::Scale), tag: SCALE });
+        }
 
         let sync = Sync {
             budget: Arc::clone(budget),
@@ -186,7 +187,7 @@ impl Controller for DisruptionController {
         if sync.budget.status.as_ref() != Some(&status) {
             let mut budget = (*sync.budget).clone();
             budget.status = Some(status);
-            plan = Plan::call(ctx.request_with(Verb::Update, budget).part(Subresource::Status));
+            plan = Plan::call(status_update(budget, ctx));
         }
         Plan { requeue_after: recheck, ..plan }
     }
@@ -210,7 +211,7 @@ impl Sync {
 
         let mut status = self.budget.status.clone().unwrap_or_default();
         let failed =
-            condition(("False", "SyncFailed", why), status.observed_generation, &status, ctx.now);
+            condition("False", "SyncFailed", why, status.observed_generation, &status, ctx.now);
         status.disruptions_allowed = Some(0);
         status.conditions = Some(vec![failed]);
         status
@@ -220,23 +221,21 @@ impl Sync {
         if !needs_scale(&self.budget) || !self.has_unmanaged {
             return;
         }
+
         let selector = self.budget.spec.as_ref().and_then(|spec| spec.selector.as_ref());
         let text = format!(
-            "Pods selected by this PodDisruptionBudget (selector: {}) were found to be unmanaged. As a result, the status of \
-             the PDB cannot be calculated correctly, which may result in undefined behavior. To account for these pods please \
-             set \".spec.minAvailable\" field of the PDB to an integer value.",
+            "Pods selected by this PodDisruptionBudget (selector: {}) were found to be unmanaged. \
+             As a result, the status of the PDB cannot be calculated correctly, which may result \
+             in undefined behavior. To account for these pods please set \".spec.minAvailable\" \
+             field of the PDB to an integer value.",
             go_text(selector)
         );
-        recorder.event(
-            ctx,
-            &Object::from(Arc::clone(&self.budget)),
-            EventType::Warning,
-            "UnmanagedPods",
-            text,
-        );
+        let object = Object::from(Arc::clone(&self.budget));
+        recorder.event(ctx, &object, EventType::Warning, "UnmanagedPods", text);
     }
 }
 
+/// See [`Sync::evicted`].
 fn evicted(
     budget: &PodDisruptionBudget,
     pods: &SortedMap<Arc<str>, Arc<Pod>>,
@@ -263,20 +262,19 @@ fn go_text(selector: Option<&LabelSelector>) -> String {
     let Some(selector) = selector else { return "nil".to_owned() };
     let labels =
         selector.match_labels.iter().flatten().map(|(key, value)| format!("{key}: {value},"));
-    let expression = |one: &LabelSelectorRequirement| {
-        let values = one.values.as_deref().unwrap_or_default().join(" ");
-        format!(
-            "LabelSelectorRequirement{{Key:{},Operator:{},Values:[{values}],}},",
-            one.key, one.operator
-        )
-    };
-    let expressions = selector.match_expressions.iter().flatten().map(expression);
+    let expressions = selector.match_expressions.iter().flatten().map(requirement_go_text);
 
     format!(
         "&LabelSelector{{MatchLabels:map[string]string{{{}}},MatchExpressions:[]LabelSelectorRequirement{{{}}},}}",
         labels.collect::<String>(),
         expressions.collect::<String>()
     )
+}
+
+fn requirement_go_text(requirement: &LabelSelectorRequirement) -> String {
+    let LabelSelectorRequirement { key, operator, values } = requirement;
+    let values = values.as_deref().unwrap_or_default().join(" ");
+    format!("LabelSelectorRequirement{{Key:{key},Operator:{operator},Values:[{values}],}},")
 }
 
 /// `None` when the selector is invalid.
@@ -305,16 +303,15 @@ fn status(sync: &Sync, now: SimTime) -> (PodDisruptionBudgetStatus, Option<SimDu
 
     let healthy =
         to_i32(sync.healthy - disrupted.keys().filter(|name| sync.evicted[*name]).count());
+
     // A budget without Pods allows nothing, so it is safe when its first Pods appear.
     let allowed = if expected <= 0 { 0 } else { healthy.wrapping_sub(desired).max(0) };
-    let verdict = if allowed > 0 {
-        ("True", "SufficientPods", "")
-    } else {
-        ("False", "InsufficientPods", "")
-    };
+    let (is_allowed, reason) =
+        if allowed > 0 { ("True", "SufficientPods") } else { ("False", "InsufficientPods") };
+    let condition = condition(is_allowed, reason, "", budget.metadata.generation, &old, now);
 
     let status = PodDisruptionBudgetStatus {
-        conditions: Some(vec![condition(verdict, budget.metadata.generation, &old, now)]),
+        conditions: Some(vec![condition]),
         current_healthy: Some(healthy),
         desired_healthy: Some(desired),
         disrupted_pods: Some(disrupted).filter(|all| !all.is_empty()),
@@ -330,11 +327,10 @@ fn expected(budget: &PodDisruptionBudget, pods: usize, owners: &Owners) -> (i32,
     let Some(spec) = &budget.spec else { return (0, 0) };
     if let Some(max_unavailable) = &spec.max_unavailable {
         let expected = owners.scale();
-        return (
-            expected,
-            expected.wrapping_sub(scaled(Some(max_unavailable), expected, true)).max(0),
-        );
+        let unavailable = scaled(Some(max_unavailable), expected, true);
+        return (expected, expected.wrapping_sub(unavailable).max(0));
     }
+
     match &spec.min_available {
         Some(IntOrString::Int(min)) => (to_i32(pods), *min),
         Some(share) => {
@@ -345,8 +341,11 @@ fn expected(budget: &PodDisruptionBudget, pods: usize, owners: &Owners) -> (i32,
     }
 }
 
+/// The condition `DisruptionAllowed`. It keeps its transition time while its status stays.
 fn condition(
-    (status, reason, message): (&str, &str, &str),
+    status: &str,
+    reason: &str,
+    message: &str,
     generation: Option<i64>,
     old: &PodDisruptionBudgetStatus,
     now: SimTime,
@@ -355,7 +354,7 @@ fn condition(
         .conditions
         .iter()
         .flatten()
-        .find(|one| one.type_ == "DisruptionAllowed" && one.status == status);
+        .find(|condition| condition.type_ == "DisruptionAllowed" && condition.status == status);
     Condition {
         type_: "DisruptionAllowed".into(),
         status: status.into(),
@@ -363,6 +362,6 @@ fn condition(
         message: message.into(),
         observed_generation: generation,
         last_transition_time: before
-            .map_or_else(|| time::time(now), |one| one.last_transition_time.clone()),
+            .map_or_else(|| time::time(now), |condition| condition.last_transition_time.clone()),
     }
 }

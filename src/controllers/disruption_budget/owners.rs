@@ -4,7 +4,6 @@
 
 use std::sync::Arc;
 
-use crate::rest_mapper::kind_of;
 use podlab_client::{Caches, Outcome, Payload, Reason};
 use podlab_engine::SortedMap;
 use podlab_model::apps::{Deployment, ReplicaSet, StatefulSet};
@@ -12,13 +11,15 @@ use podlab_model::core::ReplicationController;
 use podlab_model::metav1::OwnerReference;
 use podlab_model::{Kind, Meta, Pod};
 
+use crate::rest_mapper::kind_of;
+
 /// The controllers of a list of Pods, each once.
 #[derive(Clone, Debug, Default)]
 pub struct Owners {
     /// `spec.replicas` by UID.
     sizes: SortedMap<String, i32>,
     /// The controllers whose scale must be read from the API server, and the answers.
-    requested: SortedMap<(Kind, String), Result<Option<i32>, String>>,
+    requested: SortedMap<(Kind, String), Result<i32, String>>,
     /// Why the scale of an owner cannot be read; the first error only.
     error: Option<String>,
 }
@@ -50,6 +51,7 @@ impl Owners {
                     ));
                 }
                 Some(kind) => {
+                    // This stands until the API server answers with a scale.
                     let not_found =
                         format!("found no controllers for pod \"{}\"", pod.metadata.name());
                     owners.requested.entry((kind, owner.name.clone())).or_insert(Err(not_found));
@@ -75,7 +77,7 @@ impl Owners {
         match outcome {
             Ok(response) => {
                 if let Payload::Scale(scale) = &response.payload {
-                    *answer = Ok(Some(scale.spec_replicas));
+                    *answer = Ok(scale.spec_replicas);
                 }
             }
             Err(status) if status.is(Reason::NotFound) => {}
@@ -86,15 +88,16 @@ impl Owners {
     /// Why the expected number of Pods is unknown.
     #[must_use]
     pub fn failure(&self) -> Option<String> {
-        let unanswered =
-            || self.requested.values().find_map(|answer| answer.as_ref().err().cloned());
-        self.error.clone().or_else(unanswered)
+        if let Some(error) = &self.error {
+            return Some(error.clone());
+        }
+        self.requested.values().find_map(|answer| answer.as_ref().err().cloned())
     }
 
+    /// The sum of the sizes of all workloads.
     #[must_use]
     pub fn scale(&self) -> i32 {
-        let requested =
-            self.requested.values().filter_map(|answer| answer.as_ref().ok().copied().flatten());
+        let requested = self.requested.values().flatten().copied();
         self.sizes.values().copied().chain(requested).fold(0, i32::wrapping_add)
     }
 }
@@ -109,7 +112,10 @@ fn in_caches(pod: &Pod, owner: &OwnerReference, caches: &Caches) -> Option<(Stri
             let set = caches.get::<ReplicaSet>(namespace, name)?;
             let parent = set.metadata.controller().filter(|parent| parent.kind == "Deployment");
             match parent.and_then(|parent| caches.get::<Deployment>(namespace, &parent.name)) {
-                Some(one) => (one.metadata.uid(), one.spec.as_ref().and_then(|spec| spec.replicas)),
+                Some(deployment) => (
+                    deployment.metadata.uid(),
+                    deployment.spec.as_ref().and_then(|spec| spec.replicas),
+                ),
                 None => (set.metadata.uid(), set.spec.as_ref().and_then(|spec| spec.replicas)),
             }
         }

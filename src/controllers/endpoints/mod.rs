@@ -11,13 +11,13 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Reason,
-    Recorder, Verb, Verdict,
+    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Verb,
+    Verdict,
 };
 use podlab_engine::{SimDuration, SortedMap};
-use podlab_model::core::{Endpoints, Service};
+use podlab_model::core::{EndpointSubset, Endpoints, Service};
 use podlab_model::metav1::ObjectMeta;
-use podlab_model::{Kind, Meta, ObjectKey, Selector, time};
+use podlab_model::{Kind, Meta, ObjectKey, Selector};
 
 use super::endpointslice::{endpoint, trigger};
 use super::rejection::is_namespace_terminating;
@@ -25,7 +25,8 @@ use super::selected_pods::{PodChange, SelectedPods};
 use subsets::Addresses;
 
 /// Source: `LabelManagedBy`, `ControllerName`.
-const MANAGED_BY: (&str, &str) = ("endpoints.kubernetes.io/managed-by", "endpoint-controller");
+const MANAGED_BY: &str = "endpoints.kubernetes.io/managed-by";
+const MANAGER: &str = "endpoint-controller";
 /// Source: `core.IsHeadlessService`.
 const HEADLESS: &str = "service.kubernetes.io/headless";
 /// Source: `core.EndpointsOverCapacity`.
@@ -96,14 +97,17 @@ impl Controller for EndpointsController {
         let Some(service) = caches.get::<Service>(&key.namespace, &key.name) else {
             self.selected.forget(key);
             self.replaced.remove(key);
-            let delete = |present: &Arc<Endpoints>| {
-                Plan::call(ctx.deletion(Kind::Endpoints, &present.metadata))
+
+            // Endpoints have no owner reference, so the garbage collector would not delete them.
+            return match present {
+                Some(present) => Plan::call(ctx.deletion(Kind::Endpoints, &present.metadata)),
+                None => Plan::none(),
             };
-            return present.map_or_else(Plan::none, delete);
         };
 
         // Without a selector the Endpoints belong to the user.
         let Some(selector) = super::endpointslice::selector(service) else { return Plan::none() };
+
         // The cache still has the object that the last write replaced: try again later.
         let replaced = self.replaced.get(key).copied();
         if present.is_some_and(|present| Some(present.metadata.revision()) == replaced) {
@@ -114,6 +118,8 @@ impl Controller for EndpointsController {
             self.selected.sync(key, &Selector::from_labels(selector), caches);
         let state = &mut selection.derived;
         let trigger = trigger::earliest(state.service.as_deref(), service, &changed);
+
+        // While the Service stays the same, only the Pods that have changed are read.
         if state.service.as_ref().is_some_and(|seen| Arc::ptr_eq(seen, service)) {
             state.update(service, &changed);
         } else {
@@ -123,9 +129,8 @@ impl Controller for EndpointsController {
             }
         }
 
-        if present
-            .zip(state.verified.as_ref())
-            .is_some_and(|(present, verified)| Arc::ptr_eq(present, verified))
+        if let (Some(present), Some(verified)) = (present, &state.verified)
+            && Arc::ptr_eq(present, verified)
         {
             return Plan::none();
         }
@@ -142,15 +147,9 @@ impl Controller for EndpointsController {
         let mut endpoints =
             Endpoints { metadata, subsets: Some(subsets).filter(|subsets| !subsets.is_empty()) };
         endpoints.metadata.labels = Some(labels(service));
+
         let annotations = endpoints.metadata.annotations.get_or_insert_default();
-        match trigger {
-            Some(at) => {
-                annotations.insert(trigger::ANNOTATION.into(), time::timestamp(at).to_string());
-            }
-            None => {
-                annotations.remove(trigger::ANNOTATION);
-            }
-        }
+        trigger::annotate(annotations, trigger);
         if is_truncated {
             annotations.insert(OVER_CAPACITY.into(), "truncated".into());
         } else {
@@ -169,12 +168,9 @@ impl Controller for EndpointsController {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
+        // A call without an object is the deletion.
         let Body::Object(sent) = &call.request.body else {
-            return if outcome.as_ref().is_err_and(|status| !status.is(Reason::NotFound)) {
-                Verdict::Retry
-            } else {
-                Verdict::Continue
-            };
+            return Verdict::from_outcome(outcome, Verdict::Continue);
         };
 
         let status = match outcome {
@@ -235,29 +231,23 @@ fn labels(service: &Service) -> BTreeMap<String, String> {
     let mut labels = service.metadata.labels.clone().unwrap_or_default();
     let address =
         service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref()).unwrap_or_default();
+
     labels.remove(HEADLESS);
     if matches!(address, "" | "None") {
         labels.insert(HEADLESS.into(), String::new());
     }
-    labels.insert(MANAGED_BY.0.into(), MANAGED_BY.1.into());
+    labels.insert(MANAGED_BY.into(), MANAGER.into());
     labels
 }
 
 /// Whether nothing has to be written.
-fn is_up_to_date(
-    present: &Endpoints,
-    service: &Service,
-    wanted: &[podlab_model::core::EndpointSubset],
-) -> bool {
-    let plain = |labels: &BTreeMap<String, String>| {
-        let mut labels = labels.clone();
-        labels.remove(HEADLESS);
-        labels.remove(MANAGED_BY.0);
-        labels
-    };
-    let none = BTreeMap::new();
+fn is_up_to_date(present: &Endpoints, service: &Service, wanted: &[EndpointSubset]) -> bool {
+    let mut copied_labels = present.metadata.label_map().clone();
+    copied_labels.remove(HEADLESS);
+    copied_labels.remove(MANAGED_BY);
+
     present.subsets.as_deref().unwrap_or_default() == wanted
-        && present.metadata.label(MANAGED_BY.0) == Some(MANAGED_BY.1)
-        && plain(present.metadata.label_map()) == *service.metadata.labels.as_ref().unwrap_or(&none)
+        && present.metadata.label(MANAGED_BY) == Some(MANAGER)
+        && copied_labels == *service.metadata.label_map()
         && present.metadata.annotation(OVER_CAPACITY).is_none()
 }

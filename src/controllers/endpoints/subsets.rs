@@ -4,21 +4,34 @@
 
 use std::sync::Arc;
 
-use crate::endpointslice::endpoint;
 use podlab_engine::{Sort, SortedMap};
 use podlab_model::core::{EndpointAddress, EndpointPort, EndpointSubset, ObjectReference, Service};
 use podlab_model::{Meta, Pod, go_dump};
 
+use crate::endpointslice::endpoint;
+
 /// The most addresses in one object. Source: `maxCapacity`.
 pub const CAPACITY: usize = 1000;
 
-/// IP address and UID of the Pod.
-type Address = (String, String);
+/// Two Pods can have the same IP address, as on the host network.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct AddressKey {
+    ip: String,
+    pod_uid: String,
+}
+
+/// An address of a subset.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Member {
+    /// Its place among all addresses.
+    index: usize,
+    is_ready: bool,
+}
 
 /// Addresses with their ports, from which subsets are built.
 #[derive(Clone, Debug, Default)]
 pub struct Addresses {
-    entries: SortedMap<Address, Arc<Entry>>,
+    entries: SortedMap<AddressKey, Arc<Entry>>,
     /// Every port seen so far, with its hash.
     ports: Vec<(EndpointPort, u128)>,
 }
@@ -58,7 +71,8 @@ impl Addresses {
     }
 
     pub fn remove_pod(&mut self, pod: &Pod) {
-        self.entries.remove(&(pod.ip().to_owned(), pod.metadata.uid().to_owned()));
+        let key = AddressKey { ip: pod.ip().to_owned(), pod_uid: pod.metadata.uid().to_owned() };
+        self.entries.remove(&key);
     }
 
     /// The canonical subsets, cut to [`CAPACITY`], and whether addresses were left out.
@@ -68,20 +82,27 @@ impl Addresses {
     }
 
     fn hashes(&mut self, ports: &[EndpointPort]) -> Vec<Option<u128>> {
-        let hash = |port: &EndpointPort| {
-            let index = self.ports.iter().position(|(seen, _)| seen == port).unwrap_or_else(|| {
-                self.ports.push((port.clone(), hash_of_port(port)));
-                self.ports.len() - 1
-            });
-            Some(self.ports[index].1)
-        };
-        if ports.is_empty() { vec![None] } else { ports.iter().map(hash).collect() }
+        if ports.is_empty() {
+            return vec![None];
+        }
+        ports.iter().map(|port| Some(self.hash(port))).collect()
+    }
+
+    /// Hashing a port is slow, and all Pods have the same few.
+    fn hash(&mut self, port: &EndpointPort) -> u128 {
+        if let Some((_, hash)) = self.ports.iter().find(|(seen, _)| seen == port) {
+            return *hash;
+        }
+
+        let hash = hash_of_port(port);
+        self.ports.push((port.clone(), hash));
+        hash
     }
 
     fn add(&mut self, address: EndpointAddress, ports: &[Option<u128>], is_ready: bool) {
-        let uid =
+        let pod_uid =
             address.target_ref.as_ref().and_then(|target| target.uid.clone()).unwrap_or_default();
-        let entry = self.entries.entry((address.ip.clone(), uid));
+        let entry = self.entries.entry(AddressKey { ip: address.ip.clone(), pod_uid });
         let entry = Arc::make_mut(
             entry.or_insert_with(|| Arc::new(Entry { address, is_ready: SortedMap::new() })),
         );
@@ -95,41 +116,48 @@ impl Addresses {
     /// depends on it.
     fn subsets(&self, limit: usize) -> Vec<EndpointSubset> {
         let entries: Vec<_> = self.entries.values().collect();
-        let mut by_port: SortedMap<Option<u128>, Vec<(usize, bool)>> = SortedMap::new();
+        let mut by_port: SortedMap<Option<u128>, Vec<Member>> = SortedMap::new();
         for (index, entry) in entries.iter().enumerate() {
             for (port, is_ready) in &entry.is_ready {
-                by_port.entry(*port).or_default().push((index, *is_ready));
+                by_port.entry(*port).or_default().push(Member { index, is_ready: *is_ready });
             }
         }
 
         // Ports that have the same addresses share a subset.
-        let mut by_members: SortedMap<Vec<(usize, bool)>, Vec<EndpointPort>> = SortedMap::new();
+        let mut by_members: SortedMap<Vec<Member>, Vec<EndpointPort>> = SortedMap::new();
         for (hash, members) in by_port {
             let port = self.ports.iter().find(|(_, other)| Some(*other) == hash);
             by_members.entry(members).or_default().extend(port.map(|(port, _)| port.clone()));
         }
 
         let limit = if by_members.len() == 1 { limit } else { entries.len() };
-        let subset = |(members, ports): (Vec<(usize, bool)>, Vec<EndpointPort>)| {
-            let of = |wanted: bool| {
-                // Collected first, so that the large list is allocated once and with its exact
-                // size.
-                let of: Vec<_> = members
-                    .iter()
-                    .filter(|(_, is_ready)| *is_ready == wanted)
-                    .take(limit)
-                    .collect();
-                (!of.is_empty())
-                    .then(|| of.iter().map(|(index, _)| entries[*index].address.clone()).collect())
-            };
-            let ports = Some(ports).filter(|ports| !ports.is_empty());
-            EndpointSubset { addresses: of(true), not_ready_addresses: of(false), ports }
-        };
-
-        let mut packed: Vec<_> = by_members.into_iter().map(subset).collect();
+        let mut packed = Vec::new();
+        for (members, ports) in by_members {
+            packed.push(EndpointSubset {
+                addresses: addresses_of(&members, true, limit, &entries),
+                not_ready_addresses: addresses_of(&members, false, limit, &entries),
+                ports: Some(ports).filter(|ports| !ports.is_empty()),
+            });
+        }
         packed.stable_sort_by_key(hash_of_subset);
         packed
     }
+}
+
+/// The first `limit` addresses of the members with this readiness; `None` if there is none.
+fn addresses_of(
+    members: &[Member],
+    is_ready: bool,
+    limit: usize,
+    entries: &[&Arc<Entry>],
+) -> Option<Vec<EndpointAddress>> {
+    // Collected first, so that the large list is allocated once and with its exact size.
+    let chosen: Vec<_> =
+        members.iter().filter(|member| member.is_ready == is_ready).take(limit).collect();
+    if chosen.is_empty() {
+        return None;
+    }
+    Some(chosen.iter().map(|member| entries[member.index].address.clone()).collect())
 }
 
 fn address(pod: &Pod, service: &Service) -> EndpointAddress {
@@ -197,11 +225,11 @@ pub fn truncated(mut subsets: Vec<EndpointSubset>) -> (Vec<EndpointSubset>, bool
     }
 
     let cuts_ready = ready > CAPACITY;
-    let (room, of) = if cuts_ready { (CAPACITY, ready) } else { (CAPACITY - ready, unready) };
+    let (room, total) = if cuts_ready { (CAPACITY, ready) } else { (CAPACITY - ready, unready) };
     let mut left = room;
     for subset in &mut subsets {
         let list = if cuts_ready { &mut subset.addresses } else { &mut subset.not_ready_addresses };
-        let share = (len(list) * room).div_ceil(of.max(1)).min(left);
+        let share = (len(list) * room).div_ceil(total.max(1)).min(left);
         if let Some(list) = list {
             list.truncate(share);
         }

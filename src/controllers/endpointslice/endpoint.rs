@@ -7,6 +7,7 @@ use podlab_model::discovery::{
     Endpoint, EndpointConditions, EndpointHints, EndpointPort, ForNode, ForZone,
 };
 use podlab_model::metav1::IntOrString;
+use podlab_model::resources::is_sidecar;
 use podlab_model::{Meta, Pod};
 
 use crate::selected_pods::PodChange;
@@ -86,15 +87,17 @@ fn hostname(pod: &Pod, service: &Service) -> Option<String> {
 #[must_use]
 pub fn ports(service: &Service, pod: &Pod) -> Vec<EndpointPort> {
     let ports = service.spec.as_ref().and_then(|spec| spec.ports.as_deref()).unwrap_or_default();
-    let port = |port: &ServicePort| {
-        Some(EndpointPort {
+    let mut found = Vec::new();
+    for port in ports {
+        let Some(number) = target(port, pod) else { continue };
+        found.push(EndpointPort {
             name: Some(port.name.clone().unwrap_or_default()),
             protocol: Some(protocol(port.protocol.as_deref()).to_owned()),
-            port: Some(target(port, pod)?),
+            port: Some(number),
             app_protocol: port.app_protocol.clone(),
-        })
-    };
-    ports.iter().filter_map(port).collect()
+        });
+    }
+    found
 }
 
 /// Source: `pkg/api/v1/pod`, `FindPort`.
@@ -104,16 +107,18 @@ fn target(port: &ServicePort, pod: &Pod) -> Option<i32> {
         Some(IntOrString::Int(number)) if *number > 0 => Some(*number),
         Some(IntOrString::Int(_)) => Some(port.port),
         Some(IntOrString::String(name)) => {
-            let sidecars = pod.spec.init_containers.iter().flatten();
+            // Sidecars keep running, so their ports count too.
             let sidecars =
-                sidecars.filter(|container| podlab_model::resources::is_sidecar(container));
+                pod.spec.init_containers.iter().flatten().filter(|init| is_sidecar(init));
             let containers = pod.spec.containers.iter().chain(sidecars);
-            let mut open = containers.flat_map(|container| container.ports.iter().flatten());
-            let same = |one: Option<&str>| protocol(one) == protocol(port.protocol.as_deref());
-            let found = open.find(|one| {
-                one.name.as_deref() == Some(name.as_str()) && same(one.protocol.as_deref())
-            });
-            found.map(|found| found.container_port)
+            let mut declared = containers.flat_map(|container| container.ports.iter().flatten());
+
+            let wanted = protocol(port.protocol.as_deref());
+            let found = declared.find(|declared| {
+                declared.name.as_ref() == Some(name)
+                    && protocol(declared.protocol.as_deref()) == wanted
+            })?;
+            Some(found.container_port)
         }
     }
 }

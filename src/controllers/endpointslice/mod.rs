@@ -14,17 +14,19 @@ pub mod wanted;
 use std::sync::Arc;
 
 use podlab_client::{
-    Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome, Plan,
-    Reason, Recorder, Verb, Verdict,
+    Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Reason,
+    Recorder, Request, Status, Verb, Verdict,
 };
 use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
-use podlab_model::core::{Node, ObjectReference, Service};
+use podlab_model::core::{Node, Service};
 use podlab_model::discovery::EndpointSlice;
 use podlab_model::selector::Labels;
-use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource, Selector, time};
+use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource, Selector};
 
 use super::rejection::is_namespace_terminating;
 use super::selected_pods::{PodChange, SelectedPods};
+use crate::calls::deletion_by_uid;
+use crate::keys::{core_reference, key_of};
 use slices::{Changes, MANAGED_BY, MANAGER, SERVICE_NAME};
 use tracker::Tracker;
 use wanted::Wanted;
@@ -110,6 +112,7 @@ impl Controller for EndpointSliceController {
             .filter(|slice| is_of(slice, &key.name))
             .cloned()
             .collect();
+
         // A cache that lacks the last writes would make this sync create the same slices again.
         if self.tracker.is_stale(key, &existing) {
             return Plan::failed();
@@ -120,6 +123,8 @@ impl Controller for EndpointSliceController {
         let pods = &selection.pods;
         let state = &mut selection.derived;
         let trigger = trigger::earliest(state.service.as_deref(), service, &changed);
+
+        // While the Service and the nodes stay the same, only the Pods that have changed are read.
         let node_changes = self.node_changes;
         if state.node_changes == node_changes
             && state.service.as_ref().is_some_and(|seen| Arc::ptr_eq(seen, service))
@@ -172,28 +177,9 @@ impl Controller for EndpointSliceController {
             }
             Err(status) if is_namespace_terminating(status) => Verdict::Continue,
             Err(status) => {
-                let service = key.namespaced_name();
-                let slice = &call.request.name;
-                let what = match call.request.verb {
-                    Verb::Create => {
-                        format!("failed to create EndpointSlice for Service {service}: {status}")
-                    }
-                    verb => {
-                        format!(
-                            "failed to {} {slice} EndpointSlice for Service {service}: {status}",
-                            verb.as_str()
-                        )
-                    }
-                };
-                let text = format!("Error updating Endpoint Slices for Service {service}: {what}");
-                let about = reference_of(key);
-                recorder.event_about(
-                    ctx,
-                    about,
-                    EventType::Warning,
-                    "FailedToUpdateEndpointSlices",
-                    text,
-                );
+                let text = failure_text(key, &call.request, status);
+                let reason = "FailedToUpdateEndpointSlices";
+                recorder.event_about(ctx, core_reference(key), EventType::Warning, reason, text);
                 Verdict::Retry
             }
         }
@@ -221,19 +207,7 @@ impl Controller for EndpointSliceController {
 impl EndpointSliceController {
     /// Syncs the Service when somebody else has changed a slice.
     fn on_slice(&mut self, delta: &Delta, enqueue: &mut Enqueue) {
-        let Some(slice) = delta.object().get::<EndpointSlice>() else { return };
-        if slice.metadata.label(MANAGED_BY) != Some(MANAGER) {
-            return;
-        }
-        let Some(name) = slice.metadata.label(SERVICE_NAME) else { return };
-        let key = ObjectKey::new(Kind::Service, slice.metadata.namespace(), name);
-
-        let is_foreign = if delta.is_removal() {
-            self.tracker.observe_deletion(&key, slice.metadata.uid())
-        } else {
-            self.tracker.is_foreign_change(&key, slice)
-        };
-        if is_foreign {
+        if let Some(key) = self.tracker.observe(delta, MANAGER, Kind::Service) {
             enqueue.add_after(key, SLICE_DELAY);
         }
     }
@@ -270,14 +244,16 @@ impl ServiceState {
     }
 }
 
-fn reference_of(key: &ObjectKey) -> ObjectReference {
-    ObjectReference {
-        api_version: Some("v1".to_owned()),
-        kind: Some("Service".to_owned()),
-        namespace: Some(key.namespace.to_string()),
-        name: Some(key.name.to_string()),
-        ..ObjectReference::default()
-    }
+fn failure_text(service: &ObjectKey, request: &Request, status: &Status) -> String {
+    let service = service.namespaced_name();
+    let action = match request.verb {
+        Verb::Create => "create".to_owned(),
+        verb => format!("{} {}", verb.as_str(), request.name),
+    };
+    format!(
+        "Error updating Endpoint Slices for Service {service}: failed to {action} EndpointSlice \
+         for Service {service}: {status}"
+    )
 }
 
 /// `None` for Services without slices: those without a selector and those of type ExternalName.
@@ -301,7 +277,7 @@ fn is_of(slice: &EndpointSlice, service: &str) -> bool {
 pub(super) fn on_pod(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
     let mut services = caches
         .list::<Service>(delta.object().namespace())
-        .filter(|it| selector(it).is_some())
+        .filter(|service| selector(service).is_some())
         .peekable();
     if services.peek().is_none() {
         return;
@@ -319,49 +295,32 @@ pub(super) fn on_pod(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
 
     for service in services {
         let Some(selector) = selector(service) else { continue };
-        let matches = |pod: Option<&Arc<Pod>>| {
-            pod.is_some_and(|pod| selects(selector, pod.metadata.label_map()))
-        };
-        if matches(old) || matches(new) {
-            enqueue.add(ObjectKey::new(
-                Kind::Service,
-                service.metadata.namespace(),
-                service.metadata.name(),
-            ));
+        if old.into_iter().chain(new).any(|pod| selects(selector, pod.metadata.label_map())) {
+            enqueue.add(key_of(Kind::Service, &service.metadata));
         }
     }
 }
 
 fn plan(changes: Changes, trigger: Option<SimTime>, ctx: &Ctx<'_>) -> Plan {
-    let stamped = |mut slice: EndpointSlice| {
-        let mut annotations = slice.metadata.annotations.take().unwrap_or_default();
-        match trigger {
-            Some(at) => {
-                annotations.insert(trigger::ANNOTATION.to_owned(), time::timestamp(at).to_string());
-            }
-            None => {
-                annotations.remove(trigger::ANNOTATION);
-            }
-        }
-        slice.metadata.annotations =
-            Some(annotations).filter(|annotations| !annotations.is_empty());
-        slice
-    };
-
     let mut plan = Plan::none();
     for slice in changes.create {
-        plan = plan.then(ctx.request_with(Verb::Create, stamped(slice)));
+        plan = plan.then(ctx.request_with(Verb::Create, stamped(slice, trigger)));
     }
     for slice in changes.update {
-        plan = plan.then(ctx.request_with(Verb::Update, stamped(slice)));
+        plan = plan.then(ctx.request_with(Verb::Update, stamped(slice, trigger)));
     }
 
     // Deletions come last, so that an endpoint that moves is never in no slice.
     for slice in changes.delete {
-        let options =
-            DeleteOptions { uid: Some(slice.metadata.uid().into()), ..DeleteOptions::default() };
-        let request = ctx.request(Verb::Delete, Kind::EndpointSlice, slice.metadata.namespace());
-        plan = plan.then(request.named(slice.metadata.name()).body(Body::Delete(options)));
+        plan = plan.then(deletion_by_uid(Kind::EndpointSlice, &slice.metadata, ctx));
     }
     plan
+}
+
+/// The slice with the time of the change that causes its write.
+fn stamped(mut slice: EndpointSlice, trigger: Option<SimTime>) -> EndpointSlice {
+    let mut annotations = slice.metadata.annotations.take().unwrap_or_default();
+    trigger::annotate(&mut annotations, trigger);
+    slice.metadata.annotations = Some(annotations).filter(|annotations| !annotations.is_empty());
+    slice
 }

@@ -25,6 +25,7 @@ pub const MANAGER: &str = "endpointslice-controller.k8s.io";
 /// The label of slices of headless Services.
 const HEADLESS: &str = "service.kubernetes.io/headless";
 
+/// Name, protocol, number and application protocol of each port, sorted.
 pub type PortKey = Vec<(String, String, i32, String)>;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -36,11 +37,15 @@ pub struct Changes {
 
 #[must_use]
 pub fn port_key(ports: &[EndpointPort]) -> PortKey {
-    let key = |port: &EndpointPort| {
-        let text = |value: &Option<String>| value.clone().unwrap_or_default();
-        (text(&port.name), text(&port.protocol), port.port.unwrap_or(0), text(&port.app_protocol))
-    };
-    let mut keys: PortKey = ports.iter().map(key).collect();
+    let mut keys = PortKey::new();
+    for port in ports {
+        keys.push((
+            port.name.clone().unwrap_or_default(),
+            port.protocol.clone().unwrap_or_default(),
+            port.port.unwrap_or(0),
+            port.app_protocol.clone().unwrap_or_default(),
+        ));
+    }
     keys.stable_sort();
     keys
 }
@@ -74,6 +79,7 @@ pub fn changes(service: &Service, existing: &[Arc<EndpointSlice>], wanted: &mut 
 
     changes.delete.extend(other);
     recycle(service, &mut changes);
+
     // A new slice would race with the garbage collector.
     if service.metadata.is_terminating() {
         changes.create.clear();
@@ -84,13 +90,10 @@ pub fn changes(service: &Service, existing: &[Arc<EndpointSlice>], wanted: &mut 
 /// A Service without endpoints keeps one empty slice, which shows that it was synced.
 fn keep_placeholder(service: &Service, changes: &mut Changes) {
     let placeholder = new_slice(service, &[]);
-    let is_placeholder = |slice: &EndpointSlice| {
-        slice.endpoints.as_ref().is_none_or(Vec::is_empty)
-            && slice.ports.as_ref().is_none_or(Vec::is_empty)
-            && slice.metadata.labels == placeholder.metadata.labels
-    };
     if let [only] = &changes.delete[..]
-        && is_placeholder(only)
+        && len(only) == 0
+        && only.ports.as_ref().is_none_or(Vec::is_empty)
+        && only.metadata.labels == placeholder.metadata.labels
     {
         changes.delete.clear();
     } else {
@@ -135,6 +138,7 @@ fn fill(
             unchanged.insert(name);
             continue;
         }
+
         let labels = labels(service, slice.metadata.labels.as_ref());
         let before = slice.endpoints.as_deref().unwrap_or_default();
         let kept: Vec<Arc<Endpoint>> =
@@ -160,6 +164,7 @@ fn fill(
 
     let rest: Vec<Endpoint> = wanted.into_values().map(Arc::unwrap_or_clone).collect();
     let mut rest = rest.into_iter();
+
     // Then new endpoints fill the slices that are written anyway, the fullest first.
     let mut fullest: Vec<&mut EndpointSlice> = changed.values_mut().collect();
     fullest.stable_sort_by_key(|slice| std::cmp::Reverse(len(slice)));
@@ -231,9 +236,9 @@ fn labels(
 ) -> BTreeMap<String, String> {
     let mut labels = service.metadata.label_map().clone();
     labels.remove(HEADLESS);
-
     labels.insert(SERVICE_NAME.to_owned(), service.metadata.name().to_owned());
     labels.insert(MANAGED_BY.to_owned(), MANAGER.to_owned());
+
     let address = service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref());
     if address == Some("None") {
         // An existing value of the label is kept.

@@ -5,9 +5,12 @@
 
 use std::sync::Arc;
 
+use podlab_client::Delta;
 use podlab_engine::SortedMap;
 use podlab_model::discovery::EndpointSlice;
-use podlab_model::{Meta, ObjectKey};
+use podlab_model::{Kind, Meta, ObjectKey};
+
+use super::slices::{MANAGED_BY, SERVICE_NAME};
 
 /// The last write of a slice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,6 +31,29 @@ impl Tracker {
 
     pub fn record_deletion(&mut self, service: &ObjectKey, uid: &str) {
         self.0.entry(service.clone()).or_default().insert(uid.to_owned(), Written::Gone);
+    }
+
+    /// The watch reports a change. If somebody else has changed a slice of `manager`, returns the
+    /// key of the object of `kind` that must be synced to undo it.
+    pub(crate) fn observe(
+        &mut self,
+        delta: &Delta,
+        manager: &str,
+        kind: Kind,
+    ) -> Option<ObjectKey> {
+        let slice = delta.object().get::<EndpointSlice>()?;
+        if slice.metadata.label(MANAGED_BY) != Some(manager) {
+            return None;
+        }
+        let key =
+            ObjectKey::new(kind, slice.metadata.namespace(), slice.metadata.label(SERVICE_NAME)?);
+
+        let is_foreign = if delta.is_removal() {
+            self.observe_deletion(&key, slice.metadata.uid())
+        } else {
+            self.is_foreign_change(&key, slice)
+        };
+        is_foreign.then_some(key)
     }
 
     /// The watch reports a deletion. Returns whether somebody else deleted the slice.

@@ -2,6 +2,8 @@
 //!
 //! Models `staging/src/k8s.io/endpointslice/trigger/trigger_time_tracker.go`.
 
+use std::collections::BTreeMap;
+
 use podlab_engine::SimTime;
 use podlab_model::core::Service;
 use podlab_model::{Meta, Pod, time};
@@ -16,14 +18,24 @@ pub(crate) fn earliest(
     service: &Service,
     pods: &[PodChange],
 ) -> Option<SimTime> {
-    let of_pod = |change: &PodChange| {
-        ready_transition(change.new.as_deref())
-            .filter(|at| ready_transition(change.old.as_deref()) < Some(*at))
-    };
     let created = service.metadata.created_at();
     let of_service =
         before.is_none_or(|before| before.metadata.created_at() < created).then_some(created);
-    pods.iter().filter_map(of_pod).chain(of_service).min()
+    pods.iter().filter_map(new_ready_transition).chain(of_service).min()
+}
+
+/// Sets the annotation, or removes that of an earlier write.
+pub(crate) fn annotate(annotations: &mut BTreeMap<String, String>, trigger: Option<SimTime>) {
+    match trigger {
+        Some(at) => annotations.insert(ANNOTATION.to_owned(), time::timestamp(at).to_string()),
+        None => annotations.remove(ANNOTATION),
+    };
+}
+
+/// When the Pod became ready or not ready, if that is since the last sync.
+fn new_ready_transition(change: &PodChange) -> Option<SimTime> {
+    let at = ready_transition(change.new.as_deref())?;
+    (ready_transition(change.old.as_deref()) < Some(at)).then_some(at)
 }
 
 fn ready_transition(pod: Option<&Pod>) -> Option<SimTime> {

@@ -18,6 +18,7 @@ pub(super) struct PortGroup {
     pub(super) ports: Vec<EndpointPort>,
     /// Those that are in no verified slice.
     pub(super) pending: SortedMap<Arc<str>, Arc<Endpoint>>,
+    /// The others, each with its slice.
     placed: SortedMap<Arc<str>, (Arc<Endpoint>, Arc<EndpointSlice>)>,
     /// The slices that a sync has found to be correct.
     verified: Vec<Arc<EndpointSlice>>,

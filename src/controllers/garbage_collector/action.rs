@@ -42,8 +42,7 @@ pub fn choose_action(
     }
 
     // One owner that exists is enough to keep the dependent.
-    let any = |kind: OwnerState| owners.contains(&kind);
-    if any(OwnerState::Solid) {
+    if owners.contains(&OwnerState::Solid) {
         let found = dependent.owners().iter().zip(owners);
         let gone: Vec<_> = found
             .filter(|(_, owner)| **owner != OwnerState::Solid)
@@ -54,7 +53,7 @@ pub fn choose_action(
 
     // Foreground deletion is passed down, so that the owner also waits for the dependents of this
     // one.
-    if any(OwnerState::WaitingForDependents) && has_dependents {
+    if owners.contains(&OwnerState::WaitingForDependents) && has_dependents {
         return if in_cycle {
             Action::UnblockAndDelete
         } else {

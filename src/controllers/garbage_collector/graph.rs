@@ -5,12 +5,13 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use crate::rest_mapper::preferred_kind;
 use podlab_client::{Caches, Delta};
 use podlab_engine::{FastMap, FastSet, Sort, SortedMap};
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::metav1::{ObjectMeta, OwnerReference};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Resource};
+
+use crate::rest_mapper::preferred_kind;
 
 /// The number of remembered absent owners. Source: `garbagecollector.go`, `NewReferenceCache(500)`.
 const ABSENT_LIMIT: usize = 500;
@@ -23,8 +24,11 @@ pub const ORPHAN: &str = "orphan";
 /// Clones share the large tables until they change.
 #[derive(Clone, Debug, Default)]
 pub struct Graph {
+    /// The key of each object.
     nodes: Arc<FastMap<Arc<str>, ObjectKey>>,
+    /// The dependents of each owner, which need not exist.
     dependents: Arc<FastMap<Arc<str>, Arc<FastSet<ObjectKey>>>>,
+    /// Owners that are known not to exist, oldest first.
     absent: VecDeque<Arc<str>>,
     /// The kinds of CustomResourceDefinitions, by the name of the definition.
     declared: SortedMap<Arc<str>, Kind>,
@@ -44,15 +48,17 @@ impl Graph {
     /// The key of an owner of an object in `namespace`; `None` if the kind is not served.
     #[must_use]
     pub fn owner_key(&self, owner: &OwnerReference, namespace: &str) -> Option<ObjectKey> {
-        let declared = || {
-            self.declared
-                .values()
-                .copied()
-                .find(|kind| kind.info().matches_gvk(&owner.api_version, &owner.kind))
-        };
-        let kind = Kind::from_gvk(&owner.api_version, &owner.kind).or_else(declared)?;
+        let kind =
+            Kind::from_gvk(&owner.api_version, &owner.kind).or_else(|| self.custom_kind(owner))?;
         let namespace = if kind.is_namespaced() { namespace } else { "" };
         Some(ObjectKey::new(kind, namespace, owner.name.as_str()))
+    }
+
+    fn custom_kind(&self, owner: &OwnerReference) -> Option<Kind> {
+        self.declared
+            .values()
+            .copied()
+            .find(|kind| kind.info().matches_gvk(&owner.api_version, &owner.kind))
     }
 
     pub fn add(&mut self, object: &Object) {
@@ -78,6 +84,7 @@ impl Graph {
 
     pub fn remove(&mut self, object: &Object) {
         Arc::make_mut(&mut self.nodes).swap_remove(object.uid());
+        // Its dependents are synced next, and need not ask the API server whether it is gone.
         if self.dependents.contains_key(object.uid()) {
             self.add_absent(object.shared_uid());
         }
@@ -137,13 +144,8 @@ impl Graph {
         uid: &'a str,
         caches: &'a Caches,
     ) -> impl Iterator<Item = &'a Object> {
-        let blocks = move |object: &&Object| {
-            object
-                .owners()
-                .iter()
-                .any(|owner| owner.uid == uid && owner.block_owner_deletion == Some(true))
-        };
-        self.unsorted_dependents(uid).filter_map(|key| cached(key, caches)).filter(blocks)
+        let dependents = self.unsorted_dependents(uid).filter_map(|key| cached(key, caches));
+        dependents.filter(move |dependent| blocks_deletion_of(dependent, uid))
     }
 
     /// Whether all owners exist and are not being deleted in the foreground.
@@ -156,6 +158,13 @@ impl Graph {
                 && cached(key, caches).is_some_and(|owner| !is_deleting_dependents(owner.meta()))
         })
     }
+}
+
+fn blocks_deletion_of(dependent: &Object, owner_uid: &str) -> bool {
+    dependent
+        .owners()
+        .iter()
+        .any(|owner| owner.uid == owner_uid && owner.block_owner_deletion == Some(true))
 }
 
 #[must_use]

@@ -11,16 +11,17 @@ pub mod graph;
 
 use std::sync::LazyLock;
 
-use podlab_engine::SortedMap;
 use serde_json::json;
 
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, EventType, Outcome,
     PatchType, Plan, Propagation, Reason, Recorder, Request, Verb, Verdict,
 };
-use podlab_model::metav1::OwnerReference;
+use podlab_engine::SortedMap;
+use podlab_model::metav1::{ObjectMeta, OwnerReference};
 use podlab_model::{Kind, Meta, Object, ObjectKey};
 
+use crate::calls::{live_get, tagged_call};
 use action::{Action, OwnerState, choose_action};
 use graph::{FOREGROUND, Graph, ORPHAN, cached, is_deleting_dependents, is_orphaning};
 
@@ -50,6 +51,7 @@ struct Sync {
     /// Whether dependents block the deletion.
     blocked: bool,
     has_dependents: bool,
+    /// Whether a dependent is waiting for its own dependents, too.
     in_cycle: bool,
     /// Dependents from which the owner reference must be removed.
     orphans: Vec<Object>,
@@ -57,9 +59,13 @@ struct Sync {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
+    /// The object itself is read.
     Item,
+    /// Its owners are read.
     Owners,
+    /// The last write is under way.
     Acting,
+    /// Its dependents are being orphaned; the finalizer is removed next.
     Finalizer,
 }
 
@@ -121,8 +127,11 @@ impl Controller for GarbageCollector {
         let uid = meta.uid();
         let dependents =
             || self.graph.unsorted_dependents(uid).filter_map(|key| cached(key, caches));
-        let orphans =
-            || self.graph.dependents(uid).filter_map(|key| cached(key, caches)).cloned().collect();
+        let mut orphans = Vec::new();
+        if is_orphaning(meta) {
+            orphans
+                .extend(self.graph.dependents(uid).filter_map(|key| cached(key, caches)).cloned());
+        }
         let sync = Sync {
             uid: uid.to_owned(),
             phase: Phase::Item,
@@ -130,15 +139,14 @@ impl Controller for GarbageCollector {
             owners: SortedMap::new(),
             blocked: self.graph.blockers(uid, caches).next().is_some(),
             has_dependents: dependents().next().is_some(),
-            in_cycle: dependents().any(|one| is_deleting_dependents(one.common())),
-            orphans: if is_orphaning(meta) { orphans() } else { Vec::new() },
+            in_cycle: dependents().any(|dependent| is_deleting_dependents(dependent.common())),
+            orphans,
         };
 
         // The graph is built from caches, which lag. Before anything is deleted, the object and its
         // owners are read from the API server.
         self.syncs.insert(key.clone(), sync);
-        let request = ctx.request(Verb::Get, key.kind, &key.namespace).named(key.name.clone());
-        Plan::none().stage(vec![Call { request, tag: ITEM }])
+        tagged_call(live_get(key, ctx), ITEM)
     }
 
     fn on_outcome(
@@ -157,11 +165,10 @@ impl Controller for GarbageCollector {
             (ACT, Ok(_)) => {}
             (OWNER.., Ok(response)) => {
                 let index = call.tag - OWNER;
-                let found = response.object();
-                let owner = sync
-                    .owner(index)
-                    .zip(found)
-                    .map_or(OwnerState::Dangling, |(owner, found)| classify(owner, found));
+                let owner = match (sync.owner(index), response.object()) {
+                    (Some(reference), Some(found)) => classify(reference, found),
+                    _ => OwnerState::Dangling,
+                };
                 sync.owners.insert(index, owner);
             }
             (OWNER.., Err(status)) if status.is(Reason::NotFound) => {
@@ -198,6 +205,7 @@ impl Controller for GarbageCollector {
     }
 
     fn workers(&self) -> usize {
+        // Source: `--concurrent-gc-syncs`.
         20
     }
 
@@ -244,15 +252,12 @@ impl GarbageCollector {
     /// Enqueues an object, and if necessary its dependents, when its foreground deletion or
     /// orphaning begins.
     fn on_transition(&self, old: Option<&Object>, new: &Object, enqueue: &mut Enqueue) {
-        let begins = |waits: fn(&podlab_model::metav1::ObjectMeta) -> bool| {
-            waits(new.common()) && !old.is_some_and(|old| waits(old.common()))
-        };
-        if begins(is_deleting_dependents) {
+        if begins(is_deleting_dependents, old, new) {
             for dependent in self.graph.dependents(new.uid()) {
                 enqueue.add(dependent.clone());
             }
             enqueue.add(new.key());
-        } else if begins(is_orphaning) {
+        } else if begins(is_orphaning, old, new) {
             enqueue.add(new.key());
         }
     }
@@ -273,8 +278,8 @@ impl GarbageCollector {
             let namespace = object.namespace();
             let version = &owner.api_version;
             let text = format!(
-                "ownerRef [{version}/{}, namespace: {namespace}, name: {}, uid: {}] does not exist in namespace \
-                 \"{namespace}\"",
+                "ownerRef [{version}/{}, namespace: {namespace}, name: {}, uid: {}] does not exist \
+                 in namespace \"{namespace}\"",
                 owner.kind, owner.name, owner.uid
             );
             recorder.event(ctx, object, EventType::Warning, "OwnerRefInvalidNamespace", text);
@@ -296,11 +301,15 @@ impl Sync {
                 // that still name it would be collected.
                 self.phase = Phase::Finalizer;
                 let uid = [self.uid.clone()];
-                let remove_owners = |one: &Object| action_call(remove_owners(one, &uid, ctx));
-                let calls: Vec<_> = self.orphans.iter().map(remove_owners).collect();
+                let calls: Vec<_> = self
+                    .orphans
+                    .iter()
+                    .map(|orphan| action_call(remove_owners(orphan, &uid, ctx)))
+                    .collect();
                 if calls.is_empty() { self.next(graph, ctx) } else { Plan::none().stage(calls) }
             }
             Phase::Item if is_deleting_dependents(item.meta()) => {
+                // The removal of each dependent enqueues this object again.
                 if self.blocked {
                     return Plan::none();
                 }
@@ -332,9 +341,7 @@ impl Sync {
             if graph.is_absent(&owner.uid) {
                 self.owners.insert(index, OwnerState::Dangling);
             } else if let Some(key) = graph.owner_key(owner, item.namespace()) {
-                let request =
-                    ctx.request(Verb::Get, key.kind, &key.namespace).named(key.name.clone());
-                calls.push(Call { request, tag: OWNER + index });
+                calls.push(Call { request: live_get(&key, ctx), tag: OWNER + index });
             } else {
                 self.owners.insert(index, OwnerState::Solid);
             }
@@ -348,6 +355,7 @@ impl Sync {
         if action != Action::Keep && ctx.trace.is_recording() {
             ctx.record("collect", item.key().path(), describe(&action));
         }
+
         match action {
             Action::Keep => Plan::none(),
             Action::RemoveOwners(uids) => single_call(remove_owners(item, &uids, ctx)),
@@ -356,6 +364,11 @@ impl Sync {
             Action::Delete(propagation) => single_call(delete(item, propagation, ctx)),
         }
     }
+}
+
+/// Whether a state is new with this change.
+fn begins(is_in_state: fn(&ObjectMeta) -> bool, old: Option<&Object>, new: &Object) -> bool {
+    is_in_state(new.common()) && !old.is_some_and(|old| is_in_state(old.common()))
 }
 
 fn describe(action: &Action) -> &'static str {
@@ -384,7 +397,7 @@ fn action_call(request: Request) -> Call {
 }
 
 fn single_call(request: Request) -> Plan {
-    Plan::none().stage(vec![action_call(request)])
+    tagged_call(request, ACT)
 }
 
 fn patch(
@@ -403,7 +416,9 @@ fn remove_owners(object: &Object, uids: &[String], ctx: &Ctx<'_>) -> Request {
         let left: Vec<_> =
             object.owners().iter().filter(|owner| !uids.contains(&owner.uid)).collect();
         let meta = object.meta();
-        let body = json!({"metadata": {"ownerReferences": left, "resourceVersion": meta.resource_version}});
+        let body = json!({
+            "metadata": {"ownerReferences": left, "resourceVersion": meta.resource_version},
+        });
         return patch(object, PatchType::Merge, body, ctx);
     }
 
@@ -418,6 +433,7 @@ fn unblock(object: &Object, ctx: &Ctx<'_>) -> Request {
     for owner in &mut owners {
         owner.block_owner_deletion = Some(false);
     }
+
     let meta = object.meta();
     let body =
         json!({"metadata": {"ownerReferences": owners, "resourceVersion": meta.resource_version}});

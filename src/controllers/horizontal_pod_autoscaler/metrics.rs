@@ -7,16 +7,20 @@ use std::sync::Arc;
 
 use podlab_engine::SimTime;
 use podlab_model::autoscaling::{
-    ContainerResourceMetricStatus, HorizontalPodAutoscalerBehavior, MetricIdentifier, MetricSpec,
-    MetricStatus, MetricTarget, MetricValueStatus, ResourceMetricStatus,
+    ContainerResourceMetricSource, ContainerResourceMetricStatus, ExternalMetricSource,
+    HorizontalPodAutoscalerBehavior, MetricIdentifier, MetricSpec, MetricStatus, MetricTarget,
+    MetricValueStatus, ObjectMetricSource, PodsMetricSource, ResourceMetricSource,
+    ResourceMetricStatus,
 };
+use podlab_model::metav1::WireQuantity;
 use podlab_model::metrics::PodMetrics;
 use podlab_model::quantity::Format;
 use podlab_model::{Pod, Quantity};
 
 use super::ratio::Tolerances;
-use super::replica_calculator::{Calculation, Proposal, samples};
+use super::replica_calculator::{Calculation, Proposal, Samples, samples};
 
+/// Why a metric could not be evaluated.
 #[derive(Clone, Debug)]
 pub struct Failure {
     /// The reason of the event and of the condition.
@@ -51,44 +55,65 @@ impl Evaluation<'_> {
     /// The number of replicas that one metric asks for.
     pub fn evaluate(&self, spec: &MetricSpec) -> Result<MetricProposal, Failure> {
         match (spec.type_.as_str(), &spec.resource, &spec.container_resource) {
-            ("Resource", Some(source), _) => {
-                let (proposal, current) =
-                    self.resource(&source.name, "", &source.target).map_err(|why| Failure {
-                        reason: "FailedGetResourceMetric",
-                        why,
-                        of: format!("failed to get {} resource metric value", source.name),
-                    })?;
-                let resource = Some(ResourceMetricStatus { name: source.name.clone(), current });
-                let status =
-                    MetricStatus { type_: spec.type_.clone(), resource, ..MetricStatus::default() };
-                Ok(MetricProposal {
-                    replicas: proposal.replicas,
-                    name: name(&source.name, "", &source.target),
-                    status,
-                })
-            }
-            ("ContainerResource", _, Some(source)) => {
-                let name_of = &source.name;
-                let container = &source.container;
-                let (proposal, current) =
-                    self.resource(name_of, container, &source.target).map_err(|why| Failure {
-                        reason: "FailedGetContainerResourceMetric",
-                        why,
-                        of: format!("failed to get {container} container metric value"),
-                    })?;
-                let name_of = name_of.clone();
-                let container = container.clone();
-                let status = ContainerResourceMetricStatus { name: name_of, container, current };
-                let status = MetricStatus {
-                    type_: spec.type_.clone(),
-                    container_resource: Some(status),
-                    ..MetricStatus::default()
-                };
-                let name = name(&source.name, "container ", &source.target);
-                Ok(MetricProposal { replicas: proposal.replicas, name, status })
-            }
-            _ => Err(failure(spec, self.namespace)),
+            ("Resource", Some(source), _) => self.evaluate_resource(source),
+            ("ContainerResource", _, Some(source)) => self.evaluate_container_resource(source),
+            // The other types need an adapter, which the cluster does not have.
+            ("Pods", ..) => Err(pods_failure(spec.pods.as_ref())),
+            ("Object", ..) => Err(object_failure(spec.object.as_ref(), self.namespace)),
+            _ => Err(external_failure(spec.external.as_ref(), self.namespace)),
         }
+    }
+
+    fn evaluate_resource(&self, source: &ResourceMetricSource) -> Result<MetricProposal, Failure> {
+        let (proposal, current) =
+            self.resource(&source.name, "", &source.target).map_err(|why| Failure {
+                reason: "FailedGetResourceMetric",
+                why,
+                of: format!("failed to get {} resource metric value", source.name),
+            })?;
+
+        let status = MetricStatus {
+            type_: "Resource".to_owned(),
+            resource: Some(ResourceMetricStatus { name: source.name.clone(), current }),
+            ..MetricStatus::default()
+        };
+        let name = name(&source.name, "", &source.target);
+        Ok(MetricProposal { replicas: proposal.replicas, name, status })
+    }
+
+    fn evaluate_container_resource(
+        &self,
+        source: &ContainerResourceMetricSource,
+    ) -> Result<MetricProposal, Failure> {
+        let container = &source.container;
+        let (proposal, current) =
+            self.resource(&source.name, container, &source.target).map_err(|why| Failure {
+                reason: "FailedGetContainerResourceMetric",
+                why,
+                of: format!("failed to get {container} container metric value"),
+            })?;
+
+        let status = MetricStatus {
+            type_: "ContainerResource".to_owned(),
+            container_resource: Some(ContainerResourceMetricStatus {
+                name: source.name.clone(),
+                container: container.clone(),
+                current,
+            }),
+            ..MetricStatus::default()
+        };
+        let name = name(&source.name, "container ", &source.target);
+        Ok(MetricProposal { replicas: proposal.replicas, name, status })
+    }
+
+    /// The samples of a resource, or why the metrics API has none.
+    fn samples(&self, resource: &str, container: &str) -> Result<Samples, String> {
+        let why = match self.podmetrics {
+            Ok(metrics) if !metrics.is_empty() => return Ok(samples(metrics, resource, container)),
+            Ok(_) => "no metrics returned from resource metrics API".to_owned(),
+            Err(why) => format!("unable to fetch metrics from resource metrics API: {why}"),
+        };
+        Err(format!("unable to get metrics for resource {resource}: {why}"))
     }
 
     fn resource(
@@ -99,28 +124,15 @@ impl Evaluation<'_> {
     ) -> Result<(Proposal, MetricValueStatus), String> {
         let what = if target.average_value.is_some() { "usage" } else { "utilization" };
         let failed = |why: String| format!("failed to get {resource} {what}: {why}");
-        let missing =
-            |why: &str| failed(format!("unable to get metrics for resource {resource}: {why}"));
 
-        let podmetrics = self.podmetrics.as_ref();
-        let podmetrics = podmetrics.map_err(|why| {
-            missing(&format!("unable to fetch metrics from resource metrics API: {why}"))
-        })?;
-        if podmetrics.is_empty() {
-            return Err(missing("no metrics returned from resource metrics API"));
-        }
-
-        let samples = samples(podmetrics, resource, container);
-        let tolerances = Tolerances::of(self.behavior);
-        let pods = self.pods;
-        let current = self.current;
-        let now = self.now;
-        let calculation = Calculation { pods, resource, container, current, tolerances, now };
-
-        let is_bytes = resource == "memory";
-        let average = |milli: i64| {
-            let format = if is_bytes { Format::BinarySi } else { Format::DecimalSi };
-            Some(Quantity::from_milli(milli).with_format(format).into())
+        let samples = self.samples(resource, container).map_err(failed)?;
+        let calculation = Calculation {
+            pods: self.pods,
+            resource,
+            container,
+            current: self.current,
+            tolerances: Tolerances::of(self.behavior),
+            now: self.now,
         };
 
         if let Some(wanted) =
@@ -128,7 +140,7 @@ impl Evaluation<'_> {
         {
             let proposal = calculation.by_average(samples, wanted.milli_value()).map_err(failed)?;
             let status = MetricValueStatus {
-                average_value: average(proposal.average),
+                average_value: Some(quantity(resource, proposal.average)),
                 ..MetricValueStatus::default()
             };
             return Ok((proposal, status));
@@ -137,19 +149,27 @@ impl Evaluation<'_> {
         // Utilization is relative to the requests, so a container without one makes the metric
         // fail.
         let Some(percent) = target.average_utilization else {
-            return Err("invalid resource metric source: neither an average utilization target nor an average value (usage) target \
-                        was set"
-                .to_owned());
+            return Err(
+                "invalid resource metric source: neither an average utilization target nor an \
+                 average value (usage) target was set"
+                    .to_owned(),
+            );
         };
 
         let proposal = calculation.by_utilization(samples, percent).map_err(failed)?;
         let status = MetricValueStatus {
             average_utilization: Some(proposal.utilization),
-            average_value: average(proposal.average),
+            average_value: Some(quantity(resource, proposal.average)),
             ..MetricValueStatus::default()
         };
         Ok((proposal, status))
     }
+}
+
+/// An amount in thousandths, in the notation that is usual for the resource.
+fn quantity(resource: &str, milli: i64) -> WireQuantity {
+    let format = if resource == "memory" { Format::BinarySi } else { Format::DecimalSi };
+    Quantity::from_milli(milli).with_format(format).into()
 }
 
 /// The name of the metric in events.
@@ -160,51 +180,51 @@ fn name(resource: &str, container: &str, target: &MetricTarget) -> String {
     }
 }
 
-fn failure(spec: &MetricSpec, namespace: &str) -> Failure {
-    match spec.type_.as_str() {
-        "Pods" => {
-            let name = spec.pods.as_ref().map_or("", |it| it.metric.name.as_str());
-            let of = "failed to get pods metric value".to_owned();
-            Failure {
-                reason: "FailedGetPodsMetric",
-                why: format!("unable to get metric {name}: {CUSTOM}"),
-                of,
-            }
-        }
-        "Object" => {
-            let source = spec.object.as_ref();
-            let name = source.map_or("", |it| it.metric.name.as_str());
-            // The original has the values in this order, too. Source: `replica_calculator.go`,
-            // `GetObjectMetricReplicas`.
-            let about = source.map(|it| {
-                format!("{} on {namespace} {}", it.described_object.kind, it.described_object.name)
-            });
-            let about = about.unwrap_or_default();
-            let mut of = "failed to get object metric value".to_owned();
-            if source.is_some_and(|it| it.target.type_ == "AverageValue") {
-                of += &format!(": failed to get {name} object metric");
-            }
-            let why = format!("unable to get metric {name}: {about}/{CUSTOM}");
-            Failure { reason: "FailedGetObjectMetric", why, of }
-        }
-        _ => {
-            let source = spec.external.as_ref();
-            let name = source.map_or("", |it| it.metric.name.as_str());
-            let is_average = source.is_some_and(|it| it.target.average_value.is_some());
-            let what = if is_average {
-                format!("{name} external metric")
-            } else {
-                format!("external metric {name}")
-            };
-            let of = format!("failed to get {name} external metric value: failed to get {what}");
-            let why = source.map_or_else(String::new, |it| external(&it.metric, namespace));
-            Failure { reason: "FailedGetExternalMetric", why, of }
-        }
+fn pods_failure(source: Option<&PodsMetricSource>) -> Failure {
+    let name = source.map_or("", |source| source.metric.name.as_str());
+    Failure {
+        reason: "FailedGetPodsMetric",
+        why: format!("unable to get metric {name}: {CUSTOM}"),
+        of: "failed to get pods metric value".to_owned(),
+    }
+}
+
+fn object_failure(source: Option<&ObjectMetricSource>, namespace: &str) -> Failure {
+    let name = source.map_or("", |source| source.metric.name.as_str());
+
+    // The original has the values in this order, too. Source: `replica_calculator.go`,
+    // `GetObjectMetricReplicas`.
+    let about = match source.map(|source| &source.described_object) {
+        Some(object) => format!("{} on {namespace} {}", object.kind, object.name),
+        None => String::new(),
+    };
+    let why = format!("unable to get metric {name}: {about}/{CUSTOM}");
+
+    let mut of = "failed to get object metric value".to_owned();
+    if source.is_some_and(|source| source.target.type_ == "AverageValue") {
+        of += &format!(": failed to get {name} object metric");
+    }
+    Failure { reason: "FailedGetObjectMetric", why, of }
+}
+
+fn external_failure(source: Option<&ExternalMetricSource>, namespace: &str) -> Failure {
+    let name = source.map_or("", |source| source.metric.name.as_str());
+    let what = if source.is_some_and(|source| source.target.average_value.is_some()) {
+        format!("{name} external metric")
+    } else {
+        format!("external metric {name}")
+    };
+
+    Failure {
+        reason: "FailedGetExternalMetric",
+        why: source.map_or_else(String::new, |source| external(&source.metric, namespace)),
+        of: format!("failed to get {name} external metric value: failed to get {what}"),
     }
 }
 
 /// The error of the client for custom metrics in a cluster without an adapter.
-const CUSTOM: &str = "unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered";
+const CUSTOM: &str = "unable to fetch metrics from custom metrics API: no custom metrics API \
+    (custom.metrics.k8s.io) registered";
 
 fn external(metric: &MetricIdentifier, namespace: &str) -> String {
     let name = &metric.name;
@@ -217,9 +237,11 @@ fn external(metric: &MetricIdentifier, namespace: &str) -> String {
             labels.concat()
         ),
     };
+
     format!(
-        "unable to get external metric {namespace}/{name}/{selector}: unable to fetch metrics from external metrics API: the \
-         server could not find the requested resource (get {name}.external.metrics.k8s.io)"
+        "unable to get external metric {namespace}/{name}/{selector}: unable to fetch metrics from \
+         external metrics API: the server could not find the requested resource (get \
+         {name}.external.metrics.k8s.io)"
     )
 }
 

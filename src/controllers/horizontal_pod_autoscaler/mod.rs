@@ -26,12 +26,14 @@ use podlab_model::metrics::PodMetrics;
 use podlab_model::{Kind, ObjectKey, Pod, Selector};
 
 use super::rest_mapper::kind_of;
+use crate::calls::status_update;
 use normalize::ScaleHistory;
 use sync::{Next, Sync};
 
 /// `--horizontal-pod-autoscaler-sync-period`.
 const PERIOD: SimDuration = SimDuration::from_secs(15);
 
+// The tags of calls.
 const GET: u64 = 1;
 const RESCALE: u64 = 2;
 const STATUS: u64 = 3;
@@ -107,11 +109,8 @@ impl Controller for HorizontalPodAutoscalerController {
         let periodic = Plan::after(PERIOD);
         let Some(target) = kind_of(&version, &reference.kind, caches) else {
             let group = version.split_once('/').map_or("", |(group, _)| group);
-            sync.no_scale(
-                &format!("no matches for kind \"{}\" in group \"{group}\"", reference.kind),
-                recorder,
-                ctx,
-            );
+            let why = format!("no matches for kind \"{}\" in group \"{group}\"", reference.kind);
+            sync.no_scale(&why, recorder, ctx);
             self.syncs.insert(key.clone(), sync);
             return periodic;
         };
@@ -154,13 +153,8 @@ impl Controller for HorizontalPodAutoscalerController {
             }
             (RESCALE, Err(status)) => sync.not_rescaled(&status.to_string(), recorder, ctx),
             (STATUS, Err(status)) => {
-                recorder.event(
-                    ctx,
-                    &sync.object(),
-                    EventType::Warning,
-                    "FailedUpdateStatus",
-                    status.to_string(),
-                );
+                let text = status.to_string();
+                recorder.event(ctx, &sync.object(), EventType::Warning, "FailedUpdateStatus", text);
             }
             _ => {}
         }
@@ -181,9 +175,7 @@ impl Controller for HorizontalPodAutoscalerController {
                 sync.rescale_request(ctx).map(|request| Call { request, tag: RESCALE })
             }
             Next::Status if sync.hpa.status != sync.shared.status => {
-                let request =
-                    ctx.request_with(Verb::Update, sync.hpa.clone()).part(Subresource::Status);
-                Some(Call { request, tag: STATUS })
+                Some(Call { request: status_update(sync.hpa.clone(), ctx), tag: STATUS })
             }
             _ => None,
         };

@@ -14,11 +14,20 @@ const DOWNSCALE_STABILIZATION: i32 = 300;
 const SCALE_UP_FACTOR: i32 = 2;
 const SCALE_UP_MINIMUM: i32 = 4;
 
+/// The recent recommendations and changes of one autoscaler.
 #[derive(Clone, Debug, Default)]
 pub struct ScaleHistory {
+    /// Each size that the metrics asked for, with its time.
     recommendations: Vec<(SimTime, i32)>,
+    /// The numbers of Pods that were added, and of those that were removed.
     ups: Vec<(SimTime, i32)>,
     downs: Vec<(SimTime, i32)>,
+}
+
+/// A size after the bounds and rate limits, with reason and message of `ScalingLimited`.
+struct Limited {
+    size: i32,
+    why: (&'static str, &'static str),
 }
 
 /// The bounds of an autoscaler and the current size.
@@ -49,7 +58,8 @@ const READY: ConditionText = (true, "ReadyForNewScale", "recommended size matche
 const DOWN_STABILIZED: ConditionText = (
     true,
     "ScaleDownStabilized",
-    "recent recommendations were higher than current one, applying the highest recent recommendation",
+    "recent recommendations were higher than current one, applying the highest recent \
+     recommendation",
 );
 const UP_STABILIZED: ConditionText = (
     true,
@@ -85,7 +95,7 @@ impl ScaleHistory {
         behavior: Option<&HorizontalPodAutoscalerBehavior>,
         now: SimTime,
     ) -> Normalized {
-        let (stabilized, able, (size, (reason, message))) = match behavior {
+        let (stabilized, able, Limited { size, why: (reason, message) }) = match behavior {
             None => {
                 let stabilized = self.stabilize(desired, now);
                 (stabilized, DOWN_STABILIZED, limit(stabilized, bounds))
@@ -93,11 +103,12 @@ impl ScaleHistory {
             Some(behavior) => {
                 let up = rules(behavior.scale_up.as_ref());
                 let down = rules(behavior.scale_down.as_ref());
-                let stabilized = self.stabilize_with(desired, bounds.current, (&up, &down), now);
+                let stabilized = self.stabilize_with(desired, bounds.current, &up, &down, now);
                 let able = if desired >= bounds.current { UP_STABILIZED } else { DOWN_STABILIZED };
-                (stabilized, able, self.limit_with(stabilized, bounds, (&up, &down), now))
+                (stabilized, able, self.limit_with(stabilized, bounds, &up, &down, now))
             }
         };
+
         let able = if stabilized == desired { READY } else { able };
         Normalized { size, able, limited: (size != stabilized, reason, message) }
     }
@@ -116,6 +127,7 @@ impl ScaleHistory {
             rules(if is_up { behavior.scale_up.as_ref() } else { behavior.scale_down.as_ref() });
         let longest =
             rules.policies.iter().flatten().map(|policy| policy.period_seconds).max().unwrap_or(0);
+
         let events = if is_up { &mut self.ups } else { &mut self.downs };
         events.retain(|(at, _)| *at >= ago(now, longest));
         events.push((now, (after - before).abs()));
@@ -135,7 +147,8 @@ impl ScaleHistory {
         &mut self,
         desired: i32,
         current: i32,
-        (up, down): (&HPAScalingRules, &HPAScalingRules),
+        up: &HPAScalingRules,
+        down: &HPAScalingRules,
         now: SimTime,
     ) -> i32 {
         let up_cutoff = ago(now, up.stabilization_window_seconds.unwrap_or(0));
@@ -160,9 +173,10 @@ impl ScaleHistory {
         &self,
         desired: i32,
         bounds: Bounds,
-        (up, down): (&HPAScalingRules, &HPAScalingRules),
+        up: &HPAScalingRules,
+        down: &HPAScalingRules,
         now: SimTime,
-    ) -> (i32, (&'static str, &'static str)) {
+    ) -> Limited {
         let current = bounds.current;
         if desired > current {
             // A rate limit can only hold the size where it is, never move it the other way.
@@ -173,7 +187,7 @@ impl ScaleHistory {
                 (bounds.max, TOO_MANY)
             };
             if desired > max {
-                return (max, why);
+                return Limited { size: max, why };
             }
         } else if desired < current {
             let rate_limit = self.scale_limit(current, down, false, now).min(current);
@@ -183,10 +197,10 @@ impl ScaleHistory {
                 (bounds.min, TOO_FEW)
             };
             if desired < min {
-                return (min, why);
+                return Limited { size: min, why };
             }
         }
-        (desired, WITHIN)
+        Limited { size: desired, why: WITHIN }
     }
 
     /// The size limit of the scaling policies. Source: `calculateScaleUpLimitWithScalingRules`,
@@ -197,22 +211,14 @@ impl ScaleHistory {
             return current;
         }
 
-        let changed = |events: &[(SimTime, i32)], seconds: i32| -> i32 {
-            let cutoff = ago(now, seconds);
-            events
-                .iter()
-                .filter(|(at, _)| *at > cutoff)
-                .map(|(_, change)| *change)
-                .fold(0, i32::wrapping_add)
-        };
-
         let limits = rules.policies.iter().flatten().map(|policy| {
             let seconds = policy.period_seconds;
             // A policy limits the change within its period, so it starts from the size at its
             // beginning.
             let start = current
-                .wrapping_sub(changed(&self.ups, seconds))
-                .wrapping_add(changed(&self.downs, seconds));
+                .wrapping_sub(changed_since(&self.ups, ago(now, seconds)))
+                .wrapping_add(changed_since(&self.downs, ago(now, seconds)));
+
             let start = i64::from(start);
             let value = i64::from(policy.value);
             let limit = match (policy.type_.as_str(), is_up) {
@@ -237,16 +243,16 @@ impl ScaleHistory {
 }
 
 /// The limits without `spec.behavior`. Source: `convertDesiredReplicasWithRules`.
-fn limit(desired: i32, bounds: Bounds) -> (i32, (&'static str, &'static str)) {
+fn limit(desired: i32, bounds: Bounds) -> Limited {
     let rate_limit = bounds.current.saturating_mul(SCALE_UP_FACTOR).max(SCALE_UP_MINIMUM);
     let (max, why) =
         if bounds.max > rate_limit { (rate_limit, UP_LIMIT) } else { (bounds.max, TOO_MANY) };
     if desired < bounds.min {
-        (bounds.min, TOO_FEW)
+        Limited { size: bounds.min, why: TOO_FEW }
     } else if desired > max {
-        (max, why)
+        Limited { size: max, why }
     } else {
-        (desired, WITHIN)
+        Limited { size: desired, why: WITHIN }
     }
 }
 
@@ -255,8 +261,12 @@ fn rules(behavior_spec: Option<&HPAScalingRules>) -> HPAScalingRules {
 }
 
 fn ago(now: SimTime, seconds: i32) -> SimTime {
-    let span = SimDuration::from_secs(u64::try_from(seconds).unwrap_or(0));
-    SimTime::from_micros(now.as_micros().saturating_sub(span.as_micros()))
+    now.saturating_sub(SimDuration::from_secs(u64::try_from(seconds).unwrap_or(0)))
+}
+
+fn changed_since(changes: &[(SimTime, i32)], cutoff: SimTime) -> i32 {
+    let recent = changes.iter().filter(|(at, _)| *at > cutoff);
+    recent.map(|(_, change)| *change).fold(0, i32::wrapping_add)
 }
 
 #[cfg(test)]

@@ -53,15 +53,9 @@ impl Tolerances {
     /// The tolerances of `spec.behavior`, or the default.
     #[must_use]
     pub fn of(behavior: Option<&HorizontalPodAutoscalerBehavior>) -> Self {
-        let own = |rules: Option<&HPAScalingRules>| {
-            let tolerance = rules.and_then(|rules| rules.tolerance.as_ref());
-            tolerance
-                .and_then(|tolerance| Quantity::try_from(tolerance).ok())
-                .map_or(TOLERANCE, Quantity::milli_value)
-        };
         Self {
-            up: own(behavior.and_then(|behavior| behavior.scale_up.as_ref())),
-            down: own(behavior.and_then(|behavior| behavior.scale_down.as_ref())),
+            up: tolerance(behavior.and_then(|behavior| behavior.scale_up.as_ref())),
+            down: tolerance(behavior.and_then(|behavior| behavior.scale_down.as_ref())),
         }
     }
 
@@ -73,6 +67,11 @@ impl Tolerances {
         let highest = ratio.target * (1_000 + i128::from(self.up));
         (lowest..=highest).contains(&used)
     }
+}
+
+fn tolerance(rules: Option<&HPAScalingRules>) -> i64 {
+    let own = rules.and_then(|rules| Quantity::try_from(rules.tolerance.as_ref()?).ok());
+    own.map_or(TOLERANCE, Quantity::milli_value)
 }
 
 #[cfg(test)]

@@ -20,6 +20,7 @@ use super::normalize::{Bounds, Normalized, ScaleHistory};
 
 #[derive(Clone, Debug)]
 pub(super) struct Sync {
+    /// As in the cache.
     pub(super) shared: Arc<HorizontalPodAutoscaler>,
     /// A copy with the new status.
     pub(super) hpa: HorizontalPodAutoscaler,
@@ -31,6 +32,7 @@ pub(super) struct Sync {
     /// The new size and the reason.
     pub(super) rescale: Option<(i32, String)>,
     pub(super) current: i32,
+    /// What each metric has measured, for the status.
     pub(super) measured: Vec<MetricStatus>,
     pub(super) next: Next,
 }
@@ -169,26 +171,27 @@ impl Sync {
         let mut failures: Vec<&Failure> = Vec::new();
         for outcome in &outcomes {
             match outcome {
-                Ok(one) => {
-                    best = Some(best.filter(|best| best.replicas >= one.replicas).unwrap_or(one))
+                Ok(proposal) => {
+                    if best.is_none_or(|best| proposal.replicas > best.replicas) {
+                        best = Some(proposal);
+                    }
                 }
                 Err(failure) => {
-                    recorder.event(
-                        ctx,
-                        &self.object(),
-                        EventType::Warning,
-                        failure.reason,
-                        failure.why.clone(),
-                    );
+                    let Failure { reason, why, .. } = failure;
+                    recorder.event(ctx, &self.object(), EventType::Warning, reason, why);
                     failures.push(failure);
                 }
             }
         }
 
-        let status = |outcome: &Result<MetricProposal, Failure>| {
-            outcome.as_ref().map(|one| one.status.clone()).unwrap_or_default()
-        };
-        self.measured = outcomes.iter().map(status).collect();
+        // The status has an entry for each metric, an empty one where it failed.
+        self.measured = outcomes
+            .iter()
+            .map(|outcome| match outcome {
+                Ok(proposal) => proposal.status.clone(),
+                Err(_) => MetricStatus::default(),
+            })
+            .collect();
 
         // A metric that fails might have asked for more, so the others may scale up but not down.
         let desired = best.map_or(0, |best| best.replicas);
@@ -225,12 +228,16 @@ impl Sync {
         let behavior = self.hpa.spec.behavior.clone();
         let Normalized { size, able, limited } =
             history.normalize(desired, bounds, behavior.as_ref(), ctx.now);
-        self.condition("AbleToScale", able.0, able.1, able.2, ctx);
-        self.condition("ScalingLimited", limited.0, limited.1, limited.2, ctx);
+        for (kind, (is_true, reason, message)) in
+            [("AbleToScale", able), ("ScalingLimited", limited)]
+        {
+            self.condition(kind, is_true, reason, message, ctx);
+        }
 
         if size == self.current {
             return self.set_status(size);
         }
+
         // A change can come from an older recommendation alone; then the event has no reason.
         let reason = match desired.cmp(&self.current) {
             Ordering::Greater => format!("{metric} above target"),
@@ -280,14 +287,14 @@ impl Sync {
         selectors.insert(key.clone(), selector);
 
         // Two autoscalers on the same Pods would fight, so neither acts.
-        let selects = |selector: &Selector| {
-            self.pods.iter().any(|pod| selector.matches(pod.metadata.label_map()))
-        };
-        let autoscalers = selectors
-            .iter()
-            .filter(|(one, selector)| one.namespace == key.namespace && selects(selector));
-        let autoscalers: Vec<String> =
-            autoscalers.map(|(one, _)| format!("{{{} {}}}", one.name, one.namespace)).collect();
+        let mut autoscalers = Vec::new();
+        for (hpa, selector) in selectors.iter() {
+            if hpa.namespace == key.namespace
+                && self.pods.iter().any(|pod| selector.matches(pod.metadata.label_map()))
+            {
+                autoscalers.push(format!("{{{} {}}}", hpa.name, hpa.namespace));
+            }
+        }
         if autoscalers.len() > 1 {
             let why = format!(
                 "pods by selector {text} are controlled by multiple HPAs: [{}]",
@@ -299,7 +306,7 @@ impl Sync {
     }
 
     pub(super) fn rescale_request(&self, ctx: &Ctx<'_>) -> Option<Request> {
-        let size = self.rescale.as_ref()?.0;
+        let &(size, _) = self.rescale.as_ref()?;
         let name = self.hpa.spec.scale_target_ref.name.as_str();
         let request =
             ctx.request(Verb::Update, self.target, self.hpa.metadata.namespace()).named(name);
@@ -315,9 +322,11 @@ impl Sync {
         let Some((size, reason)) = self.rescale.take() else { return };
         let message = format!("the HPA controller was able to update the target scale to {size}");
         self.condition("AbleToScale", true, "SucceededRescale", &message, ctx);
+
         let text = format!("New size: {size}; reason: {reason}");
         recorder.event(ctx, &self.object(), EventType::Normal, "SuccessfulRescale", text);
         history.record_scale(self.hpa.spec.behavior.as_ref(), (self.current, size), ctx.now);
+
         self.set_status(size);
         self.hpa.status.get_or_insert_default().last_scale_time = Some(time::time(ctx.now));
     }

@@ -23,7 +23,10 @@ pub fn next_try(finished: &[Arc<Pod>]) -> Option<SimTime> {
 
     // A success resets the back-off.
     let failures = ends.iter().rev().take_while(|(_, succeeded)| !succeeded).count();
-    let last = ends.last().filter(|_| failures > 0)?.0;
+    if failures == 0 {
+        return None;
+    }
+    let (last, _) = *ends.last()?;
     Some(last + wait(i32::try_from(failures).unwrap_or(i32::MAX)))
 }
 
@@ -50,9 +53,8 @@ pub fn finished_at(pod: &Pod) -> Option<SimTime> {
     let grace = SimDuration::from_secs(
         meta.deletion_grace_period_seconds.unwrap_or(0).max(0).unsigned_abs(),
     );
-    let deleted = meta.deletion_timestamp.as_ref().map(|at| {
-        SimTime::from_micros(time::sim_time(at.0).as_micros().saturating_sub(grace.as_micros()))
-    });
+    let deleted =
+        meta.deletion_timestamp.as_ref().map(|at| time::sim_time(at.0).saturating_sub(grace));
 
     let condition = pod.condition("Ready").and_then(|ready| ready.last_transition_time.as_ref());
     ends.max().or(deleted).or_else(|| condition.map(|at| time::sim_time(at.0)))

@@ -82,15 +82,13 @@ pub fn is_suspended(job: &Job) -> bool {
 #[must_use]
 pub fn ending(job: &Job, counts: &PodCounts) -> Option<Ending> {
     let spec = job.spec.as_ref()?;
+
     // An end that was announced is final, whatever the remaining Pods do.
     for (type_, succeeded) in [("FailureTarget", false), ("SuccessCriteriaMet", true)] {
         if let Some(known) = holding(job, type_) {
-            let text = |text: &Option<String>| text.clone().unwrap_or_default();
-            return Some(Ending {
-                succeeded,
-                reason: text(&known.reason),
-                message: text(&known.message),
-            });
+            let reason = known.reason.as_deref().unwrap_or_default();
+            let message = known.message.as_deref().unwrap_or_default();
+            return Some(Ending::new(succeeded, reason, message));
         }
     }
 
@@ -98,20 +96,15 @@ pub fn ending(job: &Job, counts: &PodCounts) -> Option<Ending> {
     if let Some(why) = &counts.job_failure {
         return Some(Ending::new(false, "PodFailurePolicy", why));
     }
+
     let limit = spec.backoff_limit.unwrap_or(6);
     if counts.failed() > limit || is_past_limit_on_failure(job, counts, limit) {
-        return Some(Ending::new(
-            false,
-            "BackoffLimitExceeded",
-            "Job has reached the specified backoff limit",
-        ));
+        let message = "Job has reached the specified backoff limit";
+        return Some(Ending::new(false, "BackoffLimitExceeded", message));
     }
     if deadline_in(job, counts.now).is_some_and(|left| left == SimDuration::ZERO) {
-        return Some(Ending::new(
-            false,
-            "DeadlineExceeded",
-            "Job was active longer than specified deadline",
-        ));
+        let message = "Job was active longer than specified deadline";
+        return Some(Ending::new(false, "DeadlineExceeded", message));
     }
 
     let succeeded = counts.succeeded(job);
@@ -128,6 +121,7 @@ pub fn ending(job: &Job, counts: &PodCounts) -> Option<Ending> {
     if let Some(message) = policies::success(job, &counts.completed) {
         return Some(Ending::new(true, "SuccessPolicy", &message));
     }
+
     let is_complete = match spec.completions {
         // A Job without `completions` is complete when one Pod has succeeded and no other is
         // active.
@@ -148,15 +142,15 @@ fn is_past_limit_on_failure(job: &Job, counts: &PodCounts, limit: i32) -> bool {
         return false;
     }
 
-    let restarts = |pod: &std::sync::Arc<podlab_model::Pod>| -> i32 {
+    let mut total = 0_i32;
+    for pod in &counts.active {
         let init = pod.status.init_container_statuses.iter().flatten();
-        pod.container_statuses()
-            .iter()
-            .chain(init)
-            .map(|status| status.restart_count)
-            .fold(0, i32::wrapping_add)
-    };
-    let total = counts.active.iter().map(restarts).fold(0, i32::wrapping_add);
+        for status in pod.container_statuses().iter().chain(init) {
+            total = total.wrapping_add(status.restart_count);
+        }
+    }
+
+    // A limit of 0 allows the first run, but no restart.
     if limit == 0 { total > 0 } else { total >= limit }
 }
 

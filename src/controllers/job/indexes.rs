@@ -126,14 +126,19 @@ fn range_len(first: i32, last: i32) -> i32 {
 
 impl fmt::Display for Indexes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let text = |(first, last): (&i32, &i32)| match last - first {
-            0 => first.to_string(),
-            // Two consecutive indexes are not written as a range. Source:
-            // `(orderedIntervals).String`.
-            1 => format!("{first},{last}"),
-            _ => format!("{first}-{last}"),
-        };
-        f.write_str(&self.0.iter().map(text).collect::<Vec<_>>().join(","))
+        for (position, (first, last)) in self.0.iter().enumerate() {
+            if position > 0 {
+                f.write_str(",")?;
+            }
+            match last - first {
+                0 => write!(f, "{first}")?,
+                // Two consecutive indexes are not written as a range. Source:
+                // `(orderedIntervals).String`.
+                1 => write!(f, "{first},{last}")?,
+                _ => write!(f, "{first}-{last}")?,
+            }
+        }
+        Ok(())
     }
 }
 

@@ -20,24 +20,26 @@ mod sync;
 
 use std::sync::Arc;
 
-use podlab_engine::SortedMap;
 use serde_json::json;
 
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, PatchType, Plan, Reason,
     Recorder, Verb, Verdict,
 };
+use podlab_engine::SortedMap;
 use podlab_model::batch::Job;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource, Selector};
 
 use super::controller_ref::{
-    CHECK, CLAIM, Orphans, claim_objects, claim_plan, enqueue_adopters, owner_check_verdict,
-    patch_verdict,
+    CHECK, CLAIM, Orphans, claim_objects, claim_plan, controller_of, enqueue_adopters,
+    owner_check_verdict, patch_verdict,
 };
 use super::expectations::Expectations;
+use crate::keys::key_of;
 use pod_counts::PodCounts;
-pub use rollout_status::rollout_status;
 use sync::{CREATE, DELETE, STATUS, Sync, UNTRACK};
+
+pub use rollout_status::rollout_status;
 
 /// The finalizer that keeps a Pod until it has been counted. Source: `batch.JobTrackingFinalizer`.
 pub const FINALIZER: &str = "batch.kubernetes.io/job-tracking";
@@ -71,7 +73,7 @@ impl Controller for JobController {
                     for pod in
                         caches.controlled_by::<Pod>(job.meta().uid()).filter(|pod| is_tracked(pod))
                     {
-                        enqueue.add(Object::from(Arc::clone(pod)).key());
+                        enqueue.add(key_of(Kind::Pod, &pod.metadata));
                     }
                 }
                 enqueue.add(job.key());
@@ -103,12 +105,8 @@ impl Controller for JobController {
         let selector = job.spec.as_ref().and_then(|spec| spec.selector.as_ref());
         let Ok(selector) = Selector::from_typed(selector) else { return Plan::none() };
         let owned = caches.controlled_by::<Pod>(job.metadata.uid());
-        let pods = claim_objects(
-            &job.metadata,
-            &selector,
-            owned,
-            self.orphans.in_namespace::<Pod>(&key.namespace, caches),
-        );
+        let orphans = self.orphans.in_namespace::<Pod>(&key.namespace, caches);
+        let pods = claim_objects(&job.metadata, &selector, owned, orphans);
 
         let check = pods.owner_check(Kind::Job, &job.metadata, ctx);
         let plan =
@@ -133,7 +131,7 @@ impl Controller for JobController {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
-        let Some(sync) = self.syncs.get_mut(key) else { return verdict(outcome) };
+        let Some(sync) = self.syncs.get_mut(key) else { return patch_verdict(outcome) };
         match call.tag {
             CHECK => owner_check_verdict(sync.job().metadata.uid(), outcome),
             CLAIM => patch_verdict(outcome),
@@ -146,10 +144,10 @@ impl Controller for JobController {
                 ctx,
             ),
             UNTRACK => {
-                if verdict(outcome) == Verdict::Continue {
+                if patch_verdict(outcome) == Verdict::Continue {
                     sync.on_finalizer_removed(&call.request.name);
                 }
-                verdict(outcome)
+                patch_verdict(outcome)
             }
             STATUS => match outcome {
                 Ok(response) => {
@@ -163,7 +161,7 @@ impl Controller for JobController {
                 Err(status) if status.is(Reason::NotFound) => Verdict::Drop,
                 Err(_) => Verdict::Retry,
             },
-            _ => verdict(outcome),
+            _ => patch_verdict(outcome),
         }
     }
 
@@ -211,35 +209,28 @@ impl JobController {
             self.on_orphan(delta.object(), pod, caches, enqueue);
         }
 
-        let Some(owner) = pod.metadata.controller().filter(|owner| owner.kind == Kind::Job.name())
-        else {
+        if pod.metadata.controller().is_none_or(|owner| owner.kind != Kind::Job.name()) {
             return;
-        };
-        let key = ObjectKey::new(Kind::Job, pod.metadata.namespace(), owner.name.as_str());
-        let job = caches
-            .get::<Job>(&key.namespace, &key.name)
-            .filter(|job| job.metadata.uid() == owner.uid);
+        }
+        let job = controller_of::<Job>(&pod.metadata, caches);
 
         // No sync of the Job will remove the finalizer any more, and the Pod could never be
         // deleted.
         let is_over =
             job.is_none_or(|job| conditions::is_finished(job) || job.metadata.is_terminating());
         if is_over && is_tracked(pod) && !delta.is_removal() {
-            enqueue.add(Object::from(Arc::clone(pod)).key());
-        }
-        if job.is_none() {
-            return;
+            enqueue.add(key_of(Kind::Pod, &pod.metadata));
         }
 
+        let Some(job) = job else { return };
+        let key = key_of(Kind::Job, &job.metadata);
         if delta.old.is_none() {
             self.expectations.creation_observed(&key);
         }
-        let begins_terminating = pod.metadata.is_terminating()
-            && delta
-                .old
-                .as_ref()
-                .and_then(Pod::of)
-                .is_none_or(|old| old.metadata.deletion_timestamp.is_none());
+
+        // A graceful deletion can take long, so it counts from the deletion timestamp on.
+        let was_terminating = delta.old.as_ref().is_some_and(|old| old.is_terminating());
+        let begins_terminating = pod.metadata.is_terminating() && !was_terminating;
         if delta.is_removal() || begins_terminating {
             self.expectations.deletion_observed(&key, pod.metadata.uid());
         }
@@ -261,7 +252,9 @@ pub fn is_tracked(pod: &Pod) -> bool {
 
 /// Removes the finalizer.
 fn untrack(pod: &Pod, ctx: &Ctx<'_>) -> Call {
-    let body = json!({"metadata": {"$deleteFromPrimitiveList/finalizers": [FINALIZER], "uid": pod.metadata.uid()}});
+    let body = json!({
+        "metadata": {"$deleteFromPrimitiveList/finalizers": [FINALIZER], "uid": pod.metadata.uid()},
+    });
     let request =
         ctx.request(Verb::Patch, Kind::Pod, pod.metadata.namespace()).named(pod.metadata.name());
     Call { request: request.body(Body::Patch(PatchType::Strategic, body)), tag: UNTRACK }
@@ -273,6 +266,7 @@ fn sync_orphan_pod(key: &ObjectKey, caches: &Caches, ctx: &Ctx<'_>) -> Plan {
     else {
         return Plan::none();
     };
+
     let job = pod.metadata.controller().and_then(|owner| {
         caches.get::<Job>(&key.namespace, &owner.name).filter(|job| job.metadata.uid() == owner.uid)
     });
@@ -280,15 +274,4 @@ fn sync_orphan_pod(key: &ObjectKey, caches: &Caches, ctx: &Ctx<'_>) -> Plan {
         return Plan::none();
     }
     Plan::none().stage(vec![untrack(pod, ctx)])
-}
-
-fn verdict(outcome: &Outcome) -> Verdict {
-    match outcome {
-        Ok(_) => Verdict::Continue,
-        // The Pod was deleted or replaced.
-        Err(status) if status.is(Reason::NotFound) || status.is(Reason::Invalid) => {
-            Verdict::Continue
-        }
-        Err(_) => Verdict::Retry,
-    }
 }

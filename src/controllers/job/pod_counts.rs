@@ -50,15 +50,14 @@ impl PodCounts {
     pub fn of(job: &Job, pods: &[Arc<Pod>], now: SimTime) -> Self {
         let status = job.status.clone().unwrap_or_default();
         let known = status.uncounted_terminated_pods.clone().unwrap_or_default();
+        let completed = status.completed_indexes.as_deref().unwrap_or_default();
+        let failed = status.failed_indexes.as_deref().unwrap_or_default();
         let mut counts = Self {
             now,
             counted_succeeded: status.succeeded.unwrap_or(0),
             counted_failed: status.failed.unwrap_or(0),
-            completed: Indexes::parse(status.completed_indexes.as_deref().unwrap_or_default())
-                .below(completions(job)),
-            index_failures: IndexFailures::from_status(
-                status.failed_indexes.as_deref().unwrap_or_default(),
-            ),
+            completed: Indexes::parse(completed).below(completions(job)),
+            index_failures: IndexFailures::from_status(failed),
             ..Self::default()
         };
 
@@ -68,29 +67,24 @@ impl PodCounts {
         }
 
         // Completed and failed indexes must be in the status, too, before finalizers are removed.
-        let text_of = |text: &Option<String>| text.clone().unwrap_or_default();
-        counts.has_changed = counts.uncounted() != known
-            || (indexes::is_indexed(job)
-                && (counts.completed.to_string() != text_of(&status.completed_indexes)
-                    || counts.index_failures.failed.to_string()
-                        != text_of(&status.failed_indexes)));
+        let indexes_changed = indexes::is_indexed(job)
+            && (counts.completed.to_string() != completed
+                || counts.index_failures.failed.to_string() != failed);
+        counts.has_changed = counts.uncounted() != known || indexes_changed;
         counts
     }
 
     /// Pods listed as uncounted in the status that have lost their finalizer are counted.
     fn count_untracked(&mut self, pods: &[Arc<Pod>], known: &UncountedTerminatedPods) {
-        let is_still_tracked = |uid: &&String| {
-            pods.iter().any(|pod| pod.metadata.uid() == uid.as_str() && is_tracked(pod))
-        };
         for uid in known.succeeded.iter().flatten() {
-            if is_still_tracked(&uid) {
+            if is_still_tracked(pods, uid) {
                 self.uncounted_succeeded.insert(uid.clone());
             } else {
                 self.counted_succeeded = self.counted_succeeded.wrapping_add(1);
             }
         }
         for uid in known.failed.iter().flatten() {
-            if is_still_tracked(&uid) {
+            if is_still_tracked(pods, uid) {
                 self.uncounted_failed.insert(uid.clone());
             } else {
                 self.counted_failed = self.counted_failed.wrapping_add(1);
@@ -122,7 +116,7 @@ impl PodCounts {
         } else {
             policies::match_pod_failure_policy(job, pod)
         };
-        if let (false, Some(index)) = (succeeded, indexes::of_pod(pod)) {
+        if !succeeded && let Some(index) = indexes::of_pod(pod) {
             self.index_failures.add(job, index, pod);
         }
         if let FailureAction::FailJob(why) = &action {
@@ -135,6 +129,9 @@ impl PodCounts {
         }
         self.tracked.push(Arc::clone(pod));
         let uid = pod.metadata.uid().to_owned();
+
+        // An Indexed Job records successes by index. Adding one twice does no harm, so no UID is
+        // needed.
         match (succeeded, indexes::of_pod(pod).filter(|_| indexes::is_indexed(job))) {
             // `completions` may have been reduced since.
             (true, Some(index)) if index < completions(job) => self.completed.insert(index),
@@ -165,14 +162,20 @@ impl PodCounts {
     /// The uncounted Pods in the format of the status.
     #[must_use]
     pub fn uncounted(&self) -> UncountedTerminatedPods {
-        let list = |uids: &BTreeSet<String>| {
-            Some(uids.iter().cloned().collect::<Vec<_>>()).filter(|all| !all.is_empty())
-        };
         UncountedTerminatedPods {
-            succeeded: list(&self.uncounted_succeeded),
-            failed: list(&self.uncounted_failed),
+            succeeded: uid_list(&self.uncounted_succeeded),
+            failed: uid_list(&self.uncounted_failed),
         }
     }
+}
+
+fn is_still_tracked(pods: &[Arc<Pod>], uid: &str) -> bool {
+    pods.iter().any(|pod| pod.metadata.uid() == uid && is_tracked(pod))
+}
+
+/// `None` for an empty list, which Go omits.
+fn uid_list(uids: &BTreeSet<String>) -> Option<Vec<String>> {
+    (!uids.is_empty()).then(|| uids.iter().cloned().collect())
 }
 
 /// `spec.completions` of an Indexed Job.

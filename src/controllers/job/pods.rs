@@ -2,13 +2,13 @@
 //!
 //! Models `pkg/controller/job/job_controller.go`, `manageJob`, and `indexed_job_utils.go`.
 
-use crate::pod_template::PodTemplate;
 use podlab_model::batch::Job;
 use podlab_model::core::{EnvVar, EnvVarSource, ObjectFieldSelector};
 use podlab_model::{Kind, Meta, Pod};
 
 use super::FINALIZER;
 use super::indexes::INDEX;
+use crate::pod_template::PodTemplate;
 
 /// The environment variable with the completion index. Source: `completionIndexEnvName`.
 const INDEX_VARIABLE: &str = "JOB_COMPLETION_INDEX";

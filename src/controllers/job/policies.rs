@@ -4,7 +4,9 @@
 //! `pkg/controller/job/{pod_failure_policy,success_policy,backoff_utils,indexed_job_utils}.go`.
 
 use podlab_engine::{SimDuration, SimTime, SortedMap};
-use podlab_model::batch::{Job, PodFailurePolicyOnExitCodesRequirement, PodFailurePolicyRule};
+use podlab_model::batch::{
+    Job, PodFailurePolicyOnExitCodesRequirement, PodFailurePolicyRule, SuccessPolicyRule,
+};
 use podlab_model::core::ContainerStatus;
 use podlab_model::{Meta, Pod};
 
@@ -71,25 +73,34 @@ fn by_exit_code<'p>(
     pod: &'p Pod,
     wanted: &PodFailurePolicyOnExitCodesRequirement,
 ) -> Option<(&'p str, i32)> {
-    let matching = |status: &'p ContainerStatus| {
-        let code = status.state.as_ref()?.terminated.as_ref()?.exit_code;
-        let is_meant = wanted.container_name.as_ref().is_none_or(|name| *name == status.name);
-        let is_listed = wanted.values.contains(&code);
-        let matches = if wanted.operator == "NotIn" { !is_listed } else { is_listed };
-        (code != 0 && is_meant && matches).then_some((status.name.as_str(), code))
-    };
     let init = pod.status.init_container_statuses.iter().flatten();
-    pod.container_statuses().iter().chain(init).find_map(matching)
+    pod.container_statuses()
+        .iter()
+        .chain(init)
+        .find_map(|status| Some((status.name.as_str(), matching_exit_code(status, wanted)?)))
 }
 
+fn matching_exit_code(
+    status: &ContainerStatus,
+    wanted: &PodFailurePolicyOnExitCodesRequirement,
+) -> Option<i32> {
+    let code = status.state.as_ref()?.terminated.as_ref()?.exit_code;
+    let is_meant = wanted.container_name.as_ref().is_none_or(|name| *name == status.name);
+    let is_listed = wanted.values.contains(&code);
+    let matches = if wanted.operator == "NotIn" { !is_listed } else { is_listed };
+
+    // A container that has succeeded matches no rule, not even one with `NotIn`.
+    (code != 0 && is_meant && matches).then_some(code)
+}
+
+/// The type of the first condition of the rule that the Pod has.
 fn by_condition(pod: &Pod, rule: &PodFailurePolicyRule) -> Option<String> {
     let held = pod.status.conditions.as_deref().unwrap_or_default();
-    let patterns = rule.on_pod_conditions.iter().flatten();
-    let matches = |pattern: &&podlab_model::batch::PodFailurePolicyOnPodConditionsPattern| {
+    let pattern = rule.on_pod_conditions.iter().flatten().find(|pattern| {
         let wanted = pattern.status.as_deref().unwrap_or("True");
-        held.iter().any(|one| one.type_ == pattern.type_ && one.status == wanted)
-    };
-    patterns.into_iter().find(matches).map(|pattern| pattern.type_.clone())
+        held.iter().any(|condition| condition.type_ == pattern.type_ && condition.status == wanted)
+    })?;
+    Some(pattern.type_.clone())
 }
 
 /// `backoffLimitPerIndex` of an Indexed Job.
@@ -105,18 +116,21 @@ pub fn limit_per_index(job: &Job) -> Option<i32> {
 #[must_use]
 pub fn success(job: &Job, succeeded: &Indexes) -> Option<String> {
     let policy = job.spec.as_ref()?.success_policy.as_ref().filter(|_| indexes::is_indexed(job))?;
-    let is_met = |rule: &podlab_model::batch::SuccessPolicyRule| match &rule.succeeded_indexes {
-        Some(text) => {
-            let wanted = Indexes::parse(text);
-            let done = wanted.intersection_len(succeeded);
-            done >= rule.succeeded_count.unwrap_or_else(|| wanted.len())
-        }
-        None => rule.succeeded_count.is_some_and(|count| succeeded.len() >= count),
-    };
-    let index = policy.rules.iter().position(is_met)?;
+    let index = policy.rules.iter().position(|rule| is_met(rule, succeeded))?;
     Some(format!("Matched rules at index {index}"))
 }
 
+fn is_met(rule: &SuccessPolicyRule, succeeded: &Indexes) -> bool {
+    let Some(text) = &rule.succeeded_indexes else {
+        return rule.succeeded_count.is_some_and(|count| succeeded.len() >= count);
+    };
+
+    // Without a count, all listed indexes must have succeeded.
+    let wanted = Indexes::parse(text);
+    wanted.intersection_len(succeeded) >= rule.succeeded_count.unwrap_or_else(|| wanted.len())
+}
+
+/// The failures of an Indexed Job with `backoffLimitPerIndex`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct IndexFailures {
     /// Indexes that have reached their limit.
@@ -143,16 +157,11 @@ impl IndexFailures {
     /// Adds a failed Pod of this index.
     pub fn add(&mut self, job: &Job, index: i32, pod: &Pod) {
         let Some(limit) = limit_per_index(job) else { return };
-        // The count travels from Pod to Pod in an annotation; the status could not hold one for
-        // each index.
-        let carried = |key: &str| {
-            pod.metadata.annotation(key).and_then(|text| text.parse::<i32>().ok()).unwrap_or(0)
-        };
 
         let action = match_pod_failure_policy(job, pod);
         let ignored = i32::from(action == FailureAction::Ignore);
-        let failures = carried(FAILURES).wrapping_add(1 - ignored);
-        let ignored = carried(IGNORED).wrapping_add(ignored);
+        let failures = carried_count(pod, FAILURES).wrapping_add(1 - ignored);
+        let ignored = carried_count(pod, IGNORED).wrapping_add(ignored);
         if action == FailureAction::FailIndex || failures > limit {
             self.failed.insert(index);
             return;
@@ -194,6 +203,12 @@ impl IndexFailures {
         let waits = indexes.iter().filter_map(|index| self.next_try(*index)).filter(|at| *at > now);
         waits.min().map(|at| at.since(now))
     }
+}
+
+/// A count of earlier failures. It travels from Pod to Pod in an annotation, since the status could
+/// not hold one for each index.
+fn carried_count(pod: &Pod, annotation: &str) -> i32 {
+    pod.metadata.annotation(annotation).and_then(|text| text.parse().ok()).unwrap_or(0)
 }
 
 #[cfg(test)]

@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use crate::rollout_status::{BlockingPod, RolloutStatus};
 use podlab_client::Caches;
 use podlab_engine::SimTime;
 use podlab_model::batch::Job;
 use podlab_model::{Meta, Pod, PodPhase};
 
 use super::{backoff, conditions};
+use crate::rollout_status::{BlockingPod, RolloutStatus};
 
 #[must_use]
 pub fn rollout_status(job: &Arc<Job>, caches: &Caches, now: SimTime) -> RolloutStatus {

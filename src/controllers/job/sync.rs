@@ -2,11 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::expectations::Expectations;
-use crate::pod_control::PodControl;
-use crate::replicaset::ranking::pods_to_delete;
-use crate::status_counts::{omit_zero, to_i32};
-use podlab_client::{Call, Ctx, EventType, Plan, Recorder, Subresource, Verb, Verdict};
+use podlab_client::{Call, Ctx, EventType, Plan, Recorder, Verdict};
 use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::batch::{Job, JobStatus};
 use podlab_model::{Meta, Object, Pod, time};
@@ -14,7 +10,13 @@ use podlab_model::{Meta, Object, Pod, time};
 use super::conditions::{self, Ending};
 use super::pod_counts::{PodCounts, replaces_only_failed};
 use super::{backoff, indexes, pods, policies, untrack};
+use crate::calls::status_update;
+use crate::expectations::Expectations;
+use crate::pod_control::PodControl;
+use crate::replicaset::ranking::pods_to_delete;
+use crate::status_counts::{omit_zero, to_i32};
 
+// The tags of calls.
 pub(super) const CREATE: u64 = 1;
 pub(super) const DELETE: u64 = 2;
 pub(super) const UNTRACK: u64 = 3;
@@ -86,6 +88,7 @@ impl Sync {
         let job = Arc::clone(&self.job);
         let Some(spec) = &job.spec else { return plan };
         let active = self.counts.active.len();
+
         if self.ending.is_some() {
             return self.delete(active, plan, expectations, ctx);
         }
@@ -106,12 +109,8 @@ impl Sync {
 
         let redundant = self.redundant().len();
         if active > wanted || redundant > 0 {
-            return self.delete_active_pods(
-                (active.saturating_sub(wanted)).max(redundant),
-                plan,
-                expectations,
-                ctx,
-            );
+            let count = active.saturating_sub(wanted).max(redundant);
+            return self.delete_active_pods(count, plan, expectations, ctx);
         }
 
         // With `podReplacementPolicy: Failed` a terminating Pod still takes up its place.
@@ -145,13 +144,14 @@ impl Sync {
         };
 
         let failures = &self.counts.index_failures;
-        let carried = |index: Option<i32>| {
-            index.filter(|_| has_limit_per_index).map(|index| failures.annotations(index))
-        };
-        let pods: Vec<_> = numbers
-            .into_iter()
-            .map(|index| pods::pod(&job, &template, index, carried(index).unwrap_or_default()))
-            .collect();
+        let mut pods = Vec::new();
+        for index in numbers {
+            let carried = match index {
+                Some(index) if has_limit_per_index => failures.annotations(index),
+                _ => Vec::new(),
+            };
+            pods.push(pods::pod(&job, &template, index, carried));
+        }
         plan.slow_start(self.pods.create(pods, CREATE, expectations, ctx))
     }
 
@@ -203,9 +203,10 @@ impl Sync {
         // Pods with a wrong index first, then in the order of a ReplicaSet. Source:
         // `activePodsForRemoval`.
         let mut victims = self.redundant();
-        let is_left =
-            |pod: &&Arc<Pod>| !victims.iter().any(|one| one.metadata.uid() == pod.metadata.uid());
-        let left: Vec<_> = self.counts.active.iter().filter(is_left).cloned().collect();
+        let mut left = self.counts.active.clone();
+        left.retain(|pod| {
+            !victims.iter().any(|victim| victim.metadata.uid() == pod.metadata.uid())
+        });
         victims.extend(pods_to_delete(&left, &[], count.saturating_sub(victims.len()), now));
         victims.truncate(count.min(BURST));
         victims
@@ -222,6 +223,7 @@ impl Sync {
         for pod in &self.counts.active {
             by_index.entry(indexes::of_pod(pod).unwrap_or(-1)).or_default().push(Arc::clone(pod));
         }
+
         let mut redundant = Vec::new();
         for (index, pods) in by_index {
             let surplus =
@@ -243,19 +245,14 @@ impl Sync {
             return;
         }
 
-        let mut warn =
-            |reason, text| recorder.event(ctx, self.pods.owner(), EventType::Warning, reason, text);
+        let owner = self.pods.owner();
         if !self.counts.active.is_empty() {
-            warn(
-                "TooManyActivePods",
-                "Too many active pods running after completion count reached",
-            );
+            let text = "Too many active pods running after completion count reached";
+            recorder.event(ctx, owner, EventType::Warning, "TooManyActivePods", text);
         }
         if self.counts.succeeded(&self.job) > completions {
-            warn(
-                "TooManySucceededPods",
-                "Too many succeeded pods running after completion count reached",
-            );
+            let text = "Too many succeeded pods running after completion count reached";
+            recorder.event(ctx, owner, EventType::Warning, "TooManySucceededPods", text);
         }
     }
 
@@ -301,20 +298,15 @@ impl Sync {
         if ending.succeeded {
             recorder.event(ctx, self.pods.owner(), EventType::Normal, "Completed", "Job completed");
         } else {
-            recorder.event(
-                ctx,
-                self.pods.owner(),
-                EventType::Warning,
-                &ending.reason,
-                ending.message.clone(),
-            );
+            let Ending { reason, message, .. } = ending;
+            recorder.event(ctx, self.pods.owner(), EventType::Warning, reason, message);
         }
     }
 
     fn write(&self, status: JobStatus, ctx: &Ctx<'_>) -> Call {
         let mut job = (*self.job).clone();
         job.status = Some(status);
-        Call { request: ctx.request_with(Verb::Update, job).part(Subresource::Status), tag: STATUS }
+        Call { request: status_update(job, ctx), tag: STATUS }
     }
 
     /// The status with the uncounted Pods, written before their finalizers are removed.
@@ -357,6 +349,7 @@ impl Sync {
             Some(_) => {}
         }
 
+        // The cache does not show the creations and deletions of this sync yet.
         let active =
             (self.counts.active.len() + self.pods.created()).saturating_sub(self.pods.deleting());
         status.active = omit_zero(to_i32(active));
@@ -371,7 +364,7 @@ impl Sync {
     fn end(&mut self, status: &mut JobStatus, now: SimTime) {
         let Some(ending) = &self.ending else { return };
         let conditions = status.conditions.get_or_insert_default();
-        if conditions.iter().all(|one| one.type_ != ending.verdict_type()) {
+        if conditions.iter().all(|condition| condition.type_ != ending.verdict_type()) {
             conditions.push(ending.condition(ending.verdict_type(), now));
         }
 
@@ -393,25 +386,25 @@ impl Sync {
         // `MutableSchedulingDirectivesForSuspendedJobs`.
         status.start_time = None;
         let conditions = status.conditions.get_or_insert_default();
-        if conditions.iter().any(|one| one.type_ == "Suspended" && one.status == "True") {
+        if conditions
+            .iter()
+            .any(|condition| condition.type_ == "Suspended" && condition.status == "True")
+        {
             return;
         }
 
-        conditions.retain(|one| one.type_ != "Suspended");
-        conditions.push(conditions::condition(
-            "Suspended",
-            "True",
-            "JobSuspended",
-            "Job suspended",
-            now,
-        ));
+        conditions.retain(|condition| condition.type_ != "Suspended");
+        let condition =
+            conditions::condition("Suspended", "True", "JobSuspended", "Job suspended", now);
+        conditions.push(condition);
         self.suspension = Some(SuspensionChange::Suspended);
     }
 
     fn resume(&mut self, status: &mut JobStatus, now: SimTime) {
         let Some(conditions) = &mut status.conditions else { return };
-        if let Some(held) =
-            conditions.iter_mut().find(|one| one.type_ == "Suspended" && one.status == "True")
+        if let Some(held) = conditions
+            .iter_mut()
+            .find(|condition| condition.type_ == "Suspended" && condition.status == "True")
         {
             *held = conditions::condition("Suspended", "False", "JobResumed", "Job resumed", now);
             status.start_time = Some(time::time(now));
@@ -433,11 +426,13 @@ impl Sync {
         let Some(pod) = self.counts.tracked.iter().find(|pod| pod.metadata.name() == name) else {
             return;
         };
+
         let uid = pod.metadata.uid();
-        let take = |uids: &mut std::collections::BTreeSet<String>| i32::from(uids.remove(uid));
-        self.counts.counted_succeeded =
-            self.counts.counted_succeeded.wrapping_add(take(&mut self.counts.uncounted_succeeded));
-        self.counts.counted_failed =
-            self.counts.counted_failed.wrapping_add(take(&mut self.counts.uncounted_failed));
+        if self.counts.uncounted_succeeded.remove(uid) {
+            self.counts.counted_succeeded = self.counts.counted_succeeded.wrapping_add(1);
+        }
+        if self.counts.uncounted_failed.remove(uid) {
+            self.counts.counted_failed = self.counts.counted_failed.wrapping_add(1);
+        }
     }
 }

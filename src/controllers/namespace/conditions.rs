@@ -57,13 +57,16 @@ impl RemainingContent {
     fn problem(&self, kind: &str) -> Option<(&'static str, String)> {
         match kind {
             "NamespaceDeletionDiscoveryFailure" if !self.unserved.is_empty() => {
-                let failed =
-                    |group: &String| format!("{group}: stale GroupVersion discovery: {group}");
-                let groups = self.unserved.iter().map(failed).collect::<Vec<_>>().join(", ");
+                let groups: Vec<_> = self
+                    .unserved
+                    .iter()
+                    .map(|group| format!("{group}: stale GroupVersion discovery: {group}"))
+                    .collect();
+                let groups = groups.join(", ");
                 let count = self.unserved.len();
                 let text = format!(
-                    "Discovery failed for some groups, {count} failing: unable to retrieve the complete list of server \
-                     APIs: {groups}"
+                    "Discovery failed for some groups, {count} failing: unable to retrieve the \
+                     complete list of server APIs: {groups}"
                 );
                 Some(("DiscoveryFailed", text))
             }
@@ -89,10 +92,11 @@ impl RemainingContent {
                 ))
             }
             "NamespaceFinalizersRemaining" if !self.finalizers.is_empty() => {
-                let part = |(name, count): (&String, &usize)| {
-                    format!("{name} in {count} resource instances")
-                };
-                let parts: Vec<_> = self.finalizers.iter().map(part).collect();
+                let parts: Vec<_> = self
+                    .finalizers
+                    .iter()
+                    .map(|(name, count)| format!("{name} in {count} resource instances"))
+                    .collect();
                 let text = format!(
                     "Some content in the namespace has finalizers remaining: {}",
                     parts.join(", ")
@@ -142,6 +146,7 @@ pub fn with_conditions(
                 continue;
             }
             Some(old) => {
+                // The transition time changes only with the status.
                 let since =
                     if old.status == new.status { old.last_transition_time.clone() } else { None };
                 *old = NamespaceCondition {
@@ -153,13 +158,15 @@ pub fn with_conditions(
         changed = true;
     }
 
-    changed.then(|| {
-        let mut namespace = namespace.clone();
-        let status = namespace.status.get_or_insert_default();
-        status.conditions = Some(conditions);
-        status.phase = Some("Terminating".to_owned());
-        namespace
-    })
+    if !changed {
+        return None;
+    }
+
+    let mut namespace = namespace.clone();
+    let status = namespace.status.get_or_insert_default();
+    status.conditions = Some(conditions);
+    status.phase = Some("Terminating".to_owned());
+    Some(namespace)
 }
 
 #[cfg(test)]

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, Payload, Plan,
-    Propagation, Reason, Recorder, Request, Subresource, Verb, Verdict,
+    Propagation, Reason, Recorder, Subresource, Verb, Verdict,
 };
 use podlab_engine::{SimDuration, Sort, SortedMap};
 use podlab_model::apiextensions::CustomResourceDefinition;
@@ -18,6 +18,7 @@ use podlab_model::core::Namespace;
 use podlab_model::custom_kind::{is_established, kinds_of};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, time};
 
+use crate::calls::status_update;
 use conditions::{RemainingContent, with_conditions};
 
 /// The delay after the deletion request, so that the API servers' caches know of it. Source:
@@ -28,6 +29,7 @@ const FINALIZER_ESTIMATE: u64 = 15;
 /// The finalizer in `spec.finalizers` that this controller removes.
 const FINALIZER: &str = "kubernetes";
 
+// The tags of calls.
 const DELETE: u64 = 0x100;
 const LIST: u64 = 0x200;
 const STATUS: u64 = 0x300;
@@ -53,6 +55,7 @@ struct Sync {
 enum Phase {
     /// Deletes the Pods.
     Pods,
+    /// Deletes everything else.
     Content,
     /// Writes the status, or removes the finalizer.
     Status,
@@ -91,8 +94,8 @@ impl Controller for NamespaceController {
         }
 
         // The longest grace period tells how soon it is worth looking again.
-        let grace_of = |pod: &Arc<Pod>| if pod.is_terminal() { 0 } else { grace_seconds(pod) };
-        let grace = caches.list::<Pod>(&key.name).map(grace_of).max().unwrap_or(0);
+        let running = caches.list::<Pod>(&key.name).filter(|pod| !pod.is_terminal());
+        let grace = running.map(|pod| grace_seconds(pod)).max().unwrap_or(0);
         let deleted_at = namespace
             .metadata
             .deletion_timestamp
@@ -166,8 +169,8 @@ impl Controller for NamespaceController {
             }
             Phase::Pods | Phase::Content => {
                 sync.phase = Phase::Status;
-                match sync.status_request(ctx) {
-                    Some((request, tag)) => Plan::none().stage(vec![Call { request, tag }]),
+                match sync.status_call(ctx) {
+                    Some(call) => Plan::none().stage(vec![call]),
                     None => self.end(key),
                 }
             }
@@ -176,6 +179,7 @@ impl Controller for NamespaceController {
     }
 
     fn workers(&self) -> usize {
+        // Source: `--concurrent-namespace-syncs`.
         10
     }
 
@@ -234,14 +238,15 @@ impl Sync {
                 _ => String::new(),
             };
             self.remaining.errors.push(format!(
-                "{prefix}unexpected items still remain in namespace: {name} for gvr: {}/{}, Resource={}",
+                "{prefix}unexpected items still remain in namespace: {name} for gvr: {}/{}, \
+                 Resource={}",
                 info.group, info.version, info.plural
             ));
         }
     }
 
     /// Writes the conditions; removes the finalizer when nothing is left.
-    fn status_request(&self, ctx: &Ctx<'_>) -> Option<(Request, u64)> {
+    fn status_call(&self, ctx: &Ctx<'_>) -> Option<Call> {
         // While Pods are left, the conditions only report errors.
         let waits_for_pods = self.remaining.objects.contains_key(&Kind::Pod);
         let errors = self.remaining.errors.clone();
@@ -254,10 +259,7 @@ impl Sync {
         );
 
         if !self.remaining.is_empty() || !self.remaining.unserved.is_empty() {
-            return Some((
-                ctx.request_with(Verb::Update, updated?).part(Subresource::Status),
-                STATUS,
-            ));
+            return Some(Call { request: status_update(updated?, ctx), tag: STATUS });
         }
 
         // Without its last finalizer, the API server removes the namespace.
@@ -266,7 +268,8 @@ impl Sync {
         {
             finalizers.retain(|finalizer| finalizer != FINALIZER);
         }
-        Some((ctx.request_with(Verb::Update, namespace).part(Subresource::Finalize), FINALIZE))
+        let request = ctx.request_with(Verb::Update, namespace).part(Subresource::Finalize);
+        Some(Call { request, tag: FINALIZE })
     }
 }
 
@@ -274,14 +277,15 @@ impl Sync {
 fn delete_all(kinds: &[Kind], namespace: &str, ctx: &Ctx<'_>) -> Plan {
     let options =
         DeleteOptions { propagation: Some(Propagation::Background), ..DeleteOptions::default() };
-    let delete = |kind: &Kind| {
-        let request = ctx
-            .request(Verb::DeleteCollection, *kind, namespace)
-            .body(Body::Delete(options.clone()));
-        Call { request, tag: DELETE }
-    };
-    let list = |kind: &Kind| Call { request: ctx.request(Verb::List, *kind, namespace), tag: LIST };
-    Plan::none().stage(kinds.iter().map(delete).collect()).stage(kinds.iter().map(list).collect())
+
+    let mut deletions = Vec::new();
+    let mut lists = Vec::new();
+    for kind in kinds {
+        let request = ctx.request(Verb::DeleteCollection, *kind, namespace);
+        deletions.push(Call { request: request.body(Body::Delete(options.clone())), tag: DELETE });
+        lists.push(Call { request: ctx.request(Verb::List, *kind, namespace), tag: LIST });
+    }
+    Plan::none().stage(deletions).stage(lists)
 }
 
 /// Groups of aggregated API servers that are not available, so that their objects in the namespace
@@ -289,20 +293,8 @@ fn delete_all(kinds: &[Kind], namespace: &str, ctx: &Ctx<'_>) -> Plan {
 /// Source: `discovery.ErrGroupDiscoveryFailed`, which does not stop the deletion but keeps the
 /// namespace.
 fn unserved(caches: &Caches) -> Vec<String> {
-    let is_remote = |service: &&Arc<APIService>| {
-        service.spec.as_ref().is_some_and(|spec| spec.service.is_some())
-    };
-    let is_available = |service: &Arc<APIService>| {
-        let conditions = service
-            .status
-            .as_ref()
-            .and_then(|status| status.conditions.as_deref())
-            .unwrap_or_default();
-        conditions.iter().any(|one| one.type_ == "Available" && one.status == "True")
-    };
-
     let unavailable =
-        caches.all::<APIService>().filter(is_remote).filter(|service| !is_available(service));
+        caches.all::<APIService>().filter(|service| is_remote(service) && !is_available(service));
     let mut names: Vec<String> = unavailable
         .filter_map(|service| {
             let spec = service.spec.as_ref()?;
@@ -311,6 +303,16 @@ fn unserved(caches: &Caches) -> Vec<String> {
         .collect();
     names.stable_sort();
     names
+}
+
+fn is_remote(service: &APIService) -> bool {
+    service.spec.as_ref().is_some_and(|spec| spec.service.is_some())
+}
+
+fn is_available(service: &APIService) -> bool {
+    let mut conditions =
+        service.status.iter().flat_map(|status| status.conditions.iter().flatten());
+    conditions.any(|condition| condition.type_ == "Available" && condition.status == "True")
 }
 
 fn is_finalized(namespace: &Namespace) -> bool {

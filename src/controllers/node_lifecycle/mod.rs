@@ -18,7 +18,7 @@ use serde_json::json;
 
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, PatchType, Plan,
-    Reason, Recorder, Subresource, Verb, Verdict, reference,
+    Reason, Recorder, Verb, Verdict, reference,
 };
 use podlab_engine::{FastMap, SimDuration, SimTime, SortedSet};
 use podlab_model::coordination::Lease;
@@ -27,6 +27,7 @@ use podlab_model::metav1::MicroTime;
 use podlab_model::node::NodeExt;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, time};
 
+use crate::calls::{status_update, tagged_call};
 use health::{Health, Readiness, readiness, renew_time};
 use taints::{NoExecuteTaint, has_no_execute, no_execute_key, other_key};
 use zones::{Disruption, Turn, Zone, zone_of};
@@ -40,6 +41,7 @@ const LEASES: &str = "kube-node-lease";
 /// Nodes with this label are ignored in the state of a zone.
 const EXCLUDED: &str = "node.kubernetes.io/exclude-disruption";
 
+// The tags of calls.
 const STATUS: u64 = 1;
 const TAINT: u64 = 2;
 const POD: u64 = 3;
@@ -64,7 +66,7 @@ struct NodeState {
     /// As in the cached lease.
     renew_time: Option<MicroTime>,
     health: Health,
-    /// The reason of an event that is to be recorded.
+    /// An Event that the next sync records.
     event: Option<MembershipEvent>,
     /// The last check found it overdue: its conditions become Unknown.
     overdue: bool,
@@ -139,16 +141,7 @@ impl Controller for NodeLifecycleController {
         ctx: &mut Ctx<'_>,
     ) -> Plan {
         let Some(state) = self.nodes.get_mut(&key.name) else {
-            // The next periodic check adds the node. If it has no Ready condition, its taints are
-            // corrected at once.
-            let node =
-                caches.get::<Node>("", &key.name).filter(|node| node.condition("Ready").is_none());
-            let taints = node.and_then(|node| {
-                Some((node, taints::wanted(node, NoExecuteTaint::Unchanged, ctx.now)?))
-            });
-            return taints.map_or_else(Plan::none, |(node, taints)| {
-                Plan::none().stage(vec![taint_call(node, taints, ctx)])
-            });
+            return sync_unchecked_node(key, caches, ctx);
         };
 
         if let Some(event) = state.event.take() {
@@ -179,8 +172,7 @@ impl Controller for NodeLifecycleController {
                 ctx.record("give up", key.path(), format!("no sign of life for {silence}"));
             }
             state.was_ready = readiness(node) == Readiness::True;
-            let request = ctx.request_with(Verb::Update, unknown).part(Subresource::Status);
-            return Plan::none().stage(vec![Call { request, tag: STATUS }]);
+            return tagged_call(status_update(unknown, ctx), STATUS);
         }
 
         let plan = mark_pods(state, key, caches, ctx);
@@ -201,13 +193,8 @@ impl Controller for NodeLifecycleController {
                 state.overdue = false;
                 if state.was_ready {
                     let text = format!("Node {} status is now: NodeNotReady", key.name);
-                    recorder.event_about(
-                        ctx,
-                        (*state.reference).clone(),
-                        EventType::Normal,
-                        "NodeNotReady",
-                        text,
-                    );
+                    let about = (*state.reference).clone();
+                    recorder.event_about(ctx, about, EventType::Normal, "NodeNotReady", text);
                     state.mark_pods = true;
                 }
                 Verdict::Continue
@@ -219,13 +206,8 @@ impl Controller for NodeLifecycleController {
             (POD, Ok(response)) => {
                 if let Some(pod) = response.object() {
                     let about = ObjectReference { resource_version: None, ..reference(pod) };
-                    recorder.event_about(
-                        ctx,
-                        about,
-                        EventType::Warning,
-                        "NodeNotReady",
-                        "Node is not ready",
-                    );
+                    let text = "Node is not ready";
+                    recorder.event_about(ctx, about, EventType::Warning, "NodeNotReady", text);
                 }
                 Verdict::Continue
             }
@@ -249,9 +231,12 @@ impl NodeLifecycleController {
         self.zones.iter().map(|(name, zone)| (name.as_str(), zone))
     }
 
+    /// The periodic check of all nodes and zones. Source: `monitorNodeHealth`.
     fn monitor(&mut self, caches: &Caches, enqueue: &mut Enqueue) {
         let mut counts = self.check_leases(enqueue.now);
         let unsettled = std::mem::take(&mut self.unsettled);
+
+        // A deleted node is forgotten by its sync, after the Event.
         for name in unsettled.iter().filter(|name| caches.get::<Node>("", name).is_none()) {
             if let Some(state) = self.nodes.get_mut(name) {
                 state.event = Some(MembershipEvent::Removing);
@@ -414,10 +399,25 @@ impl NodeLifecycleController {
     }
 }
 
+/// Syncs a node that the next periodic check will add. If it has no Ready condition, its taints are
+/// corrected at once.
+fn sync_unchecked_node(key: &ObjectKey, caches: &Caches, ctx: &Ctx<'_>) -> Plan {
+    if let Some(node) = caches.get::<Node>("", &key.name)
+        && node.condition("Ready").is_none()
+        && let Some(taints) = taints::wanted(node, NoExecuteTaint::Unchanged, ctx.now)
+    {
+        return Plan::none().stage(vec![taint_call(node, taints, ctx)]);
+    }
+    Plan::none()
+}
+
 fn taint_call(node: &Node, taints: Vec<Taint>, ctx: &Ctx<'_>) -> Call {
     let taints = Some(taints).filter(|taints| !taints.is_empty());
     // The patch replaces the whole list of taints, so it is valid only for this resource version.
-    let body = json!({"metadata": {"resourceVersion": node.metadata.resource_version}, "spec": {"taints": taints}});
+    let body = json!({
+        "metadata": {"resourceVersion": node.metadata.resource_version},
+        "spec": {"taints": taints},
+    });
     let request = ctx.request(Verb::Patch, Kind::Node, "").named(node.metadata.name());
     Call { request: request.body(Body::Patch(PatchType::Strategic, body)), tag: TAINT }
 }
@@ -435,12 +435,10 @@ fn mark_pods(state: &mut NodeState, key: &ObjectKey, caches: &Caches, ctx: &Ctx<
     if !std::mem::take(&mut state.mark_pods) {
         return Plan::none();
     }
+
     let pods = caches.pods_on(&key.name).filter_map(|pod| not_ready(pod, ctx.now));
-    let call = |pod: Pod| Call {
-        request: ctx.request_with(Verb::Update, pod).part(Subresource::Status),
-        tag: POD,
-    };
-    Plan::none().stage(pods.map(call).collect())
+    Plan::none()
+        .stage(pods.map(|pod| Call { request: status_update(pod, ctx), tag: POD }).collect())
 }
 
 fn not_ready(pod: &Pod, now: SimTime) -> Option<Pod> {

@@ -79,6 +79,7 @@ pub enum Turn {
 }
 
 impl Zone {
+    /// Queues a node, unless it is queued already.
     pub fn wait(&mut self, node: &str) {
         if !self.numbers.contains_key(node) {
             let number = self.waiting.back().map_or(0, |(last, _)| last + 1);
@@ -153,6 +154,7 @@ pub enum Disruption {
 
 /// Adds a node to the numbers of ready and not ready nodes of its zone.
 pub fn count_node(counts: &mut BTreeMap<String, (usize, usize)>, zone: &str, is_ready: bool) {
+    // This runs for each node every few seconds, so the name is copied only for a new zone.
     let (ready, not_ready) = match counts.get_mut(zone) {
         Some(count) => count,
         None => counts.entry(zone.to_owned()).or_default(),
@@ -174,10 +176,9 @@ pub fn handle_disruption(
     }
 
     let were_all_down = zones.values().all(|zone| zone.state == ZoneState::FullDisruption);
-    let state = |name: &String| {
-        counts.get(name).map_or(ZoneState::Normal, |(ready, not)| ZoneState::of(*ready, *not))
-    };
-    let are_all_down = zones.keys().all(|name| state(name) == ZoneState::FullDisruption);
+    let are_all_down = counts
+        .values()
+        .all(|&(ready, not_ready)| ZoneState::of(ready, not_ready) == ZoneState::FullDisruption);
 
     if are_all_down && were_all_down {
         return Disruption::None;
@@ -191,9 +192,10 @@ pub fn handle_disruption(
     }
 
     for (name, zone) in zones.iter_mut() {
-        let size = counts.get(name).map_or(0, |(ready, not_ready)| ready + not_ready);
-        if were_all_down || zone.state != state(name) {
-            zone.enter(state(name), size, now);
+        let (ready, not_ready) = counts[name];
+        let state = ZoneState::of(ready, not_ready);
+        if were_all_down || zone.state != state {
+            zone.enter(state, ready + not_ready, now);
         }
     }
     if were_all_down { Disruption::Ends } else { Disruption::None }
@@ -202,9 +204,8 @@ pub fn handle_disruption(
 /// Region and zone of a node. Source: `component-helpers/node/topology`, `GetZoneKey`.
 #[must_use]
 pub fn zone_of(node: &Node) -> String {
-    let label = |key: &str| node.metadata.label(key).unwrap_or_default();
-    let region = label("topology.kubernetes.io/region");
-    let zone = label("topology.kubernetes.io/zone");
+    let region = node.metadata.label("topology.kubernetes.io/region").unwrap_or_default();
+    let zone = node.metadata.label("topology.kubernetes.io/zone").unwrap_or_default();
     if region.is_empty() && zone.is_empty() { String::new() } else { format!("{region}:{zone}") }
 }
 

@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use podlab_client::Caches;
-use podlab_model::apps::{ReplicaSet, ReplicaSetSpec, ReplicaSetStatus};
+use podlab_model::apps::{ReplicaSet, ReplicaSetCondition, ReplicaSetSpec, ReplicaSetStatus};
 use podlab_model::core::{
     ReplicationController, ReplicationControllerCondition, ReplicationControllerStatus,
 };
@@ -117,19 +117,10 @@ fn converted(rc: &ReplicationController) -> Arc<ReplicaSet> {
         ready_replicas: status.ready_replicas,
         available_replicas: status.available_replicas,
         observed_generation: status.observed_generation,
-        conditions: status.conditions.map(|all| {
-            let condition =
-                |one: ReplicationControllerCondition| podlab_model::apps::ReplicaSetCondition {
-                    type_: one.type_,
-                    status: one.status,
-                    reason: one.reason,
-                    message: one.message,
-                    last_transition_time: one.last_transition_time,
-                };
-            all.into_iter().map(condition).collect()
-        }),
+        conditions: status.conditions.map(|all| all.into_iter().map(new_condition).collect()),
         terminating_replicas: None,
     });
+
     let spec = ReplicaSetSpec {
         replicas: spec.replicas,
         min_ready_seconds: spec.min_ready_seconds,
@@ -146,16 +137,17 @@ fn old_status(status: ReplicaSetStatus) -> ReplicationControllerStatus {
         ready_replicas: status.ready_replicas,
         available_replicas: status.available_replicas,
         observed_generation: status.observed_generation,
-        conditions: status.conditions.map(|all| {
-            let condition =
-                |one: podlab_model::apps::ReplicaSetCondition| ReplicationControllerCondition {
-                    type_: one.type_,
-                    status: one.status,
-                    reason: one.reason,
-                    message: one.message,
-                    last_transition_time: one.last_transition_time,
-                };
-            all.into_iter().map(condition).collect()
-        }),
+        conditions: status.conditions.map(|all| all.into_iter().map(old_condition).collect()),
     }
+}
+
+fn new_condition(condition: ReplicationControllerCondition) -> ReplicaSetCondition {
+    let ReplicationControllerCondition { type_, status, reason, message, last_transition_time } =
+        condition;
+    ReplicaSetCondition { type_, status, reason, message, last_transition_time }
+}
+
+fn old_condition(condition: ReplicaSetCondition) -> ReplicationControllerCondition {
+    let ReplicaSetCondition { type_, status, reason, message, last_transition_time } = condition;
+    ReplicationControllerCondition { type_, status, reason, message, last_transition_time }
 }

@@ -13,8 +13,7 @@ pub mod status;
 use std::sync::Arc;
 
 use podlab_client::{
-    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Recorder, Subresource, Verb,
-    Verdict,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Recorder, Verdict,
 };
 use podlab_engine::{SimTime, SortedMap};
 use podlab_model::apps::ReplicaSet;
@@ -27,6 +26,7 @@ use super::controller_ref::{
 use super::expectations::Expectations;
 use super::pod_control::PodControl;
 use super::pod_template::PodTemplate;
+use crate::calls::status_update;
 use flavor::Flavor;
 use pod_counts::{PodCounters, PodCounts};
 use ranking::{DeletionCriterion, Ranking};
@@ -73,6 +73,7 @@ impl Controller for ReplicaSetController {
             self.on_pod(delta, caches, enqueue);
             return;
         }
+
         if delta.is_removal() {
             self.expectations.forget(&delta.object().key());
             self.pod_counters.forget(delta.object().uid());
@@ -115,6 +116,7 @@ impl Controller for ReplicaSetController {
 
         let pods = PodControl::of(self.flavor.object(&rs));
         let mut sync = Sync { flavor: self.flavor, rs, counts, pods, status_written: false };
+
         // While expectations are open, the cache lacks Pods that this controller has created or
         // deleted. Only the status is updated then.
         if self.expectations.satisfied(key, ctx.now) && !sync.rs.metadata.is_terminating() {
@@ -166,9 +168,7 @@ impl Controller for ReplicaSetController {
             let wanted = sync.flavor.supported_status(wanted);
             if !status::same(sync.rs.status.as_ref(), &wanted) {
                 let object = sync.flavor.with_status(&sync.rs, wanted);
-                return Plan::call(
-                    ctx.request_with(Verb::Update, object).part(Subresource::Status),
-                );
+                return Plan::call(status_update(object, ctx));
             }
         }
 
@@ -209,19 +209,16 @@ impl ReplicaSetController {
         let old = delta.old.as_ref().and_then(Pod::of);
         let new = delta.new.as_ref().and_then(Pod::of);
         let flavor = self.flavor;
-        let owner_of = |pod: &Pod| owner_key(flavor, pod, caches);
         match (old, new) {
-            (_, None) => {
-                let Some(pod) = old else { return };
-                self.on_pod_gone(pod, caches, enqueue);
-            }
+            (None, None) => {}
+            (Some(pod), None) => self.on_pod_gone(pod, caches, enqueue),
             // A terminating Pod counts as gone, so its replacement does not wait for the grace
             // period.
             (_, Some(pod)) if pod.metadata.is_terminating() => {
                 self.on_pod_gone(pod, caches, enqueue)
             }
             // A new Pod fulfils an expectation of its owner, or may be adopted if it has none.
-            (None, Some(pod)) => match owner_of(pod) {
+            (None, Some(pod)) => match owner_key(flavor, pod, caches) {
                 Some(key) => {
                     self.expectations.creation_observed(&key);
                     enqueue.add(key);
@@ -229,9 +226,10 @@ impl ReplicaSetController {
                 None => enqueue_matching(flavor, pod, caches, enqueue),
             },
             (Some(old), Some(pod)) => {
+                // If the owner has changed, the former one needs a sync too.
                 let controller = controller_uid(&pod.metadata);
                 let moved = controller_uid(&old.metadata) != controller;
-                if moved && let Some(key) = owner_of(old) {
+                if moved && let Some(key) = owner_key(flavor, old, caches) {
                     enqueue.add(key);
                 }
                 match owner(flavor, pod, caches) {
@@ -312,12 +310,10 @@ fn manage(
         let Some(template) = spec.and_then(|spec| spec.template.as_ref()) else { return plan };
         let count = missing.min(BURST);
         if ctx.trace.is_recording() {
-            ctx.record(
-                "replicate",
-                key.path(),
-                format!("{present} of {wanted} Pods: creating {count}"),
-            );
+            let why = format!("{present} of {wanted} Pods: creating {count}");
+            ctx.record("replicate", key.path(), why);
         }
+
         let template = PodTemplate::new(template, sync.flavor.kind(), &rs.metadata);
         let pods = (0..count).map(|_| template.pod());
         // Batches of 1, 2, 4 and so on: if a quota rejects the Pods, one request fails and not
@@ -329,14 +325,12 @@ fn manage(
     if count == 0 {
         return plan;
     }
+
     let ranking = Ranking::new(active, &related(&rs, caches), count, ctx.now);
     if ctx.trace.is_recording() {
         let victims = ranking.describe();
-        ctx.record(
-            "replicate",
-            key.path(),
-            format!("{present} Pods, {wanted} wanted: deleting {victims}"),
-        );
+        let why = format!("{present} Pods, {wanted} wanted: deleting {victims}");
+        ctx.record("replicate", key.path(), why);
     }
     plan.stage(sync.pods.delete(&ranking.victims(), DELETE, expectations, ctx))
 }

@@ -52,6 +52,7 @@ impl PodCounters {
         if self.0.is_empty() {
             return;
         }
+
         let [old, new] = [&delta.old, &delta.new].map(|side| side.as_ref()?.get::<Pod>());
         if old.zip(new).is_some_and(|(old, new)| counts_the_same(old, new)) {
             return;
@@ -99,8 +100,9 @@ impl PodCounters {
 }
 
 fn counts_the_same(old: &Pod, new: &Pod) -> bool {
-    let state = |pod: &Pod| (pod.is_ready(), pod.is_terminal(), pod.metadata.is_terminating());
-    state(old) == state(new)
+    old.is_ready() == new.is_ready()
+        && old.is_terminal() == new.is_terminal()
+        && old.metadata.is_terminating() == new.metadata.is_terminating()
         && controller_uid(&old.metadata) == controller_uid(&new.metadata)
         && old.metadata.has_same_labels(&new.metadata)
 }
@@ -121,6 +123,7 @@ impl PodCounter {
             entries: FastMap::default(),
             count: PodCounts::default(),
         };
+
         for pod in caches
             .controlled_by::<Pod>(rs.metadata.uid())
             .filter(|pod| pod.metadata.namespace() == namespace)

@@ -13,6 +13,7 @@ const DELETION_COST: &str = "controller.kubernetes.io/pod-deletion-cost";
 
 /// At most this many Pods are named in the trace.
 const NAMED_MAX: usize = 3;
+/// Up to this length, an insertion sort is used.
 const INSERTION_SORT_MAX: usize = 20;
 
 /// Why one Pod is deleted before another, in the order of comparison. The trace shows the names of
@@ -31,6 +32,14 @@ pub enum DeletionCriterion {
     Younger,
     /// Both are of about the same age, so their UIDs decide.
     Chance,
+}
+
+/// The result of comparing two Pods.
+#[derive(Clone, Copy)]
+struct Comparison {
+    /// `Less` when the first Pod is deleted before the second.
+    order: Ordering,
+    criterion: DeletionCriterion,
 }
 
 /// Pods in the order of deletion.
@@ -66,9 +75,10 @@ impl<'a> Ranking<'a> {
         for pod in related.iter().filter(|pod| pod.is_active()) {
             *pods_per_node.entry(pod.node_name()).or_default() += 1;
         }
+
         let mut ranks: Vec<_> = pods.iter().map(|pod| Rank::of(pod, &pods_per_node)).collect();
         if count < ranks.len() {
-            sort(&mut ranks, &|one, two| compare(one, two, now).0.is_lt());
+            sort(&mut ranks, &|one, two| compare(one, two, now).order.is_lt());
         }
         Self { ranks, count: count.min(pods.len()), now }
     }
@@ -83,13 +93,16 @@ impl<'a> Ranking<'a> {
     #[must_use]
     pub fn describe(&self) -> String {
         let (going, staying) = self.ranks.split_at(self.count);
-        let name = |rank: &Rank<'_>| match staying.first() {
-            Some(stays) => {
-                format!("{} ({:?})", rank.pod.metadata.name(), compare(rank, stays, self.now).1)
-            }
-            None => rank.pod.metadata.name().to_owned(),
-        };
-        let named = going.iter().take(NAMED_MAX).map(name).collect::<Vec<_>>().join(", ");
+        let mut named = Vec::new();
+        for rank in going.iter().take(NAMED_MAX) {
+            let name = rank.pod.metadata.name();
+            named.push(match staying.first() {
+                Some(stays) => format!("{name} ({:?})", compare(rank, stays, self.now).criterion),
+                None => name.to_owned(),
+            });
+        }
+
+        let named = named.join(", ");
         match going.len().saturating_sub(NAMED_MAX) {
             0 => named,
             rest => format!("{named} and {rest} more"),
@@ -132,11 +145,12 @@ pub fn order(
     now: SimTime,
 ) -> Vec<(Arc<Pod>, Option<DeletionCriterion>)> {
     let ranks = Ranking::new(pods, related, 0, now).ranks;
-    let next = ranks.iter().skip(1).map(Some).chain([None]);
-    let with_criterion = |(rank, next): (&Rank<'_>, Option<&Rank<'_>>)| {
-        (Arc::clone(rank.pod), next.map(|next| compare(rank, next, now).1))
-    };
-    ranks.iter().zip(next).map(with_criterion).collect()
+    let mut order = Vec::new();
+    for (index, rank) in ranks.iter().enumerate() {
+        let criterion = ranks.get(index + 1).map(|next| compare(rank, next, now).criterion);
+        order.push((Arc::clone(rank.pod), criterion));
+    }
+    order
 }
 
 /// A stable merge sort. Upstream's comparison is not transitive: equal times pass on to the next
@@ -163,30 +177,37 @@ fn sort<T>(pods: &mut Vec<T>, is_before: &impl Fn(&T, &T) -> bool) {
     pods.extend(upper);
 }
 
-/// `Less` when the first Pod is deleted before the second, with the criterion.
-fn compare(one: &Rank<'_>, two: &Rank<'_>, now: SimTime) -> (Ordering, DeletionCriterion) {
-    let by = |criterion: DeletionCriterion, order: Ordering| {
-        (order != Ordering::Equal).then_some((order, criterion))
-    };
-
+fn compare(one: &Rank<'_>, two: &Rank<'_>, now: SimTime) -> Comparison {
     // The cheapest loss comes first: a Pod that serves nothing yet, then one that its owner has
     // marked, then one on a crowded node.
-    let both_ready = one.is_ready && two.is_ready;
-    by(DeletionCriterion::NoNode, one.has_node.cmp(&two.has_node))
-        .or_else(|| by(DeletionCriterion::NotRunning, one.phase.cmp(&two.phase)))
-        .or_else(|| by(DeletionCriterion::NotReady, one.is_ready.cmp(&two.is_ready)))
-        .or_else(|| by(DeletionCriterion::DeletionCost, one.cost.cmp(&two.cost)))
-        .or_else(|| by(DeletionCriterion::SameNode, two.neighbours.cmp(&one.neighbours)))
-        .or_else(|| {
-            both_ready.then(|| {
-                younger_first(one, two, |rank| rank.ready_since, DeletionCriterion::ReadyLater, now)
-            })?
-        })
-        .or_else(|| by(DeletionCriterion::Restarts, two.restarts.cmp(&one.restarts)))
-        .or_else(|| {
-            younger_first(one, two, |rank| Some(rank.created_at), DeletionCriterion::Younger, now)
-        })
-        .unwrap_or((Ordering::Equal, DeletionCriterion::Chance))
+    let plain = [
+        (DeletionCriterion::NoNode, one.has_node.cmp(&two.has_node)),
+        (DeletionCriterion::NotRunning, one.phase.cmp(&two.phase)),
+        (DeletionCriterion::NotReady, one.is_ready.cmp(&two.is_ready)),
+        (DeletionCriterion::DeletionCost, one.cost.cmp(&two.cost)),
+        (DeletionCriterion::SameNode, two.neighbours.cmp(&one.neighbours)),
+    ];
+    for (criterion, order) in plain {
+        if order.is_ne() {
+            return Comparison { order, criterion };
+        }
+    }
+
+    if one.is_ready
+        && two.is_ready
+        && let Some(comparison) =
+            younger_first(one, two, |rank| rank.ready_since, DeletionCriterion::ReadyLater, now)
+    {
+        return comparison;
+    }
+
+    let order = two.restarts.cmp(&one.restarts);
+    if order.is_ne() {
+        return Comparison { order, criterion: DeletionCriterion::Restarts };
+    }
+
+    younger_first(one, two, |rank| Some(rank.created_at), DeletionCriterion::Younger, now)
+        .unwrap_or(Comparison { order: Ordering::Equal, criterion: DeletionCriterion::Chance })
 }
 
 fn phase_order(pod: &Pod) -> u8 {
@@ -222,26 +243,31 @@ fn younger_first(
     since: impl Fn(&Rank<'_>) -> Option<SimTime>,
     criterion: DeletionCriterion,
     now: SimTime,
-) -> Option<(Ordering, DeletionCriterion)> {
+) -> Option<Comparison> {
     let first = since(one);
     let second = since(two);
     if first == second {
         return None;
     }
     let (Some(first), Some(second)) = (first, second) else {
-        return Some((first.is_none().cmp(&second.is_none()).reverse(), criterion));
+        // A missing time counts as the youngest.
+        return Some(Comparison { order: first.is_some().cmp(&second.is_some()), criterion });
     };
 
     // Rounding the ages keeps a scale-down from always undoing the last scale-up, which would leave
     // the Pods unevenly spread.
-    let bucket =
-        |at: SimTime| (now.since(at).as_micros() * 1_000).checked_ilog2().map_or(-1, i64::from);
-    match bucket(first).cmp(&bucket(second)) {
+    match age_bucket(first, now).cmp(&age_bucket(second, now)) {
         Ordering::Equal => {
-            Some((one.pod.metadata.uid().cmp(two.pod.metadata.uid()), DeletionCriterion::Chance))
+            let order = one.pod.metadata.uid().cmp(two.pod.metadata.uid());
+            Some(Comparison { order, criterion: DeletionCriterion::Chance })
         }
-        order => Some((order, criterion)),
+        order => Some(Comparison { order, criterion }),
     }
+}
+
+/// The binary logarithm of an age in nanoseconds; `None` for no age at all.
+fn age_bucket(since: SimTime, now: SimTime) -> Option<u32> {
+    (now.since(since).as_micros() * 1_000).checked_ilog2()
 }
 
 #[cfg(test)]

@@ -55,9 +55,11 @@ impl Counts {
 
         let mut counts = Self { active: to_i32(active.len()), terminating, ..Self::default() };
         for pod in active {
-            let carries = |(key, value): (&String, &String)| pod.metadata.label(key) == Some(value);
-            counts.fully_labeled +=
-                i32::from(labels.is_none_or(|labels| labels.iter().all(carries)));
+            let mut template_labels = labels.into_iter().flatten();
+            if template_labels.all(|(key, value)| pod.metadata.label(key) == Some(value)) {
+                counts.fully_labeled += 1;
+            }
+
             let Some(wait) = until_available(pod, min_ready, now) else { continue };
             counts.ready += 1;
             if wait == SimDuration::ZERO {
@@ -114,14 +116,17 @@ pub fn status(
 /// Whether two statuses are equal; a missing count is 0.
 #[must_use]
 pub fn same(one: Option<&ReplicaSetStatus>, two: &ReplicaSetStatus) -> bool {
-    let plain = |status: &ReplicaSetStatus| ReplicaSetStatus {
-        fully_labeled_replicas: status.fully_labeled_replicas.filter(|count| *count != 0),
-        ready_replicas: status.ready_replicas.filter(|count| *count != 0),
-        available_replicas: status.available_replicas.filter(|count| *count != 0),
+    one.is_some_and(|one| without_zeros(one) == without_zeros(two))
+}
+
+fn without_zeros(status: &ReplicaSetStatus) -> ReplicaSetStatus {
+    ReplicaSetStatus {
+        fully_labeled_replicas: status.fully_labeled_replicas.and_then(omit_zero),
+        ready_replicas: status.ready_replicas.and_then(omit_zero),
+        available_replicas: status.available_replicas.and_then(omit_zero),
         conditions: status.conditions.clone().filter(|conditions| !conditions.is_empty()),
         ..status.clone()
-    };
-    one.is_some_and(|one| plain(one) == plain(two))
+    }
 }
 
 #[cfg(test)]

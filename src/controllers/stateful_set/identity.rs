@@ -2,13 +2,14 @@
 //!
 //! Models `pkg/controller/statefulset/stateful_set_utils.go`.
 
-use crate::controller_history::REVISION_LABEL;
-use crate::pod_template::PodTemplate;
 use podlab_model::apps::StatefulSet;
 use podlab_model::core::{
     PersistentVolumeClaim, PersistentVolumeClaimVolumeSource, PodTemplateSpec, Volume,
 };
 use podlab_model::{Kind, Meta, Pod};
+
+use crate::controller_history::REVISION_LABEL;
+use crate::pod_template::PodTemplate;
 
 /// Source: `apps.StatefulSetPodNameLabel`, `apps.PodIndexLabel`.
 const POD_NAME: &str = "statefulset.kubernetes.io/pod-name";
@@ -68,21 +69,26 @@ fn mount(volumes: &mut Vec<Volume>, set: &StatefulSet, claims: &[PersistentVolum
     }
 }
 
+/// The claims of the Pod with this ordinal, in the order of their templates.
 #[must_use]
 pub fn claims(set: &StatefulSet, ordinal: i32) -> Vec<PersistentVolumeClaim> {
     let Some(spec) = &set.spec else { return Vec::new() };
-    let claim = |template: &PersistentVolumeClaim| {
+
+    let mut claims = Vec::new();
+    for template in spec.volume_claim_templates.iter().flatten() {
         let mut claim = template.clone();
         claim.status = None;
+
         // The name depends only on the ordinal, so a new Pod finds the data of its predecessor.
         claim.metadata.name =
             Some(format!("{}-{}", template.metadata.name(), pod_name(set, ordinal)));
         claim.metadata.namespace = Some(set.metadata.namespace().to_owned());
+
         let labels = claim.metadata.labels.get_or_insert_default();
         labels.extend(spec.selector.match_labels.clone().unwrap_or_default());
-        claim
-    };
-    spec.volume_claim_templates.iter().flatten().map(claim).collect()
+        claims.push(claim);
+    }
+    claims
 }
 
 #[must_use]

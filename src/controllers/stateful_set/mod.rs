@@ -15,22 +15,26 @@ use std::sync::Arc;
 
 use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Reason, Recorder,
-    Subresource, Verb, Verdict,
+    Verb, Verdict,
 };
 use podlab_engine::SortedMap;
 use podlab_model::apps::StatefulSet;
 use podlab_model::core::PersistentVolumeClaim;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, PodPhase, Resource, Selector};
 
-use super::controller_history::History;
+use super::controller_history::{History, OrphanedDependents, claim_dependents};
 use super::controller_ref::{
-    CHECK, CLAIM, Orphans, claim_objects, claim_plan, enqueue_adopters, owner_check_verdict,
+    CHECK, CLAIM, claim_objects, controller_of, enqueue_adopters, owner_check_verdict,
     patch_verdict,
 };
 use super::replicaset::status::availability_delay;
-pub use rollout_status::rollout_status;
+use crate::calls::status_update;
+use crate::keys::key_of;
 use state::{StatefulSetState, Step};
 
+pub use rollout_status::rollout_status;
+
+// The tags of calls.
 const REVISION: u64 = 1;
 const CREATE_CLAIM: u64 = 2;
 const CREATE: u64 = 3;
@@ -40,8 +44,7 @@ const OWNER: u64 = 6;
 
 #[derive(Clone, Debug, Default)]
 pub struct StatefulSetController {
-    orphans: Orphans,
-    orphan_revisions: Orphans,
+    orphans: OrphanedDependents,
     syncs: SortedMap<ObjectKey, Sync>,
 }
 
@@ -86,32 +89,25 @@ impl Controller for StatefulSetController {
         let Ok(selector) = Selector::from_typed(Some(&spec.selector)) else { return Plan::none() };
 
         let (history, revisions) =
-            History::of(&set.metadata, &selector, &self.orphan_revisions, caches);
+            History::of(&set.metadata, &selector, &self.orphans.revisions, caches);
+
         // A Pod whose name is not `SET-ORDINAL` has no place in the set, whatever its labels.
         let owned = caches.controlled_by::<Pod>(set.metadata.uid());
-        let orphans = self.orphans.in_namespace::<Pod>(&key.namespace, caches);
-        let pods = claim_objects(
-            &set.metadata,
-            &selector,
-            owned,
-            orphans.filter(|pod| identity::ordinal(set, pod).is_some()),
-        );
-
-        let check = pods.owner_check(Kind::StatefulSet, &set.metadata, ctx);
-        let check = check.or_else(|| revisions.owner_check(Kind::StatefulSet, &set.metadata, ctx));
-        let mut patches = revisions.patches(Kind::StatefulSet, &set.metadata, ctx);
-        patches.extend(pods.patches(Kind::StatefulSet, &set.metadata, ctx));
-        let plan = claim_plan(check, patches);
+        let orphans = self.orphans.pods.in_namespace::<Pod>(&key.namespace, caches);
+        let orphans = orphans.filter(|pod| identity::ordinal(set, pod).is_some());
+        let pods = claim_objects(&set.metadata, &selector, owned, orphans);
+        let plan = claim_dependents(Kind::StatefulSet, &set.metadata, &revisions, &pods, ctx);
 
         let collisions = set.status.as_ref().and_then(|status| status.collision_count);
         let template_revision =
             history.template_revision(Kind::StatefulSet, &set.metadata, &spec.template, collisions);
+
         // The collision count is a part of the hash, so the next sync finds another name.
         if template_revision.collides(caches) {
             let mut set = (**set).clone();
             set.status.get_or_insert_default().collision_count =
                 Some(collisions.unwrap_or(0).saturating_add(1));
-            return plan.then(ctx.request_with(Verb::Update, set).part(Subresource::Status));
+            return plan.then(status_update(set, ctx));
         }
 
         if let Some(request) = template_revision.request(ctx) {
@@ -129,6 +125,7 @@ impl Controller for StatefulSetController {
         let mut sync =
             Sync { set: Arc::clone(set), state, status_written: false, claims: SortedMap::new() };
         let mut plan = plan.stage(sync.claim_owner_updates(caches, ctx));
+
         // No expectations are needed: names are fixed, so a second creation fails with
         // AlreadyExists.
         if !set.metadata.is_terminating() {
@@ -152,6 +149,7 @@ impl Controller for StatefulSetController {
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) -> Verdict {
+        // A sync that ends with a collision or a new revision keeps no state.
         let Some(sync) = self.syncs.get(key) else {
             return if outcome.is_ok() { Verdict::Continue } else { Verdict::Retry };
         };
@@ -178,7 +176,7 @@ impl Controller for StatefulSetController {
             if sync.set.status.as_ref() != Some(&wanted) {
                 let mut set = (*sync.set).clone();
                 set.status = Some(wanted);
-                return Plan::call(ctx.request_with(Verb::Update, set).part(Subresource::Status));
+                return Plan::call(status_update(set, ctx));
             }
         }
 
@@ -196,9 +194,7 @@ impl StatefulSetController {
     /// A Pod or ControllerRevision has changed.
     fn on_dependent(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         let object = delta.object();
-        let orphans =
-            if object.kind() == Kind::Pod { &mut self.orphans } else { &mut self.orphan_revisions };
-        orphans.observe(delta);
+        self.orphans.observe(delta);
         if !delta.is_removal() {
             enqueue_adopters::<StatefulSet>(
                 object,
@@ -208,11 +204,8 @@ impl StatefulSetController {
             );
         }
 
-        let owner = object.controller().filter(|owner| owner.kind == Kind::StatefulSet.name());
-        let Some(owner) = owner else { return };
-        let key = ObjectKey::new(Kind::StatefulSet, object.namespace(), owner.name.as_str());
-        let set = caches.get::<StatefulSet>(&key.namespace, &key.name);
-        let Some(set) = set.filter(|set| set.metadata.uid() == owner.uid) else { return };
+        let Some(set) = controller_of::<StatefulSet>(object, caches) else { return };
+        let key = key_of(Kind::StatefulSet, &set.metadata);
 
         let min_ready = set.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
         if min_ready > 0 && Pod::of(object).is_some_and(|pod| pod.is_ready()) {
@@ -237,7 +230,8 @@ impl Sync {
                     let pod = identity::pod_name(&self.set, *ordinal);
                     let set = self.set.metadata.name();
                     let text = format!(
-                        "Create Pod {pod} in StatefulSet {set} failed error: pvc {claim} is being deleted"
+                        "Create Pod {pod} in StatefulSet {set} failed error: pvc {claim} is being \
+                         deleted"
                     );
                     recorder.event(ctx, &self.object(), EventType::Warning, "FailedCreate", text);
                     return Plan { failed: true, ..plan };
@@ -259,17 +253,11 @@ impl Sync {
         let mut calls = Vec::new();
         for (ordinal, pod) in &self.state.pods {
             for claim in identity::claims(&self.set, *ordinal) {
-                let present = caches.get::<PersistentVolumeClaim>(
-                    claim.metadata.namespace(),
-                    claim.metadata.name(),
-                );
+                let Some(present) = cached_claim(&claim, caches) else { continue };
                 let is_surplus = self.state.is_surplus(*ordinal);
-                let claim = present
-                    .and_then(|claim| retention::with_owners(claim, &self.set, pod, is_surplus));
-                calls.extend(claim.map(|claim| Call {
-                    request: ctx.request_with(Verb::Update, claim),
-                    tag: OWNER,
-                }));
+                if let Some(claim) = retention::with_owners(present, &self.set, pod, is_surplus) {
+                    calls.push(Call { request: ctx.request_with(Verb::Update, claim), tag: OWNER });
+                }
             }
         }
         calls
@@ -278,9 +266,7 @@ impl Sync {
     /// A claim of this Pod that is being deleted. It must be gone before the Pod is created.
     fn terminating_claim(&self, ordinal: i32, caches: &Caches) -> Option<String> {
         let claims = identity::claims(&self.set, ordinal);
-        let mut present = claims.iter().filter_map(|claim| {
-            caches.get::<PersistentVolumeClaim>(claim.metadata.namespace(), claim.metadata.name())
-        });
+        let mut present = claims.iter().filter_map(|claim| cached_claim(claim, caches));
         present
             .find(|claim| claim.metadata.is_terminating())
             .map(|claim| claim.metadata.name().to_owned())
@@ -288,13 +274,13 @@ impl Sync {
 
     /// Creates claims that were deleted while their Pod is still pending. Source: `processReplica`.
     fn recreated_claims(&mut self, caches: &Caches, ctx: &Ctx<'_>) -> Vec<Call> {
-        let is_pending =
-            |pod: &Pod| pod.has_phase(PodPhase::Pending) && !pod.metadata.is_terminating();
-        let waiting = self.state.pods.iter().filter(|(_, pod)| is_pending(pod));
-        let ordinals: Vec<i32> = waiting
-            .map(|(ordinal, _)| *ordinal)
-            .filter(|ordinal| !self.state.is_surplus(*ordinal))
-            .collect();
+        let mut ordinals = Vec::new();
+        for (ordinal, pod) in &self.state.pods {
+            let is_pending = pod.has_phase(PodPhase::Pending) && !pod.metadata.is_terminating();
+            if is_pending && !self.state.is_surplus(*ordinal) {
+                ordinals.push(*ordinal);
+            }
+        }
         ordinals.into_iter().flat_map(|ordinal| self.missing_claims(ordinal, caches, ctx)).collect()
     }
 
@@ -302,10 +288,8 @@ impl Sync {
         let pod = identity::pod_name(&self.set, ordinal);
         let mut calls = Vec::new();
         for claim in identity::claims(&self.set, ordinal) {
-            let namespace = claim.metadata.namespace();
-            let name = claim.metadata.name();
-            if caches.get::<PersistentVolumeClaim>(namespace, name).is_none() {
-                self.claims.insert(name.into(), pod.clone());
+            if cached_claim(&claim, caches).is_none() {
+                self.claims.insert(claim.metadata.name().into(), pod.clone());
                 calls.push(Call {
                     request: ctx.request_with(Verb::Create, claim),
                     tag: CREATE_CLAIM,
@@ -329,6 +313,7 @@ impl Sync {
         let claim = &call.request.name;
         let pod = self.claims.get(&**claim).cloned().unwrap_or_default();
         let set = self.set.metadata.name();
+
         match outcome {
             Ok(_) => {
                 let text = format!("Create Claim {claim} Pod {pod} in StatefulSet {set} success");
@@ -356,16 +341,12 @@ impl Sync {
         let verb = if call.tag == CREATE { "Create" } else { "Delete" };
         let name = &call.request.name;
         let set = self.set.metadata.name();
+
         match outcome {
             Ok(_) => {
                 let text = format!("{verb} Pod {name} in StatefulSet {set} successful");
-                recorder.event(
-                    ctx,
-                    &self.object(),
-                    EventType::Normal,
-                    &format!("Successful{verb}"),
-                    text,
-                );
+                let reason = format!("Successful{verb}");
+                recorder.event(ctx, &self.object(), EventType::Normal, &reason, text);
                 Verdict::Continue
             }
             // The cache was out of date.
@@ -374,15 +355,18 @@ impl Sync {
             }
             Err(status) => {
                 let text = format!("{verb} Pod {name} in StatefulSet {set} failed error: {status}");
-                recorder.event(
-                    ctx,
-                    &self.object(),
-                    EventType::Warning,
-                    &format!("Failed{verb}"),
-                    text,
-                );
+                let reason = format!("Failed{verb}");
+                recorder.event(ctx, &self.object(), EventType::Warning, &reason, text);
                 Verdict::Retry
             }
         }
     }
+}
+
+/// The existing claim with the name of `wanted`.
+fn cached_claim<'c>(
+    wanted: &PersistentVolumeClaim,
+    caches: &'c Caches,
+) -> Option<&'c Arc<PersistentVolumeClaim>> {
+    caches.get(wanted.metadata.namespace(), wanted.metadata.name())
 }

@@ -19,14 +19,10 @@ pub fn with_owners(
 ) -> Option<PersistentVolumeClaim> {
     let policy =
         set.spec.as_ref().and_then(|spec| spec.persistent_volume_claim_retention_policy.as_ref());
-    let deletes = |choice: Option<&String>| choice.is_some_and(|choice| choice == "Delete");
-    let when_scaled = deletes(policy.and_then(|policy| policy.when_scaled.as_ref()));
-    let when_deleted = deletes(policy.and_then(|policy| policy.when_deleted.as_ref()));
+    let when_scaled = policy.and_then(|policy| policy.when_scaled.as_deref()) == Some("Delete");
+    let when_deleted = policy.and_then(|policy| policy.when_deleted.as_deref()) == Some("Delete");
 
-    let is_ours = |owner: &OwnerReference| {
-        is_about(owner, Kind::StatefulSet, &set.metadata)
-            || is_about(owner, Kind::Pod, &pod.metadata)
-    };
+    // A claim that something else controls is left to that.
     let has_another = claim
         .metadata
         .controller()
@@ -34,8 +30,11 @@ pub fn with_owners(
 
     // This controller never deletes a claim. It names the owner whose deletion should take the
     // claim along, and the garbage collector does the rest.
-    let mut owners: Vec<OwnerReference> =
-        claim.metadata.owners().iter().filter(|one| !is_ours(one)).cloned().collect();
+    let mut owners = claim.metadata.owners().to_vec();
+    owners.retain(|owner| {
+        !is_about(owner, Kind::StatefulSet, &set.metadata)
+            && !is_about(owner, Kind::Pod, &pod.metadata)
+    });
     if !has_another {
         if when_scaled && is_surplus {
             owners.push(controller_reference(Kind::Pod, &pod.metadata));

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use crate::rollout_status::{BlockingPod, RolloutStatus};
 use podlab_client::Caches;
 use podlab_engine::Sort;
 use podlab_model::apps::StatefulSet;
@@ -10,6 +9,7 @@ use podlab_model::{Meta, Pod};
 
 use super::identity;
 use super::state::is_healthy;
+use crate::rollout_status::{BlockingPod, RolloutStatus};
 
 #[must_use]
 pub fn rollout_status(set: &Arc<StatefulSet>, caches: &Caches) -> RolloutStatus {
@@ -23,6 +23,8 @@ pub fn rollout_status(set: &Arc<StatefulSet>, caches: &Caches) -> RolloutStatus 
     let mut pods: Vec<(i32, &Arc<Pod>)> =
         owned.filter_map(|pod| Some((identity::ordinal(set, pod)?, pod))).collect();
     pods.stable_sort_by_key(|(ordinal, _)| *ordinal);
+
+    // Ordered Pods wait for the lowest one that is not healthy.
     if let Some((_, unhealthy)) = pods.iter().find(|(_, pod)| !is_healthy(pod)) {
         return RolloutStatus::WaitsForPod(BlockingPod::of(unhealthy));
     }

@@ -6,15 +6,15 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::controller_history::{self, History};
-use crate::deployment::bounds::scaled;
-use crate::replicaset::status::until_available;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::apps::StatefulSet;
 use podlab_model::core::PodTemplateSpec;
 use podlab_model::{Meta, Pod, PodPhase};
 
 use super::identity;
+use crate::controller_history::{self, History};
+use crate::deployment::bounds::scaled;
+use crate::replicaset::status::until_available;
 
 /// The most Pods that one sync plans to create, so that a plan does not grow with `replicas`. Their
 /// events start the next sync.
@@ -59,10 +59,9 @@ impl StatefulSetState {
             .and_then(|status| status.current_revision.as_deref())
             .unwrap_or_default();
         let revision = history.named(named);
-        let template = || set.spec.as_ref().map(|spec| spec.template.clone()).unwrap_or_default();
         let current_template = revision
             .and_then(|revision| controller_history::template(revision))
-            .unwrap_or_else(template);
+            .unwrap_or_else(|| template_of(set));
         let current = revision.map_or(update, |revision| revision.metadata.name()).to_owned();
 
         Self {
@@ -160,8 +159,7 @@ impl StatefulSetState {
         if keeps_old_revision {
             return identity::pod(&self.set, ordinal, &self.current_template, &self.current);
         }
-        let template = self.set.spec.as_ref().map(|spec| spec.template.clone()).unwrap_or_default();
-        identity::pod(&self.set, ordinal, &template, &self.update)
+        identity::pod(&self.set, ordinal, &template_of(&self.set), &self.update)
     }
 
     /// The next steps: one at a time with ordered Pods, all at once with
@@ -206,10 +204,11 @@ impl StatefulSetState {
 
     /// Deletes surplus Pods, highest ordinal first. Returns whether to continue.
     fn scale_down(&self, steps: &mut Vec<Step>) -> bool {
-        let outside = |(ordinal, _): &(&i32, &Arc<Pod>)| self.is_surplus(**ordinal);
         let unhealthy =
             self.pods.iter().find(|(_, pod)| !is_healthy(pod)).map(|(ordinal, _)| *ordinal);
-        for (ordinal, pod) in self.pods.iter().rev().filter(outside) {
+        for (ordinal, pod) in
+            self.pods.iter().rev().filter(|(ordinal, _)| self.is_surplus(**ordinal))
+        {
             if pod.metadata.is_terminating() {
                 if self.is_ordered() {
                     return false;
@@ -249,25 +248,28 @@ impl StatefulSetState {
 
     /// Source: `updateStatefulSetAfterInvariantEstablished`.
     fn update_many(&self, max_unavailable: usize, steps: &mut Vec<Step>) {
-        let is_unavailable =
-            |ordinal: &i32| !self.pods.get(ordinal).is_some_and(|pod| self.is_available(pod));
-        let unavailable = self.ordinals().filter(is_unavailable).count();
-        let old = self
-            .ordinals_from(self.partition_end())
-            .rev()
-            .filter_map(|ordinal| self.pods.get(&ordinal));
-        let old = old
-            .filter(|pod| identity::revision(pod) != self.update && !pod.metadata.is_terminating());
-        steps.extend(
-            old.take(max_unavailable.saturating_sub(unavailable))
-                .map(|pod| Step::Delete(Arc::clone(pod))),
-        );
+        let unavailable = self
+            .ordinals()
+            .filter(|ordinal| !self.pods.get(ordinal).is_some_and(|pod| self.is_available(pod)))
+            .count();
+        let allowed = max_unavailable.saturating_sub(unavailable);
+
+        let ordinals = self.ordinals_from(self.partition_end()).rev();
+        let pods = ordinals.filter_map(|ordinal| self.pods.get(&ordinal));
+        for pod in pods.filter(|pod| self.needs_update(pod)).take(allowed) {
+            steps.push(Step::Delete(Arc::clone(pod)));
+        }
     }
 
+    fn needs_update(&self, pod: &Pod) -> bool {
+        identity::revision(pod) != self.update && !pod.metadata.is_terminating()
+    }
+
+    /// Deletes the highest old Pod, once all above it are updated and available.
     fn update_next(&self, steps: &mut Vec<Step>) {
         for ordinal in self.ordinals_from(self.partition_end()).rev() {
             let Some(pod) = self.pods.get(&ordinal) else { return };
-            if identity::revision(pod) != self.update && !pod.metadata.is_terminating() {
+            if self.needs_update(pod) {
                 steps.push(Step::Delete(Arc::clone(pod)));
                 return;
             }
@@ -276,6 +278,10 @@ impl StatefulSetState {
             }
         }
     }
+}
+
+fn template_of(set: &StatefulSet) -> PodTemplateSpec {
+    set.spec.as_ref().map(|spec| spec.template.clone()).unwrap_or_default()
 }
 
 /// Running, ready and not being deleted.

@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use podlab_client::{Caches, EventType};
-use podlab_model::core::{PersistentVolume, PersistentVolumeClaim, Volume};
+use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::storage::StorageClass;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, csi_migration};
 
@@ -24,6 +24,7 @@ pub struct Decision {
     pub steps: Vec<Step>,
     /// Events that are recorded at once, with their objects.
     pub events: Vec<(Object, EventType, &'static str, String)>,
+    /// The sync is tried again after a back-off.
     pub fails: bool,
     /// The claim is first read from the API server, as the cache may be too old to know it.
     pub check_claim: bool,
@@ -63,15 +64,13 @@ fn bind() -> Vec<Step> {
     ]
 }
 
+/// A claim that has been bound before. Source: `syncBoundClaim`.
 fn bound_claim(
     claim: &PersistentVolumeClaim,
     name: &str,
     volume: Option<&Arc<PersistentVolume>>,
     decision: &mut Decision,
 ) {
-    let lost = |reason: &'static str, text: &str| {
-        vec![Step::ClaimPhase("Lost", Some((EventType::Warning, reason, text.to_owned())))]
-    };
     let owner = volume.and_then(|volume| volume.spec.as_ref()?.claim_ref.as_ref());
     decision.steps = match (volume, owner) {
         _ if name.is_empty() => lost(
@@ -82,6 +81,7 @@ fn bound_claim(
             "ClaimLost",
             "Bound claim has lost its PersistentVolume. Data on the volume is lost!",
         ),
+        // Binding again changes nothing if all is in order, and otherwise repairs the volume.
         (Some(_), None) => bind(),
         (Some(_), Some(owner)) if owner.uid.as_deref() == Some(claim.metadata.uid()) => bind(),
         _ => lost(
@@ -91,6 +91,11 @@ fn bound_claim(
     };
 }
 
+fn lost(reason: &'static str, text: &str) -> Vec<Step> {
+    vec![Step::ClaimPhase("Lost", Some((EventType::Warning, reason, text.to_owned())))]
+}
+
+/// An unbound claim that names its volume.
 fn claim_with_choice(
     claim: &Arc<PersistentVolumeClaim>,
     volume: Option<&Arc<PersistentVolume>>,
@@ -118,6 +123,7 @@ fn claim_with_choice(
     }
 }
 
+/// An unbound claim that accepts any volume.
 fn unbound_claim(claim: &Arc<PersistentVolumeClaim>, caches: &Caches, decision: &mut Decision) {
     // An existing volume is preferred to a new one.
     let class = caches.get::<StorageClass>("", claim_class(claim));
@@ -138,15 +144,13 @@ fn unbound_claim(claim: &Arc<PersistentVolumeClaim>, caches: &Caches, decision: 
     }
 
     let about = Object::from(Arc::clone(claim));
-    let mut record =
-        |kind, reason, text: String| decision.events.push((about.clone(), kind, reason, text));
     // The scheduler picks the node first, so that the volume is made where the Pod can run.
     if delayed && claim.metadata.annotation(SELECTED_NODE).is_none() {
         let (reason, text) = waits_for(claim, caches);
-        record(EventType::Normal, reason, text);
+        decision.events.push((about, EventType::Normal, reason, text));
     } else if claim_class(claim).is_empty() {
         let text = "no persistent volumes available for this claim and no storage class is set";
-        record(EventType::Normal, "FailedBinding", text.to_owned());
+        decision.events.push((about, EventType::Normal, "FailedBinding", text.to_owned()));
     } else {
         provision(claim, class, decision);
         return;
@@ -156,19 +160,9 @@ fn unbound_claim(claim: &Arc<PersistentVolumeClaim>, caches: &Caches, decision: 
 
 /// The event of a claim that waits for its first consumer.
 fn waits_for(claim: &PersistentVolumeClaim, caches: &Caches) -> (&'static str, String) {
-    let uses = |pod: &&Arc<Pod>| {
-        let volumes = pod.spec.volumes.as_deref().unwrap_or_default();
-        let source = |volume: &Volume| {
-            volume
-                .persistent_volume_claim
-                .as_ref()
-                .is_some_and(|source| source.claim_name == claim.metadata.name())
-        };
-        pod.node_name().is_empty() && volumes.iter().any(source)
-    };
     let pods: Vec<&str> = caches
         .list::<Pod>(claim.metadata.namespace())
-        .filter(uses)
+        .filter(|pod| pod.node_name().is_empty() && uses_claim(pod, claim.metadata.name()))
         .map(|pod| pod.metadata.name())
         .collect();
     match &pods[..] {
@@ -183,6 +177,14 @@ fn waits_for(claim: &PersistentVolumeClaim, caches: &Caches) -> (&'static str, S
     }
 }
 
+fn uses_claim(pod: &Pod, claim: &str) -> bool {
+    let volumes = pod.spec.volumes.iter().flatten();
+    volumes
+        .filter_map(|volume| volume.persistent_volume_claim.as_ref())
+        .any(|source| source.claim_name == claim)
+}
+
+/// Hands the claim to the provisioner of its class.
 fn provision(
     claim: &Arc<PersistentVolumeClaim>,
     class: Option<&Arc<StorageClass>>,
@@ -195,6 +197,7 @@ fn provision(
         decision.fails = true;
         return;
     };
+
     let provisioner = csi_migration::driver_of(&class.provisioner);
     if provisioner.starts_with("kubernetes.io/") {
         // Kubernetes has removed the in-tree provisioners.
@@ -205,9 +208,9 @@ fn provision(
     }
 
     let text = format!(
-        "Waiting for a volume to be created either by the external provisioner '{provisioner}' or manually by the system \
-         administrator. If volume creation is delayed, please verify that the provisioner is running and correctly \
-         registered."
+        "Waiting for a volume to be created either by the external provisioner '{provisioner}' or \
+         manually by the system administrator. If volume creation is delayed, please verify that \
+         the provisioner is running and correctly registered."
     );
     decision.events.push((about, EventType::Normal, "ExternalProvisioning", text));
     decision.steps = vec![Step::Provisioner(provisioner.to_owned())];
@@ -264,9 +267,6 @@ fn release(volume: &PersistentVolume) -> Vec<Step> {
         steps.push(Step::VolumePhase("Released", None));
     }
 
-    let failed = |reason: &'static str, text: String| {
-        Step::VolumePhase("Failed", Some((EventType::Warning, reason, text)))
-    };
     match reclaim_policy(volume) {
         // An external provisioner deletes its own volumes when it sees the phase Released.
         "Delete"
@@ -277,7 +277,7 @@ fn release(volume: &PersistentVolume) -> Vec<Step> {
         // A CSI volume is left to its driver, whether or not that runs.
         "Delete" if csi_migration::persistent_source(volume).is_some() => {}
         "Delete" => steps.push(match undeletable(volume) {
-            Some(why) => failed("VolumeFailedDelete", why),
+            Some(why) => failed_phase("VolumeFailedDelete", why),
             None => Step::DeleteVolume,
         }),
         "Recycle" => {
@@ -285,11 +285,15 @@ fn release(volume: &PersistentVolume) -> Vec<Step> {
                 "no recyclable volume plugin matched for volume \"{}\"",
                 volume.metadata.name()
             );
-            steps.push(failed("VolumeFailedRecycle", text));
+            steps.push(failed_phase("VolumeFailedRecycle", text));
         }
         _ => {}
     }
     steps
+}
+
+fn failed_phase(reason: &'static str, text: String) -> Step {
+    Step::VolumePhase("Failed", Some((EventType::Warning, reason, text)))
 }
 
 /// Why this controller cannot delete the data of a volume. Source:
@@ -308,7 +312,8 @@ fn undeletable(volume: &PersistentVolume) -> Option<String> {
         None => {
             let name = volume.metadata.name();
             Some(format!(
-                "error getting deleter volume plugin for volume \"{name}\": no deletable volume plugin matched"
+                "error getting deleter volume plugin for volume \"{name}\": no deletable volume \
+                 plugin matched"
             ))
         }
     }

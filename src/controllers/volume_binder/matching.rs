@@ -106,6 +106,7 @@ pub fn find<'a>(
         let modes = access_modes(volume);
         by_modes.entry((modes.len(), modes)).or_default().push(volume);
     }
+
     by_modes.into_values().find_map(|group| find_among(claim, group, delayed))
 }
 
@@ -115,29 +116,38 @@ fn find_among<'a>(
     delayed: bool,
 ) -> Option<&'a Arc<PersistentVolume>> {
     let wanted = requested(claim);
-    let usable = |volume: &&&Arc<PersistentVolume>| {
+    let mut usable = volumes;
+    usable.retain(|volume| {
         same_mode(volume, claim) && !volume.metadata.is_terminating() && capacity(volume) >= wanted
-    };
-    let usable: Vec<_> = volumes.iter().filter(usable).copied().collect();
+    });
 
     // A volume that is reserved for the claim wins, whatever its class and labels.
     if let Some(reserved) = usable.iter().find(|volume| is_bound_to(volume, claim)) {
         return Some(reserved);
     }
+    if delayed {
+        return None;
+    }
 
     let labels = claim.spec.as_ref().and_then(|spec| spec.selector.as_ref());
     let selector =
         labels.map(|labels| Selector::from_typed(Some(labels)).unwrap_or(Selector::nothing()));
-    let free = |volume: &&Arc<PersistentVolume>| {
-        volume_phase(volume) == "Available"
-            && volume.spec.as_ref().is_none_or(|spec| spec.claim_ref.is_none())
-            && selector
-                .as_ref()
-                .is_none_or(|selector| selector.matches(volume.metadata.label_map()))
-            && volume_class(volume) == claim_class(claim)
-            && same_attributes(volume, claim)
-    };
-    usable.into_iter().filter(|_| !delayed).filter(free).min_by_key(|volume| capacity(volume))
+    usable
+        .into_iter()
+        .filter(|volume| {
+            is_free(volume)
+                && volume_class(volume) == claim_class(claim)
+                && same_attributes(volume, claim)
+        })
+        .filter(|volume| {
+            selector.as_ref().is_none_or(|selector| selector.matches(volume.metadata.label_map()))
+        })
+        .min_by_key(|volume| capacity(volume))
+}
+
+fn is_free(volume: &PersistentVolume) -> bool {
+    volume_phase(volume) == "Available"
+        && volume.spec.as_ref().is_none_or(|spec| spec.claim_ref.is_none())
 }
 
 /// Why a volume that a claim names cannot be used; `None` if it can.
@@ -166,12 +176,13 @@ pub fn mismatch(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> Opt
 pub fn default_class<'a>(
     classes: impl Iterator<Item = &'a Arc<StorageClass>>,
 ) -> Option<&'a Arc<StorageClass>> {
-    let is_default = |class: &&Arc<StorageClass>| {
-        IS_DEFAULT.iter().any(|key| class.metadata.annotation(key) == Some("true"))
-    };
-    classes.filter(is_default).min_by_key(|class| {
+    classes.filter(|class| is_default(class)).min_by_key(|class| {
         (std::cmp::Reverse(class.metadata.created_at()), class.metadata.name().to_owned())
     })
+}
+
+fn is_default(class: &StorageClass) -> bool {
+    IS_DEFAULT.iter().any(|key| class.metadata.annotation(key) == Some("true"))
 }
 
 #[cfg(test)]

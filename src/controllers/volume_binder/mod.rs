@@ -13,18 +13,20 @@ pub mod step;
 use std::collections::VecDeque;
 
 use podlab_client::{
-    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Reason, Recorder, Request, Verb,
+    Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Reason, Recorder, Request,
     Verdict,
 };
 use podlab_engine::{SimDuration, SortedMap};
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::{Kind, Object, ObjectKey};
 
+use crate::calls::{live_get, tagged_call};
 use step::{Pair, Step};
 
 /// `--pvclaimbinder-sync-period`.
 const RESYNC: SimDuration = SimDuration::from_secs(15);
 
+// The tags of calls.
 const CHECK: u64 = 1;
 const STEP: u64 = 2;
 
@@ -64,14 +66,18 @@ impl Controller for VolumeBinder {
                 if let Some(claim) = decision::claim_to_finish(volume, caches) {
                     enqueue.add(claim);
                 }
-                if let Some(claim) = claim_of(volume).filter(|_| delta.is_removal()) {
+                if delta.is_removal()
+                    && let Some(claim) = claim_of(volume)
+                {
                     enqueue.add(claim);
                 }
                 enqueue.add(delta.object().key());
             }
             Object::PersistentVolumeClaim(claim) => {
                 let volume = claim.spec.as_ref().and_then(|spec| spec.volume_name.as_deref());
-                if let Some(volume) = volume.filter(|_| delta.is_removal()) {
+                if delta.is_removal()
+                    && let Some(volume) = volume
+                {
                     enqueue.add(ObjectKey::new(Kind::PersistentVolume, "", volume));
                 }
                 enqueue.add(delta.object().key());
@@ -117,21 +123,16 @@ impl Controller for VolumeBinder {
 
         // Releasing a volume can delete its data, so a claim that the cache lacks is read from the
         // API server first.
-        let claim_to_check = decision
-            .pair
-            .volume
-            .as_ref()
-            .filter(|_| decision.check_claim)
-            .and_then(|volume| claim_of(volume));
+        let claim_to_check = match &decision.pair.volume {
+            Some(volume) if decision.check_claim => claim_of(volume),
+            _ => None,
+        };
+
         let pair = decision.pair;
         let steps = decision.steps.into();
         self.syncs.insert(key.clone(), Sync { pair, steps, running: None, fails: decision.fails });
         match claim_to_check {
-            Some(claim) => {
-                let request =
-                    ctx.request(Verb::Get, claim.kind, &claim.namespace).named(claim.name);
-                Plan::none().stage(vec![Call { request, tag: CHECK }])
-            }
+            Some(claim) => tagged_call(live_get(&claim, ctx), CHECK),
             None => Plan::none(),
         }
     }
@@ -162,7 +163,8 @@ impl Controller for VolumeBinder {
                 if let Some(Step::VolumePhase(_, Some(event)) | Step::ClaimPhase(_, Some(event))) =
                     step
                 {
-                    recorder.event(ctx, object, event.0, event.1, event.2);
+                    let (kind, reason, text) = event;
+                    recorder.event(ctx, object, kind, reason, text);
                 }
                 Verdict::Continue
             }
@@ -183,7 +185,7 @@ impl Controller for VolumeBinder {
             return Plan::none();
         };
         if let Some(request) = sync.next(ctx) {
-            return Plan::none().stage(vec![Call { request, tag: STEP }]);
+            return tagged_call(request, STEP);
         }
 
         let fails = sync.fails;

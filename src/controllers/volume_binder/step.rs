@@ -2,13 +2,15 @@
 //!
 //! Models `pkg/controller/volume/persistentvolume/pv_controller.go`, `bind` and what it calls.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_client::{Ctx, EventType, Request, Subresource, Verb, reference};
+use podlab_client::{Ctx, EventType, Request, Verb, reference};
 use podlab_model::core::{ObjectReference, PersistentVolume, PersistentVolumeClaim};
 use podlab_model::{Kind, Meta, Object, time};
 
 use super::matching::{is_bound_to, volume_phase};
+use crate::calls::status_update;
 
 /// The claim or volume was bound by this controller and not by a user. Source:
 /// `component-helpers/storage/volume`.
@@ -36,6 +38,7 @@ pub enum Step {
     ClaimPhase(&'static str, Option<EventText>),
     /// Set the provisioner annotations of the claim.
     Provisioner(String),
+    /// Set the default class of a claim that has none.
     Class(String),
     DeleteVolume,
 }
@@ -68,12 +71,12 @@ impl Pair {
             Step::UnbindVolume => Some(update(unbind_volume(volume?)?.into())),
             Step::VolumePhase(phase, event) => {
                 let volume = with_phase(volume?, phase, event.as_ref(), ctx)?;
-                Some(update(volume.into()).part(Subresource::Status))
+                Some(status_update(volume, ctx))
             }
             Step::BindClaim => Some(update(bind_claim(claim?, volume?)?.into())),
             Step::ClaimPhase(phase, _) => {
                 let volume = volume.filter(|_| *phase == "Bound");
-                Some(update(claim_status(claim?, phase, volume)?.into()).part(Subresource::Status))
+                Some(status_update(claim_status(claim?, phase, volume)?, ctx))
             }
             Step::Provisioner(name) => Some(update(with_provisioner(claim?, name)?.into())),
             Step::Class(name) => {
@@ -140,6 +143,7 @@ fn with_phase(
     if volume_phase(volume) == phase {
         return None;
     }
+
     let mut volume = volume.clone();
     let status = volume.status.get_or_insert_default();
     status.phase = Some(phase.to_owned());
@@ -160,13 +164,14 @@ fn bind_claim(
             mark(&mut bound.metadata.annotations, BOUND_BY_CONTROLLER);
         }
     }
+
     if claim.metadata.annotation(BIND_COMPLETED).is_none() {
         mark(&mut bound.metadata.annotations, BIND_COMPLETED);
     }
     (bound != *claim).then_some(bound)
 }
 
-fn mark(annotations: &mut Option<std::collections::BTreeMap<String, String>>, key: &str) {
+fn mark(annotations: &mut Option<BTreeMap<String, String>>, key: &str) {
     annotations.get_or_insert_default().insert(key.to_owned(), "yes".to_owned());
 }
 

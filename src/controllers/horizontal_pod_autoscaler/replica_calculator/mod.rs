@@ -7,7 +7,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
+use podlab_model::core::ResourceRequirements;
+use podlab_model::metav1::WireQuantity;
 use podlab_model::metrics::{PodMetrics, SampleWindow};
+use podlab_model::resources::is_sidecar;
 use podlab_model::{Meta, Pod, PodPhase, Quantity, time};
 
 use super::ratio::{Ratio, Tolerances};
@@ -61,24 +64,63 @@ struct Groups {
 /// The samples of a resource from the answer of the metrics API.
 #[must_use]
 pub fn samples(metrics: &[PodMetrics], resource: &str, container: &str) -> Samples {
-    let value = |pod: &PodMetrics| {
-        if container.is_empty() {
-            let amounts: Option<Vec<_>> =
-                pod.containers.values().map(|usage| usage.amount(resource)).collect();
-            let amounts = amounts.filter(|amounts| !amounts.is_empty())?;
-            return Some(amounts.into_iter().map(Quantity::milli_value).sum());
-        }
-        Some(pod.containers.get(container)?.amount(resource)?.milli_value())
-    };
-    let sample = |pod: &PodMetrics| {
-        Some((
-            pod.metadata.name().to_owned(),
-            Sample { value: value(pod)?, measured: pod.sample_window },
-        ))
-    };
     let mut samples = Samples::new();
-    samples.extend(metrics.iter().filter_map(sample));
+    for pod in metrics {
+        if let Some(value) = usage(pod, resource, container) {
+            let sample = Sample { value, measured: pod.sample_window };
+            samples.insert(pod.metadata.name().to_owned(), sample);
+        }
+    }
     samples
+}
+
+/// What a container uses, or the whole Pod if `container` is empty.
+fn usage(pod: &PodMetrics, resource: &str, container: &str) -> Option<i64> {
+    if !container.is_empty() {
+        return Some(pod.containers.get(container)?.amount(resource)?.milli_value());
+    }
+    if pod.containers.is_empty() {
+        return None;
+    }
+
+    // One container without a value makes the sum unknown.
+    pod.containers.values().map(|usage| usage.amount(resource).map(Quantity::milli_value)).sum()
+}
+
+/// The usage of the Pods that have both a sample and a request.
+struct Utilization {
+    /// Of their requests.
+    percent: i32,
+    average: i64,
+}
+
+impl Utilization {
+    fn of(samples: &Samples, requests: &SortedMap<String, i64>) -> Result<Self, String> {
+        let mut used = 0_i64;
+        let mut requested = 0_i64;
+        let mut count = 0;
+        for (name, sample) in samples {
+            let Some(request) = requests.get(name) else { continue };
+            used = used.wrapping_add(sample.value);
+            requested = requested.wrapping_add(*request);
+            count += 1;
+        }
+        if requested == 0 {
+            return Err("no metrics returned matched known pods".to_owned());
+        }
+
+        let percent = used.wrapping_mul(100).wrapping_div(requested);
+        Ok(Self { percent: i32::try_from(percent).unwrap_or(i32::MAX), average: used / count })
+    }
+
+    fn ratio_to(&self, target: i32) -> Ratio {
+        Ratio::of(self.percent.into(), target.into())
+    }
+}
+
+fn average(samples: &Samples) -> i64 {
+    let count = i64::try_from(samples.len()).unwrap_or(i64::MAX).max(1);
+    samples.values().map(|sample| sample.value).fold(0, i64::wrapping_add) / count
 }
 
 impl Calculation<'_> {
@@ -86,53 +128,29 @@ impl Calculation<'_> {
     pub fn by_utilization(&self, mut samples: Samples, target: i32) -> Result<Proposal, String> {
         let groups = self.prepare(&mut samples)?;
         let requests = self.requests()?;
-
-        let measured = |samples: &Samples| {
-            let known = samples
-                .iter()
-                .filter_map(|(name, sample)| Some((sample.value, *requests.get(name)?)));
-            let (used, requested, count) =
-                known.fold((0_i64, 0_i64, 0_i64), |(used, all, count), (value, request)| {
-                    (used.wrapping_add(value), all.wrapping_add(request), count + 1)
-                });
-            if requested == 0 {
-                return Err("no metrics returned matched known pods".to_owned());
-            }
-            Ok((
-                i32::try_from(used.wrapping_mul(100).wrapping_div(requested)).unwrap_or(i32::MAX),
-                used / count,
-            ))
-        };
-
-        let (utilization, average) = measured(&samples)?;
-        let ratio = |utilization: i32| Ratio::of(utilization.into(), target.into());
+        let measured = Utilization::of(&samples, &requests)?;
 
         // A Pod without a sample is assumed to use all that it requests, or the target if that is
         // higher.
         let share = i64::from(target.max(100));
-        let assumed =
-            |name: &str| requests.get(name).copied().unwrap_or_default().wrapping_mul(share) / 100;
-        let replicas = self.decide(samples, &groups, ratio(utilization), assumed, |samples| {
-            measured(samples).map(|(utilization, _)| ratio(utilization))
-        })?;
-        Ok(Proposal { replicas, utilization, average })
+        let replicas = self.decide(
+            samples,
+            &groups,
+            measured.ratio_to(target),
+            &|name| requests.get(name).copied().unwrap_or(0).wrapping_mul(share) / 100,
+            &|samples| Ok(Utilization::of(samples, &requests)?.ratio_to(target)),
+        )?;
+        Ok(Proposal { replicas, utilization: measured.percent, average: measured.average })
     }
 
     /// The number of replicas for an average usage in thousandths.
     pub fn by_average(&self, mut samples: Samples, target: i64) -> Result<Proposal, String> {
         let groups = self.prepare(&mut samples)?;
-        let average = |samples: &Samples| {
-            let count = i64::try_from(samples.len()).unwrap_or(i64::MAX).max(1);
-            samples.values().map(|sample| sample.value).fold(0, i64::wrapping_add) / count
-        };
         let used = average(&samples);
-        let replicas = self.decide(
-            samples,
-            &groups,
-            Ratio::of(used, target),
-            |_| target,
-            |samples| Ok(Ratio::of(average(samples), target)),
-        )?;
+        let replicas =
+            self.decide(samples, &groups, Ratio::of(used, target), &|_| target, &|samples| {
+                Ok(Ratio::of(average(samples), target))
+            })?;
         Ok(Proposal { replicas, utilization: 0, average: used })
     }
 
@@ -188,9 +206,13 @@ impl Calculation<'_> {
             .as_ref()
             .map_or(SimTime::ZERO, |at| time::sim_time(at.0));
         let is_false = condition.status == "False";
+
+        // While a Pod starts, its sample counts only if all of it was taken after it became ready.
         if started + CPU_INITIALIZATION > self.now {
             return is_false || sample.measured.timestamp < changed + sample.measured.window;
         }
+
+        // Later, only a Pod that has never been ready is left out.
         is_false && started + INITIAL_READINESS > changed
     }
 
@@ -201,8 +223,8 @@ impl Calculation<'_> {
         mut samples: Samples,
         groups: &Groups,
         ratio: Ratio,
-        assumed: impl Fn(&str) -> i64,
-        recompute: impl Fn(&Samples) -> Result<Ratio, String>,
+        assumed: &dyn Fn(&str) -> i64,
+        recompute: &dyn Fn(&Samples) -> Result<Ratio, String>,
     ) -> Result<i32, String> {
         let counts_unready = !groups.unready.is_empty() && ratio.is_above();
         if !counts_unready && groups.missing.is_empty() {
@@ -245,48 +267,51 @@ impl Calculation<'_> {
     fn request(&self, pod: &Pod) -> Result<i64, String> {
         let resource = self.resource;
         let name = pod.metadata.name();
-        let amount = |requests: Option<&BTreeMap<String, _>>| {
-            Quantity::try_from(requests?.get(resource)?).ok().map(Quantity::milli_value)
-        };
 
         // Requests of the Pod as a whole replace the sum over its containers.
-        let own = pod
-            .spec
-            .resources
-            .as_ref()
-            .and_then(|own| own.requests.as_ref())
-            .filter(|own| !own.is_empty());
-        if own.is_some() && self.container.is_empty() {
-            return amount(own)
+        if let Some(own) = requests_of(pod.spec.resources.as_ref())
+            && !own.is_empty()
+            && self.container.is_empty()
+        {
+            return milli_value(own, resource)
                 .ok_or_else(|| format!("missing pod-level request for {resource} in Pod {name}"));
         }
 
-        let sidecars = pod.spec.init_containers.iter().flatten();
-        let sidecars = sidecars.filter(|one| podlab_model::resources::is_sidecar(one));
-        let mut containers = pod
+        let sidecars = pod.spec.init_containers.iter().flatten().filter(|init| is_sidecar(init));
+        let containers: Vec<_> = pod
             .spec
             .containers
             .iter()
             .chain(sidecars)
-            .filter(|one| one.name == self.container || self.container.is_empty())
-            .peekable();
-        if containers.peek().is_none() {
+            .filter(|container| self.container.is_empty() || container.name == self.container)
+            .collect();
+        if containers.is_empty() {
             return Err(format!("container {} not found in Pod {name}", self.container));
         }
 
-        let mut requested = containers.map(|container| {
-            let requests =
-                container.resources.as_ref().and_then(|resources| resources.requests.as_ref());
-            let missing = || {
-                format!(
-                    "missing request for {resource} in container {} of Pod {name}",
-                    container.name
-                )
+        let mut sum = 0_i64;
+        for container in containers {
+            let requests = requests_of(container.resources.as_ref());
+            let Some(amount) = requests.and_then(|requests| milli_value(requests, resource)) else {
+                let container = &container.name;
+                return Err(format!(
+                    "missing request for {resource} in container {container} of Pod {name}"
+                ));
             };
-            amount(requests).ok_or_else(missing)
-        });
-        requested.try_fold(0_i64, |sum, amount| Ok(sum.wrapping_add(amount?)))
+            sum = sum.wrapping_add(amount);
+        }
+        Ok(sum)
     }
+}
+
+fn requests_of(
+    resources: Option<&ResourceRequirements>,
+) -> Option<&BTreeMap<String, WireQuantity>> {
+    resources?.requests.as_ref()
+}
+
+fn milli_value(amounts: &BTreeMap<String, WireQuantity>, resource: &str) -> Option<i64> {
+    Quantity::try_from(amounts.get(resource)?).ok().map(Quantity::milli_value)
 }
 
 #[cfg(test)]

@@ -2,8 +2,9 @@
 
 use serde_json::json;
 
-use super::*;
 use podlab_model::{Kind, Object, Resource};
+
+use super::*;
 
 const NOW: SimTime = SimTime::from_secs(10_000);
 
