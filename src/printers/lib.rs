@@ -10,6 +10,7 @@
 
 pub mod date;
 pub mod describe;
+mod field;
 pub mod manifest;
 pub mod pod_status;
 pub mod table;

@@ -33,16 +33,16 @@ pub fn list(items: Vec<Value>) -> Value {
 
 /// Adds the empty fields that Go always serializes for `kind`, and removes the zeros that it omits.
 pub fn complete(kind: Kind, value: &mut Value) {
-    ensure_field(value, "metadata", json!({}));
+    ensure_struct(value, "metadata");
     match kind {
         Kind::Pod => {
-            ensure_field(value, "status", json!({}));
+            ensure_struct(value, "status");
             complete_pod_spec(&mut value["spec"]);
             complete_pod_status(&mut value["status"]);
         }
         Kind::Deployment => {
-            ensure_field(value, "status", json!({}));
-            ensure_field(&mut value["spec"], "strategy", json!({}));
+            ensure_struct(value, "status");
+            ensure_struct(&mut value["spec"], "strategy");
             complete_template(value);
             let counts = [
                 "replicas",
@@ -54,7 +54,7 @@ pub fn complete(kind: Kind, value: &mut Value) {
             omit_zeros(&mut value["status"], &counts);
         }
         Kind::ReplicaSet => {
-            ensure_field(value, "status", json!({}));
+            ensure_struct(value, "status");
             ensure_field(&mut value["status"], "replicas", json!(0));
             complete_template(value);
             omit_zeros(
@@ -63,24 +63,24 @@ pub fn complete(kind: Kind, value: &mut Value) {
             );
         }
         Kind::Service => {
-            ensure_field(value, "spec", json!({}));
-            ensure_field(value, "status", json!({}));
-            ensure_field(&mut value["status"], "loadBalancer", json!({}));
+            ensure_struct(value, "spec");
+            ensure_struct(value, "status");
+            ensure_struct(&mut value["status"], "loadBalancer");
         }
         Kind::Namespace | Kind::ResourceQuota | Kind::PersistentVolume | Kind::Node => {
-            ensure_field(value, "spec", json!({}));
-            ensure_field(value, "status", json!({}));
+            ensure_struct(value, "spec");
+            ensure_struct(value, "status");
         }
         Kind::PersistentVolumeClaim => {
-            ensure_field(value, "spec", json!({}));
-            ensure_field(value, "status", json!({}));
-            ensure_field(&mut value["spec"], "resources", json!({}));
+            ensure_struct(value, "spec");
+            ensure_struct(value, "status");
+            ensure_struct(&mut value["spec"], "resources");
         }
         Kind::Event => {
             for time in ["eventTime", "firstTimestamp", "lastTimestamp"] {
                 ensure_field(value, time, Value::Null);
             }
-            ensure_field(value, "source", json!({}));
+            ensure_struct(value, "source");
             ensure_field(value, "reportingComponent", json!(""));
             ensure_field(value, "reportingInstance", json!(""));
         }
@@ -88,10 +88,10 @@ pub fn complete(kind: Kind, value: &mut Value) {
             ensure_field(value, "endpoints", Value::Null);
             ensure_field(value, "ports", Value::Null);
             for_each_item(&mut value["endpoints"], |endpoint| {
-                ensure_field(endpoint, "conditions", json!({}))
+                ensure_struct(endpoint, "conditions")
             });
         }
-        Kind::Lease => ensure_field(value, "spec", json!({})),
+        Kind::Lease => ensure_struct(value, "spec"),
         other => complete_other_kinds(other, value),
     }
 }
@@ -99,7 +99,7 @@ pub fn complete(kind: Kind, value: &mut Value) {
 fn complete_other_kinds(kind: Kind, value: &mut Value) {
     match kind {
         Kind::StatefulSet => {
-            ensure_field(&mut value["spec"], "updateStrategy", json!({}));
+            ensure_struct(&mut value["spec"], "updateStrategy");
             complete_template(value);
             ensure_status_counts(value, &["availableReplicas", "replicas"]);
             let counts =
@@ -107,7 +107,7 @@ fn complete_other_kinds(kind: Kind, value: &mut Value) {
             omit_zeros(&mut value["status"], &counts);
         }
         Kind::DaemonSet => {
-            ensure_field(&mut value["spec"], "updateStrategy", json!({}));
+            ensure_struct(&mut value["spec"], "updateStrategy");
             complete_template(value);
             ensure_status_counts(
                 value,
@@ -139,26 +139,26 @@ fn complete_other_kinds(kind: Kind, value: &mut Value) {
         }
         Kind::Job => {
             complete_template(value);
-            ensure_field(value, "status", json!({}));
+            ensure_struct(value, "status");
             omit_zeros(&mut value["status"], &["active", "succeeded", "failed"]);
         }
         Kind::CronJob => {
-            ensure_field(value, "spec", json!({}));
-            ensure_field(&mut value["spec"], "jobTemplate", json!({}));
+            ensure_struct(value, "spec");
+            ensure_struct(&mut value["spec"], "jobTemplate");
             let job = &mut value["spec"]["jobTemplate"];
-            ensure_field(job, "metadata", json!({}));
-            ensure_field(job, "spec", json!({}));
+            ensure_struct(job, "metadata");
+            ensure_struct(job, "spec");
             complete_template(job);
-            ensure_field(value, "status", json!({}));
+            ensure_struct(value, "status");
         }
         Kind::HorizontalPodAutoscaler => {
-            ensure_field(value, "status", json!({}));
+            ensure_struct(value, "status");
             ensure_field(&mut value["status"], "currentMetrics", Value::Null);
             ensure_field(&mut value["status"], "desiredReplicas", json!(0));
             omit_zeros(&mut value["status"], &["currentReplicas"]);
         }
         Kind::PodDisruptionBudget => {
-            ensure_field(value, "spec", json!({}));
+            ensure_struct(value, "spec");
             ensure_status_counts(
                 value,
                 &["currentHealthy", "desiredHealthy", "disruptionsAllowed", "expectedPods"],
@@ -166,16 +166,16 @@ fn complete_other_kinds(kind: Kind, value: &mut Value) {
             omit_zeros(&mut value["status"], &["observedGeneration"]);
         }
         Kind::Ingress => {
-            ensure_field(value, "status", json!({}));
-            ensure_field(&mut value["status"], "loadBalancer", json!({}));
+            ensure_struct(value, "status");
+            ensure_struct(&mut value["status"], "loadBalancer");
         }
-        Kind::NetworkPolicy => ensure_field(&mut value["spec"], "podSelector", json!({})),
+        Kind::NetworkPolicy => ensure_struct(&mut value["spec"], "podSelector"),
         Kind::Role | Kind::ClusterRole => ensure_field(value, "rules", Value::Null),
         Kind::VolumeAttachment => {
-            ensure_field(value, "status", json!({}));
+            ensure_struct(value, "status");
             ensure_field(&mut value["status"], "attached", json!(false));
         }
-        Kind::PodTemplate => ensure_field(value, "template", json!({})),
+        Kind::PodTemplate => ensure_struct(value, "template"),
         Kind::CertificateSigningRequest
         | Kind::FlowSchema
         | Kind::PriorityLevelConfiguration
@@ -183,8 +183,8 @@ fn complete_other_kinds(kind: Kind, value: &mut Value) {
         | Kind::ServiceCIDR
         | Kind::ValidatingAdmissionPolicy
         | Kind::APIService => {
-            ensure_field(value, "spec", json!({}));
-            ensure_field(value, "status", json!({}));
+            ensure_struct(value, "spec");
+            ensure_struct(value, "status");
         }
         _ => {}
     }
@@ -192,7 +192,7 @@ fn complete_other_kinds(kind: Kind, value: &mut Value) {
 
 /// Numbers of the status that are written even when they are zero.
 fn ensure_status_counts(value: &mut Value, names: &[&str]) {
-    ensure_field(value, "status", json!({}));
+    ensure_struct(value, "status");
     for name in names {
         ensure_field(&mut value["status"], name, json!(0));
     }
@@ -200,8 +200,8 @@ fn ensure_status_counts(value: &mut Value, names: &[&str]) {
 
 fn complete_template(value: &mut Value) {
     let spec = &mut value["spec"];
-    ensure_field(spec, "template", json!({}));
-    ensure_field(&mut spec["template"], "metadata", json!({}));
+    ensure_struct(spec, "template");
+    ensure_struct(&mut spec["template"], "metadata");
     ensure_field(&mut spec["template"], "spec", json!({"containers": null}));
     complete_pod_spec(&mut spec["template"]["spec"]);
 }
@@ -211,9 +211,7 @@ fn complete_pod_spec(spec: &mut Value) {
     for list in ["containers", "initContainers", "ephemeralContainers"] {
         // Indexing a missing key would create it.
         if spec.get(list).is_some() {
-            for_each_item(&mut spec[list], |container| {
-                ensure_field(container, "resources", json!({}))
-            });
+            for_each_item(&mut spec[list], |container| ensure_struct(container, "resources"));
         }
     }
 }
@@ -229,13 +227,19 @@ fn complete_pod_status(status: &mut Value) {
     for list in ["containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses"] {
         if status.get(list).is_some() {
             for_each_item(&mut status[list], |container| {
-                ensure_field(container, "state", json!({}));
-                ensure_field(container, "lastState", json!({}));
+                ensure_struct(container, "state");
+                ensure_struct(container, "lastState");
             });
         }
     }
 }
 
+/// Go's `omitempty` does not omit an empty struct.
+fn ensure_struct(value: &mut Value, field: &str) {
+    ensure_field(value, field, Value::Object(Map::new()));
+}
+
+/// Adds `field` unless it is there. A missing parent, which indexing has left as null, is created.
 fn ensure_field(value: &mut Value, field: &str, empty: Value) {
     if value.is_null() {
         *value = Value::Object(Map::new());
@@ -251,6 +255,7 @@ fn for_each_item(list: &mut Value, change: impl Fn(&mut Value)) {
     }
 }
 
+/// Removes the numbers that `omitempty` leaves out.
 fn omit_zeros(value: &mut Value, fields: &[&str]) {
     if let Some(object) = value.as_object_mut() {
         object.retain(|name, value| !fields.contains(&name.as_str()) || value.as_i64() != Some(0));

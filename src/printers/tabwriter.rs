@@ -32,10 +32,10 @@ pub fn align(text: &str, spacing: Spacing) -> String {
 
 /// Computes the width of each block of `column`, and recurses into the block for the next column.
 fn measure(lines: &[Vec<&str>], widths: &mut [Vec<usize>], column: usize, spacing: Spacing) {
-    let has_cell = |line: &Vec<&str>| column + 1 < line.len();
     let mut start = 0;
     while start < lines.len() {
-        let height = lines[start..].iter().take_while(|line| has_cell(line)).count();
+        // What follows the last tab of a line is no cell.
+        let height = lines[start..].iter().take_while(|line| column + 1 < line.len()).count();
         if height > 0 {
             let block = start..start + height;
             let widest =
@@ -46,6 +46,7 @@ fn measure(lines: &[Vec<&str>], widths: &mut [Vec<usize>], column: usize, spacin
             }
             measure(&lines[block.clone()], &mut widths[block], column + 1, spacing);
         }
+        // A line without this cell ends the block, and is skipped.
         start += height.max(1);
     }
 }
@@ -97,10 +98,12 @@ impl TableWriter {
             }
         }
 
-        let padded = |row: &Vec<String>| {
-            pad(row, &self.widths[..row.len().saturating_sub(1).min(self.widths.len())])
-        };
-        rows.iter().map(|row| padded(row) + "\n").collect()
+        let mut text = String::new();
+        for row in &rows {
+            text += &pad(row, &self.widths[..row.len().saturating_sub(1)]);
+            text.push('\n');
+        }
+        text
     }
 }
 

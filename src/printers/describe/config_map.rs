@@ -1,7 +1,8 @@
 //! `kubectl describe` for ConfigMaps.
 
-use super::writer::DescribeWriter;
 use podlab_model::core::ConfigMap;
+
+use super::writer::DescribeWriter;
 
 pub(super) fn describe(text: &mut DescribeWriter, map: &ConfigMap) {
     text.header(&map.metadata);

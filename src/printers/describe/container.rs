@@ -1,14 +1,16 @@
 //! The container sections of `kubectl describe`, for Pods and templates.
 
-use super::environment;
-use super::writer::{DescribeWriter, or_none, title_bool};
-use crate::date::rfc1123;
 use podlab_engine::Sort;
 use podlab_model::Pod;
 use podlab_model::core::{
     Container, ContainerPort, ContainerState, ContainerStatus, Probe, ResourceRequirements,
 };
 use podlab_model::metav1::IntOrString;
+
+use super::environment;
+use super::writer::{DescribeWriter, or_none, title_bool};
+use crate::date::rfc1123;
+use crate::field::OptionalField;
 
 /// A block of containers; `pod` is absent in templates, which indent the block by two blanks.
 pub(super) fn describe(
@@ -18,15 +20,13 @@ pub(super) fn describe(
     statuses: Option<&[ContainerStatus]>,
     pod: Option<&Pod>,
 ) {
-    let indent = if pod.is_none() { "  " } else { "" };
-    text.line(
-        0,
-        format_args!("{indent}{title}:{}", if containers.is_empty() { " <none>" } else { "" }),
-    );
+    let (title_indent, name_indent) = if pod.is_none() { ("  ", " ") } else { ("", "") };
+    let placeholder = if containers.is_empty() { " <none>" } else { "" };
+    text.line(0, format_args!("{title_indent}{title}:{placeholder}"));
 
     for container in containers {
         let status = statuses.into_iter().flatten().find(|status| status.name == container.name);
-        text.line(1, format_args!("{}{}:", if pod.is_none() { " " } else { "" }, container.name));
+        text.line(1, format_args!("{name_indent}{}:", container.name));
         write_basic_info(text, container, status);
         write_command(text, container);
 
@@ -67,14 +67,14 @@ fn write_basic_info(
     status: Option<&ContainerStatus>,
 ) {
     if let Some(status) = status {
-        text.field(2, "Container ID", status.container_id.as_deref().unwrap_or_default());
+        text.field(2, "Container ID", status.container_id.or_empty());
     }
-    text.field(2, "Image", container.image.as_deref().unwrap_or_default());
+    text.field(2, "Image", container.image.or_empty());
     if let Some(status) = status {
         text.field(2, "Image ID", &status.image_id);
     }
 
-    let ports = container.ports.as_deref().unwrap_or_default();
+    let ports = container.ports.or_empty();
     write_ports(text, "Port", &port_list(ports, |port| port.container_port));
     write_ports(text, "Host Port", &port_list(ports, |port| port.host_port.unwrap_or(0)));
 
@@ -86,17 +86,21 @@ fn write_basic_info(
     }
 }
 
+/// `80/TCP (http), 443/TCP`.
 fn port_list(ports: &[ContainerPort], number: impl Fn(&ContainerPort) -> i32) -> String {
-    let text = |port: &ContainerPort| {
-        let protocol = port.protocol.as_deref().unwrap_or_default();
-        let name = port.name.as_ref().filter(|name| !name.is_empty());
-        let name = name.map_or_else(String::new, |name| format!(" ({name})"));
-        format!("{}/{protocol}{name}", number(port))
-    };
-    ports.iter().map(text).collect::<Vec<_>>().join(", ")
+    let mut list = Vec::new();
+    for port in ports {
+        let mut item = format!("{}/{}", number(port), port.protocol.or_empty());
+        if let Some(name) = port.name.non_empty() {
+            item += &format!(" ({name})");
+        }
+        list.push(item);
+    }
+    list.join(", ")
 }
 
 fn write_ports(text: &mut DescribeWriter, name: &str, list: &str) {
+    // The title is in the plural for more than one port.
     if list.contains(',') {
         text.field(2, &format!("{name}s"), list);
     } else {
@@ -106,7 +110,7 @@ fn write_ports(text: &mut DescribeWriter, name: &str, list: &str) {
 
 fn write_command(text: &mut DescribeWriter, container: &Container) {
     for (title, args) in [("Command", &container.command), ("Args", &container.args)] {
-        if let Some(args) = args.as_ref().filter(|args| !args.is_empty()) {
+        if let Some(args) = args.non_empty() {
             text.line(2, format_args!("{title}:"));
             for line in args.iter().flat_map(|arg| arg.split('\n')) {
                 text.line(3, line);
@@ -119,7 +123,9 @@ fn write_state(text: &mut DescribeWriter, title: &str, state: &ContainerState) {
     if let Some(running) = &state.running {
         text.field(2, title, "Running");
         text.field(3, "Started", rfc1123(running.started_at.as_ref()));
-    } else if let Some(terminated) = state.terminated.as_ref().filter(|_| state.waiting.is_none()) {
+    } else if state.waiting.is_none()
+        && let Some(terminated) = &state.terminated
+    {
         text.field(2, title, "Terminated");
         text.optional(3, "Reason", terminated.reason.as_deref());
         text.optional(3, "Message", terminated.message.as_deref());
@@ -130,12 +136,11 @@ fn write_state(text: &mut DescribeWriter, title: &str, state: &ContainerState) {
         text.field(3, "Started", rfc1123(terminated.started_at.as_ref()));
         text.field(3, "Finished", rfc1123(terminated.finished_at.as_ref()));
     } else {
+        // Waiting takes precedence over Terminated, and is also the state of a container without
+        // one.
         text.field(2, title, "Waiting");
-        text.optional(
-            3,
-            "Reason",
-            state.waiting.as_ref().and_then(|waiting| waiting.reason.as_deref()),
-        );
+        let reason = state.waiting.as_ref().and_then(|waiting| waiting.reason.as_deref());
+        text.optional(3, "Reason", reason);
     }
 }
 
@@ -155,39 +160,32 @@ pub(super) fn write_resources(
 }
 
 fn probe_text(probe: &Probe) -> String {
-    let number = |value: Option<i32>| value.unwrap_or(0);
     let timing = format!(
         "delay={}s timeout={}s period={}s #success={} #failure={}",
-        number(probe.initial_delay_seconds),
-        number(probe.timeout_seconds),
-        number(probe.period_seconds),
-        number(probe.success_threshold),
-        number(probe.failure_threshold)
+        probe.initial_delay_seconds.unwrap_or(0),
+        probe.timeout_seconds.unwrap_or(0),
+        probe.period_seconds.unwrap_or(0),
+        probe.success_threshold.unwrap_or(0),
+        probe.failure_threshold.unwrap_or(0)
     );
 
     if let Some(exec) = &probe.exec {
-        return format!("exec [{}] {timing}", exec.command.clone().unwrap_or_default().join(" "));
+        return format!("exec [{}] {timing}", exec.command.or_empty().join(" "));
     }
     if let Some(get) = &probe.http_get {
-        let scheme = get.scheme.as_deref().unwrap_or_default().to_lowercase();
+        let scheme = get.scheme.or_empty().to_lowercase();
         let scheme = if scheme.is_empty() { scheme } else { format!("{scheme}:") };
-        let host = get.host.as_deref().unwrap_or_default();
+        let host = get.host.or_empty();
         let port = int_or_string(&get.port);
-        return format!(
-            "http-get {scheme}//{host}:{port}{} {timing}",
-            get.path.as_deref().unwrap_or_default()
-        );
+        let path = get.path.or_empty();
+        return format!("http-get {scheme}//{host}:{port}{path} {timing}");
     }
     if let Some(socket) = &probe.tcp_socket {
-        let host = socket.host.as_deref().unwrap_or_default();
+        let host = socket.host.or_empty();
         return format!("tcp-socket {host}:{} {timing}", int_or_string(&socket.port));
     }
     if let Some(grpc) = &probe.grpc {
-        return format!(
-            "grpc <pod>:{} {} {timing}",
-            grpc.port,
-            grpc.service.as_deref().unwrap_or_default()
-        );
+        return format!("grpc <pod>:{} {} {timing}", grpc.port, grpc.service.or_empty());
     }
 
     format!("unknown {timing}")
@@ -203,15 +201,16 @@ pub(super) fn int_or_string(value: &IntOrString) -> String {
 fn write_mounts(text: &mut DescribeWriter, container: &Container) {
     let mut mounts: Vec<_> = container.volume_mounts.iter().flatten().collect();
     text.line(2, if mounts.is_empty() { "Mounts:\t<none>" } else { "Mounts:" });
+
     mounts.stable_sort_by_key(|mount| &mount.mount_path);
     for mount in mounts {
         let mode = if mount.read_only == Some(true) { "ro" } else { "rw" };
-        let path = mount.sub_path.as_ref().filter(|path| !path.is_empty());
-        let path = path.map_or_else(String::new, |path| format!(",path={path:?}"));
+        let path =
+            mount.sub_path.non_empty().map_or_else(String::new, |path| format!(",path={path:?}"));
         text.line(3, format_args!("{} from {} ({mode}{path})", mount.mount_path, mount.name));
     }
 
-    let devices = container.volume_devices.as_deref().unwrap_or_default();
+    let devices = container.volume_devices.or_empty();
     if !devices.is_empty() {
         text.line(2, "Devices:");
         for device in devices {

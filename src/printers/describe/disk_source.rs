@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use super::writer::DescribeWriter;
+use crate::field::NONE;
 
 /// The caption, the JSON field, and what Go prints for its zero value.
 type Field = (&'static str, &'static str, &'static str);
@@ -26,7 +27,8 @@ const SOURCES: [(&str, &str, &[Field]); 5] = [
     ),
     (
         "iscsi",
-        "ISCSI (an ISCSI Disk resource that is attached to a kubelet's host machine and then exposed to the pod)",
+        "ISCSI (an ISCSI Disk resource that is attached to a kubelet's host machine and then \
+         exposed to the pod)",
         &[
             ("TargetPortal", "targetPortal", ""),
             ("IQN", "iqn", ""),
@@ -38,7 +40,7 @@ const SOURCES: [(&str, &str, &[Field]); 5] = [
             ("DiscoveryCHAPAuth", "chapAuthDiscovery", "false"),
             ("SessionCHAPAuth", "chapAuthSession", "false"),
             SECRET,
-            ("InitiatorName", "initiatorName", "<none>"),
+            ("InitiatorName", "initiatorName", NONE),
         ],
     ),
     (
@@ -68,12 +70,14 @@ pub(super) fn write(text: &mut DescribeWriter, volume: &Value) {
     else {
         return text.line(1, "<unknown>");
     };
+
     text.field(2, "Type", type_);
     for (caption, field, zero) in *fields {
         text.field(2, caption, volume[name].get(field).map_or_else(|| (*zero).to_owned(), go_text));
     }
 }
 
+/// A value as Go's `%v` prints it. The only struct among these fields is the reference to a Secret.
 fn go_text(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),

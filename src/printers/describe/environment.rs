@@ -1,25 +1,32 @@
 //! The `Environment` section of `kubectl describe`, with the values that kubectl can resolve
 //! client-side.
 
-use super::writer::DescribeWriter;
-use podlab_model::core::{Container, EnvFromSource, EnvVar, EnvVarSource, ResourceFieldSelector};
+use podlab_model::core::{
+    ConfigMapKeySelector, Container, EnvFromSource, EnvVar, EnvVarSource, ResourceFieldSelector,
+    SecretKeySelector,
+};
+use podlab_model::selector::Labels;
 use podlab_model::{Meta, Pod, Quantity};
 
+use super::writer::DescribeWriter;
+use crate::field::OptionalField;
+
 pub(super) fn describe(text: &mut DescribeWriter, container: &Container, pod: Option<&Pod>) {
-    if let Some(sources) = container.env_from.as_ref().filter(|sources| !sources.is_empty()) {
+    if let Some(sources) = container.env_from.non_empty() {
         text.line(2, "Environment Variables from:");
         for source in sources {
             text.line(3, env_from_line(source));
         }
     }
 
-    let variables = container.env.as_deref().unwrap_or_default();
+    let variables = container.env.or_empty();
     text.line(2, if variables.is_empty() { "Environment:\t<none>" } else { "Environment:" });
     for variable in variables {
         match &variable.value_from {
             Some(source) => write_value_from(text, variable, source, container, pod),
             None => {
-                let mut lines = variable.value.as_deref().unwrap_or_default().split('\n');
+                // Further lines of a value stay in its column.
+                let mut lines = variable.value.or_empty().split('\n');
                 text.field(3, &variable.name, lines.next().unwrap_or_default());
                 for line in lines {
                     text.line(3, format_args!("\t{line}"));
@@ -35,8 +42,10 @@ fn env_from_line(source: &EnvFromSource) -> String {
         (None, Some(secret)) => ("Secret", secret.name.as_str(), secret.optional),
         (None, None) => ("", "", None),
     };
-    let prefix = source.prefix.as_ref().filter(|prefix| !prefix.is_empty());
-    let prefix = prefix.map_or_else(String::new, |prefix| format!(" with prefix '{prefix}'"));
+    let prefix = source
+        .prefix
+        .non_empty()
+        .map_or_else(String::new, |prefix| format!(" with prefix '{prefix}'"));
     format!("{name}\t{from}{prefix}\tOptional: {}", optional.unwrap_or(false))
 }
 
@@ -47,36 +56,24 @@ fn write_value_from(
     container: &Container,
     pod: Option<&Pod>,
 ) {
-    let name = &variable.name;
-    if let Some(field) = &source.field_ref {
-        let value = pod.map(|pod| pod_field(pod, &field.field_path)).unwrap_or_default();
-        let version = field.api_version.as_deref().unwrap_or_default();
-        text.field(3, name, format_args!("{value} ({version}:{})", field.field_path));
+    let value = if let Some(field) = &source.field_ref {
+        // A template has no Pod from which to take the value.
+        let value = pod.map_or_else(String::new, |pod| pod_field(pod, &field.field_path));
+        format!("{value} ({}:{})", field.api_version.or_empty(), field.field_path)
     } else if let Some(field) = &source.resource_field_ref {
-        text.field(
-            3,
-            name,
-            format_args!("{} ({})", resource_field(container, field), field.resource),
-        );
+        format!("{} ({})", resource_field(container, field), field.resource)
     } else if let Some(secret) = &source.secret_key_ref {
-        let key = &secret.key;
-        let from = &secret.name;
-        let optional = secret.optional.unwrap_or(false);
-        text.field(
-            3,
-            name,
-            format_args!("<set to the key '{key}' in secret '{from}'>\tOptional: {optional}"),
-        );
+        let SecretKeySelector { key, name, optional } = secret;
+        let optional = optional.unwrap_or(false);
+        format!("<set to the key '{key}' in secret '{name}'>\tOptional: {optional}")
     } else if let Some(map) = &source.config_map_key_ref {
-        let key = &map.key;
-        let from = &map.name;
-        let optional = map.optional.unwrap_or(false);
-        text.field(
-            3,
-            name,
-            format_args!("<set to the key '{key}' of config map '{from}'>\tOptional: {optional}"),
-        );
-    }
+        let ConfigMapKeySelector { key, name, optional } = map;
+        let optional = optional.unwrap_or(false);
+        format!("<set to the key '{key}' of config map '{name}'>\tOptional: {optional}")
+    } else {
+        return;
+    };
+    text.field(3, &variable.name, value);
 }
 
 /// kubectl resolves only metadata fields (`ExtractFieldPathAsString`).
@@ -89,18 +86,17 @@ fn pod_field(pod: &Pod, path: &str) -> String {
         "metadata.labels" => format_map(meta.labels.as_ref()),
         "metadata.annotations" => format_map(meta.annotations.as_ref()),
         _ => {
-            let key =
-                |prefix: &str| path.strip_prefix(prefix).and_then(|rest| rest.strip_suffix("']"));
-            let label = key("metadata.labels['").and_then(|key| meta.label(key));
-            label
-                .or_else(|| meta.annotation(key("metadata.annotations['")?))
-                .unwrap_or_default()
-                .to_owned()
+            let value = match path.strip_suffix("']").and_then(|rest| rest.split_once("['")) {
+                Some(("metadata.labels", key)) => meta.label(key),
+                Some(("metadata.annotations", key)) => meta.annotation(key),
+                _ => None,
+            };
+            value.unwrap_or("").to_owned()
         }
     }
 }
 
-fn format_map(map: Option<&std::collections::BTreeMap<String, String>>) -> String {
+fn format_map(map: Option<&Labels>) -> String {
     let lines = map.into_iter().flatten().map(|(key, value)| format!("{key}={value:?}"));
     lines.collect::<Vec<_>>().join("\n")
 }
@@ -125,6 +121,7 @@ fn resource_field(container: &Container, field: &ResourceFieldSelector) -> Strin
         "cpu" => (amount.milli_value(), divisor.milli_value()),
         _ => (amount.value(), divisor.value()),
     };
+
     // Rounded up, as the kubelet does.
     let units = amount.div_euclid(divisor) + i64::from(amount.rem_euclid(divisor) > 0);
     match field.resource.as_str() {

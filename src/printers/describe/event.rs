@@ -1,9 +1,12 @@
 //! Events in `kubectl describe`: the rows of the `Events` section, and Event objects.
 
-use super::writer::DescribeWriter;
-use crate::date::{rfc1123, rfc1123_micro, since, since_micro};
 use podlab_engine::SimTime;
 use podlab_model::core::Event;
+use podlab_model::metav1::Time;
+
+use super::writer::DescribeWriter;
+use crate::date::{rfc1123, rfc1123_micro, since, since_micro};
+use crate::field::{NIL, OptionalField, shown_or};
 
 /// When an event happened, and how often: `92s (x5 over 5m31s)`.
 #[must_use]
@@ -29,20 +32,18 @@ pub fn event_age(event: &Event, now: SimTime) -> String {
 #[must_use]
 pub fn event_line(event: &Event, now: SimTime) -> String {
     let age = event_age(event, now);
-    let text = |text: &Option<String>| text.clone().unwrap_or_default();
 
-    let source = event.source.as_ref().and_then(|source| source.component.clone());
-    let source = source
-        .filter(|source| !source.is_empty())
-        .unwrap_or_else(|| text(&event.reporting_component));
+    // Events of the newer API name their component in another field.
+    let source = event.source.as_ref().and_then(|source| source.component.non_empty());
+    let source = source.unwrap_or(event.reporting_component.or_empty());
 
-    let message = event.message.as_deref().unwrap_or_default().trim();
-    let message = match event.involved_object.field_path.as_deref() {
-        Some(path) if !path.is_empty() => format!("{path}: {message}"),
-        _ => message.to_owned(),
+    let message = event.message.or_empty().trim();
+    let message = match event.involved_object.field_path.non_empty() {
+        Some(path) => format!("{path}: {message}"),
+        None => message.to_owned(),
     };
 
-    format!("{}\t{}\t{age}\t{source}\t{message}", text(&event.type_), text(&event.reason))
+    format!("{}\t{}\t{age}\t{source}\t{message}", event.type_.or_empty(), event.reason.or_empty())
 }
 
 /// Upstream has no describer for Events and prints their fields.
@@ -50,14 +51,9 @@ pub(super) fn describe(text: &mut DescribeWriter, event: &Event) {
     text.header(&event.metadata);
     text.optional(0, "Action", event.action.as_deref());
     text.field(0, "API Version", "v1");
-    text.optional(0, "Count", event.count.map(|count| count.to_string()).as_deref());
-    let time = event.event_time.as_ref().map_or_else(|| "<nil>".into(), rfc1123_micro);
-    text.field(0, "Event Time", time);
-    text.field(
-        0,
-        "First Timestamp",
-        event.first_timestamp.as_ref().map_or_else(|| "<nil>".into(), |at| rfc1123(Some(at))),
-    );
+    text.if_set(0, "Count", event.count);
+    text.field(0, "Event Time", shown_or(event.event_time.as_ref().map(rfc1123_micro), NIL));
+    text.field(0, "First Timestamp", time_or_nil(event.first_timestamp.as_ref()));
 
     text.line(0, "Involved Object:");
     let involved = &event.involved_object;
@@ -75,11 +71,7 @@ pub(super) fn describe(text: &mut DescribeWriter, event: &Event) {
     }
 
     text.field(0, "Kind", "Event");
-    text.field(
-        0,
-        "Last Timestamp",
-        event.last_timestamp.as_ref().map_or_else(|| "<nil>".into(), |at| rfc1123(Some(at))),
-    );
+    text.field(0, "Last Timestamp", time_or_nil(event.last_timestamp.as_ref()));
     text.optional(0, "Message", event.message.as_deref());
     text.optional(0, "Reason", event.reason.as_deref());
     text.optional(0, "Reporting Component", event.reporting_component.as_deref());
@@ -90,4 +82,8 @@ pub(super) fn describe(text: &mut DescribeWriter, event: &Event) {
     text.optional(1, "Component", source.component.as_deref());
     text.optional(1, "Host", source.host.as_deref());
     text.optional(0, "Type", event.type_.as_deref());
+}
+
+fn time_or_nil(at: Option<&Time>) -> String {
+    if at.is_some() { rfc1123(at) } else { NIL.to_owned() }
 }

@@ -1,13 +1,15 @@
 //! `kubectl describe` for HorizontalPodAutoscalers.
 
-use super::writer::DescribeWriter;
-use crate::date::rfc1123;
 use podlab_model::Meta;
 use podlab_model::autoscaling::{
     HPAScalingRules, HorizontalPodAutoscaler, MetricSpec, MetricStatus, MetricTarget,
     MetricValueStatus,
 };
 use podlab_model::metav1::WireQuantity;
+
+use super::writer::DescribeWriter;
+use crate::date::rfc1123;
+use crate::field::{OptionalField, UNSET, shown_or};
 
 const UNKNOWN: &str = "<unknown>";
 
@@ -21,18 +23,19 @@ pub(super) fn describe(text: &mut DescribeWriter, scaler: &HorizontalPodAutoscal
     text.labels("Labels", meta.labels.as_ref());
     text.annotations("Annotations", meta.annotations.as_ref());
     text.field(0, "CreationTimestamp", rfc1123(meta.creation_timestamp.as_ref()));
+
     let target = &spec.scale_target_ref;
     text.field(0, "Reference", format_args!("{}/{}", target.kind, target.name));
 
     text.field(0, "Metrics", "( current / target )");
     let current = status.current_metrics.unwrap_or_default();
+
     // The controller reports the metrics in the order of the spec.
     for (index, metric) in spec.metrics.iter().flatten().enumerate() {
         text.line(1, format_metric(metric, current.get(index)));
     }
 
-    let min = spec.min_replicas.map_or_else(|| "<unset>".into(), |min| min.to_string());
-    text.field(0, "Min replicas", min);
+    text.field(0, "Min replicas", shown_or(spec.min_replicas, UNSET));
     text.field(0, "Max replicas", spec.max_replicas);
     if let Some(behavior) = &spec.behavior {
         text.line(0, "Behavior:");
@@ -44,38 +47,38 @@ pub(super) fn describe(text: &mut DescribeWriter, scaler: &HorizontalPodAutoscal
     let desired = status.desired_replicas;
     text.line(0, format_args!("{} pods:\t{current} current / {desired} desired", target.kind));
 
-    let conditions = status.conditions.unwrap_or_default();
-    if !conditions.is_empty() {
+    if let Some(conditions) = status.conditions.non_empty() {
         text.line(0, "Conditions:");
         text.line(1, "Type\tStatus\tReason\tMessage");
         text.line(1, "----\t------\t------\t-------");
-        for one in conditions {
-            let reason = one.reason.unwrap_or_default();
-            let message = one.message.unwrap_or_default();
-            text.line(1, format_args!("{}\t{}\t{reason}\t{message}", one.type_, one.status));
+        for condition in conditions {
+            let cells = [
+                &condition.type_,
+                &condition.status,
+                condition.reason.or_empty(),
+                condition.message.or_empty(),
+            ];
+            text.line(1, cells.join("\t"));
         }
     }
 }
 
 fn format_metric(spec: &MetricSpec, current: Option<&MetricStatus>) -> String {
     if let Some(source) = &spec.resource {
-        let current = current.and_then(|it| it.resource.as_ref()).map(|it| &it.current);
-        return format_resource_metric(
-            &format!("resource {} on pods", source.name),
-            &source.target,
-            current,
-        );
+        let current = current.and_then(|status| Some(&status.resource.as_ref()?.current));
+        let label = format!("resource {} on pods", source.name);
+        return format_resource_metric(&label, &source.target, current);
     }
 
     if let Some(source) = &spec.container_resource {
-        let current = current.and_then(|it| it.container_resource.as_ref()).map(|it| &it.current);
+        let current = current.and_then(|status| Some(&status.container_resource.as_ref()?.current));
         let label =
             format!("resource {} of container \"{}\" on pods", source.name, source.container);
         return format_resource_metric(&label, &source.target, current);
     }
 
     if let Some(source) = &spec.pods {
-        let current = current.and_then(|it| it.pods.as_ref()).map(|it| &it.current);
+        let current = current.and_then(|status| Some(&status.pods.as_ref()?.current));
         return format!(
             "{:?} on pods:\t{}",
             source.metric.name,
@@ -84,7 +87,7 @@ fn format_metric(spec: &MetricSpec, current: Option<&MetricStatus>) -> String {
     }
 
     if let Some(source) = &spec.object {
-        let current = current.and_then(|it| it.object.as_ref()).map(|it| &it.current);
+        let current = current.and_then(|status| Some(&status.object.as_ref()?.current));
         let object = &source.described_object;
         return format!(
             "{:?} on {}/{} {}",
@@ -96,7 +99,7 @@ fn format_metric(spec: &MetricSpec, current: Option<&MetricStatus>) -> String {
     }
 
     if let Some(source) = &spec.external {
-        let current = current.and_then(|it| it.external.as_ref()).map(|it| &it.current);
+        let current = current.and_then(|status| Some(&status.external.as_ref()?.current));
         return format!(
             "{:?} {}",
             source.metric.name,
@@ -116,7 +119,8 @@ fn format_resource_metric(
         return format!("{label}:\t{}", format_average(target, current));
     }
 
-    let actual = match current.map(|it| (it.average_utilization, &it.average_value)) {
+    let actual = match current.map(|current| (current.average_utilization, &current.average_value))
+    {
         Some((Some(percent), Some(value))) => format!("{percent}% ({})", value.0),
         _ => UNKNOWN.into(),
     };
@@ -126,8 +130,9 @@ fn format_resource_metric(
 }
 
 fn format_average(target: &MetricTarget, current: Option<&MetricValueStatus>) -> String {
-    let actual =
-        current.and_then(|it| it.average_value.as_ref()).map_or(UNKNOWN, |value| value.0.as_str());
+    let actual = current
+        .and_then(|current| current.average_value.as_ref())
+        .map_or(UNKNOWN, |value| value.0.as_str());
     format!("{actual} / {}", quantity_or_zero(target.average_value.as_ref()))
 }
 
@@ -135,7 +140,9 @@ fn format_value_or_average(target: &MetricTarget, current: Option<&MetricValueSt
     if target.average_value.is_some() {
         return format!("(target average value):\t{}", format_average(target, current));
     }
-    let actual = current.and_then(|it| it.value.as_ref()).map_or(UNKNOWN, |value| value.0.as_str());
+    let actual = current
+        .and_then(|current| current.value.as_ref())
+        .map_or(UNKNOWN, |value| value.0.as_str());
     format!("(target value):\t{actual} / {}", quantity_or_zero(target.value.as_ref()))
 }
 
@@ -150,15 +157,13 @@ fn write_scaling_rules(text: &mut DescribeWriter, name: &str, rules: Option<&HPA
         text.line(2, format_args!("Stabilization Window: {seconds} seconds"));
     }
 
-    let policies = rules.policies.as_deref().unwrap_or_default();
+    let policies = rules.policies.or_empty();
     if policies.is_empty() {
         return;
     }
 
-    text.line(
-        2,
-        format_args!("Select Policy: {}", rules.select_policy.as_deref().unwrap_or("Max")),
-    );
+    let select = rules.select_policy.as_deref().unwrap_or("Max");
+    text.line(2, format_args!("Select Policy: {select}"));
     text.line(2, "Policies:");
     for policy in policies {
         let type_ = &policy.type_;

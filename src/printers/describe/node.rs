@@ -1,14 +1,16 @@
 //! `kubectl describe` for Nodes.
 
+use podlab_model::coordination::Lease;
+use podlab_model::core::{Node, NodeStatus};
+use podlab_model::node::NodeExt;
+use podlab_model::{Meta, Pod};
+
 use super::node_resources;
 use super::related::{NODE_LEASE_NAMESPACE, Related};
 use super::writer::{DescribeWriter, or_none};
 use crate::date::{rfc1123, rfc1123_micro};
+use crate::field::{OptionalField, UNSET, shown_or};
 use crate::table::node_roles;
-use podlab_model::coordination::Lease;
-use podlab_model::core::{Node, NodeStatus};
-use podlab_model::node::NodeExt;
-use podlab_model::{Meta, Pod, metav1};
 
 pub(super) fn describe(text: &mut DescribeWriter, node: &Node, related: &Related<'_>) {
     let meta = &node.metadata;
@@ -20,10 +22,7 @@ pub(super) fn describe(text: &mut DescribeWriter, node: &Node, related: &Related
     text.taints(node.taints());
     text.field(0, "Unschedulable", node.is_unschedulable());
 
-    let own_lease = |lease: &&std::sync::Arc<Lease>| {
-        lease.metadata.namespace() == NODE_LEASE_NAMESPACE && lease.metadata.name() == meta.name()
-    };
-    match related.of_kind::<Lease>().find(own_lease) {
+    match related.get::<Lease>(NODE_LEASE_NAMESPACE, meta.name()) {
         Some(lease) => describe_lease(text, lease),
         None => {
             let missing = format!("leases.coordination.k8s.io \"{}\" not found", meta.name());
@@ -51,29 +50,25 @@ pub(super) fn describe(text: &mut DescribeWriter, node: &Node, related: &Related
     write_system_info(text, &status);
     let spec = node.spec.clone().unwrap_or_default();
     text.optional(0, "PodCIDR", spec.pod_cidr.as_deref());
-    text.optional(0, "PodCIDRs", spec.pod_cidrs.map(|all| all.join(",")).as_deref());
+    text.optional(0, "PodCIDRs", Some(&spec.pod_cidrs.or_empty().join(",")));
     text.optional(0, "ProviderID", spec.provider_id.as_deref());
 
-    let is_active_on_node =
-        |pod: &&std::sync::Arc<Pod>| pod.node_name() == meta.name() && !pod.is_terminal();
-    let pods: Vec<_> = related.of_kind::<Pod>().filter(is_active_on_node).collect();
+    // A Pod that has ended holds no resources.
+    let mut pods: Vec<_> = related.of_kind::<Pod>().collect();
+    pods.retain(|pod| pod.node_name() == meta.name() && !pod.is_terminal());
     node_resources::describe(text, &status, &pods);
 }
 
 fn describe_lease(text: &mut DescribeWriter, lease: &Lease) {
     let spec = lease.spec.clone().unwrap_or_default();
-    let time = |at: Option<&metav1::MicroTime>| at.map_or_else(|| "<unset>".into(), rfc1123_micro);
     text.line(0, "Lease:");
-    text.field(1, "HolderIdentity", spec.holder_identity.as_deref().unwrap_or("<unset>"));
-    text.field(1, "AcquireTime", time(spec.acquire_time.as_ref()));
-    text.field(1, "RenewTime", time(spec.renew_time.as_ref()));
+    text.field(1, "HolderIdentity", spec.holder_identity.as_deref().unwrap_or(UNSET));
+    text.field(1, "AcquireTime", shown_or(spec.acquire_time.as_ref().map(rfc1123_micro), UNSET));
+    text.field(1, "RenewTime", shown_or(spec.renew_time.as_ref().map(rfc1123_micro), UNSET));
 }
 
 fn write_conditions(text: &mut DescribeWriter, status: &NodeStatus) {
-    let Some(conditions) = status.conditions.as_ref().filter(|conditions| !conditions.is_empty())
-    else {
-        return;
-    };
+    let Some(conditions) = status.conditions.non_empty() else { return };
 
     text.line(0, "Conditions:");
     text.line(1, "Type\tStatus\tLastHeartbeatTime\tLastTransitionTime\tReason\tMessage");
@@ -81,16 +76,15 @@ fn write_conditions(text: &mut DescribeWriter, status: &NodeStatus) {
     for condition in conditions {
         let heartbeat = rfc1123(condition.last_heartbeat_time.as_ref());
         let transition = rfc1123(condition.last_transition_time.as_ref());
-        let reason = condition.reason.as_deref().unwrap_or_default();
-        let message = condition.message.as_deref().unwrap_or_default();
-        let type_ = &condition.type_;
-        let condition_status = &condition.status;
-        text.line(
-            1,
-            format_args!(
-                "{type_} \t{condition_status} \t{heartbeat} \t{transition} \t{reason} \t{message}"
-            ),
-        );
+        let cells = [
+            &condition.type_,
+            &condition.status,
+            &heartbeat,
+            &transition,
+            condition.reason.or_empty(),
+            condition.message.or_empty(),
+        ];
+        text.line(1, cells.join(" \t"));
     }
 }
 

@@ -3,13 +3,16 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::writer::DescribeWriter;
-use crate::date::since;
+use podlab_engine::SortedMap;
 use podlab_model::core::{Container, NodeStatus, PodSpec, ResourceRequirements};
 use podlab_model::metav1::WireQuantity;
+use podlab_model::resources::is_sidecar;
 use podlab_model::{Meta, Pod, Quantity};
 
-type ResourceList = BTreeMap<String, Quantity>;
+use super::writer::DescribeWriter;
+use crate::date::since;
+
+type ResourceList = SortedMap<String, Quantity>;
 /// Selects the requests or the limits.
 type ResourceGetter = fn(&ResourceRequirements) -> Option<&BTreeMap<String, WireQuantity>>;
 
@@ -44,6 +47,7 @@ pub(super) fn describe(text: &mut DescribeWriter, status: &NodeStatus, pods: &[&
                 format_with_percent(&limits, &allocatable, resource)
             )
         });
+
         let age = since(pod.metadata.creation_timestamp.as_ref(), text.now);
         let namespace = pod.metadata.namespace();
         let name = pod.metadata.name();
@@ -69,8 +73,9 @@ pub(super) fn describe(text: &mut DescribeWriter, status: &NodeStatus, pods: &[&
 
     // Extended resources are shown without a percentage.
     for resource in allocatable.keys().filter(|resource| resource.contains('/')) {
-        let amount = |amounts: &ResourceList| amounts.get(resource).copied().unwrap_or_default();
-        text.line(1, format_args!("{resource}\t{}\t{}", amount(&requested), amount(&limited)));
+        let requests = amount_of(&requested, resource);
+        let limits = amount_of(&limited, resource);
+        text.line(1, format_args!("{resource}\t{requests}\t{limits}"));
     }
 }
 
@@ -80,13 +85,17 @@ fn format_with_percent(
     allocatable: &ResourceList,
     resource: &str,
 ) -> String {
-    let amount = amounts.get(resource).copied().unwrap_or_default();
-    let allocatable = allocatable.get(resource).copied().unwrap_or_default();
-    let units = |quantity: Quantity| {
-        if resource == "cpu" { quantity.milli_value() } else { quantity.value() }
-    };
+    let amount = amount_of(amounts, resource);
+    let allocatable = amount_of(allocatable, resource);
+
+    // CPU is divided in thousandths, as a whole core is too coarse.
+    let units = if resource == "cpu" { Quantity::milli_value } else { Quantity::value };
     let percent = i128::from(units(amount)) * 100 / i128::from(units(allocatable)).max(1);
     format!("{amount} ({percent}%)")
+}
+
+fn amount_of(amounts: &ResourceList, resource: &str) -> Quantity {
+    amounts.get(resource).copied().unwrap_or_default()
 }
 
 /// The sum over containers and sidecars, or the largest init container if that is more. Pod-level
@@ -102,7 +111,7 @@ fn pod_resources(spec: &PodSpec, getter: ResourceGetter) -> ResourceList {
     let mut largest = ResourceList::new();
     for container in spec.init_containers.iter().flatten() {
         let mut amounts = container_resources(container, getter);
-        if container.restart_policy.as_deref() == Some("Always") {
+        if is_sidecar(container) {
             add(&mut total, &amounts);
             add(&mut sidecars, &amounts);
             amounts.clone_from(&sidecars);
@@ -125,10 +134,10 @@ fn container_resources(container: &Container, getter: ResourceGetter) -> Resourc
 }
 
 fn parse_resources(amounts: Option<&BTreeMap<String, WireQuantity>>) -> ResourceList {
-    let parse = |(name, amount): (&String, &WireQuantity)| {
-        Some((name.clone(), Quantity::try_from(amount).ok()?))
-    };
-    amounts.into_iter().flatten().filter_map(parse).collect()
+    let amounts = amounts.into_iter().flatten();
+    amounts
+        .filter_map(|(name, amount)| Some((name.clone(), Quantity::try_from(amount).ok()?)))
+        .collect()
 }
 
 fn add(total: &mut ResourceList, more: &ResourceList) {

@@ -1,13 +1,15 @@
 //! `kubectl describe` for PersistentVolumeClaims and the claim templates of ephemeral volumes.
 
-use super::related::Related;
-use super::writer::DescribeWriter;
-use crate::date::rfc1123;
-use crate::table::access_modes;
 use podlab_model::Meta;
 use podlab_model::core::{
     PersistentVolumeClaim, PersistentVolumeClaimStatus, PersistentVolumeClaimTemplate,
 };
+
+use super::related::Related;
+use super::writer::DescribeWriter;
+use crate::date::rfc1123;
+use crate::field::OptionalField;
+use crate::table::access_modes;
 
 pub(super) fn describe(
     text: &mut DescribeWriter,
@@ -19,9 +21,9 @@ pub(super) fn describe(
 
     text.field(0, "Name", claim.metadata.name());
     text.field(0, "Namespace", claim.metadata.namespace());
-    text.field(0, "StorageClass", spec.storage_class_name.as_deref().unwrap_or_default());
-    text.status(&claim.metadata, status.phase.as_deref().unwrap_or_default());
-    let volume = spec.volume_name.as_deref().unwrap_or_default();
+    text.field(0, "StorageClass", spec.storage_class_name.or_empty());
+    text.status(&claim.metadata, status.phase.or_empty());
+    let volume = spec.volume_name.or_empty();
     text.field(0, "Volume", volume);
     text.labels("Labels", claim.metadata.labels.as_ref());
     text.annotations("Annotations", claim.metadata.annotations.as_ref());
@@ -46,15 +48,13 @@ pub(super) fn describe(
         text.field(1, "Name", &source.name);
     }
 
-    text.multiline(
-        "Used By",
-        related.pods_using(claim).into_iter().map(|pod| pod.metadata.name().to_owned()),
-    );
+    let users = related.pods_using(claim);
+    text.multiline("Used By", users.iter().map(|pod| pod.metadata.name().to_owned()));
     write_conditions(text, &status);
 }
 
 fn write_conditions(text: &mut DescribeWriter, status: &PersistentVolumeClaimStatus) {
-    let conditions = status.conditions.as_deref().unwrap_or_default();
+    let conditions = status.conditions.or_empty();
     if conditions.is_empty() {
         return;
     }
@@ -65,16 +65,15 @@ fn write_conditions(text: &mut DescribeWriter, status: &PersistentVolumeClaimSta
     for condition in conditions {
         let probed = rfc1123(condition.last_probe_time.as_ref());
         let changed = rfc1123(condition.last_transition_time.as_ref());
-        let reason = condition.reason.as_deref().unwrap_or_default();
-        let message = condition.message.as_deref().unwrap_or_default();
-        let type_ = &condition.type_;
-        let condition_status = &condition.status;
-        text.line(
-            1,
-            format_args!(
-                "{type_} \t{condition_status} \t{probed} \t{changed} \t{reason} \t{message}"
-            ),
-        );
+        let cells = [
+            &condition.type_,
+            &condition.status,
+            &probed,
+            &changed,
+            condition.reason.or_empty(),
+            condition.message.or_empty(),
+        ];
+        text.line(1, cells.join(" \t"));
     }
 }
 
@@ -83,11 +82,13 @@ pub(super) fn write_claim_template(
     template: &PersistentVolumeClaimTemplate,
 ) {
     let spec = &template.spec;
-    text.field(2, "StorageClass", spec.storage_class_name.as_deref().unwrap_or_default());
-    text.field(2, "Volume", spec.volume_name.as_deref().unwrap_or_default());
+    text.field(2, "StorageClass", spec.storage_class_name.or_empty());
+    text.field(2, "Volume", spec.volume_name.or_empty());
     let meta = template.metadata.clone().unwrap_or_default();
     text.labels("    Labels", meta.labels.as_ref());
     text.annotations("    Annotations", meta.annotations.as_ref());
+
+    // A template is never bound, so these two are empty.
     text.field(2, "Capacity", "");
     text.field(2, "Access Modes", "");
     text.optional(2, "VolumeMode", spec.volume_mode.as_deref());

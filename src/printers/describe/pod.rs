@@ -1,12 +1,14 @@
 //! `kubectl describe` for Pods.
 
+use podlab_engine::Sort;
+use podlab_model::core::{Container, EphemeralContainer, PodSpec, TopologySpreadConstraint};
+use podlab_model::selector::format_typed;
+use podlab_model::{Meta, Pod, metav1};
+
 use super::writer::{DescribeWriter, or_none};
 use super::{container, volume};
 use crate::date::rfc1123;
-use podlab_engine::Sort;
-use podlab_model::core::{Container, PodSpec, TopologySpreadConstraint};
-use podlab_model::selector::format_typed;
-use podlab_model::{Meta, Pod, metav1};
+use crate::field::{NONE, OptionalField};
 
 pub(super) fn describe(text: &mut DescribeWriter, pod: &Pod) {
     write_header(text, pod);
@@ -19,27 +21,15 @@ pub(super) fn describe(text: &mut DescribeWriter, pod: &Pod) {
     }
 
     let status = &pod.status;
-    if let Some(containers) =
-        spec.init_containers.as_deref().filter(|containers| !containers.is_empty())
-    {
-        container::describe(
-            text,
-            "Init Containers",
-            containers,
-            status.init_container_statuses.as_deref(),
-            Some(pod),
-        );
+    if let Some(containers) = spec.init_containers.non_empty() {
+        let statuses = status.init_container_statuses.as_deref();
+        container::describe(text, "Init Containers", containers, statuses, Some(pod));
     }
-    container::describe(
-        text,
-        "Containers",
-        &spec.containers,
-        status.container_statuses.as_deref(),
-        Some(pod),
-    );
-    if let Some(containers) =
-        spec.ephemeral_containers.as_deref().filter(|containers| !containers.is_empty())
-    {
+
+    let statuses = status.container_statuses.as_deref();
+    container::describe(text, "Containers", &spec.containers, statuses, Some(pod));
+
+    if let Some(containers) = spec.ephemeral_containers.non_empty() {
         let containers: Vec<Container> = containers.iter().map(to_container).collect();
         let statuses = status.ephemeral_container_statuses.as_deref();
         container::describe(text, "Ephemeral Containers", &containers, statuses, Some(pod));
@@ -47,7 +37,7 @@ pub(super) fn describe(text: &mut DescribeWriter, pod: &Pod) {
 
     write_conditions(text, pod);
     volume::describe(text, spec.volumes.as_deref(), "");
-    text.field(0, "QoS Class", status.qos_class.as_deref().unwrap_or_default());
+    text.field(0, "QoS Class", status.qos_class.or_empty());
     text.labels("Node-Selectors", spec.node_selector.as_ref());
     text.tolerations("Tolerations", spec.tolerations.as_deref());
     write_topology_spread(text, &spec, "");
@@ -58,20 +48,14 @@ fn write_header(text: &mut DescribeWriter, pod: &Pod) {
     text.field(0, "Name", pod.metadata.name());
     text.field(0, "Namespace", pod.metadata.namespace());
 
-    if let Some(priority) = spec.priority {
-        text.field(0, "Priority", priority);
-    }
+    text.if_set(0, "Priority", spec.priority);
     text.optional(0, "Priority Class Name", spec.priority_class_name.as_deref());
     text.optional(0, "Runtime Class Name", spec.runtime_class_name.as_deref());
     text.optional(0, "Service Account", spec.service_account_name.as_deref());
 
     match pod.node_name() {
-        "" => text.field(0, "Node", "<none>"),
-        node => text.field(
-            0,
-            "Node",
-            format_args!("{node}/{}", pod.status.host_ip.as_deref().unwrap_or_default()),
-        ),
+        "" => text.field(0, "Node", NONE),
+        node => text.field(0, "Node", format_args!("{node}/{}", pod.status.host_ip.or_empty())),
     }
 
     if let Some(at) = &pod.status.start_time {
@@ -103,8 +87,8 @@ fn write_status(text: &mut DescribeWriter, pod: &Pod) {
     }
 
     text.field(0, "IP", pod.ip());
-    match pod.status.pod_ips.as_deref().filter(|ips| !ips.is_empty()) {
-        None => text.field(0, "IPs", "<none>"),
+    match pod.status.pod_ips.non_empty() {
+        None => text.field(0, "IPs", NONE),
         Some(ips) => {
             text.line(0, "IPs:");
             for ip in ips {
@@ -124,7 +108,7 @@ pub(super) fn write_controlled_by(text: &mut DescribeWriter, meta: &metav1::Obje
 }
 
 fn write_conditions(text: &mut DescribeWriter, pod: &Pod) {
-    let gates = pod.spec.readiness_gates.as_deref().unwrap_or_default();
+    let gates = pod.spec.readiness_gates.or_empty();
     if !gates.is_empty() {
         text.line(0, "Readiness Gates:");
         text.line(1, "Type\tStatus");
@@ -136,7 +120,7 @@ fn write_conditions(text: &mut DescribeWriter, pod: &Pod) {
         }
     }
 
-    let conditions = pod.status.conditions.as_deref().unwrap_or_default();
+    let conditions = pod.status.conditions.or_empty();
     if !conditions.is_empty() {
         text.line(0, "Conditions:");
         text.line(1, "Type\tStatus");
@@ -164,13 +148,14 @@ fn constraint_line(constraint: &TopologySpreadConstraint) -> String {
     let action = &constraint.when_unsatisfiable;
     let skew = constraint.max_skew;
     let selector = constraint.label_selector.as_ref();
-    let selector =
-        selector.map_or_else(String::new, |it| format!(" for selector {}", format_typed(Some(it))));
+    let selector = selector.map_or_else(String::new, |selector| {
+        format!(" for selector {}", format_typed(Some(selector)))
+    });
     format!("{key}:{action} when max skew {skew} is exceeded{selector}")
 }
 
 /// An ephemeral container has the fields of an ordinary one and is described like one.
-fn to_container(ephemeral: &podlab_model::core::EphemeralContainer) -> Container {
+fn to_container(ephemeral: &EphemeralContainer) -> Container {
     let ephemeral = ephemeral.clone();
     Container {
         name: ephemeral.name,

@@ -1,9 +1,11 @@
 //! The `Pod Template` section of `kubectl describe`.
 
-use super::writer::DescribeWriter;
-use super::{container, pod, volume};
 use podlab_engine::SimTime;
 use podlab_model::core::PodTemplateSpec;
+
+use super::writer::DescribeWriter;
+use super::{container, pod, volume};
+use crate::field::OptionalField;
 
 pub(super) fn describe(text: &mut DescribeWriter, template: &PodTemplateSpec) {
     let meta = template.metadata.clone().unwrap_or_default();
@@ -16,9 +18,7 @@ pub(super) fn describe(text: &mut DescribeWriter, template: &PodTemplateSpec) {
     }
     text.optional(1, "Service Account", spec.service_account_name.as_deref());
 
-    if let Some(containers) =
-        spec.init_containers.as_deref().filter(|containers| !containers.is_empty())
-    {
+    if let Some(containers) = spec.init_containers.non_empty() {
         container::describe(text, "Init Containers", containers, None, None);
     }
     container::describe(text, "Containers", &spec.containers, None, None);

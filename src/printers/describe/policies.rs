@@ -1,7 +1,5 @@
 //! `kubectl describe` for PodDisruptionBudgets, LimitRanges and NetworkPolicies.
 
-use super::container::int_or_string;
-use super::writer::DescribeWriter;
 use podlab_engine::SortedSet;
 use podlab_model::Meta;
 use podlab_model::core::{LimitRange, LimitRangeItem};
@@ -9,6 +7,10 @@ use podlab_model::metav1::LabelSelector;
 use podlab_model::networking::{NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort};
 use podlab_model::policy::PodDisruptionBudget;
 use podlab_model::selector::format_typed;
+
+use super::container::int_or_string;
+use super::writer::DescribeWriter;
+use crate::field::{NIL, OptionalField, UNSET};
 
 pub(super) fn describe_disruption_budget(text: &mut DescribeWriter, budget: &PodDisruptionBudget) {
     let spec = budget.spec.clone().unwrap_or_default();
@@ -24,7 +26,7 @@ pub(super) fn describe_disruption_budget(text: &mut DescribeWriter, budget: &Pod
     let selector = spec
         .selector
         .as_ref()
-        .map_or_else(|| "<unset>".into(), |selector| format_typed(Some(selector)));
+        .map_or_else(|| UNSET.into(), |selector| format_typed(Some(selector)));
     text.field(0, "Selector", selector);
 
     text.line(0, "Status:");
@@ -90,21 +92,26 @@ pub(super) fn describe_network_policy(text: &mut DescribeWriter, policy: &Networ
     let selector = selector.map_or_else(|| all.to_owned(), |selector| format_typed(Some(selector)));
     text.line(1, format_args!("PodSelector:     {selector}"));
 
-    let types = spec.policy_types.clone().unwrap_or_default();
-    let has = |type_: &str| types.iter().any(|one| one == type_);
-    if has("Ingress") {
+    let types = spec.policy_types.or_empty();
+    if types.iter().any(|type_| type_ == "Ingress") {
         text.line(1, "Allowing ingress traffic:");
-        let rules =
-            spec.ingress.iter().flatten().map(|rule| (rule.ports.as_deref(), rule.from.as_deref()));
+        let rules = spec
+            .ingress
+            .or_empty()
+            .iter()
+            .map(|rule| Rule { ports: rule.ports.or_empty(), peers: rule.from.or_empty() });
         write_rules(text, &rules.collect::<Vec<_>>(), &INGRESS);
     } else {
         text.line(1, "Not affecting ingress traffic");
     }
 
-    if has("Egress") {
+    if types.iter().any(|type_| type_ == "Egress") {
         text.line(1, "Allowing egress traffic:");
-        let rules =
-            spec.egress.iter().flatten().map(|rule| (rule.ports.as_deref(), rule.to.as_deref()));
+        let rules = spec
+            .egress
+            .or_empty()
+            .iter()
+            .map(|rule| Rule { ports: rule.ports.or_empty(), peers: rule.to.or_empty() });
         write_rules(text, &rules.collect::<Vec<_>>(), &EGRESS);
     } else {
         text.line(1, "Not affecting egress traffic");
@@ -128,26 +135,30 @@ struct Direction {
 const INGRESS: Direction = Direction { name: "ingress", peer_label: "From", peer_role: "source" };
 const EGRESS: Direction = Direction { name: "egress", peer_label: "To", peer_role: "destination" };
 
-type Rule<'r> = (Option<&'r [NetworkPolicyPort]>, Option<&'r [NetworkPolicyPeer]>);
+/// An ingress or an egress rule.
+struct Rule<'r> {
+    ports: &'r [NetworkPolicyPort],
+    peers: &'r [NetworkPolicyPeer],
+}
 
 fn write_rules(text: &mut DescribeWriter, rules: &[Rule<'_>], direction: &Direction) {
+    let Direction { name, peer_label, peer_role } = direction;
     if rules.is_empty() {
-        return text.line(
-            2,
-            format_args!("<none> (Selected pods are isolated for {} connectivity)", direction.name),
-        );
+        return text
+            .line(2, format_args!("<none> (Selected pods are isolated for {name} connectivity)"));
     }
-    for (index, (ports, peers)) in rules.iter().enumerate() {
+
+    for (index, &Rule { ports, peers }) in rules.iter().enumerate() {
         if index > 0 {
             text.line(2, "----------");
         }
 
-        let ports = ports.unwrap_or_default();
+        // In a rule, an empty list allows everything.
         if ports.is_empty() {
             text.line(2, "To Port: <any> (traffic allowed to all ports)");
         }
         for port in ports {
-            let number = port.port.as_ref().map_or_else(|| "<nil>".into(), int_or_string);
+            let number = port.port.as_ref().map_or_else(|| NIL.into(), int_or_string);
             let protocol = port.protocol.as_deref().unwrap_or("TCP");
             match port.end_port {
                 Some(end) => text.line(2, format_args!("To Port Range: {number}-{end}/{protocol}")),
@@ -155,19 +166,15 @@ fn write_rules(text: &mut DescribeWriter, rules: &[Rule<'_>], direction: &Direct
             }
         }
 
-        let peers = peers.unwrap_or_default();
         if peers.is_empty() {
             text.line(
                 2,
-                format_args!(
-                    "{}: <any> (traffic not restricted by {})",
-                    direction.peer_label, direction.peer_role
-                ),
+                format_args!("{peer_label}: <any> (traffic not restricted by {peer_role})"),
             );
         }
-        for one in peers {
-            text.line(2, format_args!("{}:", direction.peer_label));
-            write_peer(text, one);
+        for peer in peers {
+            text.line(2, format_args!("{peer_label}:"));
+            write_peer(text, peer);
         }
     }
 }
@@ -182,9 +189,6 @@ fn write_peer(text: &mut DescribeWriter, peer: &NetworkPolicyPeer) {
     if let Some(block) = &peer.ip_block {
         text.line(3, "IPBlock:");
         text.line(4, format_args!("CIDR: {}", block.cidr));
-        text.line(
-            4,
-            format_args!("Except: {}", block.except.clone().unwrap_or_default().join(", ")),
-        );
+        text.line(4, format_args!("Except: {}", block.except.or_empty().join(", ")));
     }
 }

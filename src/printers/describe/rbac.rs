@@ -1,11 +1,13 @@
 //! `kubectl describe` for roles and role bindings. Source: `roleDescriber`, `DescribePolicyRules`,
 //! `roleBindingDescriber`, `rbac/helpers.go`.
 
-use super::writer::DescribeWriter;
 use podlab_engine::Sort;
 use podlab_model::Meta;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::rbac::{PolicyRule, RoleRef, Subject};
+
+use super::writer::DescribeWriter;
+use crate::field::OptionalField;
 
 pub(super) fn describe_role(
     text: &mut DescribeWriter,
@@ -21,17 +23,11 @@ pub(super) fn describe_role(
         compact(rules.unwrap_or_default().iter().flat_map(break_down_rule).collect());
     rules.stable_sort_by_key(sort_key);
     for rule in &rules {
-        let list = |texts: &Option<Vec<String>>| texts.clone().unwrap_or_default().join(" ");
-        text.line(
-            1,
-            format_args!(
-                "{}\t[{}]\t[{}]\t[{}]",
-                format_resource(rule),
-                list(&rule.non_resource_urls),
-                list(&rule.resource_names),
-                rule.verbs.join(" ")
-            ),
-        );
+        let resource = format_resource(rule);
+        let urls = rule.non_resource_urls.or_empty().join(" ");
+        let names = rule.resource_names.or_empty().join(" ");
+        let verbs = rule.verbs.join(" ");
+        text.line(1, format_args!("{resource}\t[{urls}]\t[{names}]\t[{verbs}]"));
     }
 }
 
@@ -50,7 +46,7 @@ pub(super) fn describe_binding(
     text.line(1, "Kind\tName\tNamespace");
     text.line(1, "----\t----\t---------");
     for subject in subjects.unwrap_or_default() {
-        let namespace = subject.namespace.as_deref().unwrap_or_default();
+        let namespace = subject.namespace.or_empty();
         text.line(1, format_args!("{}\t{}\t{namespace}", subject.kind, subject.name));
     }
 }
@@ -63,30 +59,32 @@ fn write_header(text: &mut DescribeWriter, meta: &ObjectMeta) {
 
 /// One rule for each group, resource, name and URL. Source: `BreakdownRule`.
 fn break_down_rule(rule: &PolicyRule) -> Vec<PolicyRule> {
-    let list = |texts: &Option<Vec<String>>| texts.clone().unwrap_or_default();
     let mut simple = Vec::new();
-    for group in list(&rule.api_groups) {
-        for resource in list(&rule.resources) {
-            let one = |names: Option<Vec<String>>| PolicyRule {
+    for group in rule.api_groups.or_empty() {
+        for resource in rule.resources.or_empty() {
+            let unnamed = PolicyRule {
                 api_groups: Some(vec![group.clone()]),
                 resources: Some(vec![resource.clone()]),
-                resource_names: names,
                 verbs: rule.verbs.clone(),
-                non_resource_urls: None,
+                ..PolicyRule::default()
             };
-            let names = list(&rule.resource_names);
-            if names.is_empty() {
-                simple.push(one(None));
+            match rule.resource_names.non_empty() {
+                None => simple.push(unnamed),
+                Some(names) => simple.extend(names.iter().map(|name| PolicyRule {
+                    resource_names: Some(vec![name.clone()]),
+                    ..unnamed.clone()
+                })),
             }
-            simple.extend(names.into_iter().map(|name| one(Some(vec![name]))));
         }
     }
 
-    simple.extend(list(&rule.non_resource_urls).into_iter().map(|url| PolicyRule {
-        non_resource_urls: Some(vec![url]),
-        verbs: rule.verbs.clone(),
-        ..PolicyRule::default()
-    }));
+    for url in rule.non_resource_urls.or_empty() {
+        simple.push(PolicyRule {
+            non_resource_urls: Some(vec![url.clone()]),
+            verbs: rule.verbs.clone(),
+            ..PolicyRule::default()
+        });
+    }
     simple
 }
 
@@ -94,19 +92,10 @@ fn break_down_rule(rule: &PolicyRule) -> Vec<PolicyRule> {
 fn compact(rules: Vec<PolicyRule>) -> Vec<PolicyRule> {
     let mut compacted: Vec<PolicyRule> = Vec::new();
     for rule in rules {
-        let same = |other: &&mut PolicyRule| {
-            rule.non_resource_urls.is_none()
-                && other.api_groups == rule.api_groups
-                && other.resources == rule.resources
-                && other.resource_names == rule.resource_names
-        };
-        match compacted.iter_mut().find(same) {
+        match compacted.iter_mut().find(|known| can_merge(known, &rule)) {
             Some(known) => {
-                let new = rule
-                    .verbs
-                    .into_iter()
-                    .filter(|verb| !known.verbs.contains(verb))
-                    .collect::<Vec<_>>();
+                let mut new = rule.verbs;
+                new.retain(|verb| !known.verbs.contains(verb));
                 known.verbs.extend(new);
             }
             None => compacted.push(rule),
@@ -115,28 +104,34 @@ fn compact(rules: Vec<PolicyRule>) -> Vec<PolicyRule> {
     compacted
 }
 
+/// Rules about URLs are never merged.
+fn can_merge(known: &PolicyRule, rule: &PolicyRule) -> bool {
+    rule.non_resource_urls.is_none()
+        && known.api_groups == rule.api_groups
+        && known.resources == rule.resources
+        && known.resource_names == rule.resource_names
+}
+
 /// Source: `SortableRuleSlice` compares the rules as the generated code prints them.
 fn sort_key(rule: &PolicyRule) -> String {
-    let list = |texts: &Option<Vec<String>>| texts.clone().unwrap_or_default().join(" ");
     format!(
         "Verbs:[{}],APIGroups:[{}],Resources:[{}],ResourceNames:[{}],NonResourceURLs:[{}],",
         rule.verbs.join(" "),
-        list(&rule.api_groups),
-        list(&rule.resources),
-        list(&rule.resource_names),
-        list(&rule.non_resource_urls)
+        rule.api_groups.or_empty().join(" "),
+        rule.resources.or_empty().join(" "),
+        rule.resource_names.or_empty().join(" "),
+        rule.non_resource_urls.or_empty().join(" ")
     )
 }
 
 /// `deployments.apps`, `deployments.apps/scale`.
 fn format_resource(rule: &PolicyRule) -> String {
-    let first =
-        |texts: &Option<Vec<String>>| texts.iter().flatten().next().cloned().unwrap_or_default();
-    let group = first(&rule.api_groups);
-    let resource = first(&rule.resources);
+    let group = rule.api_groups.or_empty().first().map_or("", String::as_str);
+    let resource = rule.resources.or_empty().first().map_or("", String::as_str);
     if group.is_empty() {
-        return resource;
+        return resource.to_owned();
     }
+
     match resource.split_once('/') {
         Some((resource, subresource)) => format!("{resource}.{group}/{subresource}"),
         None => format!("{resource}.{group}"),

@@ -1,14 +1,16 @@
 //! `kubectl describe` for ReplicaSets.
 
-use super::pod::write_controlled_by;
-use super::pod_template;
-use super::related::Related;
-use super::workloads::write_pods_status;
-use super::writer::DescribeWriter;
 use podlab_model::Meta;
 use podlab_model::apps::ReplicaSet;
 use podlab_model::core::PodTemplateSpec;
 use podlab_model::selector::format_typed;
+
+use super::pod::write_controlled_by;
+use super::pod_template;
+use super::related::Related;
+use super::workloads::write_pods_status;
+use super::writer::{BriefCondition, DescribeWriter};
+use crate::field::OptionalField;
 
 pub(super) fn describe(text: &mut DescribeWriter, set: &ReplicaSet, related: &Related<'_>) {
     let spec = set.spec.clone().unwrap_or_default();
@@ -21,22 +23,19 @@ pub(super) fn describe(text: &mut DescribeWriter, set: &ReplicaSet, related: &Re
     text.annotations("Annotations", set.metadata.annotations.as_ref());
     write_controlled_by(text, &set.metadata);
 
-    text.field(
-        0,
-        "Replicas",
-        format_args!("{} current / {} desired", status.replicas, spec.replicas.unwrap_or(0)),
-    );
+    let desired = spec.replicas.unwrap_or(0);
+    text.field(0, "Replicas", format_args!("{} current / {desired} desired", status.replicas));
     write_pods_status(text, &set.metadata, related);
 
     pod_template::describe(text, spec.template.as_ref().unwrap_or(&PodTemplateSpec::default()));
-    let conditions = status.conditions.unwrap_or_default();
-    if !conditions.is_empty() {
-        text.line(0, "Conditions:");
-        text.line(1, "Type\tStatus\tReason");
-        text.line(1, "----\t------\t------");
-        for condition in conditions {
-            let reason = condition.reason.unwrap_or_default();
-            text.line(1, format_args!("{} \t{}\t{reason}", condition.type_, condition.status));
-        }
-    }
+    let conditions = status.conditions.or_empty().iter();
+    text.conditions(
+        conditions
+            .map(|condition| BriefCondition {
+                type_: &condition.type_,
+                status: &condition.status,
+                reason: condition.reason.or_empty(),
+            })
+            .collect(),
+    );
 }

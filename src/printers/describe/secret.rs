@@ -1,11 +1,13 @@
 //! `kubectl describe` for Secrets. Values are shown as sizes, except for a service account token.
 
-use super::writer::DescribeWriter;
 use podlab_model::core::Secret;
+
+use super::writer::DescribeWriter;
+use crate::field::OptionalField;
 
 pub(super) fn describe(text: &mut DescribeWriter, secret: &Secret) {
     text.header(&secret.metadata);
-    let type_ = secret.type_.as_deref().unwrap_or_default();
+    let type_ = secret.type_.or_empty();
     text.line(0, format_args!("\nType:\t{type_}"));
 
     text.line(0, "\nData\n====");

@@ -1,28 +1,22 @@
 //! `kubectl describe` for StorageClasses.
 
-use super::writer::{DescribeWriter, title_bool};
 use podlab_model::Meta;
-use podlab_model::selector::format_labels;
 use podlab_model::storage::StorageClass;
 
-const DEFAULT_CLASS_ANNOTATION: &str = "storageclass.kubernetes.io/is-default-class";
+use super::writer::{DescribeWriter, title_bool};
+use crate::field::{NONE, OptionalField, UNSET, labels_text};
+use crate::table::is_default_class;
 
 pub(super) fn describe(text: &mut DescribeWriter, class: &StorageClass) {
-    let map = |map: &Option<_>| format_labels(&map.clone().unwrap_or_default());
     text.field(0, "Name", class.metadata.name());
-    let is_default = class.metadata.annotation(DEFAULT_CLASS_ANNOTATION) == Some("true");
-    text.field(0, "IsDefaultClass", if is_default { "Yes" } else { "No" });
-    text.field(0, "Annotations", map(&class.metadata.annotations));
+    text.field(0, "IsDefaultClass", if is_default_class(class) { "Yes" } else { "No" });
+    text.field(0, "Annotations", labels_text(class.metadata.annotations.as_ref()));
     text.field(0, "Provisioner", &class.provisioner);
-    text.field(0, "Parameters", map(&class.parameters));
-    text.field(
-        0,
-        "AllowVolumeExpansion",
-        class.allow_volume_expansion.map_or("<unset>", title_bool),
-    );
+    text.field(0, "Parameters", labels_text(class.parameters.as_ref()));
+    text.field(0, "AllowVolumeExpansion", class.allow_volume_expansion.map_or(UNSET, title_bool));
 
-    match class.mount_options.as_deref().filter(|options| !options.is_empty()) {
-        None => text.field(0, "MountOptions", "<none>"),
+    match class.mount_options.non_empty() {
+        None => text.field(0, "MountOptions", NONE),
         Some(options) => {
             text.line(0, "MountOptions:");
             for option in options {
@@ -35,15 +29,12 @@ pub(super) fn describe(text: &mut DescribeWriter, class: &StorageClass) {
     text.optional(0, "VolumeBindingMode", class.volume_binding_mode.as_deref());
 
     let Some(topologies) = &class.allowed_topologies else { return };
-    text.field(0, "AllowedTopologies", if topologies.is_empty() { "<none>" } else { "" });
+    text.field(0, "AllowedTopologies", if topologies.is_empty() { NONE } else { "" });
     for (index, term) in topologies.iter().enumerate() {
         let expressions = term.match_label_expressions.iter().flatten();
         for expression in expressions {
-            text.field(
-                1,
-                &format!("Term {index}"),
-                format_args!("{} in [{}]", expression.key, expression.values.join(", ")),
-            );
+            let requirement = format!("{} in [{}]", expression.key, expression.values.join(", "));
+            text.field(1, &format!("Term {index}"), requirement);
         }
     }
 }

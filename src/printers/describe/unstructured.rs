@@ -3,12 +3,13 @@
 //!
 //! Source: `genericDescriber` and `printUnstructuredContent` of `describe.go`, `fatih/camelcase`.
 
-use podlab_engine::Sort;
 use serde_json::{Map, Value};
 
-use super::writer::DescribeWriter;
+use podlab_engine::Sort;
 use podlab_model::Object;
 use podlab_model::patch::go_print;
+
+use super::writer::DescribeWriter;
 
 /// Fields that are hidden or already in the header.
 const SKIPPED: [&str; 5] = [
@@ -33,11 +34,11 @@ fn write_fields(text: &mut DescribeWriter, level: usize, fields: &Map<String, Va
     names.stable_sort();
     for name in names {
         let path = format!("{path}.{name}");
-        let Some(value) = fields.get(name).filter(|_| !SKIPPED.contains(&path.as_str())) else {
+        if SKIPPED.contains(&path.as_str()) {
             continue;
-        };
+        }
 
-        match value {
+        match &fields[name] {
             Value::Object(inner) => {
                 text.line(level, format_args!("{}:", label(name)));
                 write_fields(text, level + 1, inner, &path);
@@ -62,6 +63,7 @@ fn label(field: &str) -> String {
     if field.chars().any(|letter| !letter.is_alphabetic() && letter != '-') {
         return field.to_owned();
     }
+
     let words = split_camel_case(field).into_iter().map(|word| {
         let upper = word.to_uppercase();
         if ACRONYMS.contains(&upper.as_str()) { upper } else { capitalize(&word) }
@@ -74,25 +76,32 @@ fn capitalize(word: &str) -> String {
     letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Class {
+    Lower,
+    Upper,
+    Other,
+}
+
+impl Class {
+    fn of(letter: char) -> Self {
+        if letter.is_lowercase() {
+            Self::Lower
+        } else if letter.is_uppercase() {
+            Self::Upper
+        } else {
+            Self::Other
+        }
+    }
+}
+
 /// `APIServer` becomes `API`, `Server`; `podIPs` becomes `pod`, `I`, `Ps`, as upstream.
 fn split_camel_case(field: &str) -> Vec<String> {
-    #[derive(Clone, Copy, PartialEq, Eq)]
-    enum Class {
-        Lower,
-        Upper,
-        Other,
-    }
-    let class = |letter: char| match letter {
-        letter if letter.is_lowercase() => Class::Lower,
-        letter if letter.is_uppercase() => Class::Upper,
-        _ => Class::Other,
-    };
-
     let mut runs: Vec<(Class, String)> = Vec::new();
     for letter in field.chars() {
         match runs.last_mut() {
-            Some((last, run)) if *last == class(letter) => run.push(letter),
-            _ => runs.push((class(letter), letter.to_string())),
+            Some((last, run)) if *last == Class::of(letter) => run.push(letter),
+            _ => runs.push((Class::of(letter), letter.to_string())),
         }
     }
 

@@ -3,13 +3,15 @@
 use std::collections::BTreeMap;
 use std::fmt::{Display, Write};
 
-use super::event::event_line;
-use super::related::Related;
-use crate::date;
-use crate::tabwriter::{Spacing, align, escape_terminal};
 use podlab_engine::{SimTime, Sort};
 use podlab_model::core::{Taint, Toleration};
 use podlab_model::{Meta, Object, metav1};
+
+use super::event::event_line;
+use super::related::Related;
+use crate::date;
+use crate::field::{NONE, OptionalField};
+use crate::tabwriter::{Spacing, align, escape_terminal};
 
 /// Longer annotations start on a new line (`maxAnnotationLen`).
 const ANNOTATION_LENGTH_MAX: usize = 140;
@@ -19,6 +21,13 @@ const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 pub(super) struct DescribeWriter {
     pub(super) now: SimTime,
     raw: String,
+}
+
+/// A condition of a workload, which is shown without its times and message.
+pub(super) struct BriefCondition<'c> {
+    pub(super) type_: &'c str,
+    pub(super) status: &'c str,
+    pub(super) reason: &'c str,
 }
 
 impl DescribeWriter {
@@ -47,14 +56,35 @@ impl DescribeWriter {
         self.line(level, format_args!("{name}:\t{value}"));
     }
 
-    /// [`DescribeWriter::field`], if there is a value.
+    /// [`DescribeWriter::field`], if there is a text that is not empty.
     pub(super) fn optional(&mut self, level: usize, name: &str, value: Option<&str>) {
         if let Some(value) = value.filter(|value| !value.is_empty()) {
             self.field(level, name, value);
         }
     }
 
-    /// A field of several lines.
+    /// [`DescribeWriter::field`], if there is a value, even a zero one.
+    pub(super) fn if_set(&mut self, level: usize, name: &str, value: Option<impl Display>) {
+        if let Some(value) = value {
+            self.field(level, name, value);
+        }
+    }
+
+    /// The table of conditions, if there are any.
+    pub(super) fn conditions(&mut self, conditions: Vec<BriefCondition<'_>>) {
+        if conditions.is_empty() {
+            return;
+        }
+
+        self.line(0, "Conditions:");
+        self.line(1, "Type\tStatus\tReason");
+        self.line(1, "----\t------\t------");
+        for BriefCondition { type_, status, reason } in conditions {
+            self.line(1, format_args!("{type_} \t{status}\t{reason}"));
+        }
+    }
+
+    /// A field of several lines, or `<none>`. Only the first line has the title.
     pub(super) fn multiline(&mut self, title: &str, lines: impl IntoIterator<Item = String>) {
         let mut prefix = format!("{title}:");
         for line in lines {
@@ -83,13 +113,12 @@ impl DescribeWriter {
             annotations.into_iter().flatten().filter(|(key, _)| *key != LAST_APPLIED)
         {
             let value = value.strip_suffix('\n').unwrap_or(value);
+            // A long value, or one of several lines, goes below its key.
             if value.len() + key.len() + 2 > ANNOTATION_LENGTH_MAX || value.contains('\n') {
                 lines.push(format!("{key}:"));
-                lines.extend(
-                    value
-                        .split('\n')
-                        .map(|line| format!("  {}", shorten(line, ANNOTATION_LENGTH_MAX - 2))),
-                );
+                for line in value.split('\n') {
+                    lines.push(format!("  {}", shorten(line, ANNOTATION_LENGTH_MAX - 2)));
+                }
             } else {
                 lines.push(format!("{key}: {value}"));
             }
@@ -110,16 +139,12 @@ impl DescribeWriter {
         let mut taints: Vec<&Taint> = taints.iter().collect();
         taints
             .stable_sort_by(|one, other| (&one.effect, &one.key).cmp(&(&other.effect, &other.key)));
-        let line = |taint: &Taint| match taint.value.as_deref() {
-            Some(value) if !value.is_empty() => format!("{}={value}:{}", taint.key, taint.effect),
-            _ => format!("{}:{}", taint.key, taint.effect),
-        };
-        self.multiline("Taints", taints.into_iter().map(line));
+        self.multiline("Taints", taints.into_iter().map(taint_line));
     }
 
     pub(super) fn tolerations(&mut self, title: &str, tolerations: Option<&[Toleration]>) {
         let mut tolerations: Vec<&Toleration> = tolerations.unwrap_or_default().iter().collect();
-        tolerations.stable_sort_by_key(|toleration| toleration.key.as_deref().unwrap_or_default());
+        tolerations.stable_sort_by_key(|toleration| toleration.key.or_empty());
         self.multiline(title, tolerations.into_iter().map(toleration_line));
     }
 
@@ -135,7 +160,7 @@ impl DescribeWriter {
     }
 
     pub(super) fn finalizers(&mut self, meta: &metav1::ObjectMeta) {
-        let finalizers = meta.finalizers.as_deref().unwrap_or_default();
+        let finalizers = meta.finalizers.or_empty();
         self.field(0, "Finalizers", format_args!("[{}]", finalizers.join(" ")));
     }
 
@@ -143,9 +168,10 @@ impl DescribeWriter {
         if !related.with_events {
             return;
         }
+
         let events = related.events_of(object);
         if events.is_empty() {
-            return self.field(0, "Events", "<none>");
+            return self.field(0, "Events", NONE);
         }
 
         self.line(0, "Events:");
@@ -157,20 +183,26 @@ impl DescribeWriter {
     }
 }
 
-fn toleration_line(toleration: &Toleration) -> String {
-    let text = |field: &Option<String>| field.clone().unwrap_or_default();
-    let key = text(&toleration.key);
-    let value = text(&toleration.value);
-    let effect = text(&toleration.effect);
+/// `key=value:NoSchedule`.
+fn taint_line(taint: &Taint) -> String {
+    match taint.value.non_empty() {
+        Some(value) => format!("{}={value}:{}", taint.key, taint.effect),
+        None => format!("{}:{}", taint.key, taint.effect),
+    }
+}
 
-    let mut line = key;
-    if !value.is_empty() {
+/// `key=value:NoSchedule`, or `key:NoExecute op=Exists for 300s`.
+fn toleration_line(toleration: &Toleration) -> String {
+    let value = toleration.value.non_empty();
+    let mut line = toleration.key.or_empty().to_owned();
+    if let Some(value) = value {
         line = format!("{line}={value}");
     }
-    if !effect.is_empty() {
+    if let Some(effect) = toleration.effect.non_empty() {
         line = format!("{line}:{effect}");
     }
-    if toleration.operator.as_deref() == Some("Exists") && value.is_empty() {
+
+    if toleration.operator.as_deref() == Some("Exists") && value.is_none() {
         line.push_str(if line.is_empty() { "op=Exists" } else { " op=Exists" });
     }
     if let Some(seconds) = toleration.toleration_seconds {
@@ -187,7 +219,7 @@ fn shorten(line: &str, length_max: usize) -> String {
 }
 
 pub(super) fn or_none(text: &str) -> &str {
-    if text.is_empty() { "<none>" } else { text }
+    if text.is_empty() { NONE } else { text }
 }
 
 pub(super) fn title_bool(value: bool) -> &'static str {

@@ -3,12 +3,14 @@
 //! Source: `printPod` of `pkg/printers/internalversion/printers.go` (v1.36).
 
 use podlab_engine::SimTime;
-use podlab_model::core::{Container, ContainerStateTerminated, ContainerStatus};
+use podlab_model::core::{ContainerStateTerminated, ContainerStatus};
 use podlab_model::metav1::Time;
 use podlab_model::pod_status::{CompactContainer, ContainerList, State};
+use podlab_model::resources::is_sidecar;
 use podlab_model::{Meta, Pod};
 
 use super::date;
+use crate::field::OptionalField;
 
 /// The state of a Pod as its row shows it.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,18 +35,16 @@ impl PodSummary {
     /// Most Pods of a large cluster simply run. Their row needs only the compact form of the
     /// status.
     fn of_running(pod: &Pod) -> Option<Self> {
-        let compact = pod
-            .status
-            .compact()
-            .filter(|compact| compact.extras.is_none() && pod.status.has_no_exits())?;
+        let compact = pod.status.compact()?;
+        let is_plain = compact.extras.is_none()
+            && pod.status.has_no_exits()
+            && pod.spec.init_containers.is_none()
+            && !pod.metadata.is_terminating()
+            && compact.containers.iter().all(is_running_app_container);
 
-        let runs = |one: &CompactContainer| {
-            one.list == ContainerList::App && matches!(one.state, State::Running { .. })
-        };
-        let is_plain = compact.containers.iter().all(runs) && pod.spec.init_containers.is_none();
-        (is_plain && !pod.metadata.is_terminating()).then(|| Self {
+        is_plain.then(|| Self {
             status: pod.phase().to_owned(),
-            ready: compact.containers.iter().filter(|one| one.is_ready).count(),
+            ready: compact.containers.iter().filter(|container| container.is_ready).count(),
             containers: pod.spec.containers.len(),
             restarts: 0,
             last_restart: None,
@@ -52,7 +52,7 @@ impl PodSummary {
     }
 
     fn of_any(pod: &Pod) -> Self {
-        let init = pod.spec.init_containers.as_deref().unwrap_or_default();
+        let init = pod.spec.init_containers.or_empty();
         let sidecars = init.iter().filter(|container| is_sidecar(container)).count();
         let containers = pod.spec.containers.len() + sidecars;
         let status = base_status(pod);
@@ -89,14 +89,11 @@ impl PodSummary {
 
     /// Returns whether the Pod is still initializing.
     fn read_init_containers(&mut self, pod: &Pod) -> bool {
-        let specs = pod.spec.init_containers.as_deref().unwrap_or_default();
-        let statuses = pod.status.init_container_statuses.as_deref().unwrap_or_default();
+        let specs = pod.spec.init_containers.or_empty();
+        let statuses = pod.status.init_container_statuses.or_empty();
         for (index, status) in statuses.iter().enumerate() {
             self.count_restarts(status);
 
-            let sidecar = specs
-                .iter()
-                .any(|container| container.name == status.name && is_sidecar(container));
             let state = status.state.as_ref();
             let terminated = state.and_then(|state| state.terminated.as_ref());
 
@@ -104,7 +101,7 @@ impl PodSummary {
                 continue;
             }
             // A sidecar that has started does not hold up the next init container.
-            if sidecar && status.started == Some(true) {
+            if is_of_sidecar(status, pod) && status.started == Some(true) {
                 self.ready += usize::from(status.ready);
                 continue;
             }
@@ -126,10 +123,8 @@ impl PodSummary {
     fn read_containers(&mut self, pod: &Pod) {
         self.restarts = 0;
         self.last_restart = None;
-        let specs = pod.spec.init_containers.as_deref().unwrap_or_default();
         for status in pod.status.init_container_statuses.iter().flatten() {
-            if specs.iter().any(|container| container.name == status.name && is_sidecar(container))
-            {
+            if is_of_sidecar(status, pod) {
                 self.count_restarts(status);
             }
         }
@@ -177,16 +172,21 @@ impl PodSummary {
             .last_state
             .as_ref()
             .and_then(|state| state.terminated.as_ref()?.finished_at.clone());
-        let is_later =
-            |ended: &Time| self.last_restart.as_ref().is_none_or(|last| last.0 < ended.0);
-        if let Some(ended) = ended.filter(is_later) {
+        if let Some(ended) = ended
+            && self.last_restart.as_ref().is_none_or(|last| last.0 < ended.0)
+        {
             self.last_restart = Some(ended);
         }
     }
 }
 
-fn is_sidecar(container: &Container) -> bool {
-    container.restart_policy.as_deref() == Some("Always")
+fn is_running_app_container(container: &CompactContainer) -> bool {
+    container.list == ContainerList::App && matches!(container.state, State::Running { .. })
+}
+
+fn is_of_sidecar(status: &ContainerStatus, pod: &Pod) -> bool {
+    let init = pod.spec.init_containers.or_empty();
+    init.iter().any(|container| container.name == status.name && is_sidecar(container))
 }
 
 /// The status before container states are considered.
@@ -195,7 +195,7 @@ fn base_status(pod: &Pod) -> String {
     if gated == Some("SchedulingGated") {
         return "SchedulingGated".into();
     }
-    let reason = pod.status.reason.as_deref().filter(|reason| !reason.is_empty());
+    let reason = pod.status.reason.non_empty();
     reason.unwrap_or_else(|| pod.phase()).to_owned()
 }
 

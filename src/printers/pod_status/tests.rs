@@ -2,8 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::PodSummary;
 use podlab_model::Pod;
+
+use super::PodSummary;
 
 fn summary(spec: Value, status: Value, meta: Value) -> (String, String, i32) {
     let pod: Pod =

@@ -1,12 +1,14 @@
 //! Rows of HorizontalPodAutoscalers and PodDisruptionBudgets.
 
-use super::{Column, NONE, UNSET, age, column, name};
 use podlab_engine::SimTime;
 use podlab_model::autoscaling::{
     HorizontalPodAutoscaler, MetricSpec, MetricStatus, MetricTarget, MetricValueStatus,
 };
-use podlab_model::metav1::IntOrString;
+use podlab_model::metav1::{IntOrString, WireQuantity};
 use podlab_model::policy::PodDisruptionBudget;
+
+use super::{Column, age, column, name};
+use crate::field::{NONE, OptionalField, UNSET, join_first, shown_or};
 
 const UNKNOWN: &str = "<unknown>";
 /// How many targets are shown.
@@ -28,11 +30,8 @@ pub(super) fn autoscaler_cells(scaler: &HorizontalPodAutoscaler, now: SimTime) -
     vec![
         name(&scaler.metadata),
         format!("{}/{}", spec.scale_target_ref.kind, spec.scale_target_ref.name),
-        format_targets(
-            spec.metrics.as_deref().unwrap_or_default(),
-            status.current_metrics.as_deref().unwrap_or_default(),
-        ),
-        spec.min_replicas.map_or_else(|| UNSET.into(), |min| min.to_string()),
+        format_targets(spec.metrics.or_empty(), status.current_metrics.or_empty()),
+        shown_or(spec.min_replicas, UNSET),
         spec.max_replicas.to_string(),
         status.current_replicas.unwrap_or(0).to_string(),
         age(&scaler.metadata, now),
@@ -45,33 +44,26 @@ fn format_targets(specs: &[MetricSpec], current: &[MetricStatus]) -> String {
         return NONE.into();
     }
 
+    // The controller reports the metrics in the order of the spec.
     let all: Vec<String> = specs
         .iter()
         .enumerate()
         .map(|(index, spec)| format_target(spec, current.get(index)))
         .collect();
-    let shown = all[..all.len().min(TARGETS_MAX)].join(", ");
-    match all.len().saturating_sub(TARGETS_MAX) {
-        0 => shown,
-        more => format!("{shown} + {more} more..."),
-    }
+    join_first(&all, TARGETS_MAX, ", ")
 }
 
 fn format_target(spec: &MetricSpec, current: Option<&MetricStatus>) -> String {
     if let Some(source) = &spec.resource {
-        let current =
-            current.and_then(|current| current.resource.as_ref()).map(|current| &current.current);
+        let current = current.and_then(|status| Some(&status.resource.as_ref()?.current));
         return format_resource_target(&source.name, &source.target, current);
     }
     if let Some(source) = &spec.container_resource {
-        let current = current
-            .and_then(|current| current.container_resource.as_ref())
-            .map(|current| &current.current);
+        let current = current.and_then(|status| Some(&status.container_resource.as_ref()?.current));
         return format_resource_target(&source.name, &source.target, current);
     }
     if let Some(source) = &spec.pods {
-        let current =
-            current.and_then(|current| current.pods.as_ref()).map(|current| &current.current);
+        let current = current.and_then(|status| Some(&status.pods.as_ref()?.current));
         return format!(
             "{}/{}",
             average_value(current),
@@ -79,10 +71,8 @@ fn format_target(spec: &MetricSpec, current: Option<&MetricStatus>) -> String {
         );
     }
 
-    let of_external =
-        current.and_then(|current| current.external.as_ref()).map(|current| &current.current);
-    let of_object =
-        current.and_then(|current| current.object.as_ref()).map(|current| &current.current);
+    let of_external = current.and_then(|status| Some(&status.external.as_ref()?.current));
+    let of_object = current.and_then(|status| Some(&status.object.as_ref()?.current));
     let (target, current) = match (&spec.external, &spec.object) {
         (Some(source), _) => (&source.target, of_external),
         (_, Some(source)) => (&source.target, of_object),
@@ -125,7 +115,7 @@ fn average_value(current: Option<&MetricValueStatus>) -> String {
         .map_or_else(|| UNKNOWN.into(), |value| value.0.clone())
 }
 
-fn quantity_or_zero(amount: Option<&podlab_model::metav1::WireQuantity>) -> String {
+fn quantity_or_zero(amount: Option<&WireQuantity>) -> String {
     amount.map_or_else(|| "0".into(), |amount| amount.0.clone())
 }
 
@@ -139,17 +129,20 @@ pub(super) const BUDGET_COLUMNS: &[Column] = &[
 
 pub(super) fn budget_cells(budget: &PodDisruptionBudget, now: SimTime) -> Vec<String> {
     let spec = budget.spec.clone().unwrap_or_default();
-    let share = |share: Option<IntOrString>| match share {
-        None => "N/A".to_owned(),
-        Some(IntOrString::Int(number)) => number.to_string(),
-        Some(IntOrString::String(text)) => text,
-    };
     let allowed = budget.status.as_ref().and_then(|status| status.disruptions_allowed).unwrap_or(0);
     vec![
         name(&budget.metadata),
-        share(spec.min_available),
-        share(spec.max_unavailable),
+        budget_limit(spec.min_available),
+        budget_limit(spec.max_unavailable),
         allowed.to_string(),
         age(&budget.metadata, now),
     ]
+}
+
+fn budget_limit(limit: Option<IntOrString>) -> String {
+    match limit {
+        None => "N/A".to_owned(),
+        Some(IntOrString::Int(number)) => number.to_string(),
+        Some(IntOrString::String(percent)) => percent,
+    }
 }

@@ -1,11 +1,13 @@
 //! Rows of Jobs and CronJobs.
 
-use super::{Column, NONE, UNSET, age, column, containers_and_images, date, name, text_or, wide};
 use podlab_engine::SimTime;
 use podlab_model::Meta;
 use podlab_model::age::human_seconds;
 use podlab_model::batch::{CronJob, Job};
 use podlab_model::selector::format_typed;
+
+use super::{Column, age, column, containers_and_images, date, name, text_or, wide};
+use crate::field::{NONE, OptionalField, UNSET};
 
 pub(super) const JOB_COLUMNS: &[Column] = &[
     column("Name"),
@@ -34,19 +36,21 @@ pub(super) fn job_cells(job: &Job, now: SimTime) -> Vec<String> {
 }
 
 fn job_status(job: &Job) -> &'static str {
-    let conditions =
-        job.status.as_ref().and_then(|status| status.conditions.as_deref()).unwrap_or_default();
-    let has_condition =
-        |type_: &str| conditions.iter().any(|one| one.type_ == type_ && one.status == "True");
-    match () {
-        () if has_condition("Complete") => "Complete",
-        () if has_condition("Failed") => "Failed",
-        () if job.metadata.is_terminating() => "Terminating",
-        () if has_condition("Suspended") => "Suspended",
-        () if has_condition("FailureTarget") => "FailureTarget",
-        () if has_condition("SuccessCriteriaMet") => "SuccessCriteriaMet",
-        () => "Running",
-    }
+    // An end that is reached comes before the deletion, and one that is only announced after it.
+    let candidates = [
+        ("Complete", has_condition(job, "Complete")),
+        ("Failed", has_condition(job, "Failed")),
+        ("Terminating", job.metadata.is_terminating()),
+        ("Suspended", has_condition(job, "Suspended")),
+        ("FailureTarget", has_condition(job, "FailureTarget")),
+        ("SuccessCriteriaMet", has_condition(job, "SuccessCriteriaMet")),
+    ];
+    candidates.into_iter().find(|(_, applies)| *applies).map_or("Running", |(status, _)| status)
+}
+
+fn has_condition(job: &Job, type_: &str) -> bool {
+    let mut conditions = job.status.iter().flat_map(|status| status.conditions.or_empty());
+    conditions.any(|condition| condition.type_ == type_ && condition.status == "True")
 }
 
 fn completions(job: &Job) -> String {
@@ -54,6 +58,7 @@ fn completions(job: &Job) -> String {
     let succeeded = job.status.as_ref().and_then(|status| status.succeeded).unwrap_or(0);
     match (spec.completions, spec.parallelism.unwrap_or(0)) {
         (Some(completions), _) => format!("{succeeded}/{completions}"),
+        // Without `completions`, one success completes the Job.
         (None, parallelism) if parallelism > 1 => format!("{succeeded}/1 of {parallelism}"),
         (None, _) => format!("{succeeded}/1"),
     }

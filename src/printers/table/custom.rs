@@ -5,13 +5,14 @@
 
 use serde_json::Value;
 
-use super::{date, name};
 use podlab_engine::SimTime;
 use podlab_model::CustomObject;
 use podlab_model::custom_kind::CellSource;
 use podlab_model::jsonpath::format_value;
 use podlab_model::metav1::Time;
 use podlab_model::metrics::PodMetrics;
+
+use super::{date, name};
 
 pub(super) fn cells(object: &CustomObject, now: SimTime) -> Vec<String> {
     if let Some(pod) = PodMetrics::from_custom(object) {
@@ -36,10 +37,10 @@ fn cell(source: &CellSource, object: &Value, now: SimTime) -> String {
 
     match (source.type_.as_str(), &value) {
         ("string", _) => format_value(&value),
-        ("integer", Value::Number(number)) => number.as_i64().map_or_else(
-            || format!("{:.0}", number.as_f64().unwrap_or(0.0).trunc()),
-            |it| it.to_string(),
-        ),
+        ("integer", Value::Number(number)) => match number.as_i64() {
+            Some(integer) => integer.to_string(),
+            None => format!("{:.0}", number.as_f64().unwrap_or(0.0).trunc()),
+        },
         ("number", Value::Number(_)) | ("boolean", Value::Bool(_)) => value.to_string(),
         ("date", Value::String(text)) => match text.parse() {
             Ok(at) => date::since(Some(&Time(at)), now),

@@ -1,9 +1,11 @@
 //! Rows of Events.
 
-use super::{Column, column, name, wide};
-use crate::date::{since, since_micro};
 use podlab_engine::SimTime;
 use podlab_model::core::Event;
+
+use super::{Column, column, name, wide};
+use crate::date::{since, since_micro};
+use crate::field::OptionalField;
 
 pub(super) const COLUMNS: &[Column] = &[
     column("Last Seen"),
@@ -35,10 +37,10 @@ pub(super) fn cells(event: &Event, now: SimTime) -> Vec<String> {
     };
 
     let involved = &event.involved_object;
-    let kind = involved.kind.as_deref().unwrap_or_default().to_lowercase();
-    let object = match involved.name.as_deref() {
-        Some(name) if !name.is_empty() => format!("{kind}/{name}"),
-        _ => kind,
+    let kind = involved.kind.or_empty().to_lowercase();
+    let object = match involved.name.non_empty() {
+        Some(name) => format!("{kind}/{name}"),
+        None => kind,
     };
 
     vec![
@@ -48,7 +50,7 @@ pub(super) fn cells(event: &Event, now: SimTime) -> Vec<String> {
         object,
         involved.field_path.clone().unwrap_or_default(),
         source(event),
-        event.message.as_deref().unwrap_or_default().trim().to_owned(),
+        event.message.or_empty().trim().to_owned(),
         first,
         count.to_string(),
         name(&event.metadata),
@@ -58,12 +60,9 @@ pub(super) fn cells(event: &Event, now: SimTime) -> Vec<String> {
 /// The reporting component and instance: `kubelet, node-1`.
 fn source(event: &Event) -> String {
     let source = event.source.clone().unwrap_or_default();
-    let (component, instance) = match source.component.filter(|component| !component.is_empty()) {
-        Some(component) => (component, source.host.unwrap_or_default()),
-        None => (
-            event.reporting_component.clone().unwrap_or_default(),
-            event.reporting_instance.clone().unwrap_or_default(),
-        ),
+    let (component, instance) = match source.component.non_empty() {
+        Some(component) => (component, source.host.or_empty()),
+        None => (event.reporting_component.or_empty(), event.reporting_instance.or_empty()),
     };
-    if instance.is_empty() { component } else { format!("{component}, {instance}") }
+    if instance.is_empty() { component.to_owned() } else { format!("{component}, {instance}") }
 }

@@ -1,6 +1,5 @@
 //! Rows of admission webhooks and policies, APIServices and CustomResourceDefinitions.
 
-use super::{Column, UNSET, age, column, name};
 use podlab_engine::SimTime;
 use podlab_model::admissionregistration::{
     MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding, MutatingWebhookConfiguration,
@@ -10,6 +9,9 @@ use podlab_model::admissionregistration::{
 use podlab_model::apiregistration::APIService;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::selector::format_typed;
+
+use super::{Column, age, column, name};
+use crate::field::{OptionalField, UNSET};
 
 pub(super) const WEBHOOK_COLUMNS: &[Column] = &[column("Name"), column("Webhooks"), column("Age")];
 
@@ -62,13 +64,10 @@ pub(super) fn mutating_policy_cells(policy: &MutatingAdmissionPolicy, now: SimTi
 }
 
 fn param_kind(kind: Option<&ParamKind>) -> String {
-    kind.map_or_else(
-        || UNSET.into(),
-        |kind| {
-            let text = |text: &Option<String>| text.clone().unwrap_or_default();
-            format!("{}/{}", text(&kind.api_version), text(&kind.kind))
-        },
-    )
+    match kind {
+        Some(kind) => format!("{}/{}", kind.api_version.or_empty(), kind.kind.or_empty()),
+        None => UNSET.into(),
+    }
 }
 
 pub(super) const POLICY_BINDING_COLUMNS: &[Column] =
@@ -110,28 +109,18 @@ pub(super) const API_SERVICE_COLUMNS: &[Column] =
     &[column("Name"), column("Service"), column("Available"), column("Age")];
 
 pub(super) fn api_service_cells(service: &APIService, now: SimTime) -> Vec<String> {
-    let spec = service.spec.clone().unwrap_or_default();
-    let backend = spec.service.map_or_else(
-        || "Local".into(),
-        |service| {
-            format!(
-                "{}/{}",
-                service.namespace.unwrap_or_default(),
-                service.name.unwrap_or_default()
-            )
-        },
-    );
+    // An API without a Service is served by the API server itself.
+    let backend = match service.spec.as_ref().and_then(|spec| spec.service.as_ref()) {
+        Some(backend) => format!("{}/{}", backend.namespace.or_empty(), backend.name.or_empty()),
+        None => "Local".into(),
+    };
 
-    let conditions =
-        service.status.as_ref().and_then(|status| status.conditions.as_deref()).unwrap_or_default();
-    let available = conditions.iter().find(|one| one.type_ == "Available");
-    let available = available.map_or_else(
-        || "Unknown".into(),
-        |one| match one.status.as_str() {
-            "True" => "True".into(),
-            status => format!("{status} ({})", one.reason.clone().unwrap_or_default()),
-        },
-    );
+    let mut conditions = service.status.iter().flat_map(|status| status.conditions.or_empty());
+    let available = match conditions.find(|condition| condition.type_ == "Available") {
+        Some(condition) if condition.status == "True" => "True".into(),
+        Some(condition) => format!("{} ({})", condition.status, condition.reason.or_empty()),
+        None => "Unknown".into(),
+    };
 
     vec![name(&service.metadata), backend, available, age(&service.metadata, now)]
 }

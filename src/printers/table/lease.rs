@@ -1,8 +1,9 @@
 //! Rows of Leases.
 
-use super::{Column, age, column, name};
 use podlab_engine::SimTime;
 use podlab_model::coordination::Lease;
+
+use super::{Column, age, column, name};
 
 pub(super) const COLUMNS: &[Column] = &[column("Name"), column("Holder"), column("Age")];
 

@@ -4,10 +4,12 @@
 //! with `-o wide`.
 
 use podlab_engine::SimTime;
-pub use podlab_model::Column;
 use podlab_model::{Kind, Meta, Object, core};
 
 use super::date;
+use crate::field::{OptionalField, join_first};
+
+pub use podlab_model::Column;
 
 mod autoscaling;
 mod batch;
@@ -36,12 +38,11 @@ mod storage;
 mod storage_class;
 mod workloads;
 
+pub(crate) use networking::ingress_addresses;
 pub use node::roles as node_roles;
 pub use persistent_volume::access_modes;
 pub use requests::certificate_state;
-
-const NONE: &str = "<none>";
-const UNSET: &str = "<unset>";
+pub(crate) use storage_class::is_default_class;
 
 /// Columns of kinds for which upstream has no printer of their own.
 const DEFAULT_COLUMNS: &[Column] = &[column("Name"), column("Age")];
@@ -219,8 +220,7 @@ fn containers_and_images(template: Option<&core::PodTemplateSpec>) -> [String; 2
     let spec = template.and_then(|template| template.spec.as_ref());
     let containers = spec.map(|spec| spec.containers.as_slice()).unwrap_or_default();
     let names: Vec<&str> = containers.iter().map(|container| container.name.as_str()).collect();
-    let images: Vec<&str> =
-        containers.iter().map(|container| container.image.as_deref().unwrap_or_default()).collect();
+    let images: Vec<&str> = containers.iter().map(|container| container.image.or_empty()).collect();
     [names.join(","), images.join(",")]
 }
 
@@ -230,7 +230,5 @@ fn join_truncated(list: &[String], absent: &str) -> String {
     if list.is_empty() {
         return absent.to_owned();
     }
-    let shown = list[..list.len().min(SHOWN_MAX)].join(",");
-    let more = list.len().saturating_sub(SHOWN_MAX);
-    if more > 0 { format!("{shown} + {more} more...") } else { shown }
+    join_first(list, SHOWN_MAX, ",")
 }

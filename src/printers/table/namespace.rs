@@ -1,8 +1,9 @@
 //! Rows of Namespaces.
 
-use super::{Column, age, column, name};
 use podlab_engine::SimTime;
 use podlab_model::core::Namespace;
+
+use super::{Column, age, column, name};
 
 pub(super) const COLUMNS: &[Column] = &[column("Name"), column("Status"), column("Age")];
 

@@ -1,10 +1,12 @@
 //! Rows of Ingresses, IngressClasses, NetworkPolicies, Endpoints, IPAddresses and ServiceCIDRs.
 
-use super::{Column, NONE, age, column, join_truncated, name, text_or};
 use podlab_engine::SimTime;
 use podlab_model::core::Endpoints;
 use podlab_model::networking::{IPAddress, Ingress, IngressClass, NetworkPolicy, ServiceCIDR};
 use podlab_model::selector::format_typed;
+
+use super::{Column, age, column, join_truncated, name, text_or};
+use crate::field::{NONE, OptionalField};
 
 pub(super) const INGRESS_COLUMNS: &[Column] = &[
     column("Name"),
@@ -29,17 +31,19 @@ pub(super) fn ingress_cells(ingress: &Ingress, now: SimTime) -> Vec<String> {
         name(&ingress.metadata),
         text_or(spec.ingress_class_name.as_deref(), NONE),
         join_truncated(&hosts, "*"),
-        load_balancer_addresses(ingress),
+        ingress_addresses(ingress),
         if has_tls { "80, 443" } else { "80" }.to_owned(),
         age(&ingress.metadata, now),
     ]
 }
 
-fn load_balancer_addresses(ingress: &Ingress) -> String {
+pub(crate) fn ingress_addresses(ingress: &Ingress) -> String {
     let status = ingress.status.as_ref().and_then(|status| status.load_balancer.as_ref());
     let points = status.and_then(|balancer| balancer.ingress.as_deref()).unwrap_or_default();
-    let list: Vec<&str> =
-        points.iter().filter_map(|one| one.ip.as_deref().or(one.hostname.as_deref())).collect();
+    let list: Vec<&str> = points
+        .iter()
+        .filter_map(|point| point.ip.as_deref().or(point.hostname.as_deref()))
+        .collect();
     list.join(",")
 }
 
@@ -74,21 +78,23 @@ pub(super) const ENDPOINTS_COLUMNS: &[Column] =
 pub(super) fn endpoints_cells(endpoints: &Endpoints, now: SimTime) -> Vec<String> {
     let mut list = Vec::new();
     for subset in endpoints.subsets.iter().flatten() {
-        let addresses = || subset.addresses.iter().flatten().map(|address| &address.ip);
-        match subset.ports.as_deref().filter(|ports| !ports.is_empty()) {
-            None => list.extend(addresses().cloned()),
-            Some(ports) => {
-                for port in ports {
-                    list.extend(addresses().map(|address| match address.contains(':') {
-                        true => format!("[{address}]:{}", port.port),
-                        false => format!("{address}:{}", port.port),
-                    }));
-                }
-            }
+        let addresses = subset.addresses.or_empty();
+
+        // The Endpoints of a headless Service may have no ports.
+        if subset.ports.non_empty().is_none() {
+            list.extend(addresses.iter().map(|address| address.ip.clone()));
+        }
+        for port in subset.ports.or_empty() {
+            list.extend(addresses.iter().map(|address| host_and_port(&address.ip, port.port)));
         }
     }
 
     vec![name(&endpoints.metadata), join_truncated(&list, NONE), age(&endpoints.metadata, now)]
+}
+
+/// An IPv6 address gets brackets.
+fn host_and_port(ip: &str, port: i32) -> String {
+    if ip.contains(':') { format!("[{ip}]:{port}") } else { format!("{ip}:{port}") }
 }
 
 pub(super) const IP_ADDRESS_COLUMNS: &[Column] =
@@ -96,10 +102,9 @@ pub(super) const IP_ADDRESS_COLUMNS: &[Column] =
 
 pub(super) fn ip_address_cells(address: &IPAddress, now: SimTime) -> Vec<String> {
     let parent = &address.spec.parent_ref;
-    let parts = [parent.group.as_deref().unwrap_or_default(), &parent.resource];
     let parts =
-        parts.into_iter().chain([parent.namespace.as_deref().unwrap_or_default(), &parent.name]);
-    let parts: Vec<&str> = parts.filter(|part| !part.is_empty()).collect();
+        [parent.group.or_empty(), &parent.resource, parent.namespace.or_empty(), &parent.name];
+    let parts: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
     vec![name(&address.metadata), parts.join("/"), age(&address.metadata, now)]
 }
 

@@ -1,10 +1,12 @@
 //! Rows of Nodes.
 
-use super::{Column, NONE, age, column, name, text_or, wide};
 use podlab_engine::{SimTime, SortedSet};
-use podlab_model::core::Node;
+use podlab_model::core::{Node, NodeSystemInfo};
 use podlab_model::node::NodeExt;
 use podlab_model::{Meta, metav1};
+
+use super::{Column, age, column, name, text_or, wide};
+use crate::field::NONE;
 
 pub(super) const COLUMNS: &[Column] = &[
     column("Name"),
@@ -27,15 +29,14 @@ const ROLE_LABEL: &str = "kubernetes.io/role";
 const UNKNOWN: &str = "<unknown>";
 
 pub(super) fn cells(node: &Node, now: SimTime) -> Vec<String> {
+    let unreported = NodeSystemInfo::default();
     let info = node.status.as_ref().and_then(|status| status.node_info.as_ref());
-    let text = |field: fn(&podlab_model::core::NodeSystemInfo) -> &String| {
-        info.map(|info| field(info).as_str())
-    };
-    let kernel = match (text(|info| &info.kernel_version), text(|info| &info.architecture)) {
-        (Some(kernel), Some(architecture)) if !kernel.is_empty() && !architecture.is_empty() => {
-            format!("{kernel} ({architecture})")
-        }
-        (kernel, _) => text_or(kernel, UNKNOWN),
+    let info = info.unwrap_or(&unreported);
+
+    let kernel = if info.kernel_version.is_empty() || info.architecture.is_empty() {
+        text_or(Some(&info.kernel_version), UNKNOWN)
+    } else {
+        format!("{} ({})", info.kernel_version, info.architecture)
     };
 
     vec![
@@ -43,12 +44,12 @@ pub(super) fn cells(node: &Node, now: SimTime) -> Vec<String> {
         status(node),
         text_or(Some(&roles(&node.metadata).join(",")), NONE),
         age(&node.metadata, now),
-        text_or(text(|info| &info.kubelet_version), ""),
+        info.kubelet_version.clone(),
         address(node, "InternalIP"),
         address(node, "ExternalIP"),
-        text_or(text(|info| &info.os_image), UNKNOWN),
+        text_or(Some(&info.os_image), UNKNOWN),
         kernel,
-        text_or(text(|info| &info.container_runtime_version), UNKNOWN),
+        text_or(Some(&info.container_runtime_version), UNKNOWN),
     ]
 }
 

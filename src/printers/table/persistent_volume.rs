@@ -1,9 +1,11 @@
 //! Rows of PersistentVolumes.
 
-use super::{Column, UNSET, age, column, name, text_or, wide};
 use podlab_engine::SimTime;
 use podlab_model::Meta;
 use podlab_model::core::PersistentVolume;
+
+use super::{Column, age, column, name, text_or, wide};
+use crate::field::{OptionalField, UNSET};
 
 pub(super) const COLUMNS: &[Column] = &[
     column("Name"),
@@ -22,11 +24,14 @@ pub(super) const COLUMNS: &[Column] = &[
 pub(super) fn cells(volume: &PersistentVolume, now: SimTime) -> Vec<String> {
     let spec = volume.spec.clone().unwrap_or_default();
     let status = volume.status.clone().unwrap_or_default();
-    let text = |reference: Option<String>| reference.unwrap_or_default();
-    let phase =
-        if volume.metadata.is_terminating() { "Terminating".into() } else { text(status.phase) };
-    let claim =
-        spec.claim_ref.map(|claim| format!("{}/{}", text(claim.namespace), text(claim.name)));
+    let phase = if volume.metadata.is_terminating() {
+        "Terminating".into()
+    } else {
+        status.phase.unwrap_or_default()
+    };
+    let claim = spec
+        .claim_ref
+        .map(|claim| format!("{}/{}", claim.namespace.or_empty(), claim.name.or_empty()));
 
     vec![
         name(&volume.metadata),
@@ -34,12 +39,12 @@ pub(super) fn cells(volume: &PersistentVolume, now: SimTime) -> Vec<String> {
             .and_then(|capacity| capacity.get("storage").map(|size| size.0.clone()))
             .unwrap_or_default(),
         access_modes(spec.access_modes.as_deref()),
-        text(spec.persistent_volume_reclaim_policy),
+        spec.persistent_volume_reclaim_policy.unwrap_or_default(),
         phase,
-        text(claim),
-        text(spec.storage_class_name),
+        claim.unwrap_or_default(),
+        spec.storage_class_name.unwrap_or_default(),
         text_or(spec.volume_attributes_class_name.as_deref(), UNSET),
-        text(status.reason),
+        status.reason.unwrap_or_default(),
         age(&volume.metadata, now),
         text_or(spec.volume_mode.as_deref(), UNSET),
     ]

@@ -1,9 +1,11 @@
 //! Rows of PersistentVolumeClaims.
 
-use super::{Column, UNSET, access_modes, age, column, name, text_or, wide};
 use podlab_engine::SimTime;
 use podlab_model::Meta;
 use podlab_model::core::PersistentVolumeClaim;
+
+use super::{Column, access_modes, age, column, name, text_or, wide};
+use crate::field::UNSET;
 
 pub(super) const COLUMNS: &[Column] = &[
     column("Name"),

@@ -1,9 +1,11 @@
 //! Rows of Pods.
 
-use super::{Column, NONE, age, column, name, text_or, wide};
-use crate::PodSummary;
 use podlab_engine::SimTime;
 use podlab_model::Pod;
+
+use super::{Column, age, column, name, text_or, wide};
+use crate::PodSummary;
+use crate::field::{NONE, OptionalField};
 
 pub(super) const COLUMNS: &[Column] = &[
     column("Name"),
@@ -34,12 +36,13 @@ pub(super) fn cells(pod: &Pod, now: SimTime) -> Vec<String> {
 }
 
 fn readiness_gates(pod: &Pod) -> String {
-    let gates = pod.spec.readiness_gates.as_deref().unwrap_or_default();
+    let gates = pod.spec.readiness_gates.or_empty();
     if gates.is_empty() {
         return NONE.into();
     }
-    let is_true = |gate: &&podlab_model::core::PodReadinessGate| {
+
+    let open = gates.iter().filter(|gate| {
         pod.condition(&gate.condition_type).is_some_and(|condition| condition.status == "True")
-    };
-    format!("{}/{}", gates.iter().filter(is_true).count(), gates.len())
+    });
+    format!("{}/{}", open.count(), gates.len())
 }

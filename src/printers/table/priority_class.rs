@@ -1,8 +1,9 @@
 //! Rows of PriorityClasses.
 
-use super::{Column, age, column, name, text_or};
 use podlab_engine::SimTime;
 use podlab_model::scheduling::PriorityClass;
+
+use super::{Column, age, column, name, text_or};
 
 pub(super) const COLUMNS: &[Column] = &[
     column("Name"),

@@ -1,9 +1,10 @@
 //! Rows of ReplicaSets.
 
-use super::{Column, age, column, containers_and_images, name, wide};
 use podlab_engine::SimTime;
 use podlab_model::apps::ReplicaSet;
 use podlab_model::selector::format_typed;
+
+use super::{Column, age, column, containers_and_images, name, wide};
 
 pub(super) const COLUMNS: &[Column] = &[
     column("Name"),

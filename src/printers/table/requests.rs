@@ -1,13 +1,15 @@
 //! Rows of CertificateSigningRequests, FlowSchemas, PriorityLevelConfigurations, ResourceClaims and
 //! ResourceSlices.
 
-use super::{Column, NONE, age, column, name, text_or};
 use podlab_engine::SimTime;
 use podlab_model::Meta;
 use podlab_model::age::human_seconds;
 use podlab_model::certificates::CertificateSigningRequest;
 use podlab_model::flowcontrol::{FlowSchema, PriorityLevelConfiguration};
 use podlab_model::resource::{ResourceClaim, ResourceSlice};
+
+use super::{Column, age, column, name, text_or};
+use crate::field::{NONE, OptionalField, UNSET, shown_or};
 
 pub(super) const CSR_COLUMNS: &[Column] = &[
     column("Name"),
@@ -35,16 +37,13 @@ pub(super) fn csr_cells(request: &CertificateSigningRequest, now: SimTime) -> Ve
 #[must_use]
 pub fn certificate_state(request: &CertificateSigningRequest) -> String {
     let status = request.status.clone().unwrap_or_default();
-    let conditions = status.conditions.unwrap_or_default();
-    let has = |type_: &str| conditions.iter().any(|one| one.type_ == type_);
+    let types: Vec<&str> =
+        status.conditions.or_empty().iter().map(|condition| condition.type_.as_str()).collect();
 
-    let mut state = match () {
-        () if has("Denied") => "Denied",
-        () if has("Approved") => "Approved",
-        () => "Pending",
-    }
-    .to_owned();
-    if has("Failed") {
+    // A denial takes precedence over an approval.
+    let decision = ["Denied", "Approved"].into_iter().find(|type_| types.contains(type_));
+    let mut state = decision.unwrap_or("Pending").to_owned();
+    if types.contains(&"Failed") {
         state.push_str(",Failed");
     }
     if status.certificate.is_some_and(|certificate| !certificate.0.is_empty()) {
@@ -66,14 +65,15 @@ pub(super) fn flow_schema_cells(schema: &FlowSchema, now: SimTime) -> Vec<String
     let spec = schema.spec.clone().unwrap_or_default();
     let conditions =
         schema.status.as_ref().and_then(|status| status.conditions.as_deref()).unwrap_or_default();
-    let dangling = conditions.iter().find(|one| one.type_.as_deref() == Some("Dangling"));
+    let dangling =
+        conditions.iter().find(|condition| condition.type_.as_deref() == Some("Dangling"));
     vec![
         name(&schema.metadata),
         text_or(Some(&spec.priority_level_configuration.name), NONE),
         spec.matching_precedence.unwrap_or(0).to_string(),
         text_or(spec.distinguisher_method.as_ref().map(|method| method.type_.as_str()), NONE),
         age(&schema.metadata, now),
-        dangling.and_then(|one| one.status.clone()).unwrap_or_else(|| "?".into()),
+        dangling.and_then(|condition| condition.status.clone()).unwrap_or_else(|| "?".into()),
     ]
 }
 
@@ -92,18 +92,16 @@ pub(super) fn priority_level_cells(
     now: SimTime,
 ) -> Vec<String> {
     let spec = level.spec.clone().unwrap_or_default();
-    let number =
-        |number: Option<i32>| number.map_or_else(|| NONE.into(), |number| number.to_string());
     let limited = spec.limited.unwrap_or_default();
     let queuing = limited.limit_response.and_then(|response| response.queuing).unwrap_or_default();
     let shares = limited.nominal_concurrency_shares;
     vec![
         name(&level.metadata),
         spec.type_,
-        number(shares),
-        number(queuing.queues),
-        number(queuing.hand_size),
-        number(queuing.queue_length_limit),
+        shown_or(shares, NONE),
+        shown_or(queuing.queues, NONE),
+        shown_or(queuing.hand_size, NONE),
+        shown_or(queuing.queue_length_limit, NONE),
         age(&level.metadata, now),
     ]
 }
@@ -135,7 +133,7 @@ pub(super) fn resource_slice_cells(slice: &ResourceSlice, now: SimTime) -> Vec<S
     let spec = &slice.spec;
     vec![
         name(&slice.metadata),
-        text_or(spec.node_name.as_deref(), "<unset>"),
+        text_or(spec.node_name.as_deref(), UNSET),
         spec.driver.clone(),
         spec.pool.name.clone(),
         age(&slice.metadata, now),

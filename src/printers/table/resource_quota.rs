@@ -1,8 +1,9 @@
 //! Rows of ResourceQuotas.
 
-use super::{Column, age, column, name};
 use podlab_engine::SimTime;
 use podlab_model::core::ResourceQuota;
+
+use super::{Column, age, column, name};
 
 pub(super) const COLUMNS: &[Column] =
     &[column("Name"), column("Request"), column("Limit"), column("Age")];

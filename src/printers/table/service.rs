@@ -1,9 +1,10 @@
 //! Rows of Services.
 
-use super::{Column, NONE, age, column, name, text_or, wide};
 use podlab_engine::SimTime;
-use podlab_model::core::{Service, ServiceSpec};
-use podlab_model::selector::format_labels;
+use podlab_model::core::{Service, ServicePort, ServiceSpec};
+
+use super::{Column, age, column, name, text_or, wide};
+use crate::field::{NONE, OptionalField, labels_text};
 
 pub(super) const COLUMNS: &[Column] = &[
     column("Name"),
@@ -25,12 +26,12 @@ pub(super) fn cells(service: &Service, now: SimTime) -> Vec<String> {
         external_ip(service, &spec),
         ports(&spec),
         age(&service.metadata, now),
-        format_labels(&spec.selector.unwrap_or_default()),
+        labels_text(spec.selector.as_ref()),
     ]
 }
 
 fn external_ip(service: &Service, spec: &ServiceSpec) -> String {
-    let external = spec.external_ips.clone().unwrap_or_default();
+    let external = spec.external_ips.or_empty();
     match spec.type_.as_deref() {
         Some("ExternalName") => spec.external_name.clone().unwrap_or_default(),
         Some("LoadBalancer") => {
@@ -49,19 +50,23 @@ fn external_ip(service: &Service, spec: &ServiceSpec) -> String {
 fn balancer_addresses(service: &Service) -> String {
     let balancer = service.status.as_ref().and_then(|status| status.load_balancer.as_ref());
     let ingress = balancer.and_then(|balancer| balancer.ingress.as_deref()).unwrap_or_default();
-    let addresses: Vec<&str> =
-        ingress.iter().filter_map(|one| one.ip.as_deref().or(one.hostname.as_deref())).collect();
+    let addresses: Vec<&str> = ingress
+        .iter()
+        .filter_map(|point| point.ip.as_deref().or(point.hostname.as_deref()))
+        .collect();
     addresses.join(",")
 }
 
 fn ports(spec: &ServiceSpec) -> String {
-    let port = |port: &podlab_model::core::ServicePort| {
-        let protocol = port.protocol.as_deref().unwrap_or("TCP");
-        match port.node_port {
-            Some(node_port) if node_port > 0 => format!("{}:{node_port}/{protocol}", port.port),
-            _ => format!("{}/{protocol}", port.port),
-        }
-    };
-    let ports: Vec<String> = spec.ports.iter().flatten().map(port).collect();
+    let ports: Vec<String> = spec.ports.iter().flatten().map(port_text).collect();
     text_or(Some(&ports.join(",")), NONE)
+}
+
+/// `80/TCP`, or with a node port `80:30080/TCP`.
+fn port_text(port: &ServicePort) -> String {
+    let protocol = port.protocol.as_deref().unwrap_or("TCP");
+    match port.node_port {
+        Some(node_port) if node_port > 0 => format!("{}:{node_port}/{protocol}", port.port),
+        _ => format!("{}/{protocol}", port.port),
+    }
 }

@@ -1,8 +1,9 @@
 //! Rows of ServiceAccounts.
 
-use super::{Column, age, column, name};
 use podlab_engine::SimTime;
 use podlab_model::core::ServiceAccount;
+
+use super::{Column, age, column, name};
 
 pub(super) const COLUMNS: &[Column] = &[column("Name"), column("Age")];
 

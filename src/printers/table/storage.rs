@@ -1,12 +1,14 @@
 //! Rows of VolumeAttachments, VolumeAttributesClasses, CSINodes, CSIDrivers, CSIStorageCapacities
 //! and RuntimeClasses.
 
-use super::{Column, UNSET, age, column, name};
 use podlab_engine::SimTime;
 use podlab_model::node_api::RuntimeClass;
 use podlab_model::storage::{
     CSIDriver, CSINode, CSIStorageCapacity, VolumeAttachment, VolumeAttributesClass,
 };
+
+use super::{Column, age, column, name};
+use crate::field::{NONE, UNSET};
 
 pub(super) const ATTACHMENT_COLUMNS: &[Column] = &[
     column("Name"),
@@ -67,7 +69,7 @@ pub(super) fn csi_driver_cells(driver: &CSIDriver, now: SimTime) -> Vec<String> 
         spec.storage_capacity.unwrap_or(false).to_string(),
         audiences.unwrap_or_else(|| UNSET.into()),
         spec.requires_republish.unwrap_or(false).to_string(),
-        modes.unwrap_or_else(|| "<none>".into()),
+        modes.unwrap_or_else(|| NONE.into()),
         age(&driver.metadata, now),
     ]
 }

@@ -1,9 +1,10 @@
 //! Rows of StorageClasses.
 
-use super::{Column, age, column, text_or};
 use podlab_engine::SimTime;
 use podlab_model::Meta;
 use podlab_model::storage::StorageClass;
+
+use super::{Column, age, column, text_or};
 
 pub(super) const COLUMNS: &[Column] = &[
     column("Name"),
@@ -18,13 +19,16 @@ const DEFAULT_CLASS_ANNOTATION: &str = "storageclass.kubernetes.io/is-default-cl
 
 pub(super) fn cells(class: &StorageClass, now: SimTime) -> Vec<String> {
     let name = class.metadata.name();
-    let is_default = class.metadata.annotation(DEFAULT_CLASS_ANNOTATION) == Some("true");
     vec![
-        if is_default { format!("{name} (default)") } else { name.to_owned() },
+        if is_default_class(class) { format!("{name} (default)") } else { name.to_owned() },
         class.provisioner.clone(),
         text_or(class.reclaim_policy.as_deref(), "Delete"),
         text_or(class.volume_binding_mode.as_deref(), "Immediate"),
         class.allow_volume_expansion.unwrap_or(false).to_string(),
         age(&class.metadata, now),
     ]
+}
+
+pub(crate) fn is_default_class(class: &StorageClass) -> bool {
+    class.metadata.annotation(DEFAULT_CLASS_ANNOTATION) == Some("true")
 }

@@ -1,11 +1,13 @@
 //! Rows of ReplicationControllers, StatefulSets, DaemonSets, ControllerRevisions and PodTemplates.
 
-use super::{Column, NONE, age, column, containers_and_images, name, wide};
 use podlab_engine::SimTime;
 use podlab_model::Meta;
 use podlab_model::apps::{ControllerRevision, DaemonSet, StatefulSet};
 use podlab_model::core::{PodTemplate, ReplicationController};
-use podlab_model::selector::{format_labels, format_typed};
+use podlab_model::selector::format_typed;
+
+use super::{Column, age, column, containers_and_images, name, wide};
+use crate::field::{NONE, labels_text};
 
 pub(super) const REPLICATION_CONTROLLER_COLUMNS: &[Column] = &[
     column("Name"),
@@ -33,7 +35,7 @@ pub(super) fn replication_controller_cells(
         age(&object.metadata, now),
         containers,
         images,
-        format_labels(&spec.selector.unwrap_or_default()),
+        labels_text(spec.selector.as_ref()),
     ]
 }
 
@@ -71,8 +73,7 @@ pub(super) fn daemon_set_cells(set: &DaemonSet, now: SimTime) -> Vec<String> {
     let spec = set.spec.clone().unwrap_or_default();
     let status = set.status.clone().unwrap_or_default();
     let [containers, images] = containers_and_images(Some(&spec.template));
-    let nodes =
-        spec.template.spec.as_ref().and_then(|spec| spec.node_selector.clone()).unwrap_or_default();
+    let node_selector = spec.template.spec.as_ref().and_then(|spec| spec.node_selector.as_ref());
     vec![
         name(&set.metadata),
         status.desired_number_scheduled.to_string(),
@@ -80,7 +81,7 @@ pub(super) fn daemon_set_cells(set: &DaemonSet, now: SimTime) -> Vec<String> {
         status.number_ready.to_string(),
         status.updated_number_scheduled.unwrap_or(0).to_string(),
         status.number_available.unwrap_or(0).to_string(),
-        format_labels(&nodes),
+        labels_text(node_selector),
         age(&set.metadata, now),
         containers,
         images,
@@ -113,6 +114,6 @@ pub(super) const POD_TEMPLATE_COLUMNS: &[Column] =
 pub(super) fn pod_template_cells(object: &PodTemplate) -> Vec<String> {
     let [containers, images] = containers_and_images(object.template.as_ref());
     let meta = object.template.as_ref().and_then(|template| template.metadata.as_ref());
-    let labels = meta.and_then(|meta| meta.labels.clone()).unwrap_or_default();
-    vec![name(&object.metadata), containers, images, format_labels(&labels)]
+    let labels = labels_text(meta.and_then(|meta| meta.labels.as_ref()));
+    vec![name(&object.metadata), containers, images, labels]
 }

@@ -1,10 +1,11 @@
 //! Compares `describe` output with recordings of the real kubectl.
 
-use super::{Related, describe, related_queries};
-use crate::{cells, columns};
 use podlab_engine::SimTime;
 use podlab_model::time::sim_time;
 use podlab_model::{Object, decode, yaml};
+
+use super::{Related, describe, related_queries};
+use crate::{cells, columns};
 
 fn objects(manifests: &str) -> Vec<Object> {
     let documents = yaml::read("test", manifests).unwrap();
