@@ -2,8 +2,23 @@
 //!
 //! Source: POSIX.1-2017, `pax`, "ustar Interchange Format".
 
+use std::ops::Range;
+
 const BLOCK_SIZE: usize = 512;
-const NAME_MAX: usize = 100;
+
+// The fields of a header. Numbers are written in octal.
+const NAME: Range<usize> = 0..100;
+const MODE: Range<usize> = 100..108;
+const OWNER: Range<usize> = 108..116;
+const GROUP: Range<usize> = 116..124;
+const SIZE: Range<usize> = 124..136;
+const MODIFIED: Range<usize> = 136..148;
+const CHECKSUM: Range<usize> = 148..156;
+const TYPE: Range<usize> = 156..157;
+const MAGIC: Range<usize> = 257..265;
+const PREFIX: Range<usize> = 345..500;
+
+type Block = [u8; BLOCK_SIZE];
 
 /// Pairs of path and content.
 pub type Files = Vec<(String, Vec<u8>)>;
@@ -23,36 +38,46 @@ pub fn pack<'a>(files: impl IntoIterator<Item = (&'a str, &'a [u8])>) -> Option<
     Some(archive)
 }
 
-fn header(path: &str, size: usize) -> Option<[u8; BLOCK_SIZE]> {
+fn header(path: &str, size: usize) -> Option<Block> {
+    let (prefix, name) = split_path(path)?;
+
     let mut block = [0; BLOCK_SIZE];
-    let mut put = |at: usize, text: &[u8]| block[at..at + text.len()].copy_from_slice(text);
-    if path.len() > NAME_MAX {
-        // The leading directories of a long path go into the `prefix` field.
-        let cut =
-            path.match_indices('/').map(|(at, _)| at).find(|at| path.len() - at - 1 <= NAME_MAX)?;
-        if cut > 155 {
-            return None;
-        }
-        put(0, &path.as_bytes()[cut + 1..]);
-        put(345, &path.as_bytes()[..cut]);
-    } else {
-        put(0, path.as_bytes());
+    write_field(&mut block, NAME, name);
+    write_field(&mut block, PREFIX, prefix);
+    write_field(&mut block, MODE, "0000644");
+    write_field(&mut block, OWNER, "0000000");
+    write_field(&mut block, GROUP, "0000000");
+    write_field(&mut block, SIZE, &format!("{size:011o}"));
+    write_field(&mut block, MODIFIED, "00000000000");
+    write_field(&mut block, TYPE, "0");
+    write_field(&mut block, MAGIC, "ustar\x0000");
+
+    // The checksum counts its own field as spaces.
+    block[CHECKSUM].fill(b' ');
+    let sum: u32 = block.iter().map(|byte| u32::from(*byte)).sum();
+    write_field(&mut block, CHECKSUM, &format!("{sum:06o}\0 "));
+    Some(block)
+}
+
+/// The leading directories of a long path go into the `prefix` field.
+fn split_path(path: &str) -> Option<(&str, &str)> {
+    if path.len() <= NAME.len() {
+        return Some(("", path));
     }
 
-    // Mode, owner, group, size and time; numbers are in octal.
-    put(100, b"0000644\0");
-    put(108, b"0000000\0");
-    put(116, b"0000000\0");
-    put(124, format!("{size:011o}\0").as_bytes());
-    put(136, b"00000000000\0");
-    // The checksum counts its own field as spaces.
-    put(148, b"        ");
-    put(156, b"0");
-    put(257, b"ustar\x0000");
+    let mut splits = path.match_indices('/').map(|(at, _)| (&path[..at], &path[at + 1..]));
+    let (prefix, name) = splits.find(|(_, name)| name.len() <= NAME.len())?;
+    (prefix.len() <= PREFIX.len()).then_some((prefix, name))
+}
 
-    let sum: u32 = block.iter().map(|byte| u32::from(*byte)).sum();
-    block[148..156].copy_from_slice(format!("{sum:06o}\0 ").as_bytes());
-    Some(block)
+fn write_field(block: &mut Block, field: Range<usize>, text: &str) {
+    block[field][..text.len()].copy_from_slice(text.as_bytes());
+}
+
+fn read_field(block: &Block, field: Range<usize>) -> String {
+    let bytes = &block[field];
+    let end = bytes.iter().position(|byte| *byte == 0).unwrap_or(bytes.len());
+    String::from_utf8_lossy(&bytes[..end]).trim().to_owned()
 }
 
 /// Extracts the regular files of an archive. A truncated file is skipped.
@@ -65,23 +90,15 @@ pub fn unpack(archive: &[u8]) -> Files {
             break;
         }
 
-        let text = |from: usize, to: usize| {
-            let field = &block[from..to];
-            let end = field.iter().position(|byte| *byte == 0).unwrap_or(field.len());
-            String::from_utf8_lossy(&field[..end]).trim().to_owned()
-        };
-
-        let size = usize::from_str_radix(&text(124, 136), 8).unwrap_or(0);
+        let size = usize::from_str_radix(&read_field(block, SIZE), 8).unwrap_or(0);
         let Some(bytes) = after.get(..size) else { break };
 
         // Only regular files are kept. Old archives mark them with a NUL.
-        if matches!(block[156], b'0' | 0) {
-            let prefix = text(345, 500);
-            let name = text(0, NAME_MAX);
-            files.push((
-                if prefix.is_empty() { name } else { format!("{prefix}/{name}") },
-                bytes.to_vec(),
-            ));
+        if matches!(block[TYPE.start], b'0' | 0) {
+            let prefix = read_field(block, PREFIX);
+            let name = read_field(block, NAME);
+            let path = if prefix.is_empty() { name } else { format!("{prefix}/{name}") };
+            files.push((path, bytes.to_vec()));
         }
 
         rest = after.get(size.next_multiple_of(BLOCK_SIZE)..).unwrap_or_default();

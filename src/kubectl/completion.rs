@@ -76,13 +76,14 @@ pub fn complete(line: &str, cursor: usize, namespace: &str, lister: Lister<'_>) 
 }
 
 fn candidates(words: &[&str], current: &str, namespace: &str, lister: Lister<'_>) -> Vec<String> {
+    // What follows `--` is a command for a container.
     if words.contains(&"--") {
         return Vec::new();
     }
 
     let namespace = namespace_of(words).unwrap_or(namespace);
     let names = |kind: Kind| lister(kind, if kind.is_namespaced() { namespace } else { "" });
-    if matches!(words.last(), Some(&("-n" | "--namespace"))) {
+    if words.last().is_some_and(|word| is_namespace_flag(word)) {
         return names(Kind::Namespace);
     }
 
@@ -183,9 +184,12 @@ fn object_candidates(
     }
 }
 
+fn is_namespace_flag(word: &str) -> bool {
+    matches!(word, "-n" | "--namespace")
+}
+
 fn namespace_of<'w>(words: &[&'w str]) -> Option<&'w str> {
-    let flag = |word: &str| matches!(word, "-n" | "--namespace");
-    let pair = words.windows(2).rev().find(|pair| flag(pair[0])).map(|pair| pair[1]);
+    let pair = words.windows(2).rev().find(|pair| is_namespace_flag(pair[0])).map(|pair| pair[1]);
     pair.or_else(|| words.iter().rev().find_map(|word| word.strip_prefix("--namespace=")))
 }
 
@@ -194,7 +198,7 @@ fn positional_args(words: &[&str], flags: &[FlagHelp]) -> Vec<String> {
     let mut positional = Vec::new();
     let mut words = words.iter();
     while let Some(&word) = words.next() {
-        if matches!(word, "-n" | "--namespace") || flag_with_value(flags, word).is_some() {
+        if is_namespace_flag(word) || flag_with_value(flags, word).is_some() {
             words.next();
         } else if !word.starts_with('-') {
             positional.push(word.to_owned());

@@ -2,6 +2,8 @@
 //!
 //! Source: `kubectl/pkg/cmd/util/helpers.go`.
 
+use std::fmt::Display;
+
 use podlab_apiserver::{Reason, Status};
 
 /// Why a verb did not run to its end.
@@ -24,6 +26,11 @@ pub enum Failure {
 impl Failure {
     pub fn client(text: impl Into<String>) -> Self {
         Self::Client(text.into())
+    }
+
+    /// A client-side error with the message of a parser or of another library.
+    pub(crate) fn from_error(error: impl Display) -> Self {
+        Self::Client(error.to_string())
     }
 
     /// An error that points to the command's help (`UsageErrorf`).
@@ -137,7 +144,8 @@ fn standard_error_message(status: &Status) -> String {
             let server = status.message.split_whitespace().find(|word| word.contains(':'));
             let host = server.map_or("localhost:6443", |server| server.trim_end_matches(':'));
             format!(
-                "The connection to the server {host} was refused - did you specify the right host or port?"
+                "The connection to the server {host} was refused - did you specify the right host \
+                 or port?"
             )
         }
         Reason::NoConnection => format!("Unable to connect to the server: {}", status.message),
@@ -161,6 +169,7 @@ fn invalid_error_message(status: &Status) -> String {
         text = format!("{text}: {}", status.message);
     }
 
+    // Two validators can report the same cause; kubectl prints it once.
     let mut causes: Vec<String> = Vec::new();
     for cause in &details.causes {
         let cause = format!("{}: {}", cause.field, cause.message);

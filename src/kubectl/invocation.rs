@@ -11,6 +11,7 @@ use super::failure::Failure;
 use super::journal::{Arrival, Journal};
 use super::kubeconfig::Kubeconfig;
 use super::session::Session;
+
 pub use super::workspace::Workspace;
 
 /// The exit code after Ctrl-C, as shells report it.

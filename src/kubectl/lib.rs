@@ -30,6 +30,7 @@ pub mod flags;
 pub mod go_template;
 pub mod invocation;
 pub mod journal;
+mod json;
 pub mod kubeconfig;
 mod kustomize;
 pub mod manifests;

@@ -2,6 +2,7 @@
 //!
 //! Source: `cli-runtime/pkg/resource/{builder,visitor,mapper}.go`.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::{Value, json};
@@ -14,6 +15,7 @@ use super::file_content;
 use super::flags::{List, Text, flags};
 use super::session::Session;
 use super::workspace::{Reading, join};
+use crate::json::text_at;
 
 pub use crate::compat::manifests::*;
 
@@ -169,16 +171,20 @@ fn select(mut manifests: Vec<Manifest>, selector: Option<&str>) -> Result<Vec<Ma
         let selector = Selector::parse(text).map_err(|error| {
             Failure::client(format!("the provided selector {text:?} is not valid: {error}"))
         })?;
-        manifests.retain(|manifest| {
-            let labels = manifest.value["metadata"]["labels"].as_object().into_iter().flatten();
-            selector.matches(
-                &labels
-                    .filter_map(|(key, value)| Some((key.clone(), value.as_str()?.to_owned())))
-                    .collect(),
-            )
-        });
+        manifests.retain(|manifest| selector.matches(&labels_of(&manifest.value)));
     }
     Ok(manifests)
+}
+
+/// A manifest is not validated yet, so a label may be no string.
+fn labels_of(object: &Value) -> BTreeMap<String, String> {
+    let mut labels = BTreeMap::new();
+    for (key, value) in object["metadata"]["labels"].as_object().into_iter().flatten() {
+        if let Some(value) = value.as_str() {
+            labels.insert(key.clone(), value.to_owned());
+        }
+    }
+    labels
 }
 
 /// The names and contents of the files that one `-f` value refers to.
@@ -189,12 +195,12 @@ fn resolve_path(
 ) -> Result<Vec<(String, Arc<str>)>, Failure> {
     let workspace = session.workspace();
     if path == "-" {
-        let no_stdin = || {
-            Failure::client(
+        let Some(stdin) = workspace.stdin.clone() else {
+            return Err(Failure::client(
                 "standard input is empty: type the manifest into a file and name it with -f",
-            )
+            ));
         };
-        return Ok(vec![(STDIN.into(), workspace.stdin.clone().ok_or_else(no_stdin)?)]);
+        return Ok(vec![(STDIN.into(), stdin)]);
     }
     if path.starts_with("http://") || path.starts_with("https://") {
         return Err(Failure::not_modelled("reading manifests from the network"));
@@ -225,10 +231,8 @@ fn parse_manifest(
     source: &str,
     mut value: Value,
 ) -> Result<Manifest, Failure> {
-    let text =
-        |field: &str| value.get(field).and_then(Value::as_str).unwrap_or_default().to_owned();
-    let version = text("apiVersion");
-    let kind = text("kind");
+    let version = text_at(&value, "/apiVersion").to_owned();
+    let kind = text_at(&value, "/kind").to_owned();
 
     let unset: Vec<&str> = [("apiVersion not set", &version), ("kind not set", &kind)]
         .into_iter()
@@ -238,15 +242,13 @@ fn parse_manifest(
         let unset =
             if unset.len() > 1 { format!("[{}]", unset.join(", ")) } else { unset.concat() };
         return Err(Failure::client(format!(
-            "error validating {source:?}: error validating data: {unset}; if you choose to ignore these errors, turn \
-             validation off with --validate=false"
+            "error validating {source:?}: error validating data: {unset}; if you choose to ignore \
+             these errors, turn validation off with --validate=false"
         )));
     }
 
-    let string_at =
-        |field: &str| value.pointer(field).and_then(Value::as_str).unwrap_or_default().to_owned();
-    let name = string_at("/metadata/name");
-    let given_namespace = string_at("/metadata/namespace");
+    let name = text_at(&value, "/metadata/name").to_owned();
+    let given_namespace = text_at(&value, "/metadata/namespace").to_owned();
 
     // An older server still serves some beta versions; podlab stores them in the current one.
     let beta =
@@ -258,6 +260,7 @@ fn parse_manifest(
         }
     }
 
+    // Custom kinds are discovered only when they are needed, since that takes requests.
     let known = match Kind::from_gvk(&version, &kind).or(beta.map(|(kind, _)| kind)) {
         Some(known) => Some(known),
         None => session
@@ -267,8 +270,9 @@ fn parse_manifest(
     };
     let known = known.ok_or_else(|| {
         Failure::client(format!(
-            "resource mapping not found for name: {name:?} namespace: {given_namespace:?} from {source:?}: no matches for kind \
-             {kind:?} in version {version:?}\nensure CRDs are installed first"
+            "resource mapping not found for name: {name:?} namespace: {given_namespace:?} from \
+             {source:?}: no matches for kind {kind:?} in version {version:?}\n\
+             ensure CRDs are installed first"
         ))
     })?;
 
@@ -288,8 +292,9 @@ fn parse_manifest(
     {
         let here = session.namespace();
         return Err(Failure::client(format!(
-            "the namespace from the provided object {given_namespace:?} does not match the namespace {here:?}. You must pass \
-             '--namespace={given_namespace}' to perform this operation."
+            "the namespace from the provided object {given_namespace:?} does not match the \
+             namespace {here:?}. You must pass '--namespace={given_namespace}' to perform this \
+             operation."
         )));
     }
 
@@ -317,7 +322,8 @@ impl ValidateFlag {
             "warn" => Ok(FieldValidation::Warn),
             "ignore" | "false" => Ok(FieldValidation::Ignore),
             other => Err(Failure::client(format!(
-                "invalid - validate option {other:?}; must be one of: strict (or true), warn, ignore (or false)"
+                "invalid - validate option {other:?}; must be one of: strict (or true), warn, \
+                 ignore (or false)"
             ))),
         }
     }

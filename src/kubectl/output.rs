@@ -14,6 +14,7 @@ use super::flags::{FlagSet, Flags, Text, flags};
 use super::go_template::GoTemplate;
 use super::session::Session;
 use super::workspace::Workspace;
+use crate::json::text_at;
 
 flags! {
     pub(crate) struct OutputFlag {
@@ -69,13 +70,7 @@ impl Format {
 
         let (name, argument) =
             text.split_once('=').map_or((text, None), |(name, rest)| (name, Some(rest)));
-        let to_failure = |error: &dyn std::fmt::Display| Failure::client(error.to_string());
-        let source = || {
-            let argument = argument.or(template).filter(|text| !text.is_empty());
-            argument
-                .ok_or_else(|| Failure::client("template format specified but no template given"))
-        };
-        let template = || Template::parse(source()?).map_err(|error| to_failure(&error));
+        let source = argument.or(template);
 
         Ok(match name {
             "" => Self::Human,
@@ -83,26 +78,29 @@ impl Format {
             "yaml" => Self::Yaml,
             "json" => Self::Json,
             "name" => Self::Name,
-            "jsonpath" => Self::JsonPath(template()?),
-            "jsonpath-as-json" => Self::JsonPathAsJson(template()?),
+            "jsonpath" => Self::JsonPath(parse_json_path(source)?),
+            "jsonpath-as-json" => Self::JsonPathAsJson(parse_json_path(source)?),
             "custom-columns" => {
-                let missing = || {
-                    Failure::client("custom-columns format specified but no custom columns given")
+                let Some(spec) = argument.filter(|spec| !spec.is_empty()) else {
+                    return Err(Failure::client(
+                        "custom-columns format specified but no custom columns given",
+                    ));
                 };
-                let spec = argument.filter(|spec| !spec.is_empty()).ok_or_else(missing)?;
-                Self::CustomColumns(CustomColumns::parse(spec).map_err(|error| to_failure(&error))?)
+                Self::CustomColumns(CustomColumns::parse(spec).map_err(Failure::from_error)?)
             }
-            "go-template" | "template" => {
-                Self::GoTemplate(GoTemplate::parse(source()?, allows_missing_keys)?)
-            }
+            "go-template" | "template" => Self::GoTemplate(GoTemplate::parse(
+                required_template(source)?,
+                allows_missing_keys,
+            )?),
             "kyaml" => {
                 return Err(Failure::not_modelled(&format!("-o {name}")));
             }
             _ => {
                 return Err(Failure::client(format!(
-                    "unable to match a printer suitable for the output format {text:?}, allowed formats are: \
-                     custom-columns,custom-columns-file,go-template,go-template-file,json,jsonpath,jsonpath-as-json,\
-                     jsonpath-file,kyaml,name,template,templatefile,wide,yaml"
+                    "unable to match a printer suitable for the output format {text:?}, allowed \
+                     formats are: custom-columns,custom-columns-file,go-template,go-template-file,\
+                     json,jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile,\
+                     wide,yaml"
                 )));
             }
         })
@@ -112,6 +110,16 @@ impl Format {
     pub fn is_human(&self) -> bool {
         matches!(self, Self::Human | Self::Wide)
     }
+}
+
+fn required_template(source: Option<&str>) -> Result<&str, Failure> {
+    source
+        .filter(|text| !text.is_empty())
+        .ok_or_else(|| Failure::client("template format specified but no template given"))
+}
+
+fn parse_json_path(source: Option<&str>) -> Result<Template, Failure> {
+    Template::parse(required_template(source)?).map_err(Failure::from_error)
 }
 
 flags! {
@@ -142,13 +150,12 @@ pub(crate) fn with_template_inline(
     let named = TemplateFileFlags::from_parsed(&flags);
     let Some((format, path)) = template_file(&named) else { return Ok(flags) };
 
-    let missing = || {
-        Failure::client(format!(
+    let Some(held) = workspace.file(path) else {
+        return Err(Failure::client(format!(
             "error reading --template {path}, open {path}: no such file or directory"
-        ))
+        )));
     };
-    let mut template = crate::file_content::text(path, workspace.file(path).ok_or_else(missing)?)
-        .map_err(Failure::client)?;
+    let mut template = crate::file_content::text(path, held).map_err(Failure::client)?;
 
     if format == "custom-columns" {
         // A line of headers, and a line of paths.
@@ -219,7 +226,7 @@ pub fn print_changed(
     operation: &str,
     dry_run: DryRun,
 ) -> Result<(), Failure> {
-    let name = value.pointer("/metadata/name").and_then(Value::as_str).unwrap_or_default();
+    let name = text_at(value, "/metadata/name");
     match format {
         Format::Human | Format::Wide => {
             session.line(&format!(
@@ -240,35 +247,24 @@ pub fn print(
     kind: Kind,
     value: &Value,
 ) -> Result<(), Failure> {
-    let to_failure = |error: &dyn std::fmt::Display| Failure::client(error.to_string());
     match format {
         Format::Human | Format::Wide => {}
         Format::Yaml => session.out(&yaml::write(value)),
         Format::Json => session.out(&(json_text::pretty(value).trim_end().to_owned() + "\n")),
-        Format::Name => {
-            let name = |value: &Value| {
-                value
-                    .pointer("/metadata/name")
-                    .and_then(Value::as_str)
-                    .unwrap_or_default()
-                    .to_owned()
-            };
-            match value.get("items").and_then(Value::as_array) {
-                None => session.line(&format!("{}/{}", kind.qualified_singular(), name(value))),
-                Some(items) => {
-                    for item in items {
-                        let known = kind_of(item).unwrap_or(kind);
-                        session.line(&format!("{}/{}", known.qualified_singular(), name(item)));
-                    }
+        Format::Name => match value.get("items").and_then(Value::as_array) {
+            None => print_name(session, kind, value),
+            Some(items) => {
+                for item in items {
+                    print_name(session, kind_of(item).unwrap_or(kind), item);
                 }
             }
-        }
+        },
         Format::GoTemplate(template) => template.print(session, value)?,
         Format::JsonPath(template) => {
-            session.out(&template.print(value).map_err(|error| to_failure(&error))?)
+            session.out(&template.print(value).map_err(Failure::from_error)?)
         }
         Format::JsonPathAsJson(template) => {
-            session.out(&template.print_json(value).map_err(|error| to_failure(&error))?)
+            session.out(&template.print_json(value).map_err(Failure::from_error)?)
         }
         Format::CustomColumns(columns) => {
             let mut table = TableWriter::new();
@@ -277,10 +273,10 @@ pub fn print(
             match value.get("items").and_then(Value::as_array) {
                 Some(items) => {
                     for item in items {
-                        rows.push(columns.cells(item).map_err(|error| to_failure(&error))?);
+                        rows.push(columns.cells(item).map_err(Failure::from_error)?);
                     }
                 }
-                None => rows.push(columns.cells(value).map_err(|error| to_failure(&error))?),
+                None => rows.push(columns.cells(value).map_err(Failure::from_error)?),
             }
             session.out(&table.rows(&rows));
         }
@@ -288,13 +284,20 @@ pub fn print(
     Ok(())
 }
 
+fn print_name(session: &mut Session<'_>, kind: Kind, object: &Value) {
+    let name = text_at(object, "/metadata/name");
+    session.line(&format!("{}/{name}", kind.qualified_singular()));
+}
+
 pub fn print_columns_without_headers(
     session: &mut Session<'_>,
     columns: &CustomColumns,
     items: &[Value],
 ) -> Result<(), Failure> {
-    let cells = |item| columns.cells(item).map_err(|error| Failure::client(error.to_string()));
-    let rows = items.iter().map(cells).collect::<Result<Vec<_>, _>>()?;
+    let mut rows = Vec::new();
+    for item in items {
+        rows.push(columns.cells(item).map_err(Failure::from_error)?);
+    }
     session.out(&TableWriter::new().rows(&rows));
     Ok(())
 }

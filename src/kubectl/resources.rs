@@ -42,6 +42,12 @@ pub struct FetchedObject {
     pub source: String,
 }
 
+impl From<Object> for FetchedObject {
+    fn from(object: Object) -> Self {
+        Self { object, source: String::new() }
+    }
+}
+
 #[derive(Clone, Debug, Default)]
 pub struct FetchResult {
     /// The objects, in the order in which they were named.
@@ -151,7 +157,8 @@ impl<'f> Query<'f> {
         if let Some(files) = self.files.filter(|files| files.are_given()) {
             if !args.is_empty() {
                 return Err(Failure::client(
-                    "when paths, URLs, or stdin is provided as input, you may not specify a resource by arguments as well",
+                    "when paths, URLs, or stdin is provided as input, you may not specify a \
+                     resource by arguments as well",
                 ));
             }
             let (manifests, failures) = files.manifests(session, self.selector)?;
@@ -172,12 +179,12 @@ impl<'f> Query<'f> {
             return Err(Failure::client("name cannot be provided when a selector is specified"));
         }
         if names.is_empty() {
-            return match has_selector || whole_kinds {
-                true => Ok(Selection::Kinds(kinds)),
-                false => {
-                    Err(Failure::client("resource(s) were provided, but no name was specified"))
-                }
-            };
+            if !has_selector && !whole_kinds {
+                return Err(Failure::client(
+                    "resource(s) were provided, but no name was specified",
+                ));
+            }
+            return Ok(Selection::Kinds(kinds));
         }
 
         let mut keys = Vec::new();
@@ -199,8 +206,9 @@ impl<'f> Query<'f> {
     ) -> Result<Selection, Failure> {
         if !args.iter().all(|word| word.contains('/')) {
             return Err(Failure::client(
-                "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form \
-             (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
+                "there is no need to specify a resource type as a separate argument when passing \
+                 arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' \
+                 instead of 'kubectl get resource resource/<resource_name>'",
             ));
         }
 
@@ -249,7 +257,8 @@ impl<'f> Query<'f> {
         if everywhere { "".into() } else { session.namespace() }
     }
 
-    /// Like [`Self::fetch`], for a verb that waits for each object: its replays do not copy the objects.
+    /// Like [`Self::fetch`], for a verb that waits for each object: its replays do not copy the
+    /// objects.
     pub(crate) fn fetch_once(
         self,
         session: &mut Session<'_>,
@@ -269,7 +278,7 @@ impl<'f> Query<'f> {
             Selection::Named(keys, is_single) => {
                 all.is_single = is_single;
                 all.items = session.each(&keys, &mut all.failures, |session, key| {
-                    Ok(FetchedObject { object: session.get(key)?, source: String::new() })
+                    session.get(key).map(FetchedObject::from)
                 })?;
             }
             Selection::Files(manifests, failures) => {
@@ -288,8 +297,7 @@ impl<'f> Query<'f> {
                     match self.list(session, kind) {
                         Ok(list) => {
                             all.revision = list.revision;
-                            let found = |object| FetchedObject { object, source: String::new() };
-                            all.items.extend(list.items.into_iter().map(found));
+                            all.items.extend(list.items.into_iter().map(FetchedObject::from));
                         }
                         Err(Failure::Suspended) => return Err(Failure::Suspended),
                         Err(failure) => all.failures.push(failure),
@@ -317,21 +325,23 @@ impl<'f> Query<'f> {
         let labels = self.selector.unwrap_or("");
         let fields = self.field_selector.unwrap_or("");
         session.list(kind, &namespace, labels, fields).map_err(|failure| {
-        if !(failure.is(Reason::BadRequest) || failure.is(Reason::NotFound)) {
-            return failure;
-        }
-        let info = kind.info();
-        let resource = format!("{}/{}, Resource={}", info.group, info.version, info.plural);
-        failure.with_context(&format!(
-            "Unable to find {resource:?} that match label selector {labels:?}, field selector {fields:?}"
-        ))
-    })
+            if !(failure.is(Reason::BadRequest) || failure.is(Reason::NotFound)) {
+                return failure;
+            }
+            let info = kind.info();
+            let resource = format!("{}/{}, Resource={}", info.group, info.version, info.plural);
+            failure.with_context(&format!(
+                "Unable to find {resource:?} that match label selector {labels:?}, field selector \
+                 {fields:?}"
+            ))
+        })
     }
 }
 
 fn no_resources_error() -> Failure {
     Failure::client(
-        "You must provide one or more resources by argument or filename.\nExample resource specifications include:\n   \
-         '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'",
+        "You must provide one or more resources by argument or filename.\n\
+         Example resource specifications include:\n   '-f rsrc.yaml'\n   \
+         '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'",
     )
 }

@@ -2,8 +2,8 @@
 
 use super::failure::Failure;
 
-const NEEDS_SHELL_MESSAGE: &str = "podlab runs one kubectl command at a time: pipes, `;`, `&`, redirections and `$(...)` belong to a \
-                           shell";
+const NEEDS_SHELL_MESSAGE: &str = "podlab runs one kubectl command at a time: pipes, `;`, `&`, \
+    redirections and `$(...)` belong to a shell";
 
 /// The words of a line; a leading `kubectl` or `k` is dropped.
 ///
@@ -69,12 +69,15 @@ pub fn commands(text: &str) -> Vec<String> {
 /// A word as a shell would have to write it.
 #[must_use]
 pub fn quoted(word: &str) -> String {
-    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_./=:,@%+".contains(&byte);
-    if !word.is_empty() && word.bytes().all(is_plain) {
+    if !word.is_empty() && word.bytes().all(needs_no_quotes) {
         word.to_owned()
     } else {
         format!("'{}'", word.replace('\'', "'\\''"))
     }
+}
+
+fn needs_no_quotes(byte: u8) -> bool {
+    byte.is_ascii_alphanumeric() || b"-_./=:,@%+".contains(&byte)
 }
 
 fn read_quoted(

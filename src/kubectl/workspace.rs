@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-pub use super::file_content::hold;
 use super::flags::{FlagSet, List, flags};
 use super::manifests::{self, FileFlags};
 use super::output::{self, TemplateFileFlags};
 use super::{commands, file_content, kustomize};
+
+pub use super::file_content::hold;
 
 /// The user's files, and what standard input holds.
 #[derive(Clone, Debug, Default)]

@@ -5,7 +5,7 @@
 
 use serde_json::{Value, json};
 
-use podlab_apiserver::{Body, FieldValidation, PatchType, Reason, Verb};
+use podlab_apiserver::{Body, FieldValidation, PatchType, Reason, Request, Verb};
 use podlab_engine::SimDuration;
 use podlab_model::patch::{Schema, apply_strategic, merge_three_way, three_way};
 use podlab_model::{Kind, Meta, Object, ObjectKey, json_text};
@@ -20,6 +20,7 @@ use crate::output::{self, DryRun, DryRunFlag, Format, OutputFlag};
 use crate::session::{Session, into_object};
 
 pub const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+pub(super) const FIELD_MANAGER: &str = "kubectl-client-side-apply";
 /// A patch is retried only after a conflict.
 const MAX_PATCH_ATTEMPTS: usize = 5;
 
@@ -55,6 +56,14 @@ struct ApplyOptions {
     warn_if_never_applied: bool,
 }
 
+impl ApplyOptions {
+    fn apply_to(&self, request: &mut Request) {
+        request.options.dry_run = self.dry_run == DryRun::Server;
+        request.options.field_validation = self.validation;
+        request.options.field_manager = Some(self.field_manager.as_str().into());
+    }
+}
+
 pub(crate) fn run(session: &mut Session<'_>, flags: &ApplyFlags) -> Result<(), Failure> {
     if let Some(arg) = flags.args.first() {
         return Err(Failure::usage("apply", &format!("Unexpected args: [{arg}]")));
@@ -81,7 +90,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ApplyFlags) -> Result<(), F
         format: flags.output.format_with(&flags.template)?,
         dry_run: flags.dry_run.parse()?,
         validation: flags.validate.parse()?,
-        field_manager: flags.field_manager.get().unwrap_or("kubectl-client-side-apply").to_owned(),
+        field_manager: flags.field_manager.get().unwrap_or(FIELD_MANAGER).to_owned(),
         warn_if_never_applied: true,
     };
     let (manifests, mut failures) = flags.files.manifests(session, flags.selector.get())?;
@@ -100,7 +109,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ApplyFlags) -> Result<(), F
 fn print_all(
     session: &mut Session<'_>,
     options: &ApplyOptions,
-    mut applied: Vec<(podlab_model::Kind, Value)>,
+    mut applied: Vec<(Kind, Value)>,
 ) -> Result<(), Failure> {
     let Some((kind, _)) = applied.first().cloned() else { return Ok(()) };
     if applied.len() == 1 {
@@ -124,12 +133,8 @@ fn apply_one(
                 Failure::client(format!("from {prefix}: cannot use generate name with apply"))
             }
             None => Failure::client(format!(
-                "error when retrieving current configuration of:\nResource: {:?}, GroupVersionKind: {:?}\nName: \"\", Namespace: \
-                 {:?}\nfrom server for: {:?}: resource name may not be empty",
-                resource(manifest),
-                format!("{}, Kind={}", group_version(manifest), manifest.kind.name()),
-                manifest.namespace,
-                manifest.source
+                "{}: resource name may not be empty",
+                retrieval_context(manifest)
             )),
         });
     }
@@ -141,17 +146,7 @@ fn apply_one(
         Err(failure) if failure.is(Reason::NotFound) => {
             (create(session, options, manifest, modified)?, "created")
         }
-        Err(failure) => {
-            let what = format!(
-                "retrieving current configuration of:\nResource: {:?}, GroupVersionKind: {:?}\nName: {:?}, Namespace: {:?}\nfrom \
-                 server for:",
-                resource(manifest),
-                format!("{}, Kind={}", group_version(manifest), manifest.kind.name()),
-                manifest.name,
-                manifest.namespace
-            );
-            return Err(failure.with_context(&format!("error when {what} {:?}", manifest.source)));
-        }
+        Err(failure) => return Err(failure.with_context(&retrieval_context(manifest))),
     };
 
     if options.format.is_human() || matches!(options.format, Format::Name) {
@@ -182,9 +177,7 @@ fn create(
     let mut request = session
         .request(Verb::Create, manifest.kind, &manifest.namespace)
         .body(Body::Manifest(value));
-    request.options.dry_run = options.dry_run == DryRun::Server;
-    request.options.field_validation = options.validation;
-    request.options.field_manager = Some(options.field_manager.as_str().into());
+    options.apply_to(&mut request);
 
     let response = session
         .call(request)
@@ -203,9 +196,10 @@ fn patch(
     if options.warn_if_never_applied && object.annotation(LAST_APPLIED).is_none() {
         let name = format!("{}/{}", key.kind.plural(), key.name);
         session.warn(&format!(
-            "resource {name} is missing the {LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply \
-             should only be used on resources created declaratively by either kubectl create --save-config or kubectl \
-             apply. The missing annotation will be patched automatically."
+            "resource {name} is missing the {LAST_APPLIED} annotation which is required by kubectl \
+             apply. kubectl apply should only be used on resources created declaratively by either \
+             kubectl create --save-config or kubectl apply. The missing annotation will be patched \
+             automatically."
         ));
     }
 
@@ -217,9 +211,10 @@ fn patch(
         let original = original.unwrap_or_else(|| json!({}));
         // Custom objects have no merge keys, so they get a JSON merge patch.
         let is_custom = matches!(key.kind, Kind::Custom(_));
-        let computed = match is_custom {
-            true => Ok(merge_three_way(&original, modified, &current)),
-            false => three_way(&original, modified, &current, schema),
+        let computed = if is_custom {
+            Ok(merge_three_way(&original, modified, &current))
+        } else {
+            three_way(&original, modified, &current, schema)
         };
         let patch = computed.map_err(|error| {
             Failure::client(format!(
@@ -232,20 +227,14 @@ fn patch(
             return Ok((session.printable(&object), "unchanged"));
         }
         if options.dry_run == DryRun::Client {
-            let patched = apply_strategic(&current, &patch, schema)
-                .map_err(|error| Failure::client(error.to_string()))?;
+            let patched = apply_strategic(&current, &patch, schema).map_err(Failure::from_error)?;
             return Ok((patched, "configured"));
         }
 
         let type_ = if is_custom { PatchType::Merge } else { PatchType::Strategic };
-        let body = Body::Patch(type_, patch.clone());
-        let mut request = session
-            .request(Verb::Patch, key.kind, &key.namespace)
-            .named(key.name.clone())
-            .body(body);
-        request.options.dry_run = options.dry_run == DryRun::Server;
-        request.options.field_validation = options.validation;
-        request.options.field_manager = Some(options.field_manager.as_str().into());
+        let mut request =
+            session.request_for(Verb::Patch, key).body(Body::Patch(type_, patch.clone()));
+        options.apply_to(&mut request);
 
         match session.call(request) {
             Ok(response) => {
@@ -262,20 +251,7 @@ fn patch(
             Err(failure) if failure.is(Reason::Conflict) && attempt < MAX_PATCH_ATTEMPTS => {
                 object = session.get(key)?
             }
-            Err(failure) => {
-                let what = format!(
-                    "error when applying patch:\n{}\nto:\nResource: {:?}, GroupVersionKind: {:?}\nName: {:?}, Namespace: \
-                     {:?}\nfor: {:?}: error when patching {:?}",
-                    json_text::compact(&patch),
-                    resource(manifest),
-                    format!("{}, Kind={}", group_version(manifest), manifest.kind.name()),
-                    manifest.name,
-                    manifest.namespace,
-                    manifest.source,
-                    manifest.source
-                );
-                return Err(failure.with_context(&what));
-            }
+            Err(failure) => return Err(failure.with_context(&patch_context(manifest, &patch))),
         }
     }
     Err(Failure::client("too many conflicts"))
@@ -292,7 +268,7 @@ pub fn server_dry_run(
         format: Format::Human,
         dry_run: DryRun::Server,
         validation,
-        field_manager: manager.unwrap_or("kubectl-client-side-apply").to_owned(),
+        field_manager: manager.unwrap_or(FIELD_MANAGER).to_owned(),
         warn_if_never_applied: false,
     };
     // The last-applied annotation is not updated.
@@ -309,19 +285,45 @@ pub fn server_dry_run(
     }
 }
 
-fn group_version(manifest: &Manifest) -> String {
-    let info = manifest.kind.info();
-    format!("{}/{}", info.group, info.version)
+fn retrieval_context(manifest: &Manifest) -> String {
+    let object = describe_target(manifest);
+    let source = &manifest.source;
+    format!(
+        "error when retrieving current configuration of:\n{object}\nfrom server for: {source:?}"
+    )
 }
 
-fn resource(manifest: &Manifest) -> String {
-    format!("{}, Resource={}", group_version(manifest), manifest.kind.plural())
+fn patch_context(manifest: &Manifest, patch: &Value) -> String {
+    let patch = json_text::compact(patch);
+    let object = describe_target(manifest);
+    let source = &manifest.source;
+    format!(
+        "error when applying patch:\n\
+         {patch}\n\
+         to:\n\
+         {object}\n\
+         for: {source:?}: error when patching {source:?}"
+    )
+}
+
+/// The two lines with which errors name an object. Source: `resource.Info.String`.
+fn describe_target(manifest: &Manifest) -> String {
+    let Manifest { kind, name, namespace, .. } = manifest;
+    let group_version = format!("{}/{}", kind.info().group, kind.info().version);
+    let resource = format!("{group_version}, Resource={}", kind.plural());
+    let kind = format!("{group_version}, Kind={}", kind.name());
+    format!(
+        "Resource: {resource:?}, GroupVersionKind: {kind:?}\n\
+         Name: {name:?}, Namespace: {namespace:?}"
+    )
 }
 
 /// The manifest with itself as an annotation (`GetModifiedConfiguration`).
 #[must_use]
 pub fn with_last_applied(manifest: &Value) -> Value {
     let mut value = manifest.clone();
+
+    // The annotation must not contain its own earlier value, or it would grow with every apply.
     let annotations = annotations_of(&mut value);
     annotations.remove(LAST_APPLIED);
     let applied = json_text::compact(&value).trim_end().to_owned() + "\n";

@@ -12,9 +12,10 @@ use crate::failure::Failure;
 use crate::flags::{Args, Ignored, Text, flags};
 use crate::session::Session;
 
-const RECORDING_NOTICE: &str = "All commands and output from this session will be recorded in container logs, including credentials and \
-                        sensitive information passed through the command prompt.\nIf you don't see a command prompt, try pressing \
-                        enter.";
+const RECORDING_NOTICE: &str = "All commands and output from this session will be recorded in \
+    container logs, including credentials and sensitive information passed through the command \
+    prompt.\n\
+    If you don't see a command prompt, try pressing enter.";
 
 flags! {
     pub(crate) struct AttachFlags {
@@ -111,8 +112,8 @@ pub(super) fn to_container(
             pod.spec.ephemeral_containers.iter().flatten().any(|own| own.name == *container);
         session.line(&if is_ephemeral {
             format!(
-                "Session ended, the ephemeral container will not be restarted but may be reattached using {command} if it is \
-                 still running"
+                "Session ended, the ephemeral container will not be restarted but may be \
+                 reattached using {command} if it is still running"
             )
         } else {
             format!("Session ended, resume using {command} command")

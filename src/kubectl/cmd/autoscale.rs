@@ -33,8 +33,8 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &AutoscaleFlags) -> Result<(
     };
     if flags.cpu_percent.is_some() {
         session.err_line(
-            "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource quantity format (e.g., '70%' for \
-             utilization or '500m' for milliCPU).",
+            "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource \
+             quantity format (e.g., '70%' for utilization or '500m' for milliCPU).",
         );
     }
 
@@ -63,7 +63,11 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &AutoscaleFlags) -> Result<(
         }
 
         let name = flags.name.non_empty().unwrap_or(&key.name);
-        let target = json!({"apiVersion": key.kind.api_version(), "kind": key.kind.name(), "name": &*key.name});
+        let target = json!({
+            "apiVersion": key.kind.api_version(),
+            "kind": key.kind.name(),
+            "name": &*key.name,
+        });
         let mut spec = json!({"scaleTargetRef": target, "maxReplicas": max});
         if min > 0 {
             spec["minReplicas"] = json!(min);
@@ -101,14 +105,18 @@ fn metrics(flags: &AutoscaleFlags) -> Result<Vec<Value>, Failure> {
                 Ok(percent) if percent > 0 => utilization(resource, percent),
                 _ => return Err(Failure::client(format!("invalid {resource} target: {text}"))),
             },
-            None => json!({"type": "Resource",
-                "resource": {"name": resource, "target": {"type": "AverageValue", "averageValue": text}}}),
+            None => {
+                resource_metric(resource, json!({"type": "AverageValue", "averageValue": text}))
+            }
         });
     }
     Ok(metrics)
 }
 
 fn utilization(resource: &str, percent: i64) -> Value {
-    json!({"type": "Resource",
-        "resource": {"name": resource, "target": {"type": "Utilization", "averageUtilization": percent}}})
+    resource_metric(resource, json!({"type": "Utilization", "averageUtilization": percent}))
+}
+
+fn resource_metric(resource: &str, target: Value) -> Value {
+    json!({"type": "Resource", "resource": {"name": resource, "target": target}})
 }

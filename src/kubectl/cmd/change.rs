@@ -9,6 +9,7 @@ use podlab_printers::manifest as printed;
 
 use crate::failure::Failure;
 use crate::flags::{Text, flags};
+use crate::json::text_at;
 use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
 use crate::resources::FetchResult;
 use crate::session::{Session, into_object};
@@ -63,11 +64,11 @@ impl Patcher<'_> {
         let old = printed::value(object);
         let schema = Schema::for_kind(object.kind().name());
         let is_custom = matches!(object.kind(), Kind::Custom(_));
-        let patch = match is_custom {
-            // Custom objects have no merge keys.
-            true => merge_two_way(&old, changed),
-            false => two_way(&old, changed, schema)
-                .map_err(|error| Failure::client(error.to_string()))?,
+        // Custom objects have no merge keys.
+        let patch = if is_custom {
+            merge_two_way(&old, changed)
+        } else {
+            two_way(&old, changed, schema).map_err(Failure::from_error)?
         };
 
         if patch == json!({}) {
@@ -88,8 +89,7 @@ impl Patcher<'_> {
         type_: PatchType,
         patch: Value,
     ) -> Result<Value, Failure> {
-        let mut request =
-            session.request(Verb::Patch, key.kind, &key.namespace).named(key.name.clone());
+        let mut request = session.request_for(Verb::Patch, key);
         request.options.dry_run = self.dry_run == DryRun::Server;
         request.options.field_manager = self.field_manager.map(Into::into);
         request.options.field_validation = self.validation;
@@ -161,14 +161,11 @@ pub fn pod_spec(value: &mut Value) -> Option<&mut Value> {
 
 #[must_use]
 pub fn no_pod_spec_error(value: &Value) -> Failure {
-    let text = |pointer: &str| {
-        value.pointer(pointer).and_then(Value::as_str).unwrap_or_default().to_owned()
-    };
-    let kind = text("/kind").to_lowercase();
-    let name = text("/metadata/name");
+    let kind = text_at(value, "/kind");
+    let name = text_at(value, "/metadata/name");
+    let plural = kind.to_lowercase() + "s";
     Failure::client(format!(
-        "error: {kind}s/{name} the object is not a pod or does not have a pod template: {}",
-        text("/kind")
+        "error: {plural}/{name} the object is not a pod or does not have a pod template: {kind}"
     ))
 }
 
@@ -181,10 +178,7 @@ pub fn split_resources_and_pairs<'a>(
     args: &'a [String],
     what: &str,
 ) -> Result<(&'a [String], &'a [String]), Failure> {
-    let is_pair = |arg: &String| {
-        arg.find('=').is_some_and(|at| at > 0) || arg.len() > 1 && arg.ends_with('-')
-    };
-    let cut = args.iter().position(is_pair).unwrap_or(args.len());
+    let cut = args.iter().position(|arg| is_pair(arg)).unwrap_or(args.len());
     let (resources, pairs) = args.split_at(cut);
     match pairs.iter().find(|arg| !is_pair(arg)) {
         Some(arg) => Err(Failure::client(format!(
@@ -192,6 +186,13 @@ pub fn split_resources_and_pairs<'a>(
         ))),
         None => Ok((resources, pairs)),
     }
+}
+
+/// `key=value` sets a key, and `key-` removes it.
+fn is_pair(arg: &str) -> bool {
+    let sets = arg.find('=').is_some_and(|at| at > 0);
+    let removes = arg.len() > 1 && arg.ends_with('-');
+    sets || removes
 }
 
 #[must_use]

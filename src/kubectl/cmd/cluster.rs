@@ -1,9 +1,9 @@
 //! `kubectl version` and `kubectl cluster-info`.
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use podlab_model::version::Version;
-use podlab_model::{Kind, ObjectKey};
+use podlab_model::{Kind, Meta, ObjectKey};
 
 use crate::failure::Failure;
 use crate::flags::{Args, flags};
@@ -31,12 +31,11 @@ pub(crate) fn version(session: &mut Session<'_>, flags: &VersionFlags) -> Result
     let server = session.defaults().server_version;
 
     if !format.is_human() {
-        let info = |version: Version| json!({"major": "1", "minor": version.minor.to_string(), "gitVersion": version.to_string()});
         let mut value =
-            json!({"clientVersion": info(client), "kustomizeVersion": KUSTOMIZE_VERSION});
+            json!({"clientVersion": version_info(client), "kustomizeVersion": KUSTOMIZE_VERSION});
         if !client_only {
             check_server_reachable(session)?;
-            value["serverVersion"] = info(server);
+            value["serverVersion"] = version_info(server);
         }
         return output::print(session, &format, Kind::Node, &value);
     }
@@ -49,13 +48,23 @@ pub(crate) fn version(session: &mut Session<'_>, flags: &VersionFlags) -> Result
         if client.minor.abs_diff(server.minor) > 1 {
             let versions = format!("client (1.{}) and server (1.{})", client.minor, server.minor);
             session.warn(&format!(
-                "version difference between {versions} exceeds the supported minor version skew of +/-1"
+                "version difference between {versions} exceeds the supported minor version skew of \
+                 +/-1"
             ));
         }
     }
     Ok(())
 }
 
+fn version_info(version: Version) -> Value {
+    json!({
+        "major": "1",
+        "minor": version.minor.to_string(),
+        "gitVersion": version.to_string(),
+    })
+}
+
+/// The version is known from the start, but kubectl has to fail while no server answers.
 fn check_server_reachable(session: &mut Session<'_>) -> Result<(), Failure> {
     session.get(&ObjectKey::new(Kind::Namespace, "", "default")).map(|_| ())
 }
@@ -75,7 +84,7 @@ pub(crate) fn info(session: &mut Session<'_>, args: &Args) -> Result<(), Failure
 
     session.line(&format!("Kubernetes control plane is running at {server}"));
     for service in &list.items {
-        let labels = podlab_model::Meta::label_map(service.meta());
+        let labels = service.label_map();
         let name = labels.get("kubernetes.io/name").map_or_else(|| service.name(), String::as_str);
         let path =
             format!("{server}/api/v1/namespaces/kube-system/services/{}:dns/proxy", service.name());

@@ -58,9 +58,7 @@ pub(crate) fn view(session: &mut Session<'_>, flags: &ViewFlags) -> Result<(), F
     let shows_secrets = flags.raw || flags.flatten;
 
     let contexts = config.contexts.iter().filter(|(name, _)| shows_all || **name == config.current);
-    let contexts = contexts.map(
-        |(name, it)| json!({"name": name, "context": {"cluster": CLUSTER, "namespace": it.namespace, "user": it.user}}),
-    );
+    let contexts = contexts.map(|(name, context)| context_value(name, context));
     let users =
         config.users.iter().filter(|(name, _)| shows_all || **name == config.current().user);
     let users =
@@ -68,7 +66,10 @@ pub(crate) fn view(session: &mut Session<'_>, flags: &ViewFlags) -> Result<(), F
 
     let value = json!({
         "apiVersion": "v1", "kind": "Config", "current-context": config.current,
-        "clusters": [{"name": CLUSTER, "cluster": {"certificate-authority-data": "DATA+OMITTED", "server": server}}],
+        "clusters": [{
+            "name": CLUSTER,
+            "cluster": {"certificate-authority-data": "DATA+OMITTED", "server": server},
+        }],
         "contexts": contexts.collect::<Value>(), "users": users.collect::<Value>(),
     });
 
@@ -79,12 +80,19 @@ pub(crate) fn view(session: &mut Session<'_>, flags: &ViewFlags) -> Result<(), F
             Some(text) => {
                 let template = podlab_model::jsonpath::Template::parse(text);
                 let printed = template.and_then(|template| template.print(&value));
-                session.out(&printed.map_err(|error| Failure::client(error.to_string()))?);
+                session.out(&printed.map_err(Failure::from_error)?);
             }
             None => return Err(Failure::not_modelled(&format!("config view -o {other}"))),
         },
     }
     Ok(())
+}
+
+fn context_value(name: &str, context: &Context) -> Value {
+    json!({
+        "name": name,
+        "context": {"cluster": CLUSTER, "namespace": context.namespace, "user": context.user},
+    })
 }
 
 fn user_value(user: &AuthInfo, is_raw: bool) -> Value {
@@ -128,8 +136,9 @@ pub(crate) fn get_contexts(
 
     let header =
         (!flags.no_headers).then_some(["CURRENT", "NAME", "CLUSTER", "AUTHINFO", "NAMESPACE"]);
-    let rows = shown.map(|(name, it)| {
-        [if *name == config.current { "*" } else { "" }, name, CLUSTER, &it.user, &it.namespace]
+    let rows = shown.map(|(name, context)| {
+        let mark = if *name == config.current { "*" } else { "" };
+        [mark, name, CLUSTER, &context.user, &context.namespace]
     });
     let rows: Vec<_> =
         header.into_iter().chain(rows).map(|row| row.map(str::to_owned).to_vec()).collect();
@@ -212,7 +221,8 @@ pub(crate) fn set_credentials(
         let user = config.users.entry(name.clone()).or_default();
         match (token.is_some(), username.is_some() || password.is_some()) {
             (true, true) => {
-                let text = "you cannot specify more than one authentication method at the same time: --token, --username/--password";
+                let text = "you cannot specify more than one authentication method at the same \
+                    time: --token, --username/--password";
                 return Err(Failure::client(text));
             }
             (true, false) => {

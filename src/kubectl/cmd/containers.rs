@@ -71,9 +71,10 @@ pub fn choose(
         ));
     }
 
-    let none =
-        || Failure::client(format!("pod {} does not have any containers", pod.metadata.name()));
-    let first = pod.spec.containers.first().ok_or_else(none)?.name.clone();
+    let Some(first) = pod.spec.containers.first().map(|container| container.name.clone()) else {
+        let name = pod.metadata.name();
+        return Err(Failure::client(format!("pod {name} does not have any containers")));
+    };
     let all = all_names(pod);
     if all.contains(", ") && !is_quiet {
         session.err_line(&format!("Defaulted container {first:?} out of: {all}"));

@@ -60,11 +60,7 @@ pub(crate) fn fetch_nodes(
         }
         (true, true) => Selection::Kinds(vec![Kind::Node]),
         (false, false) => {
-            let name = |arg: &String| {
-                let arg = arg.rsplit('/').next().unwrap_or_default();
-                ObjectKey::new(Kind::Node, "", arg)
-            };
-            Selection::Named(args.iter().map(name).collect(), args.len() == 1)
+            Selection::Named(args.iter().map(|arg| node_key(arg)).collect(), args.len() == 1)
         }
     };
 
@@ -73,6 +69,12 @@ pub(crate) fn fetch_nodes(
         Failure::aggregate(found.failures)?;
         Ok(found.items.into_iter().map(|item| item.object).collect())
     })
+}
+
+/// Both `node/NAME` and `NAME` are accepted.
+fn node_key(arg: &str) -> ObjectKey {
+    let name = arg.rsplit_once('/').map_or(arg, |(_, name)| name);
+    ObjectKey::new(Kind::Node, "", name)
 }
 
 /// Cordons or uncordons the nodes. API errors are printed and do not stop the loop.
@@ -93,20 +95,13 @@ pub(crate) fn set_unschedulable(
         if !is_unchanged && dry_run != DryRun::Client {
             let wanted = if is_cordon { json!(true) } else { json!(null) };
             let patch = json!({"spec": {"unschedulable": wanted}});
-            match Patcher::new(dry_run).send_patch(
-                session,
-                &node.key(),
-                PatchType::Strategic,
-                patch,
-            ) {
-                Ok(_) => {}
-                Err(failure) => {
-                    session.err_line(&format!(
-                        "error: unable to {verb} node {name:?}: {}",
-                        failure.message()
-                    ));
-                    return Ok(());
-                }
+            let patcher = Patcher::new(dry_run);
+            if let Err(failure) =
+                patcher.send_patch(session, &node.key(), PatchType::Strategic, patch)
+            {
+                let why = failure.message();
+                session.err_line(&format!("error: unable to {verb} node {name:?}: {why}"));
+                return Ok(());
             }
         }
 

@@ -52,15 +52,15 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &CpFlags) -> Result<(), Fail
 
 fn parse_file_spec(arg: &str) -> Result<FileSpec, Failure> {
     let Some((pod, path)) = arg.split_once(':') else { return Ok(FileSpec::Local(arg.to_owned())) };
-    let invalid =
-        || Failure::client("filespec must match the canonical format: [[namespace/]pod:]file/path");
     let (namespace, pod) = match pod.split_once('/') {
         Some((namespace, pod)) => (Some(namespace.to_owned()), pod),
         None => (None, pod),
     };
 
     if pod.is_empty() || pod.contains('/') || path.is_empty() {
-        return Err(invalid());
+        return Err(Failure::client(
+            "filespec must match the canonical format: [[namespace/]pod:]file/path",
+        ));
     }
     Ok(FileSpec::Remote { namespace, pod: pod.to_owned(), path: path.to_owned() })
 }
@@ -142,9 +142,7 @@ impl RemoteContainer {
         } else {
             path.to_owned()
         };
-        let (parent, name) = destination
-            .rsplit_once('/')
-            .map_or((".", destination.as_str()), |(parent, name)| (parent, name));
+        let (parent, name) = destination.rsplit_once('/').unwrap_or((".", &destination));
 
         let packed = files.iter().map(|(file, text)| {
             let relative = file.strip_prefix(local_path).unwrap_or(file);
@@ -152,6 +150,8 @@ impl RemoteContainer {
         });
         let packed: Vec<_> = packed.collect();
         let archive = archive::pack(packed.iter().map(|(name, bytes)| (name.as_str(), *bytes)));
+        // Standard input is text. Headers are ASCII and the files were checked above, so this
+        // holds.
         let archive = archive.and_then(|archive| String::from_utf8(archive).ok());
         let Some(archive) = archive else {
             return Err(Failure::client("a path is too long for an archive"));
@@ -175,6 +175,7 @@ impl RemoteContainer {
             return Err(exit_failure(session, code));
         }
 
+        // `tar` strips the leading slash from the names of its members.
         let prefix = path.trim_start_matches('/').trim_end_matches('/');
         let base = prefix.rsplit('/').next().unwrap_or(prefix);
         let local_path = local_path.trim_start_matches("./");

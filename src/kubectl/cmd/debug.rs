@@ -6,7 +6,7 @@
 
 use serde_json::{Value, json};
 
-use podlab_apiserver::{Body, LogOptions, PatchType, Subresource, Verb};
+use podlab_apiserver::{Body, DeleteOptions, LogOptions, PatchType, Subresource, Verb};
 use podlab_engine::SimTime;
 use podlab_model::core::ContainerStatus;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
@@ -55,7 +55,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DebugFlags) -> Result<(), F
     let object = session.get(&key)?;
 
     let debugger = Debugger { flags, command, suffix: name_suffix(session.now()) };
-    let (pod, name) = match &object {
+    let DebugContainer { pod, name } = match &object {
         Object::Node(node) => debugger.create_node_pod(session, node.metadata.name())?,
         Object::Pod(pod) if !flags.copy_to.or_empty().is_empty() => {
             debugger.create_pod_copy(session, pod)?
@@ -76,18 +76,25 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DebugFlags) -> Result<(), F
     }
 }
 
+struct DebugContainer {
+    pod: ObjectKey,
+    /// Empty if a copy has only got other images.
+    name: String,
+}
+
 fn validate(flags: &DebugFlags, targets: &[String]) -> Result<(), Failure> {
-    let reject = |message: &str| Err(Failure::client(message));
     let copies = !flags.copy_to.or_empty().is_empty();
 
     if targets.len() != 1 {
-        return reject("NAME or filename is required for debug");
+        return Err(Failure::client("NAME or filename is required for debug"));
     }
     if flags.image.or_empty().is_empty() && !(copies && flags.set_image.is_given()) {
-        return reject("you must specify --image or --set-image");
+        return Err(Failure::client("you must specify --image or --set-image"));
     }
     if flags.target.is_given() && copies {
-        return reject("--target is incompatible with --copy-to. Use --share-processes instead.");
+        return Err(Failure::client(
+            "--target is incompatible with --copy-to. Use --share-processes instead.",
+        ));
     }
     let for_copies = [
         ("replace", flags.replace),
@@ -101,7 +108,7 @@ fn validate(flags: &DebugFlags, targets: &[String]) -> Result<(), Failure> {
         }
     }
     if flags.terminal.tty && !flags.terminal.stdin {
-        return reject("-i/--stdin is required for containers with -t/--tty=true");
+        return Err(Failure::client("-i/--stdin is required for containers with -t/--tty=true"));
     }
 
     match flags.profile.or_empty() {
@@ -113,12 +120,18 @@ fn validate(flags: &DebugFlags, targets: &[String]) -> Result<(), Failure> {
 /// Five pseudo-random characters derived from the time.
 fn name_suffix(now: SimTime) -> String {
     let mut number = now.as_micros().wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 16;
-    let mut letter = || {
+    let mut suffix = String::new();
+    for _ in 0..5 {
         let index = number % NAME_ALPHABET.len() as u64;
         number /= NAME_ALPHABET.len() as u64;
-        char::from(NAME_ALPHABET[index as usize])
-    };
-    (0..5).map(|_| letter()).collect()
+        suffix.push(char::from(NAME_ALPHABET[index as usize]));
+    }
+    suffix
+}
+
+fn split_pair(pair: &str) -> Result<(&str, &str), Failure> {
+    pair.split_once('=')
+        .ok_or_else(|| Failure::client(format!("{pair} must be formatted as key=value")))
 }
 
 /// Builds the debug container.
@@ -162,8 +175,7 @@ impl Debugger<'_> {
 
         let mut variables = Vec::new();
         for pair in self.flags.env.all().iter().flat_map(|pairs| pairs.split(',')) {
-            let invalid = || Failure::client(format!("{pair} must be formatted as key=value"));
-            let (key, value) = pair.split_once('=').ok_or_else(invalid)?;
+            let (key, value) = split_pair(pair)?;
             variables.push(json!({"name": key, "value": value}));
         }
         if !variables.is_empty() {
@@ -185,12 +197,12 @@ impl Debugger<'_> {
         &self,
         session: &mut Session<'_>,
         pod: &Pod,
-    ) -> Result<(ObjectKey, String), Failure> {
+    ) -> Result<DebugContainer, Failure> {
         let target = self.flags.target.or_empty();
         if !target.is_empty() && !self.flags.terminal.quiet {
             session.line(&format!(
-                "Targeting container {target:?}. If you don't see processes from this container it may be because the container \
-                 runtime doesn't support this feature."
+                "Targeting container {target:?}. If you don't see processes from this container it \
+                 may be because the container runtime doesn't support this feature."
             ));
         }
 
@@ -209,7 +221,7 @@ impl Debugger<'_> {
             .part(Subresource::EphemeralContainers)
             .body(Body::Patch(PatchType::Strategic, patch));
         session.call(request)?;
-        Ok((key_of(pod), name))
+        Ok(DebugContainer { pod: key_of(pod), name })
     }
 
     /// A copy of the Pod with one container more, or with other images.
@@ -217,7 +229,7 @@ impl Debugger<'_> {
         &self,
         session: &mut Session<'_>,
         pod: &Pod,
-    ) -> Result<(ObjectKey, String), Failure> {
+    ) -> Result<DebugContainer, Failure> {
         let old = Object::from(pod.clone()).to_value();
         let copy = self.flags.copy_to.or_empty();
         let mut spec = old["spec"].clone();
@@ -234,10 +246,9 @@ impl Debugger<'_> {
         self.set_images(&mut spec)?;
         let adds = !self.flags.image.or_empty().is_empty();
         // A container of that name is changed, otherwise one is added.
-        let known = |name: &str| pod.spec.containers.iter().position(|one| one.name == name);
         let mut name = self.flags.container.or_empty().to_owned();
         if adds {
-            match known(&name) {
+            match pod.spec.containers.iter().position(|container| container.name == name) {
                 Some(index) => {
                     let wanted = self.container(&name)?;
                     for (field, value) in wanted.as_object().into_iter().flatten() {
@@ -259,6 +270,7 @@ impl Debugger<'_> {
             spec["shareProcessNamespace"] = true.into();
         }
 
+        // Without the labels, no Service sends traffic to the copy and no controller adopts it.
         let mut meta = json!({"name": copy, "namespace": pod.metadata.namespace()});
         for (field, is_kept) in
             [("labels", self.flags.keep_labels), ("annotations", self.flags.keep_annotations)]
@@ -272,21 +284,18 @@ impl Debugger<'_> {
 
         // The original goes only once its copy exists.
         if self.flags.replace {
-            let options = podlab_apiserver::DeleteOptions {
-                grace_period_seconds: Some(0),
-                ..Default::default()
-            };
+            let options =
+                DeleteOptions { grace_period_seconds: Some(0), ..DeleteOptions::default() };
             let request = session.request(Verb::Delete, Kind::Pod, pod.metadata.namespace());
             session.call(request.named(pod.metadata.name()).body(Body::Delete(options)))?;
         }
-        Ok((created, name))
+        Ok(DebugContainer { pod: created, name })
     }
 
     /// `--set-image=app=image`, or `*=image` for all.
     fn set_images(&self, spec: &mut Value) -> Result<(), Failure> {
         for pair in self.flags.set_image.all().iter().flat_map(|pairs| pairs.split(',')) {
-            let invalid = || Failure::client(format!("{pair} must be formatted as key=value"));
-            let (name, image) = pair.split_once('=').ok_or_else(invalid)?;
+            let (name, image) = split_pair(pair)?;
             for container in spec["containers"].as_array_mut().into_iter().flatten() {
                 if name == "*" || container["name"] == name {
                     container["image"] = image.into();
@@ -318,7 +327,7 @@ impl Debugger<'_> {
         &self,
         session: &mut Session<'_>,
         node: &str,
-    ) -> Result<(ObjectKey, String), Failure> {
+    ) -> Result<DebugContainer, Failure> {
         let given = self.flags.container.or_empty();
         let name = if given.is_empty() { "debugger" } else { given };
         let pod = format!("node-debugger-{node}-{}", self.suffix);
@@ -337,14 +346,20 @@ impl Debugger<'_> {
         let namespace = session.namespace();
         let manifest = json!({
             "apiVersion": "v1", "kind": "Pod",
-            "metadata": {"name": pod, "namespace": &*namespace, "labels": {"app.kubernetes.io/managed-by": "kubectl-debug"}},
+            "metadata": {
+                "name": pod,
+                "namespace": &*namespace,
+                "labels": {"app.kubernetes.io/managed-by": "kubectl-debug"},
+            },
             "spec": {
-                "containers": [container], "nodeName": node, "restartPolicy": "Never", "tolerations": [{"operator": "Exists"}],
+                "containers": [container], "nodeName": node, "restartPolicy": "Never",
+                "tolerations": [{"operator": "Exists"}],
                 "hostIPC": true, "hostNetwork": true, "hostPID": true,
                 "volumes": [{"name": "host-root", "hostPath": {"path": "/"}}],
             },
         });
-        Ok((create_pod(session, &namespace, manifest)?, name.to_owned()))
+        let pod = create_pod(session, &namespace, manifest)?;
+        Ok(DebugContainer { pod, name: name.to_owned() })
     }
 }
 
@@ -373,8 +388,7 @@ pub(super) fn attach_when_ready(
     pod: &ObjectKey,
     name: &str,
 ) -> Result<(), Failure> {
-    let fields = format!("metadata.name={}", pod.name);
-    let watch = session.watch(Kind::Pod, &pod.namespace, ["", &fields], None)?;
+    let watch = session.watch_object(pod, None)?;
     loop {
         let (_, arrival) = session.next(&[watch])?;
         let events = match &*arrival {
@@ -405,7 +419,7 @@ fn container_status<'p>(pod: &'p Pod, name: &str) -> Option<&'p ContainerStatus>
 
 fn print_log(session: &mut Session<'_>, pod: &ObjectKey, name: &str) -> Result<(), Failure> {
     let options = LogOptions { container: Some(name.into()), ..LogOptions::default() };
-    let request = session.request(Verb::Get, Kind::Pod, &pod.namespace).named(pod.name.clone());
+    let request = session.request_for(Verb::Get, pod);
     let handle = session.send(request.part(Subresource::Log).body(Body::Log(options)));
     exec::stream_output(session, handle)
 }

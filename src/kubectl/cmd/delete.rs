@@ -59,48 +59,30 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), 
 
     let selection = flags.query().select(session, &flags.args, false)?;
     let by_selector = matches!(selection, Selection::Kinds(_));
-    let (targets, failures) = session.once(|session| targets(session, flags, selection.clone()))?;
+    let Targets { objects: targets, failures } =
+        session.once(|session| targets(session, flags, selection.clone()))?;
     // An object that a selector found may be gone by the time it is deleted; that is no error.
     let ignores_missing = flags.ignore_not_found.unwrap_or(by_selector);
 
+    // The warning about `-n` is printed once, before the first cluster-scoped object.
     let warns_at = session.once(|session| {
         let cluster_scoped =
-            targets.iter().map(|(key, _)| key).find(|key| !key.kind.is_namespaced());
+            targets.iter().map(|target| &target.key).find(|key| !key.kind.is_namespaced());
         Ok(cluster_scoped.filter(|_| session.is_namespace_explicit()).cloned())
     })?;
 
-    let delete = |session: &mut Session<'_>, (key, source): &(ObjectKey, String)| {
-        if warns_at.as_ref() == Some(key) {
-            session.warn("deleting cluster-scoped resources, not scoped to the provided namespace");
-        }
-        let mut uid = String::new();
-        if dry_run != DryRun::Client {
-            let options = DeleteOptions {
-                grace_period_seconds: grace,
-                propagation,
-                ..DeleteOptions::default()
-            };
-            match session
-                .write(Verb::Delete, key, Body::Delete(options), dry_run == DryRun::Server)
-                .map(|it| it.payload)
-            {
-                Ok(Payload::Object(object)) => uid = object.uid().to_owned(),
-                Ok(Payload::Status(status)) => {
-                    uid = status.details.map(|details| details.uid).unwrap_or_default()
-                }
-                Ok(_) => {}
-                Err(failure) if ignores_missing && failure.is(Reason::NotFound) => return Ok(None),
-                Err(failure) => return Err(failure.with_source("deleting", source)),
-            }
-        }
-
-        session.line(&deleted_line(flags, key, grace, dry_run));
-        Ok(Some((key.clone(), uid)))
-    };
+    let deletion = Deletion { flags, grace, propagation, dry_run, ignores_missing };
 
     let deleted: Arc<[_]> = session.once(|session| {
         let mut failures = failures.clone();
-        let deleted = session.each(&targets, &mut failures, delete)?;
+        let deleted = session.each(&targets, &mut failures, |session, target| {
+            if warns_at.as_ref() == Some(&target.key) {
+                session.warn(
+                    "deleting cluster-scoped resources, not scoped to the provided namespace",
+                );
+            }
+            deletion.delete(session, target)
+        })?;
         Failure::aggregate(failures).map(|()| deleted.into_iter().flatten().collect())
     })?;
 
@@ -116,36 +98,111 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<(), 
     if flags.wait.unwrap_or(true) && dry_run == DryRun::None {
         let timeout = flags.timeout.filter(|duration| *duration != SimDuration::ZERO);
         let deadline = session.deadline(timeout);
-        session
-            .try_each(&deleted, |session, (key, uid)| wait_deleted(session, key, uid, deadline))?;
+        session.try_each(&deleted, |session, Deleted { key, uid }| {
+            wait_deleted(session, key, uid, deadline)
+        })?;
     }
     Ok(())
 }
 
-/// The objects to delete, each with the file that named it, and the errors from selecting them.
-type Targets = (Arc<[(ObjectKey, String)]>, Vec<Failure>);
+/// The options with which every object of a command line is deleted.
+struct Deletion<'f> {
+    flags: &'f DeleteFlags,
+    grace: Option<i64>,
+    propagation: Option<Propagation>,
+    dry_run: DryRun,
+    ignores_missing: bool,
+}
+
+#[derive(Clone)]
+struct Deleted {
+    key: ObjectKey,
+    /// Empty if the server has not told it.
+    uid: String,
+}
+
+impl Deletion<'_> {
+    /// `None` for a missing object that is ignored.
+    fn delete(
+        &self,
+        session: &mut Session<'_>,
+        target: &Target,
+    ) -> Result<Option<Deleted>, Failure> {
+        let key = &target.key;
+        let mut uid = String::new();
+        if self.dry_run != DryRun::Client {
+            let options = DeleteOptions {
+                grace_period_seconds: self.grace,
+                propagation: self.propagation,
+                ..DeleteOptions::default()
+            };
+            let is_dry_run = self.dry_run == DryRun::Server;
+            match session.write(Verb::Delete, key, Body::Delete(options), is_dry_run) {
+                Ok(response) => uid = deleted_uid(response.payload),
+                Err(failure) if self.ignores_missing && failure.is(Reason::NotFound) => {
+                    return Ok(None);
+                }
+                Err(failure) => return Err(failure.with_source("deleting", &target.source)),
+            }
+        }
+
+        session.line(&deleted_line(self.flags, key, self.grace, self.dry_run));
+        Ok(Some(Deleted { key: key.clone(), uid }))
+    }
+}
+
+/// The server answers a deletion with the object or with a status.
+fn deleted_uid(payload: Payload) -> String {
+    match payload {
+        Payload::Object(object) => object.uid().to_owned(),
+        Payload::Status(status) => status.details.map(|details| details.uid).unwrap_or_default(),
+        _ => String::new(),
+    }
+}
+
+struct Target {
+    key: ObjectKey,
+    /// The file that named the object; empty if none did.
+    source: String,
+}
+
+impl From<ObjectKey> for Target {
+    fn from(key: ObjectKey) -> Self {
+        Self { key, source: String::new() }
+    }
+}
+
+#[derive(Clone)]
+struct Targets {
+    objects: Arc<[Target]>,
+    /// The errors from selecting them.
+    failures: Vec<Failure>,
+}
 
 fn targets(
     session: &mut Session<'_>,
     flags: &DeleteFlags,
     selection: Selection,
 ) -> Result<Targets, Failure> {
-    Ok(match selection {
+    // Named objects are deleted without being read, so the right to delete is enough.
+    match selection {
         Selection::Named(keys, _) => {
-            (keys.into_iter().map(|key| (key, String::new())).collect(), Vec::new())
+            let objects = keys.into_iter().map(Target::from).collect();
+            Ok(Targets { objects, failures: Vec::new() })
         }
-        Selection::Files(manifests, failures) => (
-            manifests.iter().map(|manifest| (manifest.key(), manifest.source.clone())).collect(),
-            failures,
-        ),
+        Selection::Files(manifests, failures) => {
+            let objects = manifests
+                .iter()
+                .map(|manifest| Target { key: manifest.key(), source: manifest.source.clone() })
+                .collect();
+            Ok(Targets { objects, failures })
+        }
         selection @ Selection::Kinds(_) => {
             let found = flags.query().fetch(session, selection)?;
-            (
-                found.items.iter().map(|item| (item.object.key(), String::new())).collect(),
-                found.failures,
-            )
+            let objects = found.items.iter().map(|item| item.object.key().into()).collect();
+            Ok(Targets { objects, failures: found.failures })
         }
-    })
+    }
 }
 
 fn validate(flags: &DeleteFlags) -> Result<(), Failure> {
@@ -197,8 +254,8 @@ fn grace_period(session: &mut Session<'_>, flags: &DeleteFlags) -> Result<Option
 
     if is_forced {
         session.warn(
-            "Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource \
-             may continue to run on the cluster indefinitely.",
+            "Immediate deletion does not wait for confirmation that the running resource has been \
+             terminated. The resource may continue to run on the cluster indefinitely.",
         );
     }
     Ok((grace >= 0).then_some(grace))
@@ -252,20 +309,14 @@ pub fn wait_deleted(
             Err(failure) => return Err(failure),
         };
 
-        let fields = format!("metadata.name={}", key.name);
-        let revision = object.revision();
-        let watch = session.watch(key.kind, &key.namespace, ["", &fields], Some(revision))?;
+        let watch = session.watch_object(key, Some(object.revision()))?;
         let handles: Vec<Handle> = deadline.into_iter().chain([watch]).collect();
         loop {
             let (_, arrival) = session.next(&handles)?;
             match &*arrival {
                 Arrival::Timer => {
                     session.cancel(watch);
-                    let resource = key.kind.plural();
-                    let name = &key.name;
-                    let message =
-                        format!("timed out waiting for the condition on {resource}/{name}");
-                    return Err(Failure::client(message));
+                    return Err(timeout_error(key));
                 }
                 Arrival::Events(events)
                     if events.iter().any(|event| event.kind == WatchEventKind::Deleted) =>
@@ -279,4 +330,9 @@ pub fn wait_deleted(
             }
         }
     }
+}
+
+pub(super) fn timeout_error(key: &ObjectKey) -> Failure {
+    let resource = key.kind.plural();
+    Failure::client(format!("timed out waiting for the condition on {resource}/{}", key.name))
 }

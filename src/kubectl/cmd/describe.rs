@@ -37,8 +37,8 @@ impl DescribeFlags {
 pub(crate) fn run(session: &mut Session<'_>, flags: &DescribeFlags) -> Result<(), Failure> {
     if flags.args.is_empty() && !flags.files.are_given() {
         session.err(
-            "You must specify the type of resource to describe. Use \"kubectl api-resources\" for a complete list of supported \
-             resources.\n\n",
+            "You must specify the type of resource to describe. Use \"kubectl api-resources\" for \
+             a complete list of supported resources.\n\n",
         );
         return Err(Failure::usage("describe", "Required resource not specified."));
     }
@@ -95,7 +95,7 @@ fn find_by_prefix(
 ) -> Result<Vec<FetchedObject>, Failure> {
     let list = session.list(key.kind, &key.namespace, "", "")?;
     let named = list.items.into_iter().filter(|object| object.name().starts_with(&*key.name));
-    Ok(named.map(|object| FetchedObject { object, source: String::new() }).collect())
+    Ok(named.map(FetchedObject::from).collect())
 }
 
 /// Fetches the related objects and describes `object`. As in kubectl, related objects that cannot
@@ -109,23 +109,23 @@ pub fn description(
     for query in
         related_queries(object).into_iter().filter(|query| with_events || query.kind != Kind::Event)
     {
-        if query.name.is_empty() {
-            match session.list(
+        let found = if query.name.is_empty() {
+            let list = session.list(
                 query.kind,
                 &query.namespace,
                 &query.label_selector,
                 &query.field_selector,
-            ) {
-                Ok(list) => objects.extend(list.items),
-                Err(Failure::Suspended) => return Err(Failure::Suspended),
-                Err(_) => {}
-            }
+            );
+            list.map(|list| list.items)
         } else {
-            match session.get(&ObjectKey::new(query.kind, query.namespace, query.name)) {
-                Ok(object) => objects.push(object),
-                Err(Failure::Suspended) => return Err(Failure::Suspended),
-                Err(_) => {}
-            }
+            let key = ObjectKey::new(query.kind, query.namespace, query.name);
+            session.get(&key).map(|object| vec![object])
+        };
+
+        match found {
+            Ok(found) => objects.extend(found),
+            Err(Failure::Suspended) => return Err(Failure::Suspended),
+            Err(_) => {}
         }
     }
 

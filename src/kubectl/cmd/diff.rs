@@ -50,29 +50,35 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DiffFlags) -> Result<(), Fa
 
     let (found, failures) = flags.files.manifests(session, None)?;
     Failure::aggregate(failures)?;
-    let pairs = session.try_each(&found, |session, manifest| {
-        let (before, after) = live_and_merged(session, flags, manifest)?;
-        Ok((file_name(manifest), before, after))
-    })?;
+    let diffs =
+        session.try_each(&found, |session, manifest| live_and_merged(session, flags, manifest))?;
 
-    let mut pairs = pairs.to_vec();
     // `diff` walks a directory in name order.
-    pairs.stable_sort_by(|one, other| one.0.cmp(&other.0));
+    let mut diffs = diffs.to_vec();
+    diffs.stable_sort_by(|one, other| one.file_name.cmp(&other.file_name));
 
     let mut differ = false;
-    for (name, before, after) in pairs {
-        let text = format_diff(&name, before.as_ref(), &after, session.now());
+    for diff in &diffs {
+        let text = format_diff(diff, session.now());
         differ |= !text.is_empty();
         session.out(&text);
     }
     if differ { Err(Failure::Exit(1)) } else { Ok(()) }
 }
 
+#[derive(Clone)]
+struct ObjectDiff {
+    file_name: String,
+    /// `None` if the object does not exist yet.
+    before: Option<Value>,
+    after: Value,
+}
+
 fn live_and_merged(
     session: &mut Session<'_>,
     flags: &DiffFlags,
     manifest: &Manifest,
-) -> Result<(Option<Value>, Value), Failure> {
+) -> Result<ObjectDiff, Failure> {
     let key = manifest.key();
 
     let before = match session.get(&key) {
@@ -90,11 +96,11 @@ fn live_and_merged(
         apply::server_dry_run(session, manifest, FieldValidation::Ignore, manager)?
     };
 
-    let mut pair = (before, after);
+    let mut diff = ObjectDiff { file_name: file_name(manifest), before, after };
     if manifest.kind == Kind::Secret {
-        mask_secret(&mut pair);
+        mask_secret(&mut diff);
     }
-    Ok(pair)
+    Ok(diff)
 }
 
 /// `apps.v1.Deployment.default.web`.
@@ -105,35 +111,30 @@ fn file_name(manifest: &Manifest) -> String {
     parts[group..].join(".")
 }
 
-fn format_diff(name: &str, before: Option<&Value>, after: &Value, now: SimTime) -> String {
-    let lines =
-        |value: &Value| -> Vec<String> { yaml::write(value).lines().map(str::to_owned).collect() };
-    let hunks = unified_diff::unified(&before.map(lines).unwrap_or_default(), &lines(after));
+fn format_diff(diff: &ObjectDiff, now: SimTime) -> String {
+    let ObjectDiff { file_name, before, after } = diff;
+    let old_lines = before.as_ref().map(yaml_lines).unwrap_or_default();
+    let hunks = unified_diff::unified(&old_lines, &yaml_lines(after));
     if hunks.is_empty() {
         return hunks;
     }
 
-    let mtime = |exists: bool| {
-        if exists { time::file_time(now) } else { MISSING_FILE_MTIME.to_owned() }
-    };
-    format!(
-        "diff -u -N {LIVE_DIR}/{name} {MERGED_DIR}/{name}\n--- {LIVE_DIR}/{name}\t{}\n+++ {MERGED_DIR}/{name}\t{}\n{hunks}",
-        mtime(before.is_some()),
-        mtime(true)
-    )
+    let live = format!("{LIVE_DIR}/{file_name}");
+    let merged = format!("{MERGED_DIR}/{file_name}");
+    let merged_at = time::file_time(now);
+    let live_at = if before.is_some() { &merged_at } else { MISSING_FILE_MTIME };
+    format!("diff -u -N {live} {merged}\n--- {live}\t{live_at}\n+++ {merged}\t{merged_at}\n{hunks}")
+}
+
+fn yaml_lines(value: &Value) -> Vec<String> {
+    yaml::write(value).lines().map(str::to_owned).collect()
 }
 
 /// Values of Secrets are not shown; whether they differ is. Source: `Masker`.
-fn mask_secret((before, after): &mut (Option<Value>, Value)) {
+fn mask_secret(ObjectDiff { before, after, .. }: &mut ObjectDiff) {
     for field in ["data", "stringData"] {
         let old = before.as_ref().map(|value| value[field].clone()).unwrap_or_default();
         let new = after[field].clone();
-        let mask_values = |values: &mut Value, other: &Value, word: &str| {
-            for (key, value) in values.as_object_mut().into_iter().flatten() {
-                let differs = other.get(key).is_some_and(|other| other != value);
-                *value = if differs { format!("*** ({word})") } else { "***".to_owned() }.into();
-            }
-        };
 
         if let Some(values) = before.as_mut().and_then(|value| value.get_mut(field)) {
             mask_values(values, &new, "before");
@@ -141,5 +142,13 @@ fn mask_secret((before, after): &mut (Option<Value>, Value)) {
         if let Some(values) = after.get_mut(field) {
             mask_values(values, &old, "after");
         }
+    }
+}
+
+fn mask_values(values: &mut Value, other: &Value, side: &str) {
+    for (key, value) in values.as_object_mut().into_iter().flatten() {
+        let differs = other.get(key).is_some_and(|other| other != value);
+        let mask = if differs { format!("*** ({side})") } else { "***".to_owned() };
+        *value = mask.into();
     }
 }

@@ -4,7 +4,7 @@
 
 use podlab_apiserver::{Body, DeleteOptions, Reason, Subresource, Verb};
 use podlab_engine::{SimDuration, SimTime, SortedMap};
-use podlab_model::{Meta, Object, ObjectKey, Pod, time};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, time};
 
 use super::cordon;
 use crate::failure::Failure;
@@ -58,7 +58,8 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &DrainFlags) -> Result<(), F
             Some(failure) => {
                 let message = aggregate_message(failure);
                 session.err_line(&format!(
-                    "error: unable to drain node {name:?} due to error: {message}, continuing command..."
+                    "error: unable to drain node {name:?} due to error: {message}, continuing \
+                     command..."
                 ));
             }
         }
@@ -140,6 +141,8 @@ enum DrainAction {
     Error(&'static str),
 }
 
+type PodsByReason = SortedMap<&'static str, Vec<String>>;
+
 fn pods_to_evict(
     session: &mut Session<'_>,
     flags: &DrainFlags,
@@ -148,28 +151,26 @@ fn pods_to_evict(
 ) -> Result<Vec<Pod>, Failure> {
     let fields = format!("spec.nodeName={node}");
     let labels = flags.pod_selector.or_empty();
-    let list = session.list(podlab_model::Kind::Pod, "", labels, &fields)?;
+    let list = session.list(Kind::Pod, "", labels, &fields)?;
 
     let mut to_evict = Vec::new();
-    let mut warned = SortedMap::new();
-    let mut refused = SortedMap::new();
+    let mut warned = PodsByReason::new();
+    let mut refused = PodsByReason::new();
     for pod in list.items.iter().filter_map(Object::get::<Pod>) {
-        let key = format!("{}/{}", pod.metadata.namespace(), pod.metadata.name());
-        let (notice, should_evict) = match drain_action(pod, flags, session.now()) {
-            DrainAction::Evict => (None, true),
-            DrainAction::EvictWithWarning(why) => (Some((&mut warned, why)), true),
-            DrainAction::SkipWithWarning(why) => (Some((&mut warned, why)), false),
-            DrainAction::Skip => (None, false),
-            DrainAction::Error(why) => (Some((&mut refused, why)), false),
-        };
-        if let Some((list, why)) = notice {
-            list.entry(why).or_insert_with(Vec::new).push(key);
-        }
-        if should_evict {
-            to_evict.push((**pod).clone());
+        let name = format!("{}/{}", pod.metadata.namespace(), pod.metadata.name());
+        match drain_action(pod, flags, session.now()) {
+            DrainAction::Evict => to_evict.push(Pod::clone(pod)),
+            DrainAction::EvictWithWarning(why) => {
+                warned.entry(why).or_default().push(name);
+                to_evict.push(Pod::clone(pod));
+            }
+            DrainAction::SkipWithWarning(why) => warned.entry(why).or_default().push(name),
+            DrainAction::Skip => {}
+            DrainAction::Error(why) => refused.entry(why).or_default().push(name),
         }
     }
 
+    // One Pod that cannot be deleted keeps all others on the node, too.
     Failure::aggregate(
         format_groups(&refused)
             .into_iter()
@@ -185,7 +186,7 @@ fn pods_to_evict(
 }
 
 /// One message for each reason, with the Pods that it applies to.
-fn format_groups(list: &SortedMap<&str, Vec<String>>) -> Vec<String> {
+fn format_groups(list: &PodsByReason) -> Vec<String> {
     // In the order of the filters.
     let known = [
         STORAGE_FATAL,
@@ -256,6 +257,13 @@ struct Eviction {
     handle: Handle,
 }
 
+impl Eviction {
+    /// Whether the server has accepted the eviction.
+    fn is_waiting_for_deletion(&self) -> bool {
+        matches!(self.stage, Stage::Polling | Stage::AwaitingPoll)
+    }
+}
+
 fn evict_all(session: &mut Session<'_>, flags: &DrainFlags, pods: &[Pod]) -> Result<(), Failure> {
     if pods.is_empty() {
         return Ok(());
@@ -267,8 +275,7 @@ fn evict_all(session: &mut Session<'_>, flags: &DrainFlags, pods: &[Pod]) -> Res
 
     let mut evictions = Vec::new();
     for pod in pods {
-        let key =
-            ObjectKey::new(podlab_model::Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
+        let key = ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
         let handle = evict(session, flags, &key);
         evictions.push(Eviction {
             key,
@@ -291,14 +298,13 @@ fn evict_all(session: &mut Session<'_>, flags: &DrainFlags, pods: &[Pod]) -> Res
         // fails at its next retry.
         if Some(handle) == deadline {
             is_timed_out = true;
-            let waits = |eviction: &Eviction| {
-                matches!(eviction.stage, Stage::Polling | Stage::AwaitingPoll)
-            };
-            for eviction in evictions.extract_if(.., |eviction| waits(eviction)) {
+            for eviction in evictions.extract_if(.., |eviction| eviction.is_waiting_for_deletion())
+            {
                 let name = &eviction.key.name;
                 let namespace = &eviction.key.namespace;
                 failures.push(Failure::client(format!(
-                    "error when waiting for pod {name:?} in namespace {namespace:?} to terminate: context deadline exceeded"
+                    "error when waiting for pod {name:?} in namespace {namespace:?} to terminate: \
+                     context deadline exceeded"
                 )));
             }
             continue;
@@ -330,7 +336,7 @@ fn evict(session: &mut Session<'_>, flags: &DrainFlags, key: &ObjectKey) -> Hand
     let is_delete = flags.disable_eviction;
     let verb = if is_delete { Verb::Delete } else { Verb::Create };
 
-    let mut request = session.request(verb, key.kind, &key.namespace).named(key.name.clone());
+    let mut request = session.request_for(verb, key);
     if !is_delete {
         request = request.part(Subresource::Eviction);
     }
@@ -355,7 +361,8 @@ fn advance(
         (Stage::Evicting, Arrival::Outcome(Err(status))) if status.is(Reason::TooManyRequests) => {
             let message = &status.message;
             session.err_line(&format!(
-                "error when evicting pods/{name:?} -n {namespace:?} (will retry after {RETRY_DELAY}): {message}"
+                "error when evicting pods/{name:?} -n {namespace:?} (will retry after \
+                 {RETRY_DELAY}): {message}"
             ));
             eviction.stage = Stage::AwaitingRetry;
             eviction.handle = session.timer(RETRY_DELAY);
@@ -386,7 +393,8 @@ fn advance(
         (Stage::Polling, Arrival::Outcome(Err(status))) if !status.is(Reason::NotFound) => {
             let message = &status.message;
             return Err(Failure::client(format!(
-                "error when waiting for pod {name:?} in namespace {namespace:?} to terminate: {message}"
+                "error when waiting for pod {name:?} in namespace {namespace:?} to terminate: \
+                 {message}"
             )));
         }
         (Stage::Polling, _) => {

@@ -15,9 +15,10 @@ use crate::output::{self, DryRun, OutputFlag};
 use crate::resources::{FetchedObject, Query};
 use crate::session::Session;
 
-const HEADER: &str = "# Please edit the object below. Lines beginning with a '#' will be ignored,\n# and an empty file will \
-                      abort the edit. If an error occurs while saving this file will be\n# reopened with the relevant \
-                      failures.\n#\n";
+const HEADER: &str = "# Please edit the object below. Lines beginning with a '#' will be ignored,\n\
+    # and an empty file will abort the edit. If an error occurs while saving this file will be\n\
+    # reopened with the relevant failures.\n\
+    #\n";
 
 flags! {
     pub(crate) struct EditFlags {

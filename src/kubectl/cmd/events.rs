@@ -35,7 +35,7 @@ flags! {
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &EventsFlags) -> Result<(), Failure> {
     let format = flags.output.format()?;
-    let types: Vec<String> = flags.types.split().into_iter().map(str::to_owned).collect();
+    let types = flags.types.split();
     if types.iter().any(|given| !EVENT_TYPES.iter().any(|known| known.eq_ignore_ascii_case(given)))
     {
         return Err(Failure::client("valid --types are Normal or Warning"));
@@ -46,8 +46,9 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &EventsFlags) -> Result<(), 
     let fields = match flags.r#for.get() {
         None => String::new(),
         Some(target) => {
-            let invalid = || Failure::client("--for must be in resource/name form");
-            let (word, name) = target.split_once('/').ok_or_else(invalid)?;
+            let Some((word, name)) = target.split_once('/') else {
+                return Err(Failure::client("--for must be in resource/name form"));
+            };
             format!(
                 "involvedObject.kind={},involvedObject.name={name}",
                 resources::builtin_kind(word)?.name()
@@ -55,24 +56,19 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &EventsFlags) -> Result<(), 
         }
     };
 
-    let is_wanted = |event: &Event| {
-        types.is_empty()
-            || types.iter().any(|given| {
-                event.type_.as_deref().is_some_and(|it| it.eq_ignore_ascii_case(given))
-            })
-    };
-
     let list = session.list(Kind::Event, &namespace, "", &fields)?;
-    let events =
-        list.items.iter().filter_map(Object::get::<Event>).filter(|event| is_wanted(event));
+    let events = list
+        .items
+        .iter()
+        .filter_map(Object::get::<Event>)
+        .filter(|event| has_type_among(event, &types));
     let mut events: Vec<Arc<Event>> = events.cloned().collect();
 
     let is_watch = flags.watch;
     if events.is_empty() && !is_watch {
-        session.err_line(&match all_namespaces {
-            true => "No events found.".to_owned(),
-            false => format!("No events found in {namespace} namespace."),
-        });
+        let place =
+            if all_namespaces { String::new() } else { format!(" in {namespace} namespace") };
+        session.err_line(&format!("No events found{place}."));
         return Ok(());
     }
 
@@ -112,7 +108,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &EventsFlags) -> Result<(), 
                 });
                 let events = live
                     .filter_map(|one| one.object.get::<Event>())
-                    .filter(|event| is_wanted(event));
+                    .filter(|event| has_type_among(event, &types));
                 let now = session.now();
                 let rows: Vec<Vec<String>> =
                     events.map(|event| row(event, all_namespaces, now)).collect();
@@ -126,8 +122,17 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &EventsFlags) -> Result<(), 
     }
 }
 
+/// Without `--types`, every type is shown.
+fn has_type_among(event: &Event, types: &[&str]) -> bool {
+    let own = event.type_.as_deref().unwrap_or_default();
+    types.is_empty() || types.iter().any(|wanted| own.eq_ignore_ascii_case(wanted))
+}
+
+fn text(field: &Option<String>) -> String {
+    field.clone().unwrap_or_default()
+}
+
 fn row(event: &Event, all_namespaces: bool, now: SimTime) -> Vec<String> {
-    let text = |text: &Option<String>| text.clone().unwrap_or_default();
     let involved = &event.involved_object;
     let mut row = vec![
         event_age(event, now),
@@ -142,6 +147,7 @@ fn row(event: &Event, all_namespaces: bool, now: SimTime) -> Vec<String> {
     row
 }
 
+/// The two Event APIs keep the time in different fields.
 fn last_seen(event: &Event) -> Option<jiff::Timestamp> {
     let series =
         event.series.as_ref().and_then(|series| series.last_observed_time.as_ref()).map(|at| at.0);

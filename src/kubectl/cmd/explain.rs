@@ -4,9 +4,9 @@
 
 use std::fmt::Write;
 
-use podlab_engine::SortedSet;
 use serde_json::Value;
 
+use podlab_engine::SortedSet;
 use podlab_model::{Kind, schema};
 
 use crate::failure::Failure;
@@ -28,8 +28,8 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExplainFlags) -> Result<(),
     let word = match &flags.args[..] {
         [] => {
             return Err(Failure::client(
-                "You must specify the type of resource to explain. Use \"kubectl api-resources\" for a complete list of \
-                 supported resources.\n",
+                "You must specify the type of resource to explain. Use \"kubectl api-resources\" \
+                 for a complete list of supported resources.\n",
             ));
         }
         [word] => word,
@@ -63,9 +63,11 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &ExplainFlags) -> Result<(),
 fn split_kind_and_path(word: &str) -> Result<(Kind, Vec<&str>), Failure> {
     let mut parts: Vec<&str> = word.trim_end_matches('.').split('.').collect();
     let first = parts.remove(0);
-    let unknown = || Failure::Plain(format!("the server doesn't have a resource type {first:?}"));
-    let kind = Kind::from_word(first).ok_or_else(unknown)?;
+    let Some(kind) = Kind::from_word(first) else {
+        return Err(Failure::Plain(format!("the server doesn't have a resource type {first:?}")));
+    };
 
+    // The version and the group are separated by dots, too, and are no part of the path.
     let info = kind.info();
     let group: Vec<&str> = info.group.split('.').filter(|part| !part.is_empty()).collect();
     let versioned: Vec<&str> = std::iter::once(info.version).chain(group.iter().copied()).collect();
@@ -132,12 +134,9 @@ impl<'s> Explainer<'s> {
     /// The description of a field, then that of its type.
     fn describe(&self, schema: &'s Value, text: &mut String) {
         let resolved = self.resolved(schema);
-        let own = |schema: &Value| {
-            schema.get("description").and_then(Value::as_str).map(|text| text.to_owned() + "\n")
-        };
-        text.extend(own(schema));
+        text.extend(description_line(schema));
         if !std::ptr::eq(schema, resolved) {
-            text.extend(own(resolved));
+            text.extend(description_line(resolved));
         }
         if let Some(inner) = element_schema(resolved) {
             self.describe(inner, text);
@@ -229,6 +228,10 @@ impl<'s> Explainer<'s> {
     }
 }
 
+fn description_line(schema: &Value) -> Option<String> {
+    Some(format!("{}\n", schema.get("description")?.as_str()?))
+}
+
 /// How many enum values a field list shows.
 const ENUM_SUMMARY_MAX: usize = 4;
 
@@ -267,27 +270,24 @@ fn indent(text: &str, depth: usize) -> String {
 
 /// Breaks lines at blanks where they grow longer than `width` (mitchellh/go-wordwrap).
 fn wrap(text: &str, width: usize) -> String {
-    let wrapped = text.split('\n').map(|line| {
-        let mut out = String::new();
-        let mut column = 0;
-        for word in line.split_inclusive(' ').flat_map(|part| {
-            [part.trim_end_matches(' '), &part[part.trim_end_matches(' ').len()..]]
-        }) {
-            if word.trim().is_empty() {
-                out.push_str(word);
-                column += word.len();
-                continue;
-            }
-            let length = word.chars().count();
-            if column + length > width && column > 0 {
-                out.truncate(out.trim_end_matches(' ').len());
-                out.push('\n');
-                column = 0;
-            }
-            out.push_str(word);
-            column += length;
+    let lines: Vec<String> = text.split('\n').map(|line| wrap_line(line, width)).collect();
+    lines.join("\n")
+}
+
+fn wrap_line(line: &str, width: usize) -> String {
+    let mut wrapped = String::new();
+    let mut column = 0;
+    for part in line.split_inclusive(' ') {
+        let word = part.trim_end_matches(' ');
+        let is_blank = word.trim().is_empty();
+        if !is_blank && column > 0 && column + word.chars().count() > width {
+            wrapped.truncate(wrapped.trim_end_matches(' ').len());
+            wrapped.push('\n');
+            column = 0;
         }
-        out
-    });
-    wrapped.collect::<Vec<_>>().join("\n")
+
+        wrapped.push_str(part);
+        column += part.chars().count();
+    }
+    wrapped
 }

@@ -4,17 +4,19 @@
 
 use std::collections::BTreeMap;
 
-use podlab_engine::SortedMap;
 use serde_json::{Map, Value, json};
 
+use podlab_engine::SortedMap;
 use podlab_model::patch::apply_merge;
-use podlab_model::{Kind, Object, yaml};
+use podlab_model::{Kind, Object};
 use podlab_printers::manifest as printed;
 
 use super::change;
 use super::create::{self, CreateFlags};
+use super::run::{parse_int, read_overrides};
 use crate::failure::Failure;
 use crate::flags::{Args, Text, flags};
+use crate::json::{int_or_string, items};
 use crate::manifests::FileFlags;
 use crate::resources::{FetchedObject, Query};
 use crate::session::Session;
@@ -137,14 +139,7 @@ fn build_service(flags: &ExposeFlags, item: &FetchedObject) -> Result<Value, Fai
     let value = json!({"apiVersion": "v1", "kind": "Service", "metadata": meta, "spec": spec});
     match flags.overrides.non_empty() {
         None => Ok(value),
-        Some(text) => {
-            let read =
-                yaml::read("overrides", text).map_err(|error| Failure::client(error.message))?;
-            Ok(apply_merge(
-                &value,
-                &read.into_iter().next().map(|document| document.value).unwrap_or_default(),
-            ))
-        }
+        Some(text) => Ok(apply_merge(&value, &read_overrides(text)?)),
     }
 }
 
@@ -155,80 +150,70 @@ fn truncated_name(object: &Object) -> &str {
 fn parse_labels(text: &str) -> Result<BTreeMap<String, String>, Failure> {
     let mut labels = BTreeMap::new();
     for pair in text.split(',') {
-        let invalid = || Failure::client(format!("unexpected label spec: {pair}"));
-        let (key, value) = pair
-            .split_once('=')
-            .filter(|(key, value)| !key.is_empty() && !value.contains('='))
-            .ok_or_else(invalid)?;
+        let split =
+            pair.split_once('=').filter(|(key, value)| !key.is_empty() && !value.contains('='));
+        let Some((key, value)) = split else {
+            return Err(Failure::client(format!("unexpected label spec: {pair}")));
+        };
         labels.insert(key.to_owned(), value.to_owned());
     }
     Ok(labels)
 }
 
-fn selector_of(value: &Value, kind: Kind) -> Result<BTreeMap<String, String>, String> {
-    let at = |pointer: &str| {
-        value.pointer(pointer).cloned().and_then(|it| podlab_model::from_value(it).ok())
+/// The labels by which the object selects its Pods, or why a Service cannot use them.
+fn selector_of(value: &Value, kind: Kind) -> Result<BTreeMap<String, String>, &'static str> {
+    let selector = &value["spec"]["selector"];
+    let labels = match kind {
+        Kind::Pod => &value["metadata"]["labels"],
+        Kind::ReplicationController | Kind::Service => selector,
+        _ if !items(&selector["matchExpressions"]).is_empty() => {
+            return Err(
+                "couldn't convert expressions - \"matchExpressions\" to map-based selector format",
+            );
+        }
+        _ => &selector["matchLabels"],
     };
+
+    let labels: BTreeMap<String, String> =
+        podlab_model::from_value(labels.clone()).unwrap_or_default();
     match kind {
-        Kind::Pod => at("/metadata/labels")
-            .filter(|labels: &BTreeMap<_, _>| !labels.is_empty())
-            .ok_or_else(|| "the pod has no labels and cannot be exposed".into()),
-        Kind::ReplicationController => Ok(at("/spec/selector").unwrap_or_default()),
-        Kind::Service => at("/spec/selector")
-            .filter(|labels: &BTreeMap<_, _>| !labels.is_empty())
-            .ok_or_else(|| "the service has no pod selector set".into()),
-        _ => match value.pointer("/spec/selector/matchExpressions").and_then(Value::as_array) {
-            Some(expressions) if !expressions.is_empty() => Err(
-                "couldn't convert expressions - \"matchExpressions\" to map-based selector format"
-                    .into(),
-            ),
-            _ => Ok(at("/spec/selector/matchLabels").unwrap_or_default()),
-        },
+        Kind::Pod if labels.is_empty() => Err("the pod has no labels and cannot be exposed"),
+        Kind::Service if labels.is_empty() => Err("the service has no pod selector set"),
+        _ => Ok(labels),
     }
 }
 
-/// The ports of an object, each with its protocols.
-fn ports_of(value: &mut Value, kind: Kind) -> SortedMap<i64, Vec<String>> {
-    let mut ports: SortedMap<i64, Vec<String>> = SortedMap::new();
-    let mut add = |port: &Value, field: &str| {
-        if let Some(number) = port[field].as_i64() {
-            ports
-                .entry(number)
-                .or_default()
-                .push(port["protocol"].as_str().unwrap_or("TCP").to_owned());
-        }
-    };
+type ProtocolsByPort = SortedMap<i64, Vec<String>>;
 
+fn ports_of(value: &mut Value, kind: Kind) -> ProtocolsByPort {
+    let mut ports = ProtocolsByPort::new();
     if kind == Kind::Service {
-        for port in value["spec"]["ports"].as_array().into_iter().flatten() {
-            add(port, "port");
-        }
-        return ports;
-    }
-
-    let containers =
-        change::pod_spec(value).and_then(|spec| spec.get("containers")).and_then(Value::as_array);
-    for container in containers.into_iter().flatten() {
-        for port in container["ports"].as_array().into_iter().flatten() {
-            add(port, "containerPort");
+        add_ports(&mut ports, &value["spec"]["ports"], "port");
+    } else if let Some(spec) = change::pod_spec(value) {
+        for container in items(&spec["containers"]) {
+            add_ports(&mut ports, &container["ports"], "containerPort");
         }
     }
     ports
 }
 
+fn add_ports(ports: &mut ProtocolsByPort, declared: &Value, number_field: &str) {
+    for port in items(declared) {
+        let Some(number) = port[number_field].as_i64() else { continue };
+        let protocol = port["protocol"].as_str().unwrap_or("TCP");
+        ports.entry(number).or_default().push(protocol.to_owned());
+    }
+}
+
 fn service_ports(
     flags: &ExposeFlags,
     numbers: &[String],
-    declared_ports: &SortedMap<i64, Vec<String>>,
+    declared_ports: &ProtocolsByPort,
 ) -> Result<Vec<Value>, Failure> {
     let mut ports = Vec::new();
     for (index, text) in numbers.iter().enumerate() {
-        let invalid = || Failure::client(format!("strconv.Atoi: parsing {text:?}: invalid syntax"));
-        let number: i64 = text.parse().map_err(|_| invalid())?;
-        let target = match flags.target_port.non_empty() {
-            Some(text) => text.parse::<i64>().map_or_else(|_| json!(text), |number| json!(number)),
-            None => json!(number),
-        };
+        let number = parse_int(text)?;
+        let target = flags.target_port.non_empty().map_or(json!(number), int_or_string);
         let protocols = match flags.protocol.non_empty() {
             Some(protocol) => vec![protocol.to_owned()],
             None => declared_ports.get(&number).cloned().unwrap_or_else(|| vec!["TCP".into()]),

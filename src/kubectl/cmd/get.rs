@@ -86,8 +86,7 @@ impl TableOptions {
         }
         let shown = columns(kind).iter().filter(|column| self.is_wide || !column.wide);
         headers.extend(shown.map(|column| column.name.to_uppercase()));
-        let last = |key: &String| key.rsplit('/').next().unwrap_or_default().to_uppercase();
-        headers.extend(self.label_columns.iter().map(last));
+        headers.extend(self.label_columns.iter().map(|key| label_header(key)));
         headers.extend(self.show_labels.then(|| "LABELS".to_owned()));
         headers
     }
@@ -116,6 +115,11 @@ impl TableOptions {
         row.extend(self.show_labels.then(|| format_labels(labels)));
         row
     }
+}
+
+/// The header of a `-L` column leaves out the prefix of the key.
+fn label_header(key: &str) -> String {
+    key.rsplit_once('/').map_or(key, |(_, name)| name).to_uppercase()
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &GetFlags) -> Result<(), Failure> {
@@ -147,11 +151,12 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &GetFlags) -> Result<(), Fai
     }
     if flags.args.is_empty() && !flags.files.are_given() {
         session.err(
-            "You must specify the type of resource to get. Use \"kubectl api-resources\" for a complete list of supported \
-             resources.\n\n",
+            "You must specify the type of resource to get. Use \"kubectl api-resources\" for a \
+             complete list of supported resources.\n\n",
         );
-        let usage = "Required resource not specified.\nUse \"kubectl explain <resource>\" for a detailed description of that \
-                     resource (e.g. kubectl explain pods).";
+        let usage = "Required resource not specified.\n\
+            Use \"kubectl explain <resource>\" for a detailed description of that resource (e.g. \
+            kubectl explain pods).";
         return Err(Failure::usage("get", usage));
     }
 
@@ -181,10 +186,7 @@ fn print_scales(
 ) -> Result<(), Failure> {
     let mut rows = Vec::new();
     for key in found.items.iter().map(|item| item.object.key()) {
-        let request = session
-            .request(Verb::Get, key.kind, &key.namespace)
-            .named(key.name)
-            .part(Subresource::Scale);
+        let request = session.request_for(Verb::Get, &key).part(Subresource::Scale);
         let Payload::Scale(scale) = session.call(request)?.payload else {
             unreachable!("the subresource is a Scale")
         };
@@ -217,6 +219,7 @@ fn print_tables(
         other => other?,
     }
 
+    // With several kinds, a name alone would not say what an object is.
     let mut options = TableOptions::from_flags(flags, format);
     let first = found.items.first().map(|item| item.object.kind());
     options.with_kind |=
@@ -399,19 +402,18 @@ impl WatchPrinter {
         let mut rows = Vec::new();
         if !self.has_header {
             self.has_header = true;
-            rows.push(self.options.headers(object.kind()));
-        }
-        rows.push(self.options.row(object, session.now()));
-
-        if with_events {
-            let is_header = rows.len() == 2;
-            for (index, row) in rows.iter_mut().enumerate() {
-                row.insert(
-                    0,
-                    if is_header && index == 0 { "EVENT".into() } else { event.to_owned() },
-                );
+            let mut headers = self.options.headers(object.kind());
+            if with_events {
+                headers.insert(0, "EVENT".to_owned());
             }
+            rows.push(headers);
         }
+
+        let mut row = self.options.row(object, session.now());
+        if with_events {
+            row.insert(0, event.to_owned());
+        }
+        rows.push(row);
 
         let text = self.table.rows(&rows);
         session.out(&text);

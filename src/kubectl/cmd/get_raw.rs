@@ -16,7 +16,8 @@ pub(super) fn run(session: &mut Session<'_>, flags: &GetFlags, uri: &str) -> Res
     }
     if flags.watch || flags.watch_only || flags.selector.is_given() {
         return Err(Failure::client(
-            "--raw may not be specified with other flags that filter the server request or alter the output",
+            "--raw may not be specified with other flags that filter the server request or alter \
+             the output",
         ));
     }
     if flags.output.is_given() {

@@ -49,8 +49,10 @@ impl LabelFlags {
     }
 }
 
-/// The entries to set and the keys to remove.
-type Pairs = (BTreeMap<String, String>, Vec<String>);
+struct Changes {
+    set: BTreeMap<String, String>,
+    removed: Vec<String>,
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum MetadataMap {
@@ -84,7 +86,7 @@ fn run(session: &mut Session<'_>, flags: &LabelFlags, map: MetadataMap) -> Resul
     }
 
     let (resources, pairs) = change::split_resources_and_pairs(&flags.args, map.singular())?;
-    let (set, removed) = parse_pairs(pairs, map)?;
+    let Changes { set, removed } = parse_pairs(pairs, map)?;
     if resources.is_empty() && !flags.files.are_given() {
         return Err(change::no_resources_error());
     }
@@ -107,7 +109,7 @@ fn run(session: &mut Session<'_>, flags: &LabelFlags, map: MetadataMap) -> Resul
     Failure::aggregate(failures)
 }
 
-fn parse_pairs(pairs: &[String], map: MetadataMap) -> Result<Pairs, Failure> {
+fn parse_pairs(pairs: &[String], map: MetadataMap) -> Result<Changes, Failure> {
     let mut set = BTreeMap::new();
     let mut removed = Vec::new();
     for pair in pairs {
@@ -129,18 +131,14 @@ fn parse_pairs(pairs: &[String], map: MetadataMap) -> Result<Pairs, Failure> {
     }
 
     if removed.iter().any(|key| set.contains_key(key)) {
-        let message = format!(
-            "can not both modify and remove the following {}(s) in the same command",
-            map.singular()
-        );
         return Err(Failure::client(match map {
-            MetadataMap::Labels => {
-                "can not both modify and remove a label in the same command".to_owned()
+            MetadataMap::Labels => "can not both modify and remove a label in the same command",
+            MetadataMap::Annotations => {
+                "can not both modify and remove the following annotation(s) in the same command"
             }
-            MetadataMap::Annotations => message,
         }));
     }
-    Ok((set, removed))
+    Ok(Changes { set, removed })
 }
 
 fn update_object(
@@ -164,12 +162,14 @@ fn update_object(
     }
 
     let mut patch = Map::new();
-    let added = set.iter().filter(|(key, value)| existing.get(*key) != Some(value)).count();
-    patch.extend(
-        set.iter()
-            .filter(|(key, value)| existing.get(*key) != Some(value))
-            .map(|(key, value)| (key.clone(), json!(value))),
-    );
+    for (key, value) in set {
+        if existing.get(key) != Some(value) {
+            patch.insert(key.clone(), json!(value));
+        }
+    }
+    let added = patch.len();
+
+    // In a merge patch, `null` removes a key.
     let mut removed_count = 0;
     for key in removed {
         if existing.contains_key(key) {
@@ -213,40 +213,26 @@ fn validate_no_overwrites(
     set: &BTreeMap<String, String>,
     existing: &BTreeMap<String, String>,
 ) -> Result<(), Failure> {
-    // The change cause may always be overwritten. Source: `validateNoAnnotationOverwrites`.
-    let may_overwrite = |key: &str| map == MetadataMap::Annotations && key == CHANGE_CAUSE;
-    let clash = |(key, value): (&String, &String)| {
-        existing
-            .get(key)
-            .filter(|_| !may_overwrite(key))
-            .filter(|old| *old != value)
-            .map(|old| (key.clone(), old.clone()))
-    };
-    let clashes: Vec<(String, String)> = set.iter().filter_map(clash).collect();
-    if clashes.is_empty() {
-        return Ok(());
+    let mut clashes = Vec::new();
+    for (key, value) in set {
+        // The change cause may always be overwritten. Source: `validateNoAnnotationOverwrites`.
+        if map == MetadataMap::Annotations && key == CHANGE_CAUSE {
+            continue;
+        }
+        if let Some(old) = existing.get(key).filter(|old| *old != value) {
+            let suffix = if map == MetadataMap::Labels { ", and --overwrite is false" } else { "" };
+            clashes.push(format!("'{key}' already has a value ({old}){suffix}"));
+        }
     }
 
-    let describe_clash =
-        |(key, old): &(String, String)| format!("'{key}' already has a value ({old})");
-    Err(match map {
-        MetadataMap::Labels => {
-            let message: Vec<String> = clashes
-                .iter()
-                .map(|clash| describe_clash(clash) + ", and --overwrite is false")
-                .collect();
-            Failure::client(if message.len() > 1 {
-                format!("[{}]", message.join(", "))
-            } else {
-                message.concat()
-            })
+    let list = clashes.join(", ");
+    let message = match (map, clashes.len()) {
+        (_, 0) => return Ok(()),
+        (MetadataMap::Labels, 1) => list,
+        (MetadataMap::Labels, _) => format!("[{list}]"),
+        (MetadataMap::Annotations, _) => {
+            format!("--overwrite is false but found the following declared annotation(s): {list}")
         }
-        MetadataMap::Annotations => {
-            let message: Vec<String> = clashes.iter().map(describe_clash).collect();
-            let list = message.join(", ");
-            Failure::client(format!(
-                "--overwrite is false but found the following declared annotation(s): {list}"
-            ))
-        }
-    })
+    };
+    Err(Failure::client(message))
 }

@@ -16,8 +16,8 @@ use crate::flags::{Args, Ignored, Text, flags};
 use crate::journal::{Arrival, Handle};
 use crate::session::Session;
 
-const USAGE: &str = "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for \
-                     the logs command";
+const USAGE: &str = "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\n\
+    POD or TYPE/NAME is a required argument for the logs command";
 /// How many lines of each Pod are shown when Pods are selected by label.
 const SELECTOR_TAIL: usize = 10;
 /// How many logs may be followed at once.
@@ -59,8 +59,9 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &LogsFlags) -> Result<(), Fa
     let mut sources = Vec::new();
     for pod in pods {
         if flags.all_containers {
-            let source = |container| LogSource { pod: Arc::clone(&pod), container };
-            sources.extend(containers::in_log_order(&pod).into_iter().map(source));
+            for container in containers::in_log_order(&pod) {
+                sources.push(LogSource { pod: Arc::clone(&pod), container });
+            }
         } else {
             let container = containers::choose(session, &pod, container, flags.all_pods)?;
             sources.push(LogSource { pod, container });
@@ -72,13 +73,14 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &LogsFlags) -> Result<(), Fa
         let count = i64::try_from(sources.len()).unwrap_or(i64::MAX);
         if count > 1 && count > allowed {
             return Err(Failure::client(format!(
-                "you are attempting to follow {count} log streams, but maximum allowed concurrency is {allowed}, use \
-                 --max-log-requests to increase the limit"
+                "you are attempting to follow {count} log streams, but maximum allowed concurrency \
+                 is {allowed}, use --max-log-requests to increase the limit"
             )));
         }
         return stream_logs(session, flags, &sources);
     }
 
+    // Without `-f`, one log is finished before the next is asked for, so lines do not mix.
     for source in sources {
         stream_logs(session, flags, std::slice::from_ref(&source))?;
     }
@@ -98,7 +100,8 @@ fn validate(flags: &LogsFlags) -> Result<(), Failure> {
         flags.since_time.get().filter(|text| text.parse::<time::Timestamp>().is_err())
     {
         return Err(Failure::client(format!(
-            "parsing time {text:?} as \"2006-01-02T15:04:05Z07:00\": cannot parse {text:?} as \"2006\""
+            "parsing time {text:?} as \"2006-01-02T15:04:05Z07:00\": cannot parse {text:?} as \
+             \"2006\""
         )));
     }
 
@@ -204,9 +207,10 @@ fn stream_logs(
     let mut open: OpenStreams = SortedMap::new();
     for source in sources {
         let handle = session.send(request(session, flags, source));
-        let prefix = match flags.prefix || flags.all_pods {
-            true => format!("[pod/{}/{}] ", source.pod.metadata.name(), source.container),
-            false => String::new(),
+        let prefix = if flags.prefix || flags.all_pods {
+            format!("[pod/{}/{}] ", source.pod.metadata.name(), source.container)
+        } else {
+            String::new()
         };
         open.insert(handle, OpenStream { prefix, rest: String::new() });
     }

@@ -103,13 +103,12 @@ fn patch_text(session: &Session<'_>, flags: &PatchFlags) -> Result<String, Failu
         }
         (Some(text), None) if !text.is_empty() => Ok(text.to_owned()),
         (None, Some(path)) => {
-            let known = session.workspace().file(path);
-            let missing = || {
-                Failure::client(format!(
+            let Some(held) = session.workspace().file(path) else {
+                return Err(Failure::client(format!(
                     "unable to read patch file: open {path}: no such file or directory"
-                ))
+                )));
             };
-            file_content::text(path, known.ok_or_else(missing)?).map_err(Failure::client)
+            file_content::text(path, held).map_err(Failure::client)
         }
         _ => Err(Failure::client(
             "must specify --patch or --patch-file containing the contents of the patch",

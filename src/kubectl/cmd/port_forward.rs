@@ -3,6 +3,8 @@
 //!
 //! Source of the checks: `kubectl/pkg/cmd/portforward/portforward.go`.
 
+use serde_json::json;
+
 use podlab_engine::SimDuration;
 use podlab_model::{Meta, Object};
 
@@ -45,9 +47,10 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &PortForwardFlags) -> Result
     let remote = port.rsplit(':').next().unwrap_or_default();
     let remote = target_port(&object, remote);
     Err(Failure::client(format!(
-        "port-forward has nothing to forward to inside podlab: the port would be one of a machine of yours. Ask from within: \
-         kubectl exec {} -- curl -s localhost:{remote} (or wget -qO-), or serve the cluster (K in the app, podlab serve) and use \
-         the real kubectl, whose port-forward works",
+        "port-forward has nothing to forward to inside podlab: the port would be one of a machine \
+         of yours. Ask from within: kubectl exec {} -- curl -s localhost:{remote} (or wget -qO-), \
+         or serve the cluster (K in the app, podlab serve) and use the real kubectl, whose \
+         port-forward works",
         pod.metadata.name()
     )))
 }
@@ -56,16 +59,12 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &PortForwardFlags) -> Result
 fn target_port(object: &Object, port: &str) -> String {
     let Object::Service(service) = object else { return port.to_owned() };
     let ports = service.spec.as_ref().and_then(|spec| spec.ports.as_ref());
-    let matches_port = |one: &&podlab_model::core::ServicePort| {
-        one.port.to_string() == port || one.name.as_deref().is_some_and(|name| name == port)
-    };
-    let found =
-        ports.into_iter().flatten().find(matches_port).and_then(|one| one.target_port.as_ref());
-    found
-        .map_or_else(
-            || port.to_owned(),
-            |target| serde_json::to_value(target).unwrap_or_default().to_string(),
-        )
-        .trim_matches('"')
-        .to_owned()
+    let found = ports.into_iter().flatten().find(|declared| {
+        declared.port.to_string() == port || declared.name.as_deref() == Some(port)
+    });
+    match found.and_then(|declared| declared.target_port.as_ref()) {
+        // The target is a number or a name.
+        Some(target) => json!(target).to_string().trim_matches('"').to_owned(),
+        None => port.to_owned(),
+    }
 }

@@ -2,7 +2,7 @@
 //!
 //! Source: `kubectl/pkg/cmd/replace/replace.go`.
 
-use serde_json::{Value, json};
+use serde_json::json;
 
 use podlab_apiserver::{Body, Verb};
 use podlab_model::Meta;
@@ -11,6 +11,7 @@ use podlab_printers::manifest as printed;
 use super::apply::with_last_applied;
 use crate::failure::Failure;
 use crate::flags::{Text, flags};
+use crate::json::text_at;
 use crate::manifests::{FileFlags, Manifest, ValidateFlag};
 use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
 use crate::session::{Session, into_object};
@@ -56,6 +57,8 @@ fn replace(
     let key = manifest.key();
     let live = session.get(&key)?;
 
+    // An object that was applied keeps its annotation up to date, so that the next apply merges
+    // well.
     let has_config = live.annotation(super::apply::LAST_APPLIED).is_some();
     let mut value = manifest.value.clone();
     if flags.save_config || has_config {
@@ -63,17 +66,12 @@ fn replace(
     }
 
     // An update needs a resourceVersion; without one in the file, it overwrites whatever is there.
-    let has_revision = value
-        .pointer("/metadata/resourceVersion")
-        .and_then(Value::as_str)
-        .is_some_and(|it| !it.is_empty());
-    if !has_revision {
+    if text_at(&value, "/metadata/resourceVersion").is_empty() {
         value["metadata"]["resourceVersion"] = json!(live.meta().resource_version);
     }
 
     if dry_run != DryRun::Client {
-        let mut request =
-            session.request(Verb::Update, key.kind, &key.namespace).named(key.name.clone());
+        let mut request = session.request_for(Verb::Update, &key);
         request.options.dry_run = dry_run == DryRun::Server;
         request.options.field_validation = flags.validate.parse()?;
         value = printed::value(&into_object(session.call(request.body(Body::Manifest(value)))?)?);

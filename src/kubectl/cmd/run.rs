@@ -15,6 +15,7 @@ use super::debug;
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, List, Text, flags};
 use crate::journal::Arrival;
+use crate::json::text_at;
 use crate::output;
 use crate::session::Session;
 
@@ -75,7 +76,8 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RunFlags) -> Result<(), Fai
         return Err(Failure::usage("run", "--rm should only be used for attached containers"));
     }
     if attaches && !matches!(flags.create.dry_run.get(), None | Some("none")) {
-        let message = "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)";
+        let message = "--dry-run=[server|client] can't be used with attached containers options \
+            (--attach, --stdin, or --tty)";
         return Err(Failure::usage("run", message));
     }
 
@@ -120,7 +122,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RunFlags) -> Result<(), Fai
 /// Creates the Pod and attaches to it; with `--rm`, deletes it afterwards.
 fn run_attached(session: &mut Session<'_>, flags: &RunFlags, pod: Value) -> Result<(), Failure> {
     let ends = matches!(pod["spec"]["restartPolicy"].as_str(), Some("Never" | "OnFailure"));
-    let container = pod["spec"]["containers"][0]["name"].as_str().unwrap_or_default().to_owned();
+    let container = text_at(&pod, "/spec/containers/0/name").to_owned();
     let namespace = session.namespace();
     let key = debug::create_pod(session, &namespace, pod)?;
     let terminal = TerminalFlags { stdin: flags.stdin, tty: flags.tty, quiet: flags.quiet };
@@ -144,12 +146,7 @@ fn run_attached(session: &mut Session<'_>, flags: &RunFlags, pod: Value) -> Resu
 
 /// Waits until the Pod terminates and exits with its container's exit code.
 fn wait_for_exit(session: &mut Session<'_>, key: &ObjectKey) -> Result<(), Failure> {
-    let watch = session.watch(
-        Kind::Pod,
-        &key.namespace,
-        ["", &format!("metadata.name={}", key.name)],
-        None,
-    )?;
+    let watch = session.watch_object(key, None)?;
     loop {
         let (_, arrival) = session.next(&[watch])?;
         let Arrival::Events(events) = &*arrival else { return Ok(()) };
@@ -191,9 +188,8 @@ fn build_pod(flags: &RunFlags, name: &str, image: &str) -> Result<Value, Failure
 
     let mut variables = Vec::new();
     for pair in flags.env.all() {
-        let invalid = || Failure::client(format!("invalid env: {pair}"));
         let (key, value) =
-            pair.split_once('=').filter(|(key, _)| !key.is_empty()).ok_or_else(invalid)?;
+            split_pair(pair).ok_or_else(|| Failure::client(format!("invalid env: {pair}")))?;
         variables.push(json!({"name": key, "value": value}));
     }
     if !variables.is_empty() {
@@ -240,27 +236,38 @@ fn build_pod(flags: &RunFlags, name: &str, image: &str) -> Result<Value, Failure
 fn parse_pairs(text: &str, what: &str) -> Result<Value, Failure> {
     let mut pairs = json!({});
     for pair in text.split(',').filter(|_| !text.is_empty()) {
-        let invalid = || Failure::client(format!("unexpected {what} spec: {pair}"));
-        let (key, value) =
-            pair.split_once('=').filter(|(key, _)| !key.is_empty()).ok_or_else(invalid)?;
+        let (key, value) = split_pair(pair)
+            .ok_or_else(|| Failure::client(format!("unexpected {what} spec: {pair}")))?;
         pairs[key] = json!(value);
     }
     Ok(pairs)
 }
 
-fn parse_int(text: &str) -> Result<i64, Failure> {
+/// `key=value`; only the value may be empty.
+fn split_pair(pair: &str) -> Option<(&str, &str)> {
+    pair.split_once('=').filter(|(key, _)| !key.is_empty())
+}
+
+pub(super) fn parse_int(text: &str) -> Result<i64, Failure> {
     text.parse()
         .map_err(|_| Failure::client(format!("strconv.Atoi: parsing {text:?}: invalid syntax")))
 }
 
+/// The patch of `--overrides`.
+pub(super) fn read_overrides(text: &str) -> Result<Value, Failure> {
+    let documents =
+        yaml::read("overrides", text).map_err(|error| Failure::client(error.message))?;
+    Ok(documents.into_iter().next().map_or(Value::Null, |document| document.value))
+}
+
 fn apply_overrides(pod: &Value, text: &str, type_: &str) -> Result<Value, Failure> {
-    let read = yaml::read("overrides", text).map_err(|error| Failure::client(error.message))?;
-    let patch = read.into_iter().next().map(|document| document.value).unwrap_or_default();
+    let patch = read_overrides(text)?;
     match type_ {
-        "json" => apply_json(pod, &patch).map_err(|error| Failure::client(error.to_string())),
+        "json" => apply_json(pod, &patch).map_err(Failure::from_error),
         "merge" => Ok(apply_merge(pod, &patch)),
-        "strategic" => apply_strategic(pod, &patch, Schema::for_kind("Pod"))
-            .map_err(|error| Failure::client(error.to_string())),
+        "strategic" => {
+            apply_strategic(pod, &patch, Schema::for_kind("Pod")).map_err(Failure::from_error)
+        }
         other => Err(Failure::client(format!("invalid override type: {other}"))),
     }
 }
@@ -270,36 +277,36 @@ fn apply_overrides(pod: &Value, text: &str, type_: &str) -> Result<Value, Failur
 fn is_image_reference(image: &str) -> bool {
     let (name, digest) =
         image.split_once('@').map_or((image, None), |(name, digest)| (name, Some(digest)));
+    // A colon before the last slash belongs to the port of a registry.
     let slash = name.rfind('/').map_or(0, |at| at + 1);
     let (path, tag) = match name[slash..].rfind(':') {
         Some(at) => (&name[..slash + at], Some(&name[slash + at + 1..])),
         None => (name, None),
     };
 
-    let is_component = |component: &str| {
-        let is_allowed = |byte: u8| {
-            byte.is_ascii_lowercase()
-                || byte.is_ascii_digit()
-                || matches!(byte, b'.' | b'_' | b'-' | b':')
-        };
-        let ends = |byte: Option<&u8>| byte.is_some_and(u8::is_ascii_alphanumeric);
-        component.bytes().all(|byte| {
-            is_allowed(byte)
-                || byte.is_ascii_uppercase()
-                    && path.split('/').next() == Some(component)
-                    && path.contains('/')
-        }) && ends(component.as_bytes().first())
-            && ends(component.as_bytes().last())
+    // The first of several components may be a host name, in which case does not matter.
+    let has_valid_path = match path.split_once('/') {
+        Some((host, rest)) => {
+            is_path_component(&host.to_ascii_lowercase()) && rest.split('/').all(is_path_component)
+        }
+        None => is_path_component(path),
     };
+    has_valid_path && tag.is_none_or(is_tag) && digest.is_none_or(|digest| digest.contains(':'))
+}
 
-    let is_tag = |tag: &str| {
-        !tag.is_empty()
-            && tag
-                .bytes()
-                .all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'-'))
-    };
+fn is_path_component(component: &str) -> bool {
+    const SEPARATORS: [char; 4] = ['.', '_', '-', ':'];
 
-    path.split('/').all(is_component)
-        && tag.is_none_or(is_tag)
-        && digest.is_none_or(|digest| digest.contains(':'))
+    let has_valid_letters = component
+        .chars()
+        .all(|letter| matches!(letter, 'a'..='z' | '0'..='9') || SEPARATORS.contains(&letter));
+    has_valid_letters
+        && !component.is_empty()
+        && !component.starts_with(SEPARATORS)
+        && !component.ends_with(SEPARATORS)
+}
+
+fn is_tag(tag: &str) -> bool {
+    !tag.is_empty()
+        && tag.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte))
 }

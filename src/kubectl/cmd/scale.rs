@@ -114,7 +114,7 @@ fn scale_object(
 }
 
 fn scale_request(session: &Session<'_>, verb: Verb, key: &ObjectKey) -> Request {
-    session.request(verb, key.kind, &key.namespace).named(key.name.clone()).part(Subresource::Scale)
+    session.request_for(verb, key).part(Subresource::Scale)
 }
 
 /// Source: `WaitForScaleHasDesiredReplicas` in `kubectl/pkg/scale/scale.go`.

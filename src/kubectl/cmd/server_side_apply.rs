@@ -10,15 +10,15 @@ use podlab_model::fields::{FieldSet, PathElement};
 use podlab_model::{Kind, Meta, Object};
 use podlab_printers::manifest as printed;
 
-use super::apply::{ApplyFlags, LAST_APPLIED};
+use super::apply::{ApplyFlags, FIELD_MANAGER as CLIENT_SIDE_MANAGER, LAST_APPLIED};
 use crate::failure::Failure;
 use crate::flags::flags;
+use crate::json::text_at;
 use crate::manifests::Manifest;
 use crate::output::{self, DryRun, Format};
 use crate::session::{Session, into_object};
 
 const DEFAULT_MANAGER: &str = "kubectl";
-const CLIENT_SIDE_MANAGER: &str = "kubectl-client-side-apply";
 /// Source: `maxPatchRetry`.
 const MAX_MIGRATION_ATTEMPTS: usize = 5;
 const HOW_TO_RESOLVE: &str = "
@@ -64,7 +64,8 @@ pub(crate) fn validate_flags(flags: &ApplyFlags) -> Result<(), Failure> {
 
     let is_server_side = flags.server.server_side;
     if is_server_side && flags.dry_run.parse()? == DryRun::Client {
-        let message = "--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)";
+        let message = "--dry-run=client doesn't work with --server-side (did you mean \
+            --dry-run=server instead?)";
         return Err(Failure::client(message));
     }
     if is_server_side && flags.force {
@@ -115,11 +116,7 @@ fn apply_one(
     manifest: &Manifest,
 ) -> Result<Object, Failure> {
     if manifest.name.is_empty() {
-        let prefix = manifest
-            .value
-            .pointer("/metadata/generateName")
-            .and_then(Value::as_str)
-            .unwrap_or_default();
+        let prefix = text_at(&manifest.value, "/metadata/generateName");
         return Err(Failure::client(format!("from {prefix}: cannot use generate name with apply")));
     }
 
@@ -173,10 +170,7 @@ fn send(
     manifest: &Manifest,
 ) -> Result<Object, Failure> {
     let body = Body::Patch(PatchType::Apply, manifest.value.clone());
-    let mut request = session
-        .request(Verb::Patch, manifest.kind, &manifest.namespace)
-        .named(manifest.name.as_str());
-    request.body = body;
+    let mut request = session.request_for(Verb::Patch, &manifest.key()).body(body);
     request.options.field_manager = Some(options.manager.as_str().into());
     request.options.force = options.force;
     request.options.dry_run = options.dry_run == DryRun::Server;
@@ -209,28 +203,32 @@ fn migrate_ownership(
             return Ok(false);
         };
 
+        // With the resourceVersion, the patch fails if someone else has changed the owners
+        // meanwhile.
         let operations = json!([
             {"op": "replace", "path": "/metadata/managedFields", "value": upgraded},
-            {"op": "replace", "path": "/metadata/resourceVersion", "value": value["metadata"]["resourceVersion"]},
+            {
+                "op": "replace",
+                "path": "/metadata/resourceVersion",
+                "value": value["metadata"]["resourceVersion"],
+            },
         ]);
-        let mut request = session
-            .request(Verb::Patch, manifest.kind, &manifest.namespace)
-            .named(manifest.name.as_str());
+        let mut request = session.request_for(Verb::Patch, &manifest.key());
         request.body = Body::Patch(PatchType::Json, operations);
         request.options.field_manager = Some(options.manager.as_str().into());
 
         match session.call(request) {
             Ok(_) => return Ok(true),
             Err(failure) if failure.is(Reason::Conflict) => {
-                let mut refetch = session.request(Verb::Get, manifest.kind, &manifest.namespace);
-                refetch = refetch.named(manifest.name.as_str());
+                let mut refetch = session.request_for(Verb::Get, &manifest.key());
                 refetch.options.managed_fields = true;
                 object = into_object(session.call(refetch)?)?;
             }
             Err(failure) => {
                 session.warn(&format!(
-                    "failed to migrate kubectl.kubernetes.io/last-applied-configuration for Server-Side Apply. This is \
-                     non-fatal and will be retried next time you apply. Error: {}",
+                    "failed to migrate kubectl.kubernetes.io/last-applied-configuration for \
+                     Server-Side Apply. This is non-fatal and will be retried next time you apply. \
+                     Error: {}",
                     failure.message()
                 ));
                 return Ok(false);
@@ -242,34 +240,43 @@ fn migrate_ownership(
 
 /// Merges the entries of client-side apply into the manager's entry; `None` if there are none.
 fn upgrade_managed_fields(entries: &[Value], manager: &str) -> Option<Vec<Value>> {
-    let annotation = ["metadata", "annotations", LAST_APPLIED].map(PathElement::field);
-    let set = |entry: &Value| FieldSet::from_value(&entry["fieldsV1"]).unwrap_or_default();
-    let is_main = |entry: &Value| entry["subresource"].as_str().unwrap_or_default().is_empty();
-    let is_client_side = |entry: &Value| {
-        let by_name = entry["manager"] == CLIENT_SIDE_MANAGER;
-        entry["operation"] == "Update"
-            && is_main(entry)
-            && (by_name || set(entry).contains(&annotation))
-    };
-    let is_own_apply = |entry: &Value| {
-        entry["operation"] == "Apply" && entry["manager"] == manager && is_main(entry)
-    };
+    let client_side: Vec<&Value> =
+        entries.iter().filter(|entry| is_client_side_apply(entry)).collect();
+    let first = *client_side.first()?;
 
-    let client_side: Vec<&Value> = entries.iter().filter(|entry| is_client_side(entry)).collect();
-    let first = client_side.first()?;
-    let mut merged = entries.iter().find(|entry| is_own_apply(entry)).map_or_else(
-        || {
-            let mut entry = (*first).clone();
-            entry["manager"] = manager.into();
-            entry["operation"] = "Apply".into();
-            entry
-        },
-        Value::clone,
-    );
-    let all = client_side.iter().fold(set(&merged), |all, entry| all.union(&set(entry)));
-    merged["fieldsV1"] = all.to_value();
+    // A manager that has not applied yet takes over the first of those entries.
+    let own = entries.iter().find(|entry| is_apply_by(entry, manager));
+    let mut merged = own.unwrap_or(first).clone();
+    merged["manager"] = manager.into();
+    merged["operation"] = "Apply".into();
+
+    let mut fields = owned_fields(&merged);
+    for entry in client_side {
+        fields = fields.union(&owned_fields(entry));
+    }
+    merged["fieldsV1"] = fields.to_value();
 
     let others =
-        entries.iter().filter(|entry| !is_client_side(entry) && !is_own_apply(entry)).cloned();
-    Some(std::iter::once(merged).chain(others).collect())
+        entries.iter().filter(|entry| !is_client_side_apply(entry) && !is_apply_by(entry, manager));
+    Some(std::iter::once(merged).chain(others.cloned()).collect())
+}
+
+/// Client-side apply may have run under another name, but it always owns its annotation.
+fn is_client_side_apply(entry: &Value) -> bool {
+    let annotation = ["metadata", "annotations", LAST_APPLIED].map(PathElement::field);
+    entry["operation"] == "Update"
+        && is_for_main_resource(entry)
+        && (entry["manager"] == CLIENT_SIDE_MANAGER || owned_fields(entry).contains(&annotation))
+}
+
+fn is_apply_by(entry: &Value, manager: &str) -> bool {
+    entry["operation"] == "Apply" && entry["manager"] == manager && is_for_main_resource(entry)
+}
+
+fn is_for_main_resource(entry: &Value) -> bool {
+    text_at(entry, "/subresource").is_empty()
+}
+
+fn owned_fields(entry: &Value) -> FieldSet {
+    FieldSet::from_value(&entry["fieldsV1"]).unwrap_or_default()
 }

@@ -4,9 +4,9 @@
 
 use std::cmp::Ordering;
 
-use podlab_engine::Sort;
 use serde_json::Value;
 
+use podlab_engine::Sort;
 use podlab_model::Quantity;
 use podlab_model::jsonpath::Template;
 
@@ -27,12 +27,11 @@ pub fn by_path<T>(
     path: &str,
     value_of: impl Fn(&T) -> Value,
 ) -> Result<(), Failure> {
-    let to_failure = |error: &dyn std::fmt::Display| Failure::client(error.to_string());
-    let template = Template::parse(&relaxed_json_path(path)).map_err(|error| to_failure(&error))?;
+    let template = Template::parse(&relaxed_json_path(path)).map_err(Failure::from_error)?;
 
     let mut keyed = Vec::new();
     for item in items.drain(..) {
-        let found = template.find(&value_of(&item)).map_err(|error| to_failure(&error))?;
+        let found = template.find(&value_of(&item)).map_err(Failure::from_error)?;
         keyed.push((found.into_iter().flatten().next(), item));
     }
     if keyed.len() > 1 && keyed.iter().all(|(value, _)| value.is_none()) {
@@ -93,28 +92,18 @@ fn compare_values(one: &Value, other: &Value) -> Ordering {
 }
 
 /// Natural sort order: `web-2` before `web-10`.
-fn compare_natural(one: &str, other: &str) -> Ordering {
-    let mut one = one;
-    let mut other = other;
+fn compare_natural(mut one: &str, mut other: &str) -> Ordering {
     loop {
-        let digits = |text: &str| {
-            text.len() - text.trim_start_matches(|letter: char| letter.is_ascii_digit()).len()
-        };
-        let left = digits(one);
-        let right = digits(other);
-
-        if left > 0 && right > 0 {
-            let number =
-                |text: &str, length: usize| text[..length].trim_start_matches('0').to_owned();
-            let first = number(one, left);
-            let second = number(other, right);
+        if let (Some((first, one_rest)), Some((second, other_rest))) =
+            (split_number(one), split_number(other))
+        {
             // Without leading zeros, the longer number is the larger; this cannot overflow.
-            let ordering = first.len().cmp(&second.len()).then_with(|| first.cmp(&second));
+            let ordering = first.len().cmp(&second.len()).then_with(|| first.cmp(second));
             if ordering != Ordering::Equal {
                 return ordering;
             }
-            one = &one[left..];
-            other = &other[right..];
+            one = one_rest;
+            other = other_rest;
             continue;
         }
 
@@ -126,6 +115,13 @@ fn compare_natural(one: &str, other: &str) -> Ordering {
             (first, second) => return first.cmp(&second),
         }
     }
+}
+
+/// The number that a text begins with, without leading zeros, and the rest of the text.
+fn split_number(text: &str) -> Option<(&str, &str)> {
+    let length = text.bytes().take_while(u8::is_ascii_digit).count();
+    let (digits, rest) = text.split_at(length);
+    (length > 0).then(|| (digits.trim_start_matches('0'), rest))
 }
 
 #[cfg(test)]

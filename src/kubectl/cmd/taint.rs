@@ -36,10 +36,9 @@ impl TaintFlags {
 }
 
 pub(crate) fn run(session: &mut Session<'_>, flags: &TaintFlags) -> Result<(), Failure> {
-    let is_taint = |arg: &&String| arg.contains(['=', ':']) || arg.ends_with('-');
-    let cut = flags.args.iter().position(|arg| is_taint(&arg)).unwrap_or(flags.args.len());
+    let cut = flags.args.iter().position(|arg| is_taint_spec(arg)).unwrap_or(flags.args.len());
     let (resource_args, specs) = flags.args.split_at(cut);
-    if let Some(arg) = specs.iter().find(|arg| !is_taint(arg)) {
+    if let Some(arg) = specs.iter().find(|arg| !is_taint_spec(arg)) {
         let message = format!("all resources must be specified before taint changes: {arg}");
         return Err(Failure::client(message));
     }
@@ -52,7 +51,7 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &TaintFlags) -> Result<(), F
         return Err(Failure::client("at least one taint update is required"));
     }
 
-    let (added, removed) =
+    let TaintChanges { added, removed } =
         parse_taints(specs).map_err(|failure| Failure::usage("taint", &failure.message()))?;
     if resources::builtin_kind(type_)? != Kind::Node {
         let message = format!(
@@ -95,6 +94,15 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &TaintFlags) -> Result<(), F
     Failure::aggregate(failures)
 }
 
+fn is_taint_spec(arg: &str) -> bool {
+    arg.contains(['=', ':']) || arg.ends_with('-')
+}
+
+/// A node has at most one taint of each key and effect; the value does not count.
+fn is_same_taint(one: &Taint, other: &Taint) -> bool {
+    one.key == other.key && one.effect == other.effect
+}
+
 /// Returns the operation to print, such as `tainted`.
 fn update_taints(
     value: &mut Value,
@@ -105,10 +113,9 @@ fn update_taints(
 ) -> Result<&'static str, Failure> {
     let old: Vec<Taint> =
         podlab_model::from_value(value["spec"]["taints"].clone()).unwrap_or_default();
-    let same = |one: &Taint, other: &Taint| one.key == other.key && one.effect == other.effect;
     let known: Vec<&str> = added
         .iter()
-        .filter(|new| old.iter().any(|old| same(new, old)))
+        .filter(|new| old.iter().any(|old| is_same_taint(new, old)))
         .map(|new| new.key.as_str())
         .collect();
     if !known.is_empty() && !flags.overwrite {
@@ -119,13 +126,15 @@ fn update_taints(
     }
 
     let mut taints = added.to_vec();
-    taints.extend(old.iter().filter(|old| !added.iter().any(|new| same(new, old))).cloned());
+    taints
+        .extend(old.iter().filter(|old| !added.iter().any(|new| is_same_taint(new, old))).cloned());
     let has_added = old.len() != taints.len();
 
     let mut has_removed = false;
     let mut missing = Vec::new();
     for to_remove in removed {
         let before = taints.len();
+        // `key-` without an effect removes the key's taints of all effects.
         taints.retain(|taint| {
             taint.key != to_remove.key
                 || !to_remove.effect.is_empty() && taint.effect != to_remove.effect
@@ -155,7 +164,12 @@ fn update_taints(
     })
 }
 
-fn parse_taints(specs: &[String]) -> Result<(Vec<Taint>, Vec<Taint>), Failure> {
+struct TaintChanges {
+    added: Vec<Taint>,
+    removed: Vec<Taint>,
+}
+
+fn parse_taints(specs: &[String]) -> Result<TaintChanges, Failure> {
     let mut added: Vec<Taint> = Vec::new();
     let mut removed = Vec::new();
     for spec in specs {
@@ -168,7 +182,7 @@ fn parse_taints(specs: &[String]) -> Result<(Vec<Taint>, Vec<Taint>), Failure> {
         if taint.effect.is_empty() {
             return Err(Failure::client(format!("invalid taint spec: {spec}")));
         }
-        if added.iter().any(|known| known.key == taint.key && known.effect == taint.effect) {
+        if added.iter().any(|known| is_same_taint(known, &taint)) {
             let Taint { key, value, effect, .. } = &taint;
             let value = value.as_deref().unwrap_or_default();
             let message = format!(
@@ -178,20 +192,19 @@ fn parse_taints(specs: &[String]) -> Result<(Vec<Taint>, Vec<Taint>), Failure> {
         }
         added.push(taint);
     }
-    Ok((added, removed))
+    Ok(TaintChanges { added, removed })
 }
 
 /// `key=value:effect`, `key:effect` or `key`.
 fn parse_taint(spec: &str) -> Result<Taint, Failure> {
-    let invalid = |more: &str| Failure::client(format!("invalid taint spec: {spec}{more}"));
     let (pair, effect) = spec.split_once(':').unwrap_or((spec, ""));
+    if effect.contains(':') {
+        return Err(Failure::client(format!("invalid taint spec: {spec}")));
+    }
     if spec.contains(':') && !matches!(effect, "NoSchedule" | "PreferNoSchedule" | "NoExecute") {
-        return Err(match effect.contains(':') {
-            true => invalid(""),
-            false => {
-                Failure::client(format!("invalid taint effect: {effect}, unsupported taint effect"))
-            }
-        });
+        return Err(Failure::client(format!(
+            "invalid taint effect: {effect}, unsupported taint effect"
+        )));
     }
 
     // Without an effect, all of it is the key.
@@ -199,7 +212,7 @@ fn parse_taint(spec: &str) -> Result<Taint, Failure> {
     let mut errors = names::label_key(key);
     errors.extend(names::label_value(value));
     if !errors.is_empty() {
-        return Err(invalid(&format!(", {}", errors.join("; "))));
+        return Err(Failure::client(format!("invalid taint spec: {spec}, {}", errors.join("; "))));
     }
 
     let value = (!value.is_empty()).then(|| value.to_owned());

@@ -3,6 +3,7 @@
 //! Source:
 //! `kubectl/pkg/polymorphichelpers/{attachablepodforobject,helpers}.go`, `kubectl/pkg/util/podutils`.
 
+use std::cmp::Reverse;
 use std::sync::Arc;
 
 use podlab_engine::Sort;
@@ -39,26 +40,26 @@ pub fn for_object(
 ) -> Result<Vec<Arc<Pod>>, Failure> {
     let selector = match object {
         Object::Pod(pod) => return Ok(vec![Arc::clone(pod)]),
-        Object::Deployment(it) => {
-            Selector::from_typed(it.spec.as_ref().map(|spec| &spec.selector)).ok()
+        Object::Deployment(owner) => {
+            Selector::from_typed(owner.spec.as_ref().map(|spec| &spec.selector)).ok()
         }
-        Object::ReplicaSet(it) => {
-            Selector::from_typed(it.spec.as_ref().map(|spec| &spec.selector)).ok()
+        Object::ReplicaSet(owner) => {
+            Selector::from_typed(owner.spec.as_ref().map(|spec| &spec.selector)).ok()
         }
-        Object::StatefulSet(it) => {
-            Selector::from_typed(it.spec.as_ref().map(|spec| &spec.selector)).ok()
+        Object::StatefulSet(owner) => {
+            Selector::from_typed(owner.spec.as_ref().map(|spec| &spec.selector)).ok()
         }
-        Object::DaemonSet(it) => {
-            Selector::from_typed(it.spec.as_ref().map(|spec| &spec.selector)).ok()
+        Object::DaemonSet(owner) => {
+            Selector::from_typed(owner.spec.as_ref().map(|spec| &spec.selector)).ok()
         }
-        Object::Job(it) => {
-            Selector::from_typed(it.spec.as_ref().and_then(|spec| spec.selector.as_ref())).ok()
+        Object::Job(owner) => {
+            Selector::from_typed(owner.spec.as_ref().and_then(|spec| spec.selector.as_ref())).ok()
         }
-        Object::ReplicationController(it) => {
-            it.spec.as_ref().and_then(|spec| spec.selector.as_ref()).map(Selector::from_labels)
+        Object::ReplicationController(owner) => {
+            owner.spec.as_ref().and_then(|spec| spec.selector.as_ref()).map(Selector::from_labels)
         }
-        Object::Service(it) => {
-            let labels = it.spec.as_ref().and_then(|spec| spec.selector.as_ref());
+        Object::Service(owner) => {
+            let labels = owner.spec.as_ref().and_then(|spec| spec.selector.as_ref());
             labels.filter(|labels| !labels.is_empty()).map(Selector::from_labels)
         }
         _ => None,
@@ -82,23 +83,26 @@ pub fn for_object(
 /// reversed).
 #[must_use]
 pub fn best(mut pods: Vec<Arc<Pod>>) -> Option<Arc<Pod>> {
-    let restarts = |pod: &Pod| {
-        pod.container_statuses().iter().map(|status| status.restart_count).max().unwrap_or(0)
-    };
-    let phase = |pod: &Pod| match pod.phase() {
-        "Running" => 2,
-        "Pending" => 0,
-        _ => 1,
-    };
-
     pods.stable_sort_by_key(|pod| {
-        let rank = (!pod.node_name().is_empty(), phase(pod), pod.is_ready());
+        let rank = (!pod.node_name().is_empty(), phase_rank(pod), pod.is_ready());
         (
-            std::cmp::Reverse(rank),
-            restarts(pod),
+            Reverse(rank),
+            most_restarts(pod),
             pod.metadata.created_at(),
             pod.metadata.name().to_owned(),
         )
     });
     pods.into_iter().next()
+}
+
+fn phase_rank(pod: &Pod) -> u8 {
+    match pod.phase() {
+        "Running" => 2,
+        "Pending" => 0,
+        _ => 1,
+    }
+}
+
+fn most_restarts(pod: &Pod) -> i32 {
+    pod.container_statuses().iter().map(|status| status.restart_count).max().unwrap_or(0)
 }

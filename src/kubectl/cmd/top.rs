@@ -4,6 +4,7 @@
 //! order is unspecified (ties under `--sort-by`, nodes without metrics), rows are sorted by name.
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 use podlab_engine::{SimDuration, Sort, SortedMap};
 use podlab_model::core::Node;
@@ -77,8 +78,7 @@ pub(crate) fn nodes(session: &mut Session<'_>, flags: &NodeFlags) -> Result<(), 
         Some(name) => vec![session.get(&ObjectKey::new(Kind::Node, "", name.as_str()))?],
         None => session.list(Kind::Node, "", flags.selector.or_empty(), "")?.items,
     };
-    let mut capacities: SortedMap<String, std::collections::BTreeMap<String, WireQuantity>> =
-        SortedMap::new();
+    let mut capacities = SortedMap::new();
     for node in objects.iter().filter_map(|object| object.get::<Node>()) {
         let status = node.status.as_ref();
         let capacity = if flags.show_capacity {
@@ -104,13 +104,8 @@ pub(crate) fn nodes(session: &mut Session<'_>, flags: &NodeFlags) -> Result<(), 
         let name = node.metadata.name();
         let capacity = capacities.remove(name).unwrap_or_default();
         let [cpu, memory] = format_usage(node.usage);
-        let share = |resource: &str, used: Quantity| {
-            let capacity =
-                capacity.get(resource).and_then(|capacity| Quantity::try_from(capacity).ok());
-            capacity.map_or_else(String::new, |capacity| format!("{}%\t", percent(used, capacity)))
-        };
-        let cpu_percent = share("cpu", node.usage.cpu);
-        let memory_percent = share("memory", node.usage.memory);
+        let cpu_percent = percent_cell(node.usage.cpu, &capacity, "cpu");
+        let memory_percent = percent_cell(node.usage.memory, &capacity, "memory");
         text += &format!("{name}\t{cpu}\t{cpu_percent}{memory}\t{memory_percent}\n");
     }
 
@@ -141,11 +136,13 @@ pub(crate) fn pods(session: &mut Session<'_>, flags: &PodFlags) -> Result<(), Fa
         return report_no_metrics(session, flags);
     }
 
-    let sort_key = |pod: &PodMetrics| {
-        let namespace = if all_namespaces { pod.metadata.namespace() } else { "" };
-        (namespace.to_owned(), pod.metadata.name().to_owned())
-    };
-    sort(&mut measured, options.sort_by, sort_key, PodMetrics::total);
+    // Without `-A` all Pods are of one namespace, so the order is that of their names.
+    sort(
+        &mut measured,
+        options.sort_by,
+        |pod| (pod.metadata.namespace().to_owned(), pod.metadata.name().to_owned()),
+        PodMetrics::total,
+    );
 
     let by_container = flags.containers;
     let mut text = String::new();
@@ -177,17 +174,20 @@ pub(crate) fn pods(session: &mut Session<'_>, flags: &PodFlags) -> Result<(), Fa
 
     if flags.sum {
         let empty = "\t".repeat(1 + usize::from(all_namespaces) + usize::from(by_container));
-        let zero = Usage { cpu: Quantity::ZERO, memory: Quantity::from_bytes(0) };
-        let add = |all: Usage, one: Usage| Usage {
-            cpu: all.cpu + one.cpu,
-            memory: all.memory + one.memory,
-        };
         text += &format!("{empty}________\t________\t\n");
-        text += &line(&empty, measured.iter().map(PodMetrics::total).fold(zero, add));
+        text += &line(&empty, total_usage(&measured));
     }
 
     session.out(&align(&text, Spacing::TABLE));
     Ok(())
+}
+
+fn total_usage(pods: &[PodMetrics]) -> Usage {
+    let mut total = Usage { cpu: Quantity::ZERO, memory: Quantity::from_bytes(0) };
+    for usage in pods.iter().map(PodMetrics::total) {
+        total = Usage { cpu: total.cpu + usage.cpu, memory: total.memory + usage.memory };
+    }
+    total
 }
 
 fn validate(options: &TopOptions<'_>, usage: &str, conflict_message: &str) -> Result<(), Failure> {
@@ -235,7 +235,7 @@ fn report_no_metrics(session: &mut Session<'_>, flags: &PodFlags) -> Result<(), 
     let found = session.list(Kind::Pod, &namespace, labels, fields)?.items;
 
     for pod in &found {
-        let created = podlab_model::Meta::creation_time(pod);
+        let created = pod.creation_time();
         let age = created.map(|at| session.now().since(time::sim_time(at.0))).unwrap_or_default();
         if age > CREATION_DELAY {
             let name = format!("{}/{}", pod.namespace(), pod.name());
@@ -278,6 +278,18 @@ fn line(prefix: &str, usage: Usage) -> String {
 
 fn format_usage(usage: Usage) -> [String; 2] {
     [format!("{}m", usage.cpu.milli_value()), format!("{}Mi", usage.memory.value() >> 20)]
+}
+
+/// As upstream, the cell is left out if the node does not report the resource.
+fn percent_cell(
+    used: Quantity,
+    capacity: &BTreeMap<String, WireQuantity>,
+    resource: &str,
+) -> String {
+    match capacity.get(resource).map(Quantity::try_from) {
+        Some(Ok(capacity)) => format!("{}%\t", percent(used, capacity)),
+        _ => String::new(),
+    }
 }
 
 fn percent(used: Quantity, capacity: Quantity) -> i128 {

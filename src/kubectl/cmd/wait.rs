@@ -10,11 +10,12 @@ use podlab_model::jsonpath::{Template, format_value};
 use podlab_model::{Meta, Object, ObjectKey};
 use podlab_printers::manifest as printed;
 
-use super::delete::wait_deleted;
+use super::delete::{timeout_error, wait_deleted};
 use super::sorting::relaxed_json_path;
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, List, SignedDuration, Text, flags};
 use crate::journal::{Arrival, Handle};
+use crate::json::{items, text_at};
 use crate::manifests::FileFlags;
 use crate::output::{self, DryRun, OutputFlag};
 use crate::resources::{FetchResult, Query, Selection};
@@ -134,7 +135,7 @@ fn parse_condition(text: &str) -> Result<WaitFor, Failure> {
 
 fn parse_json_path(input: &str) -> Result<WaitFor, Failure> {
     let form = "jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 or \
-                --for=jsonpath='{.status.readyReplicas}'";
+        --for=jsonpath='{.status.readyReplicas}'";
     // A single `=` separates path and value; `==` belongs to a filter in the path.
     let bytes = input.as_bytes();
     let mut cuts = Vec::new();
@@ -157,12 +158,12 @@ fn parse_json_path(input: &str) -> Result<WaitFor, Failure> {
     };
     if value == Some("") {
         return Err(Failure::client(
-            "jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3",
+            "jsonpath wait has to have a value after equal sign, like \
+             --for=jsonpath='{.status.readyReplicas}'=3",
         ));
     }
 
-    let template = Template::parse(&relaxed_json_path(path))
-        .map_err(|error| Failure::client(error.to_string()))?;
+    let template = Template::parse(&relaxed_json_path(path)).map_err(Failure::from_error)?;
     Ok(WaitFor::JsonPath { template, value: value.unwrap_or_default().to_owned() })
 }
 
@@ -225,19 +226,13 @@ fn wait_for_condition(
             return Ok(());
         }
 
-        let fields = format!("metadata.name={}", key.name);
-        let watch =
-            session.watch(key.kind, &key.namespace, ["", &fields], Some(object.revision()))?;
+        let watch = session.watch_object(key, Some(object.revision()))?;
         loop {
             let (_, arrival) = session.next(&[watch, deadline])?;
             match &*arrival {
                 Arrival::Timer => {
                     session.cancel(watch);
-                    let resource = key.kind.plural();
-                    let name = &key.name;
-                    let message =
-                        format!("timed out waiting for the condition on {resource}/{name}");
-                    return Err(Failure::client(message));
+                    return Err(timeout_error(key));
                 }
                 Arrival::Events(events)
                     if events.iter().any(|event| is_met(condition, &event.object)) =>
@@ -257,26 +252,7 @@ fn is_met(condition: &WaitFor, object: &Object) -> bool {
     let value = printed::value(object);
     match condition {
         WaitFor::Delete | WaitFor::Create => true,
-        WaitFor::Condition { name, status } => {
-            let conditions = value.pointer("/status/conditions").and_then(Value::as_array);
-            let text = |condition: &Value, field: &str| {
-                condition[field].as_str().unwrap_or_default().to_lowercase()
-            };
-            let found = conditions
-                .into_iter()
-                .flatten()
-                .find(|one| text(one, "type") == name.to_lowercase());
-            // A condition from before the last change of the spec does not count.
-            let observed = |one: &Value| {
-                let at = |pointer: &str| value.pointer(pointer).and_then(Value::as_i64);
-                let observed =
-                    one["observedGeneration"].as_i64().or_else(|| at("/status/observedGeneration"));
-                observed
-                    .zip(at("/metadata/generation"))
-                    .is_none_or(|(observed, wanted)| observed >= wanted)
-            };
-            found.is_some_and(|one| text(one, "status") == status.to_lowercase() && observed(one))
-        }
+        WaitFor::Condition { name, status } => has_condition(&value, name, status),
         WaitFor::JsonPath { template, value: wanted } => {
             let found: Vec<Value> =
                 template.find(&value).unwrap_or_default().into_iter().flatten().collect();
@@ -285,5 +261,27 @@ fn is_met(condition: &WaitFor, object: &Object) -> bool {
                 _ => false,
             }
         }
+    }
+}
+
+/// Type and status are compared without regard to case.
+fn has_condition(object: &Value, name: &str, status: &str) -> bool {
+    let mut conditions = items(&object["status"]["conditions"]).iter();
+    let found = conditions
+        .find(|condition| text_at(condition, "/type").to_lowercase() == name.to_lowercase());
+    found.is_some_and(|condition| {
+        text_at(condition, "/status").to_lowercase() == status.to_lowercase()
+            && is_up_to_date(condition, object)
+    })
+}
+
+/// A condition from before the last change of the spec does not count.
+fn is_up_to_date(condition: &Value, object: &Value) -> bool {
+    let observed = condition["observedGeneration"]
+        .as_i64()
+        .or(object["status"]["observedGeneration"].as_i64());
+    match (observed, object["metadata"]["generation"].as_i64()) {
+        (Some(observed), Some(generation)) => observed >= generation,
+        _ => true,
     }
 }

@@ -82,7 +82,8 @@ pub(super) static COMMANDS: &[CommandSpec] = &[
         "create rolebinding",
         [],
         "Create a role binding for a particular role or cluster role",
-        "NAME --clusterrole=NAME|--role=NAME [--user=username] [--group=groupname] [--serviceaccount=namespace:name]",
+        "NAME --clusterrole=NAME|--role=NAME [--user=username] [--group=groupname] \
+         [--serviceaccount=namespace:name]",
         create::RoleBindingFlags,
         create::role_binding
     ),
@@ -90,7 +91,8 @@ pub(super) static COMMANDS: &[CommandSpec] = &[
         "create clusterrolebinding",
         [],
         "Create a cluster role binding for a particular cluster role",
-        "NAME --clusterrole=NAME [--user=user] [--group=group] [--serviceaccount=namespace:serviceaccountname]",
+        "NAME --clusterrole=NAME [--user=user] [--group=group] \
+         [--serviceaccount=namespace:serviceaccountname]",
         create::ClusterRoleBindingFlags,
         create::cluster_role_binding
     ),

@@ -39,21 +39,20 @@ flags! {
 
 /// Gives the session its credentials and its namespace.
 pub(super) fn apply(session: &mut Session<'_>, flags: &GlobalFlags) -> Result<(), Failure> {
-    let missing =
-        |what: &str, name: &str| Failure::client(format!("{what} {name:?} does not exist"));
-
     if flags.kubeconfig.is_given() {
         return Err(Failure::not_modelled("--kubeconfig"));
     }
     if let Some(cluster) = flags.cluster.get().filter(|cluster| *cluster != CLUSTER) {
-        return Err(missing("cluster", cluster));
+        return Err(not_found_error("cluster", cluster));
     }
 
     let config = &session.defaults().kubeconfig;
     let name = flags.context.get().unwrap_or(&config.current);
-    let context = config.contexts.get(name).ok_or_else(|| missing("context", name))?;
+    let context = config.contexts.get(name).ok_or_else(|| not_found_error("context", name))?;
     let mut user = match flags.user.get() {
-        Some(name) => config.users.get(name).cloned().ok_or_else(|| missing("auth info", name))?,
+        Some(name) => {
+            config.users.get(name).cloned().ok_or_else(|| not_found_error("auth info", name))?
+        }
         None => config.user(&context.user),
     };
 
@@ -67,6 +66,10 @@ pub(super) fn apply(session: &mut Session<'_>, flags: &GlobalFlags) -> Result<()
         session.override_namespace(namespace);
     }
     Ok(())
+}
+
+fn not_found_error(what: &str, name: &str) -> Failure {
+    Failure::client(format!("{what} {name:?} does not exist"))
 }
 
 fn impersonated(flags: &GlobalFlags) -> Result<Option<Arc<User>>, Failure> {

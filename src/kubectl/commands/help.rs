@@ -17,7 +17,9 @@ pub(super) fn overview() -> String {
     }
 
     text.push_str(
-        "\nUsage:\n  kubectl [flags] [options]\n\nUse \"kubectl <command> --help\" for more about a command.\n",
+        "\n\
+         Usage:\n  kubectl [flags] [options]\n\
+         \nUse \"kubectl <command> --help\" for more about a command.\n",
     );
     text
 }

@@ -29,14 +29,13 @@ impl FlagHelp {
 
 /// Both columns of the lines in the sections of a command.
 fn entries(command: &CommandSpec) -> Vec<(&'static str, &'static str)> {
-    let covers =
-        |path: &str| path == "*" || format!("{} ", command.path).starts_with(&format!("{path} "));
-
     let mut entries = Vec::new();
     let mut applies = false;
     for line in TEXT.lines() {
         match line.strip_prefix('[') {
-            Some(paths) => applies = paths.trim_end_matches(']').split(", ").any(covers),
+            Some(paths) => {
+                applies = paths.trim_end_matches(']').split(", ").any(|path| covers(path, command))
+            }
             None => entries.extend(line.split_once("  ").filter(|_| applies)),
         }
     }
@@ -44,32 +43,45 @@ fn entries(command: &CommandSpec) -> Vec<(&'static str, &'static str)> {
     entries
 }
 
+/// A section is for a command, for a group with all its subcommands, or for `*`.
+fn covers(path: &str, command: &CommandSpec) -> bool {
+    path == "*" || format!("{} ", command.path).starts_with(&format!("{path} "))
+}
+
 pub(crate) fn flags(command: &CommandSpec) -> Vec<FlagHelp> {
     let entries = entries(command);
     let mut specs = (command.flags)();
     NamespaceFlag::declare_all(&mut specs);
 
-    let help = |spec: FlagSpec| {
-        // A later section wins over an earlier one.
-        let entry = entries.iter().rev().find_map(|&(flag, description)| {
-            let (flag, value) = flag.split_once('=').unwrap_or((flag, ""));
-            spec.is_spelled(flag).then_some((value, description))
-        });
-        // A test sees to it that every flag that is not ignored has an entry.
-        let (value, description) = entry.unwrap_or_default();
-        FlagHelp { spec, value, description }
-    };
-    specs.into_iter().map(help).collect()
+    specs.into_iter().map(|spec| flag_help(spec, &entries)).collect()
+}
+
+fn flag_help(spec: FlagSpec, entries: &[(&'static str, &'static str)]) -> FlagHelp {
+    // A later section wins over an earlier one.
+    for &(flag, description) in entries.iter().rev() {
+        let (flag, value) = flag.split_once('=').unwrap_or((flag, ""));
+        if spec.is_spelled(flag) {
+            return FlagHelp { spec, value, description };
+        }
+    }
+
+    // A test sees to it that every flag that is not ignored has an entry.
+    FlagHelp { spec, value: "", description: "" }
 }
 
 /// Command lines without `kubectl`, and what they do.
 pub(super) fn examples(command: &CommandSpec) -> Vec<(&'static str, &'static str)> {
-    let example = |(line, purpose): (&'static str, &'static str)| {
-        let line = line.strip_prefix("$ ")?;
-        let (found, _) = find(&line.split(' ').map(str::to_owned).collect::<Vec<_>>())?;
-        (found.path == command.path).then_some((line, purpose))
-    };
-    entries(command).into_iter().filter_map(example).collect()
+    let mut examples = Vec::new();
+    for (line, purpose) in entries(command) {
+        let Some(line) = line.strip_prefix("$ ") else { continue };
+
+        // The section of a group has the examples of all its subcommands.
+        let words: Vec<String> = line.split(' ').map(str::to_owned).collect();
+        if find(&words).is_some_and(|(found, _)| found.path == command.path) {
+            examples.push((line, purpose));
+        }
+    }
+    examples
 }
 
 #[cfg(test)]

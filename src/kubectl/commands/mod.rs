@@ -43,6 +43,16 @@ impl CommandSpec {
         GlobalFlags::declare_all(&mut declared);
         Flags::from_words(self.path, &declared, words)
     }
+
+    /// Whether `words` begin with the path. Only its last word may be an alias.
+    fn is_named_by(&self, words: &[String]) -> bool {
+        let parts: Vec<&str> = self.path.split(' ').collect();
+        let last = parts.len() - 1;
+        words.len() >= parts.len()
+            && parts.iter().zip(words).enumerate().all(|(index, (part, word))| {
+                part == word || index == last && self.aliases.contains(&word.as_str())
+            })
+    }
 }
 
 /// A row of the table: path, aliases, description, usage, the struct of the flags, the function.
@@ -69,6 +79,26 @@ pub(crate) fn all_commands() -> impl Iterator<Item = &'static CommandSpec> {
 /// Commands of kubectl that podlab does not have.
 const NOT_MODELLED: &[&str] =
     &["alpha", "certificate", "completion", "kuberc", "options", "plugin", "proxy"];
+
+/// Flags with which no command changes anything.
+const HARMLESS_FLAGS: &[&str] = &["-h", "--help", "--dry-run=client", "--dry-run=server"];
+
+const READ_ONLY_COMMANDS: &[&str] = &[
+    "api-resources",
+    "api-versions",
+    "cluster-info",
+    "describe",
+    "diff",
+    "events",
+    "explain",
+    "get",
+    "help",
+    "kustomize",
+    "logs",
+    "top",
+    "version",
+    "wait",
+];
 
 /// Runs the command that `line` names.
 pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
@@ -127,30 +157,18 @@ pub(crate) fn parse(line: &str) -> Option<(&'static CommandSpec, Flags)> {
 #[must_use]
 pub fn is_read_only(line: &str) -> bool {
     let (path, rest) = split_command_path(&words::split(line).unwrap_or_default());
-    let is_harmless = |flag: &String| {
-        matches!(flag.as_str(), "-h" | "--help" | "--dry-run=client" | "--dry-run=server")
-    };
+    let mut flags = rest.iter().take_while(|word| *word != "--");
+    if flags.any(|flag| HARMLESS_FLAGS.contains(&flag.as_str())) {
+        return true;
+    }
 
-    rest.iter().take_while(|word| *word != "--").any(is_harmless)
-        || matches!(
-            path.iter().map(String::as_str).collect::<Vec<_>>()[..],
-            [] | [
-                "get"
-                    | "describe"
-                    | "logs"
-                    | "events"
-                    | "top"
-                    | "explain"
-                    | "diff"
-                    | "wait"
-                    | "help",
-                ..
-            ] | ["version" | "api-resources" | "api-versions" | "cluster-info" | "kustomize", ..]
-                | ["rollout", "status" | "history", ..]
-                | ["dcim"]
-                | ["dcim", "status" | "racks" | "servers" | "repairs" | "help", ..]
-                | ["auth", "can-i" | "whoami", ..]
-        )
+    let path: Vec<&str> = path.iter().map(String::as_str).collect();
+    match path[..] {
+        [] | ["dcim"] => true,
+        ["dcim", "status" | "racks" | "servers" | "repairs" | "help", ..] => true,
+        ["rollout", "status" | "history", ..] | ["auth", "can-i" | "whoami", ..] => true,
+        [command, ..] => READ_ONLY_COMMANDS.contains(&command),
+    }
 }
 
 /// Splits into the words before the command's first flag, and the rest, which includes flags that
@@ -179,25 +197,16 @@ fn split_command_path(words: &[String]) -> (Vec<String>, Vec<String>) {
 
 /// The command with the longest path that `words` begin with, and how many words that takes.
 pub(crate) fn find(words: &[String]) -> Option<(&'static CommandSpec, usize)> {
-    let fits = |command: &&CommandSpec| {
-        let parts: Vec<&str> = command.path.split(' ').collect();
-        let last = parts.len() - 1;
-        words.len() >= parts.len()
-            && parts.iter().zip(words).enumerate().all(|(index, (part, word))| {
-                part == word || index == last && command.aliases.contains(&word.as_str())
-            })
-    };
-
-    let longest = all_commands().filter(fits).max_by_key(|command| command.path.len())?;
+    let named = all_commands().filter(|command| command.is_named_by(words));
+    let longest = named.max_by_key(|command| command.path.len())?;
     Some((longest, longest.path.split(' ').count()))
 }
 
 fn report_unknown_command(session: &mut Session<'_>, path: &[String]) -> Result<(), Failure> {
     let first = &path[0];
-    let group = |depth: usize| path[..depth.min(path.len())].join(" ");
     // A group without a subcommand shows its help; the deeper one is tried first.
     for depth in [2, 1] {
-        let words = group(depth);
+        let words = path[..depth.min(path.len())].join(" ");
         let is_group = all_commands().any(|command| command.path.starts_with(&format!("{words} ")));
         if is_group && path.len() == depth {
             session.out(&help::for_path(&words));
@@ -223,13 +232,15 @@ fn report_unknown_command(session: &mut Session<'_>, path: &[String]) -> Result<
 /// Commands within edit distance 2, or with `typed` as a prefix (cobra's `SuggestionsFor`).
 fn suggestions(typed: &str) -> Vec<&'static str> {
     let lower = typed.to_lowercase();
-    // The lengths are compared first, since a pasted word may have megabytes.
-    let letters = lower.chars().count();
-    let is_misspelt = |name: &str| letters <= name.len() + 2 && edit_distance(&lower, name) <= 2;
-    let near = |name: &&str| is_misspelt(name) || name.starts_with(&lower);
-    let mut names: Vec<&'static str> = names().filter(near).collect();
+    let mut names: Vec<&'static str> =
+        names().filter(|name| is_misspelling(&lower, name) || name.starts_with(&lower)).collect();
     names.stable_sort();
     names
+}
+
+fn is_misspelling(typed: &str, name: &str) -> bool {
+    // The lengths are compared first, since a pasted word may have megabytes.
+    typed.chars().nth(name.len() + 2).is_none() && edit_distance(typed, name) <= 2
 }
 
 /// The first words of all commands, those that podlab does not have included.
@@ -251,10 +262,8 @@ fn groups() -> impl Iterator<Item = &'static str> {
 /// The subcommands of `group`.
 pub fn children(group: &str) -> impl Iterator<Item = &'static str> {
     let prefix = format!("{group} ");
-    let next = |command: &'static CommandSpec| {
-        command.path.strip_prefix(&prefix).and_then(|rest| rest.split(' ').next())
-    };
-    let mut next: Vec<&'static str> = all_commands().filter_map(next).collect();
+    let rests = all_commands().filter_map(|command| command.path.strip_prefix(&prefix));
+    let mut next: Vec<&'static str> = rests.filter_map(|rest| rest.split(' ').next()).collect();
     next.dedup();
     next.into_iter()
 }

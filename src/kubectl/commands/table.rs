@@ -21,7 +21,8 @@ pub(super) static COMMANDS: &[CommandSpec] = &[
     command!(
         "delete",
         [],
-        "Delete resources by file names, stdin, resources and names, or by resources and label selector",
+        "Delete resources by file names, stdin, resources and names, or by resources and label \
+         selector",
         "([-f FILENAME] | TYPE [(NAME | -l label | --all)])",
         delete::DeleteFlags,
         delete::run
@@ -93,8 +94,10 @@ pub(super) static COMMANDS: &[CommandSpec] = &[
     command!(
         "expose",
         [],
-        "Take a replication controller, service, deployment or pod and expose it as a new Kubernetes service",
-        "(-f FILENAME | TYPE NAME) [--port=port] [--target-port=number-or-name] [--name=name] [--type=type]",
+        "Take a replication controller, service, deployment or pod and expose it as a new \
+         Kubernetes service",
+        "(-f FILENAME | TYPE NAME) [--port=port] [--target-port=number-or-name] [--name=name] \
+         [--type=type]",
         expose::ExposeFlags,
         expose::run
     ),
@@ -157,8 +160,10 @@ pub(super) static COMMANDS: &[CommandSpec] = &[
     command!(
         "rolling-update",
         ["rollingupdate"],
-        "Perform a rolling update. This command is deprecated, use rollout instead (history: gone since kubectl 1.18)",
-        "OLD_CONTROLLER_NAME ([NEW_CONTROLLER_NAME] --image=NEW_CONTAINER_IMAGE | -f NEW_CONTROLLER_SPEC)",
+        "Perform a rolling update. This command is deprecated, use rollout instead (history: gone \
+         since kubectl 1.18)",
+        "OLD_CONTROLLER_NAME ([NEW_CONTROLLER_NAME] --image=NEW_CONTAINER_IMAGE | -f \
+         NEW_CONTROLLER_SPEC)",
         rolling_update::RollingUpdateFlags,
         rolling_update::run
     ),
@@ -351,7 +356,8 @@ pub(super) static COMMANDS: &[CommandSpec] = &[
         "wait",
         [],
         "Wait for a specific condition on one or many resources",
-        "([-f FILENAME] | resource/name) --for=condition=available|delete|create|jsonpath='{}'[=value]",
+        "([-f FILENAME] | resource/name) \
+         --for=condition=available|delete|create|jsonpath='{}'[=value]",
         wait::WaitFlags,
         wait::run
     ),

@@ -11,7 +11,8 @@ use podlab_model::patch::go_print;
 
 use super::executor::{Datum, member};
 
-pub(super) const NAMES: &str = "and or not len index slice eq ne lt le gt ge print println printf urlquery exists base64decode";
+pub(super) const NAMES: &str = "and or not len index slice eq ne lt le gt ge print println printf \
+    urlquery exists base64decode";
 
 pub(super) fn is_true(value: &Value) -> bool {
     match value {
@@ -99,8 +100,9 @@ fn index<'v>(parent: Datum<'v>, key: &Datum<'v>) -> Result<Datum<'v>, String> {
 }
 
 fn slice(value: &Value, bounds: &[Datum<'_>]) -> Option<Value> {
-    let bound = |index: usize, default| bounds.get(index).map_or(default, |bound| position(bound));
-    let range = bound(0, Some(0))?..bound(1, length(value).ok())?;
+    let start = bounds.first().map_or(Some(0), |bound| position(bound))?;
+    let end = bounds.get(1).map_or(length(value).ok(), |bound| position(bound))?;
+    let range = start..end;
     match value {
         Value::Array(items) => items.get(range).map(Value::from),
         other => other.as_str()?.get(range).map(Value::from),
@@ -183,12 +185,9 @@ fn with_type(value: &Value) -> String {
 
 /// `options` stands between `%` and the verb: `-20`, `05`, `.2`.
 fn formatted(options: &str, verb: char, value: &Value) -> String {
-    let number = |digits: &str| {
-        digits.trim_start_matches(['+', '-', '#', ' ']).parse::<u16>().ok().map(usize::from)
-    };
     let (flags, precision) = options.split_once('.').unwrap_or((options, ""));
-    let width = number(flags).unwrap_or(0);
-    let precision = number(precision);
+    let width = parse_width(flags).unwrap_or(0);
+    let precision = parse_width(precision);
     let inner = |value: &Value| formatted(options, verb, value);
 
     let text = match (verb, value, value.as_i64(), value.as_f64()) {
@@ -218,4 +217,9 @@ fn formatted(options: &str, verb: char, value: &Value) -> String {
         Some('0') => format!("{text:0>width$}"),
         _ => format!("{text:>width$}"),
     }
+}
+
+/// A `u16`, so that no template can ask for gigabytes of padding.
+fn parse_width(digits: &str) -> Option<usize> {
+    digits.trim_start_matches(['+', '-', '#', ' ']).parse::<u16>().ok().map(usize::from)
 }

@@ -76,8 +76,10 @@ impl GoTemplate {
             &source[error.span], error.message
         );
 
-        session
-            .line(&format!("Error executing template: {error}. Printing more information for debugging the template:"));
+        session.line(&format!(
+            "Error executing template: {error}. Printing more information for debugging the \
+             template:"
+        ));
         session.line(&format!(
             "\ttemplate was:\n\t\t{source}\n\traw data was:\n\t\t{}",
             json_text::compact(value).trim_end()

@@ -2,10 +2,10 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use podlab_engine::SortedMap;
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
+use podlab_engine::SortedMap;
 use podlab_model::json_text;
 use podlab_model::patch::apply_merge;
 
@@ -17,6 +17,9 @@ use crate::workspace::env_pairs;
 
 /// Kustomize breaks base64 into lines of this length, which shows in the hash.
 const BASE64_LINE: usize = 70;
+
+/// Hexadecimal digits without vowels and what looks like them, so that no word arises.
+const HASH_DIGITS: &[u8; 16] = b"gh2k456789mbcdtf";
 
 /// The bytes of each key.
 type Data = SortedMap<String, Vec<u8>>;
@@ -66,14 +69,9 @@ pub(super) fn generate(
 
 fn data(generator: &Generator, folder: Folder<'_>) -> Result<Data, String> {
     let mut data = Data::new();
-    let mut add = |key: &str, bytes: &[u8]| match data.insert(key.to_owned(), bytes.to_vec()) {
-        Some(_) => Err(format!("configmap {} illegally repeats the key `{key}`", generator.name)),
-        None => Ok(()),
-    };
-
     for path in generator.envs.iter().chain(&generator.env) {
         for (key, value) in env_pairs(&folder.text(path)?) {
-            add(key, value.as_bytes())?;
+            add_entry(&mut data, generator, key, value.as_bytes())?;
         }
     }
     for literal in &generator.literals {
@@ -83,15 +81,27 @@ fn data(generator: &Generator, folder: Folder<'_>) -> Result<Data, String> {
         let unquoted = ['"', '\'']
             .into_iter()
             .find_map(|quote| value.strip_prefix(quote)?.strip_suffix(quote));
-        add(key, unquoted.unwrap_or(value).as_bytes())?;
+        add_entry(&mut data, generator, key, unquoted.unwrap_or(value).as_bytes())?;
     }
     for source in &generator.files {
         let (key, path) =
             source.split_once('=').unwrap_or((source.rsplit('/').next().unwrap_or(source), source));
-        add(key, &file_content::bytes(folder.file(path)?))?;
+        add_entry(&mut data, generator, key, &file_content::bytes(folder.file(path)?))?;
     }
 
     Ok(data)
+}
+
+fn add_entry(
+    data: &mut Data,
+    generator: &Generator,
+    key: &str,
+    bytes: &[u8],
+) -> Result<(), String> {
+    match data.insert(key.to_owned(), bytes.to_vec()) {
+        Some(_) => Err(format!("configmap {} illegally repeats the key `{key}`", generator.name)),
+        None => Ok(()),
+    }
 }
 
 fn resource(
@@ -154,9 +164,7 @@ pub(super) fn append_hash(resource: &mut Resource) {
     }
 
     let digest = Sha256::digest(json_text::compact(&content).trim_end());
-    // Hexadecimal digits without vowels and what looks like them, so that no word arises.
-    let digit = |nibble: u8| char::from(b"gh2k456789mbcdtf"[usize::from(nibble)]);
-    let hash: String =
-        digest.iter().take(5).flat_map(|byte| [byte >> 4, byte & 15]).map(digit).collect();
+    let nibbles = digest.iter().take(5).flat_map(|byte| [byte >> 4, byte & 15]);
+    let hash: String = nibbles.map(|nibble| char::from(HASH_DIGITS[usize::from(nibble)])).collect();
     resource.rename(format!("{}-{hash}", resource.name()));
 }

@@ -12,8 +12,8 @@ use crate::manifests;
 
 pub(crate) const FILE_NAMES: [&str; 3] =
     ["kustomization.yaml", "kustomization.yml", "Kustomization"];
-const NOT_MODELLED: &str = "replacements vars helmCharts helmGlobals generators transformers validators configurations crds \
-    openapi sortOptions buildMetadata options fields tagSuffix";
+const NOT_MODELLED: &str = "replacements vars helmCharts helmGlobals generators transformers \
+    validators configurations crds openapi sortOptions buildMetadata options fields tagSuffix";
 
 pub(super) type Pairs = BTreeMap<String, String>;
 
@@ -154,8 +154,8 @@ impl Kustomization {
         ];
         fields.into_iter().filter(|(entries, ..)| *entries > 0).map(|(_, old, new)| {
             format!(
-                "# Warning: '{old}' is deprecated. Please use '{new}' instead. Run 'kustomize edit fix' to update your \
-                 Kustomization automatically."
+                "# Warning: '{old}' is deprecated. Please use '{new}' instead. Run 'kustomize edit \
+                 fix' to update your Kustomization automatically."
             )
         })
     }

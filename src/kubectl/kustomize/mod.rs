@@ -14,17 +14,16 @@ mod transformers;
 
 use std::cell::RefCell;
 
-use podlab_engine::{Sort, SortedSet};
 use serde_json::Value;
 
+use podlab_engine::{Sort, SortedSet};
 use podlab_model::{Kind, yaml};
 
 use crate::failure::Failure;
-use crate::file_content;
 use crate::flags::Args;
-use crate::manifests;
 use crate::session::Session;
 use crate::workspace::{Workspace, clean, join};
+use crate::{file_content, manifests};
 use kustomization::Kustomization;
 
 pub(crate) use kustomization::{FILE_NAMES, paths_in};
@@ -32,10 +31,10 @@ pub(crate) use kustomization::{FILE_NAMES, paths_in};
 /// Bases may be shared, so their number can double with every level.
 const FOLDERS_MAX: usize = 200;
 /// Kustomize's default order ("legacy"); `*` stands for all other kinds.
-const ORDER: &str = "Namespace ResourceQuota StorageClass CustomResourceDefinition ServiceAccount PodSecurityPolicy Role \
-    ClusterRole RoleBinding ClusterRoleBinding ConfigMap Secret Endpoints Service LimitRange PriorityClass PersistentVolume \
-    PersistentVolumeClaim Deployment StatefulSet CronJob PodDisruptionBudget * MutatingWebhookConfiguration \
-    ValidatingWebhookConfiguration";
+const ORDER: &str = "Namespace ResourceQuota StorageClass CustomResourceDefinition ServiceAccount \
+    PodSecurityPolicy Role ClusterRole RoleBinding ClusterRoleBinding ConfigMap Secret Endpoints \
+    Service LimitRange PriorityClass PersistentVolume PersistentVolumeClaim Deployment StatefulSet \
+    CronJob PodDisruptionBudget * MutatingWebhookConfiguration ValidatingWebhookConfiguration";
 
 struct Resource {
     /// The object, which is known to have a kind and a name.
@@ -110,7 +109,6 @@ impl Resource {
     }
 
     fn sort_key(&self) -> (Option<usize>, String, String) {
-        let rank = |kind: &str| ORDER.split(' ').position(|known| known == kind);
         let (group, version) = self.group_version();
         let kind =
             format!("{}_{version}_{}", if group.is_empty() { "~" } else { group }, self.kind());
@@ -119,8 +117,12 @@ impl Resource {
             self.value["metadata"]["namespace"].as_str().unwrap_or("~"),
             self.name()
         );
-        (rank(self.kind()).or(rank("*")), kind, name)
+        (rank_in_order(self.kind()).or(rank_in_order("*")), kind, name)
     }
+}
+
+fn rank_in_order(kind: &str) -> Option<usize> {
+    ORDER.split(' ').position(|known| known == kind)
 }
 
 fn text(value: &Value) -> &str {
@@ -172,6 +174,7 @@ impl<'w> Folder<'w> {
             .file(&path)
             .ok_or_else(|| format!("lstat {path}: no such file or directory"))?;
 
+        // Kustomize's default load restriction: a file must lie below its kustomization.
         if (name.starts_with('/') || clean(name).starts_with("../"))
             && !path.starts_with(&format!("{}/", self.path))
         {

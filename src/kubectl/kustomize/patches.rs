@@ -1,9 +1,9 @@
 //! Strategic merge patches and JSON patches, and the resources that they are aimed at.
 
-use podlab_engine::Sort;
 use regex::Regex;
 use serde_json::Value;
 
+use podlab_engine::Sort;
 use podlab_model::patch::{Schema, apply_json, apply_strategic};
 use podlab_model::{Selector, from_value};
 
@@ -30,14 +30,15 @@ pub(super) fn apply(
             }
             None => {
                 let named = Resource::new(document.clone())?;
-                let missing =
-                    || format!("no resource matches strategic merge patch {:?}", named.id());
-                vec![
-                    resources
-                        .iter()
-                        .position(|resource| resource.is_named_by(&named))
-                        .ok_or_else(missing)?,
-                ]
+                let Some(index) =
+                    resources.iter().position(|resource| resource.is_named_by(&named))
+                else {
+                    return Err(format!(
+                        "no resource matches strategic merge patch {:?}",
+                        named.id()
+                    ));
+                };
+                vec![index]
             }
         };
 
@@ -82,13 +83,9 @@ fn put_patched_first(value: &mut Value, patch: &Value) {
             }
         }
         (Value::Array(items), Value::Array(patched)) if items != patched => {
-            let position = |item: &Value| {
-                let key = MERGE_KEYS.into_iter().find(|key| item.get(key).is_some())?;
-                patched.iter().position(|other| other[key] == item[key])
-            };
-            items.stable_sort_by_key(|item| position(item).unwrap_or(patched.len()));
+            items.stable_sort_by_key(|item| position_in(patched, item).unwrap_or(patched.len()));
             for item in items {
-                if let Some(index) = position(item) {
+                if let Some(index) = position_in(patched, item) {
                     put_patched_first(item, &patched[index]);
                 }
             }
@@ -97,33 +94,63 @@ fn put_patched_first(value: &mut Value, patch: &Value) {
     }
 }
 
+fn position_in(list: &[Value], item: &Value) -> Option<usize> {
+    let key = MERGE_KEYS.into_iter().find(|key| item.get(key).is_some())?;
+    list.iter().position(|other| other[key] == item[key])
+}
+
 fn select(target: &Target, resources: &[Resource]) -> Result<Vec<usize>, String> {
-    let pattern = |text: &str| {
-        Regex::new(&format!("^(?:{})$", if text.is_empty() { ".*" } else { text }))
-            .map_err(|error| error.to_string())
-    };
-    let selector = |text: &str| Selector::parse(text).map_err(|error| error.to_string());
+    let matcher = Matcher::from_target(target)?;
+    Ok((0..resources.len()).filter(|index| matcher.matches(&resources[*index])).collect())
+}
 
-    let group = pattern(&target.group)?;
-    let version = pattern(&target.version)?;
-    let kind = pattern(&target.kind)?;
-    let name = pattern(&target.name)?;
-    let namespace = pattern(&target.namespace)?;
-    let labels = selector(&target.label_selector)?;
-    let annotations = selector(&target.annotation_selector)?;
+/// A [`Target`] with its patterns and selectors parsed.
+struct Matcher {
+    group: Regex,
+    version: Regex,
+    kind: Regex,
+    name: Regex,
+    namespace: Regex,
+    labels: Selector,
+    annotations: Selector,
+}
 
-    let matches = |resource: &Resource| {
-        let pairs = |field: &str| {
-            from_value::<Pairs>(resource.value["metadata"][field].clone()).unwrap_or_default()
-        };
-        group.is_match(resource.group_version().0)
-            && version.is_match(resource.group_version().1)
-            && kind.is_match(resource.kind())
-            && resource.names().any(|own| name.is_match(own))
-            && resource.namespaces().any(|own| namespace.is_match(own))
-            && labels.matches(&pairs("labels"))
-            && annotations.matches(&pairs("annotations"))
-    };
+impl Matcher {
+    fn from_target(target: &Target) -> Result<Self, String> {
+        Ok(Self {
+            group: parse_pattern(&target.group)?,
+            version: parse_pattern(&target.version)?,
+            kind: parse_pattern(&target.kind)?,
+            name: parse_pattern(&target.name)?,
+            namespace: parse_pattern(&target.namespace)?,
+            labels: parse_selector(&target.label_selector)?,
+            annotations: parse_selector(&target.annotation_selector)?,
+        })
+    }
 
-    Ok((0..resources.len()).filter(|index| matches(&resources[*index])).collect())
+    /// A name or namespace that the resource had in a base counts, too.
+    fn matches(&self, resource: &Resource) -> bool {
+        let (group, version) = resource.group_version();
+        self.group.is_match(group)
+            && self.version.is_match(version)
+            && self.kind.is_match(resource.kind())
+            && resource.names().any(|name| self.name.is_match(name))
+            && resource.namespaces().any(|namespace| self.namespace.is_match(namespace))
+            && self.labels.matches(&metadata_pairs(resource, "labels"))
+            && self.annotations.matches(&metadata_pairs(resource, "annotations"))
+    }
+}
+
+/// A pattern has to match the whole text; an empty one matches any.
+fn parse_pattern(text: &str) -> Result<Regex, String> {
+    let pattern = if text.is_empty() { ".*" } else { text };
+    Regex::new(&format!("^(?:{pattern})$")).map_err(|error| error.to_string())
+}
+
+fn parse_selector(text: &str) -> Result<Selector, String> {
+    Selector::parse(text).map_err(|error| error.to_string())
+}
+
+fn metadata_pairs(resource: &Resource, field: &str) -> Pairs {
+    from_value(resource.value["metadata"][field].clone()).unwrap_or_default()
 }

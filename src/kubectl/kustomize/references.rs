@@ -1,7 +1,8 @@
 //! Lets the references between resources follow a change of name or namespace.
 
-use podlab_engine::SortedMap;
 use serde_json::Value;
+
+use podlab_engine::SortedMap;
 
 use super::{Resource, text, walk};
 

@@ -67,12 +67,19 @@ pub(super) fn transform(
 /// The mapping at a JSON pointer, which is made where it is absent; `None` if something else is in
 /// the way.
 fn mapping_at<'v>(value: &'v mut Value, pointer: &str) -> Option<&'v mut Value> {
-    let may_be_mapping = |value: &&mut Value| value.is_object() || value.is_null();
-    let found = pointer
-        .split('/')
-        .skip(1)
-        .try_fold(value, |parent, step| Some(&mut Some(parent).filter(may_be_mapping)?[step]));
-    found.filter(may_be_mapping)
+    let mut current = value;
+    for step in pointer.split('/').skip(1) {
+        if !may_be_mapping(current) {
+            return None;
+        }
+        current = &mut current[step];
+    }
+    may_be_mapping(current).then_some(current)
+}
+
+/// Indexing turns `null` into a mapping, and panics for any other value.
+fn may_be_mapping(value: &Value) -> bool {
+    value.is_object() || value.is_null()
 }
 
 pub(super) fn add_pairs(value: &mut Value, pointer: &str, pairs: &Pairs) {
@@ -175,15 +182,19 @@ fn set_replicas(resources: &mut [Resource], name: &str, count: i64) -> Result<()
 }
 
 fn set_image(image: &mut String, change: &Image) {
-    let is_version =
-        |rest: &&str| rest.is_empty() || rest.starts_with([':', '@']) && !rest.contains('/');
-    let Some(old) = image.strip_prefix(&change.name).filter(is_version) else { return };
+    let Some(old) = image.strip_prefix(&change.name).filter(|rest| is_version(rest)) else {
+        return;
+    };
 
     let tag = change.new_tag.iter().map(|tag| format!(":{tag}"));
     let new: String = tag.chain(change.digest.iter().map(|digest| format!("@{digest}"))).collect();
-    *image = format!(
-        "{}{}",
-        change.new_name.as_ref().unwrap_or(&change.name),
-        if new.is_empty() { old } else { &new }
-    );
+
+    let name = change.new_name.as_ref().unwrap_or(&change.name);
+    let version = if new.is_empty() { old } else { &new };
+    *image = format!("{name}{version}");
+}
+
+/// Whether what follows a name is a tag or a digest, and not more of the name or a registry's port.
+fn is_version(rest: &str) -> bool {
+    rest.is_empty() || rest.starts_with([':', '@']) && !rest.contains('/')
 }

@@ -1,6 +1,7 @@
 //! A verb's access to the API, timers, the editor and the terminal. Each call is answered from the
 //! journal or suspends the verb.
 
+mod by_key;
 mod loops;
 #[cfg(test)]
 mod tests;
@@ -376,9 +377,7 @@ impl<'r> Session<'r> {
     }
 
     pub fn get(&mut self, key: &ObjectKey) -> Result<Object, Failure> {
-        let request =
-            self.request(Verb::Get, key.kind, &key.namespace).named(Arc::clone(&key.name));
-        into_object(self.call(request)?)
+        into_object(self.call(self.request_for(Verb::Get, key))?)
     }
 
     pub fn list(
@@ -457,8 +456,7 @@ impl<'r> Session<'r> {
         body: Body,
         is_dry_run: bool,
     ) -> Result<Response, Failure> {
-        let mut request =
-            self.request(verb, key.kind, &key.namespace).named(Arc::clone(&key.name)).body(body);
+        let mut request = self.request_for(verb, key).body(body);
         request.options.dry_run = is_dry_run;
         self.call(request)
     }

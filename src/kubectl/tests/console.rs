@@ -3,9 +3,10 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use crate::{Defaults, Invocation, Reply, Step, Workspace};
 use podlab_apiserver::{CallId, Standalone};
 use podlab_engine::{SimDuration, SimTime, SortedMap};
+
+use crate::{Defaults, Invocation, Reply, Step, Workspace};
 
 const COMMAND_TIMEOUT: SimDuration = SimDuration::from_secs(3600);
 

@@ -2,9 +2,10 @@
 
 use proptest::prelude::*;
 
+use podlab_model::Kind;
+
 use super::console::Console;
 use crate::complete;
-use podlab_model::Kind;
 
 const WORDS: &[&str] = &[
     "kubectl",

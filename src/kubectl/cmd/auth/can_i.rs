@@ -55,19 +55,19 @@ pub(crate) fn can_i(session: &mut Session<'_>, flags: &CanIFlags) -> Result<(), 
     }
 
     let [verb, target] = &flags.args[..] else {
-        let message = "you must specify two arguments: verb resource or verb resource/resourceName.\nSee 'kubectl auth can-i -h' \
-                       for help and examples.";
+        let message = "you must specify two arguments: verb resource or verb \
+            resource/resourceName.\n\
+            See 'kubectl auth can-i -h' for help and examples.";
         return Err(Failure::client(message));
     };
 
     let subresource = flags.subresource.or_empty();
-    let text = |text: &str| Some(text.to_owned()).filter(|text| !text.is_empty());
     let spec = if target.starts_with('/') {
         if !subresource.is_empty() {
             return Err(Failure::client("--subresource can not be used with NonResourceURL"));
         }
         check_verb(session, verb, &NON_RESOURCE_VERBS);
-        let attributes = NonResourceAttributes { verb: text(verb), path: text(target) };
+        let attributes = NonResourceAttributes { verb: non_empty(verb), path: non_empty(target) };
         SelfSubjectAccessReviewSpec {
             non_resource_attributes: Some(attributes),
             resource_attributes: None,
@@ -78,12 +78,12 @@ pub(crate) fn can_i(session: &mut Session<'_>, flags: &CanIFlags) -> Result<(), 
         check_verb(session, verb, &VERBS);
         let namespace = if flags.all_namespaces { Arc::default() } else { session.namespace() };
         let attributes = ResourceAttributes {
-            namespace: text(&namespace),
-            verb: text(verb),
-            group: text(&group),
-            resource: text(&resource),
-            subresource: text(subresource),
-            name: text(name),
+            namespace: non_empty(&namespace),
+            verb: non_empty(verb),
+            group: non_empty(&group),
+            resource: non_empty(&resource),
+            subresource: non_empty(subresource),
+            name: non_empty(name),
             ..ResourceAttributes::default()
         };
         SelfSubjectAccessReviewSpec {
@@ -98,6 +98,10 @@ pub(crate) fn can_i(session: &mut Session<'_>, flags: &CanIFlags) -> Result<(), 
     check_access(session, flags, spec)
 }
 
+fn non_empty(text: &str) -> Option<String> {
+    (!text.is_empty()).then(|| text.to_owned())
+}
+
 fn check_access(
     session: &mut Session<'_>,
     flags: &CanIFlags,
@@ -110,14 +114,12 @@ fn check_access(
         .unwrap_or_default();
 
     if !flags.quiet {
-        let dash = |text: &Option<String>| {
-            text.as_ref().map(|text| format!(" - {text}")).unwrap_or_default()
-        };
-        let line = if status.allowed {
-            "yes".to_owned()
-        } else {
-            format!("no{}{}", dash(&status.reason), dash(&status.evaluation_error))
-        };
+        let mut line = if status.allowed { "yes" } else { "no" }.to_owned();
+        if !status.allowed {
+            for detail in status.reason.iter().chain(&status.evaluation_error) {
+                line += &format!(" - {detail}");
+            }
+        }
         session.line(&line);
     }
 
@@ -129,7 +131,8 @@ fn list_rules(session: &mut Session<'_>, flags: &CanIFlags) -> Result<(), Failur
         return Err(Failure::client("list option must be specified with no arguments"));
     }
     if flags.quiet || flags.all_namespaces || flags.subresource.is_given() {
-        let message = "list option can't be specified with neither quiet, all-namespaces nor subresource options";
+        let message = "list option can't be specified with neither quiet, all-namespaces nor \
+            subresource options";
         return Err(Failure::client(message));
     }
 
@@ -168,22 +171,20 @@ fn resource_of(session: &mut Session<'_>, flags: &CanIFlags, word: &str) -> (Str
     let Some(kind) = Kind::from_word(word) else {
         if !VIRTUAL_RESOURCES.contains(&word) {
             let (resource, group) = word.split_once('.').unwrap_or((word, ""));
-            let in_group =
-                if group.is_empty() { String::new() } else { format!(" in group '{group}'") };
-            session
-                .warn(&format!("the server doesn't have a resource type '{resource}'{in_group}\n"));
+            let group = group_suffix(group);
+            session.warn(&format!("the server doesn't have a resource type '{resource}'{group}\n"));
         }
         return (String::new(), word.to_owned());
     };
 
     let info = kind.info();
     if !kind.is_namespaced() && !flags.all_namespaces {
-        let group = if info.group.is_empty() {
-            String::new()
-        } else {
-            format!(" in group '{}'", info.group)
-        };
+        let group = group_suffix(info.group);
         session.warn(&format!("resource '{}' is not namespace scoped{group}\n", info.plural));
     }
     (info.group.to_owned(), info.plural.to_owned())
+}
+
+fn group_suffix(group: &str) -> String {
+    if group.is_empty() { String::new() } else { format!(" in group '{group}'") }
 }

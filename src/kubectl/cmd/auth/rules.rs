@@ -46,22 +46,21 @@ fn row(rule: &PolicyRule) -> Vec<String> {
 
 /// `deployments.apps/scale`.
 fn resource(rule: &PolicyRule) -> String {
-    let first = |texts: &Option<Vec<String>>| {
-        texts.as_ref().and_then(|texts| texts.first().cloned()).unwrap_or_default()
-    };
     let resource = first(&rule.resources);
     let group = first(&rule.api_groups);
-    let (name, subresource) = resource
-        .split_once('/')
-        .map_or((resource.as_str(), None), |(name, subresource)| (name, Some(subresource)));
 
+    // The group stands between the resource and its subresource.
+    let (name, subresource) = resource.split_at(resource.find('/').unwrap_or(resource.len()));
     let dot = if group.is_empty() { "" } else { "." };
-    let subresource = subresource.map(|subresource| format!("/{subresource}")).unwrap_or_default();
     format!("{name}{dot}{group}{subresource}")
 }
 
+fn first(texts: &Option<Vec<String>>) -> &str {
+    texts.iter().flatten().next().map_or("", String::as_str)
+}
+
 /// `[get list]`, as Go prints lists.
-fn go_list(texts: &[String]) -> String {
+pub(super) fn go_list(texts: &[String]) -> String {
     format!("[{}]", texts.join(" "))
 }
 

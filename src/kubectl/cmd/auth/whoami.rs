@@ -7,12 +7,14 @@ use podlab_printers::manifest;
 use podlab_printers::tabwriter::TableWriter;
 
 use super::can_i::create_review;
+use super::rules::go_list;
 use crate::failure::Failure;
 use crate::flags::{Text, flags};
 use crate::output::{self, OutputFlag};
 use crate::session::Session;
 
-const FORBIDDEN: &str = "the selfsubjectreviews API is not enabled in the cluster or you do not have permission to call it";
+const FORBIDDEN: &str = "the selfsubjectreviews API is not enabled in the cluster or you do not \
+    have permission to call it";
 
 flags! {
     pub(crate) struct WhoamiFlags {
@@ -41,23 +43,20 @@ pub(crate) fn whoami(session: &mut Session<'_>, flags: &WhoamiFlags) -> Result<(
         .and_then(|review| review.status.clone())
         .unwrap_or_default();
     let info = status.user_info.unwrap_or_default();
-    let texts = |texts: &[String]| format!("[{}]", texts.join(" "));
-    let mut rows = vec![("ATTRIBUTE".to_owned(), "VALUE".to_owned())];
-    rows.extend(info.username.map(|name| ("Username".to_owned(), name)));
-    rows.extend(info.uid.map(|uid| ("UID".to_owned(), uid)));
-    rows.extend(
-        info.groups
-            .filter(|groups| !groups.is_empty())
-            .map(|groups| ("Groups".to_owned(), texts(&groups))),
-    );
-    rows.extend(
-        info.extra
-            .into_iter()
-            .flatten()
-            .map(|(key, values)| (format!("Extra: {key}"), texts(&values))),
-    );
 
-    let rows: Vec<Vec<String>> = rows.into_iter().map(|(key, value)| vec![key, value]).collect();
+    let mut rows = vec![vec!["ATTRIBUTE".to_owned(), "VALUE".to_owned()]];
+    if let Some(name) = info.username {
+        rows.push(vec!["Username".to_owned(), name]);
+    }
+    if let Some(uid) = info.uid {
+        rows.push(vec!["UID".to_owned(), uid]);
+    }
+    if let Some(groups) = info.groups.filter(|groups| !groups.is_empty()) {
+        rows.push(vec!["Groups".to_owned(), go_list(&groups)]);
+    }
+    for (key, values) in info.extra.iter().flatten() {
+        rows.push(vec![format!("Extra: {key}"), go_list(values)]);
+    }
     session.out(&TableWriter::new().rows(&rows));
     Ok(())
 }

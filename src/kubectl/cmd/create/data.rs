@@ -30,49 +30,57 @@ pub(super) fn read(
     kind: &str,
     name: &str,
 ) -> Result<SortedMap<String, Vec<u8>>, Failure> {
-    let mut data = SortedMap::new();
-    let mut add = |key: &str, value: Vec<u8>| {
-        let errors = names::config_map_key(key);
-        if !errors.is_empty() {
-            let message =
-                format!("{key:?} is not a valid key name for a {kind}: {}", errors.join(","));
-            return Err(Failure::client(message));
-        }
-        if let Some(before) = data.insert(key.to_owned(), value) {
-            let field = if kind == "ConfigMap" && str::from_utf8(&before).is_err() {
-                "BinaryData"
-            } else {
-                "Data"
-            };
-            return Err(Failure::client(format!(
-                "cannot add key {key:?}, another key by that name already exists in {field} for {kind} {name:?}"
-            )));
-        }
-        Ok(())
-    };
+    let mut data = Entries { kind, name, values: SortedMap::new() };
 
     for source in flags.from_file.split() {
         for (key, held) in read_file_source(session, source)? {
-            add(&key, file_content::bytes(&held).into_owned())?;
+            data.add(&key, file_content::bytes(&held).into_owned())?;
         }
     }
     for literal in flags.from_literal.all() {
-        let malformed =
-            || Failure::client(format!("invalid literal source {literal}, expected key=value"));
-        let (key, value) = literal.split_once('=').ok_or_else(malformed)?;
-        if key.is_empty() {
-            return Err(malformed());
-        }
-        add(key, value.into())?;
+        let Some((key, value)) = literal.split_once('=').filter(|(key, _)| !key.is_empty()) else {
+            return Err(Failure::client(format!(
+                "invalid literal source {literal}, expected key=value"
+            )));
+        };
+        data.add(key, value.into())?;
     }
     for path in flags.from_env_file.split() {
         let text = file_content::text(path, &read_file(session, path)?).map_err(Failure::client)?;
         for (key, value) in env_pairs(&text) {
-            add(key, value.into())?;
+            data.add(key, value.into())?;
         }
     }
 
-    Ok(data)
+    Ok(data.values)
+}
+
+/// The data of the object of this kind and name.
+struct Entries<'a> {
+    kind: &'a str,
+    name: &'a str,
+    values: SortedMap<String, Vec<u8>>,
+}
+
+impl Entries<'_> {
+    fn add(&mut self, key: &str, value: Vec<u8>) -> Result<(), Failure> {
+        let Self { kind, name, .. } = *self;
+        let errors = names::config_map_key(key);
+        if !errors.is_empty() {
+            let errors = errors.join(",");
+            return Err(Failure::client(format!(
+                "{key:?} is not a valid key name for a {kind}: {errors}"
+            )));
+        }
+
+        let Some(before) = self.values.insert(key.to_owned(), value) else { return Ok(()) };
+        let is_binary = kind == "ConfigMap" && str::from_utf8(&before).is_err();
+        let field = if is_binary { "BinaryData" } else { "Data" };
+        Err(Failure::client(format!(
+            "cannot add key {key:?}, another key by that name already exists in {field} for {kind} \
+             {name:?}"
+        )))
+    }
 }
 
 /// `--from-file=[key=]path`; a directory stands for all its files.
@@ -82,25 +90,26 @@ fn read_file_source(
 ) -> Result<Vec<(String, Arc<str>)>, Failure> {
     let (key, path) = match source.split_once('=') {
         Some(("", _)) => {
-            return Err(Failure::client(
-                "key name for file path ".to_owned() + source + " missing",
-            ));
+            return Err(Failure::client(format!("key name for file path {source} missing")));
         }
         Some((key, path)) => (Some(key), path),
         None => (None, source),
     };
 
-    let base = |path: &str| path.rsplit('/').next().unwrap_or_default().to_owned();
     let Some(inside) = session.workspace().folder(path) else {
         let text = read_file(session, path)?;
-        return Ok(vec![(key.map_or_else(|| base(path), str::to_owned), text)]);
+        return Ok(vec![(key.unwrap_or(base_name(path)).to_owned(), text)]);
     };
 
     if key.is_some() {
         return Err(Failure::client("cannot give a key name for a directory path"));
     }
     let direct = inside.into_iter().filter(|(file, _)| !file.contains('/'));
-    Ok(direct.map(|(file, text)| (base(file), Arc::clone(text))).collect())
+    Ok(direct.map(|(file, text)| (file.to_owned(), Arc::clone(text))).collect())
+}
+
+fn base_name(path: &str) -> &str {
+    path.rsplit_once('/').map_or(path, |(_, name)| name)
 }
 
 /// A file as the workspace holds it.

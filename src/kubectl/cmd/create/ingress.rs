@@ -25,13 +25,13 @@ flags! {
 /// `kubectl create ingress`.
 pub(crate) fn ingress(session: &mut Session<'_>, flags: &IngressFlags) -> Result<(), Failure> {
     let name = name_arg(&flags.args, "create ingress")?;
-    // A comma is part of a rule, so the list that was split at commas is put together again.
     let rules = rules_of(flags);
     let default = flags.default_backend.or_empty();
     if rules.is_empty() && default.is_empty() {
         return Err(Failure::client(
-            "not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) \
-             or a list of rules (which catch specific paths)",
+            "not enough information provided: every ingress has to either specify a \
+             default-backend (which catches all traffic) or a list of rules (which catch specific \
+             paths)",
         ));
     }
 
@@ -49,7 +49,8 @@ pub(crate) fn ingress(session: &mut Session<'_>, flags: &IngressFlags) -> Result
     for rule in &rules {
         let Rule { host, path, secret } = parse_rule(rule).ok_or_else(|| {
             Failure::client(format!(
-                "rule {rule} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]"
+                "rule {rule} is invalid and should be in format host/path=svcname:svcport[,\
+                 tls[=secret]]"
             ))
         })?;
         match hosts.iter_mut().find(|(known, _)| *known == host) {
@@ -62,12 +63,8 @@ pub(crate) fn ingress(session: &mut Session<'_>, flags: &IngressFlags) -> Result
         }));
     }
 
-    let rule = |(host, paths): (String, Vec<Value>)| match host.as_str() {
-        "" => json!({"http": {"paths": paths}}),
-        host => json!({"host": host, "http": {"paths": paths}}),
-    };
     if !hosts.is_empty() {
-        spec["rules"] = hosts.into_iter().map(rule).collect();
+        spec["rules"] = hosts.iter().map(|(host, paths)| host_rule(host, paths)).collect();
     }
     if !tls.is_empty() {
         spec["tls"] = json!(tls);
@@ -77,10 +74,24 @@ pub(crate) fn ingress(session: &mut Session<'_>, flags: &IngressFlags) -> Result
     for (key, value) in flags.annotation.split().iter().filter_map(|pair| pair.split_once('=')) {
         metadata["annotations"][key] = json!(value);
     }
-    let value = json!({"apiVersion": "networking.k8s.io/v1", "kind": "Ingress", "metadata": metadata, "spec": spec});
+    let value = json!({
+        "apiVersion": "networking.k8s.io/v1",
+        "kind": "Ingress",
+        "metadata": metadata,
+        "spec": spec,
+    });
     submit(session, &flags.create, Kind::Ingress, value, Some("failed to create ingress"))
 }
 
+/// A rule without a host matches every host.
+fn host_rule(host: &str, paths: &[Value]) -> Value {
+    match host {
+        "" => json!({"http": {"paths": paths}}),
+        host => json!({"host": host, "http": {"paths": paths}}),
+    }
+}
+
+/// A comma is part of a rule, so the list that was split at commas is put together again.
 fn rules_of(flags: &IngressFlags) -> Vec<String> {
     let mut rules: Vec<String> = Vec::new();
     for part in flags.rule.split() {

@@ -58,10 +58,12 @@ pub(crate) fn job(session: &mut Session<'_>, flags: &JobFlags) -> Result<(), Fai
 /// The CronJob that `--from` names.
 fn fetch_cron_job(session: &mut Session<'_>, from: &str) -> Result<CronJob, Failure> {
     let (type_, name) = from.split_once('/').unwrap_or(("", from));
-    let not_cron_job = || Failure::client("from must be an existing cronjob");
     let kind = resources::builtin_kind(type_)?;
     let object: Object = session.get(&ObjectKey::new(kind, session.namespace(), name))?;
-    object.get::<CronJob>().map(|job| (**job).clone()).ok_or_else(not_cron_job)
+    match object.get::<CronJob>() {
+        Some(cron_job) => Ok(CronJob::clone(cron_job)),
+        None => Err(Failure::client("from must be an existing cronjob")),
+    }
 }
 
 /// A Job from the CronJob's template, annotated as manually instantiated.
@@ -106,9 +108,12 @@ pub(crate) fn cron_job(session: &mut Session<'_>, flags: &CronJobFlags) -> Resul
     let restart = flags.restart.get().unwrap_or("OnFailure");
     let command = flags.args.get(1..).unwrap_or_default();
     let template = json!({"spec": pod_spec(name, flags.image.or_empty(), command, restart)});
-    let value = json!({"apiVersion": "batch/v1", "kind": "CronJob", "metadata": {"name": name}, "spec": {
-        "schedule": flags.schedule.or_empty(),
-        "jobTemplate": {"metadata": {"name": name}, "spec": {"template": template}},
-    }});
+    let value = json!({
+        "apiVersion": "batch/v1", "kind": "CronJob", "metadata": {"name": name},
+        "spec": {
+            "schedule": flags.schedule.or_empty(),
+            "jobTemplate": {"metadata": {"name": name}, "spec": {"template": template}},
+        },
+    });
     submit(session, &flags.create, Kind::CronJob, value, Some("failed to create cronjob"))
 }

@@ -32,16 +32,14 @@ pub(crate) fn budget(session: &mut Session<'_>, flags: &BudgetFlags) -> Result<(
 
     let min = flags.min_available.or_empty();
     let max = flags.max_unavailable.or_empty();
-    let int_or_string =
-        |text: &str| text.parse::<i32>().map_or_else(|_| json!(text), |number| json!(number));
     let mut spec = match (min, max) {
         ("", "") => {
             return Err(Failure::client(
                 "one of min-available or max-unavailable must be specified",
             ));
         }
-        ("", max) => json!({"maxUnavailable": int_or_string(max)}),
-        (min, "") => json!({"minAvailable": int_or_string(min)}),
+        ("", max) => json!({"maxUnavailable": count_or_percentage(max)}),
+        (min, "") => json!({"minAvailable": count_or_percentage(min)}),
         _ => {
             return Err(Failure::client(
                 "min-available and max-unavailable cannot be both specified",
@@ -49,10 +47,15 @@ pub(crate) fn budget(session: &mut Session<'_>, flags: &BudgetFlags) -> Result<(
         }
     };
 
-    let parsed = Selector::parse(selector).map_err(|error| Failure::client(error.to_string()))?;
+    let parsed = Selector::parse(selector).map_err(Failure::from_error)?;
     spec["selector"] = to_label_selector(&parsed);
 
-    let value = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": name}, "spec": spec});
+    let value = json!({
+        "apiVersion": "policy/v1",
+        "kind": "PodDisruptionBudget",
+        "metadata": {"name": name},
+        "spec": spec,
+    });
     submit(
         session,
         &flags.create,
@@ -60,6 +63,11 @@ pub(crate) fn budget(session: &mut Session<'_>, flags: &BudgetFlags) -> Result<(
         value,
         Some("failed to create poddisruptionbudgets"),
     )
+}
+
+/// A count such as `2`, or a percentage such as `50%`.
+fn count_or_percentage(text: &str) -> Value {
+    text.parse::<i32>().map_or_else(|_| json!(text), |number| json!(number))
 }
 
 /// Source: `metav1.ParseToLabelSelector`.

@@ -35,7 +35,12 @@ pub(crate) fn quota(session: &mut Session<'_>, flags: &QuotaFlags) -> Result<(),
         spec.insert("scopes".into(), json!(scopes));
     }
 
-    let value = json!({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": name}, "spec": spec});
+    let value = json!({
+        "apiVersion": "v1",
+        "kind": "ResourceQuota",
+        "metadata": {"name": name},
+        "spec": spec,
+    });
     submit(session, &flags.create, Kind::ResourceQuota, value, Some("failed to create quota"))
 }
 
@@ -53,8 +58,7 @@ pub fn parse_resource_list(text: &str) -> Result<Map<String, Value>, Failure> {
                 format!("Invalid argument syntax {statement}, expected <resource>=<value>");
             return Err(Failure::client(message));
         };
-        let amount =
-            Quantity::canonical(amount).map_err(|error| Failure::client(error.to_string()))?;
+        let amount = Quantity::canonical(amount).map_err(Failure::from_error)?;
         amounts.insert(resource.to_owned(), json!(amount));
     }
     Ok(amounts)

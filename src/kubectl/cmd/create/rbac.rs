@@ -2,9 +2,9 @@
 //!
 //! Source: `kubectl/pkg/cmd/create/create_{role,clusterrole,rolebinding,clusterrolebinding}.go`.
 
-use podlab_engine::SortedMap;
 use serde_json::{Value, json};
 
+use podlab_engine::SortedMap;
 use podlab_model::Kind;
 
 use super::{CreateFlags, name_arg, submit};
@@ -79,8 +79,18 @@ pub(crate) fn role(session: &mut Session<'_>, flags: &RoleFlags) -> Result<(), F
     }
 
     let rules = rules(session, &flags.rule, &verbs)?;
-    let value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "Role", "metadata": {"name": name}, "rules": rules});
+    let mut value = new_object("Role", name);
+    value["rules"] = json!(rules);
     submit(session, &flags.create, Kind::Role, value, Some("failed to create role"))
+}
+
+fn new_object(kind: &str, name: &str) -> Value {
+    json!({"apiVersion": format!("{GROUP}/v1"), "kind": kind, "metadata": {"name": name}})
+}
+
+/// How a binding names a role, a user or a group.
+fn reference(kind: &str, name: &str) -> Value {
+    json!({"apiGroup": GROUP, "kind": kind, "name": name})
 }
 
 /// `kubectl create clusterrole`.
@@ -89,7 +99,7 @@ pub(crate) fn cluster_role(
     flags: &ClusterRoleFlags,
 ) -> Result<(), Failure> {
     let name = name_arg(&flags.args, "create clusterrole")?;
-    let mut value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "ClusterRole", "metadata": {"name": name}});
+    let mut value = new_object("ClusterRole", name);
     let urls = flags.non_resource_url.split();
     let aggregation = flags.aggregation_rule.split();
 
@@ -98,7 +108,8 @@ pub(crate) fn cluster_role(
             || !urls.is_empty()
             || !flags.rule.resource.split().is_empty()
         {
-            let message = "aggregation rule must be specified without nonResourceURLs, resources or resourceNames";
+            let message = "aggregation rule must be specified without nonResourceURLs, resources \
+                or resourceNames";
             return Err(Failure::client(message));
         }
         let labels: SortedMap<&str, &str> =
@@ -173,14 +184,15 @@ fn rules(
     }
 
     let names = flags.resource_name.split();
-    let rule = |(group, resources): (&str, Vec<String>)| {
+    let mut rules = Vec::new();
+    for (group, resources) in groups {
         let mut rule = json!({"apiGroups": [group], "resources": resources, "verbs": verbs});
         if !names.is_empty() {
             rule["resourceNames"] = json!(names);
         }
-        rule
-    };
-    Ok(groups.into_iter().map(rule).collect())
+        rules.push(rule);
+    }
+    Ok(rules)
 }
 
 /// `kubectl create rolebinding`.
@@ -190,15 +202,14 @@ pub(crate) fn role_binding(
 ) -> Result<(), Failure> {
     let name = name_arg(&flags.args, "create rolebinding")?;
     let role = match (flags.clusterrole.or_empty(), flags.role.or_empty()) {
-        ("", role) if !role.is_empty() => json!({"apiGroup": GROUP, "kind": "Role", "name": role}),
-        (role, "") if !role.is_empty() => {
-            json!({"apiGroup": GROUP, "kind": "ClusterRole", "name": role})
-        }
+        ("", role) if !role.is_empty() => reference("Role", role),
+        (role, "") if !role.is_empty() => reference("ClusterRole", role),
         _ => return Err(Failure::client("exactly one of clusterrole or role must be specified")),
     };
 
-    let value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "RoleBinding", "metadata": {"name": name},
-        "roleRef": role, "subjects": subjects(&flags.subjects)?});
+    let mut value = new_object("RoleBinding", name);
+    value["roleRef"] = role;
+    value["subjects"] = subjects(&flags.subjects)?.into();
     submit(session, &flags.create, Kind::RoleBinding, value, Some("failed to create rolebinding"))
 }
 
@@ -213,8 +224,9 @@ pub(crate) fn cluster_role_binding(
         return Err(Failure::client("clusterrole must be specified"));
     }
 
-    let value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "ClusterRoleBinding", "metadata": {"name": name},
-        "roleRef": {"apiGroup": GROUP, "kind": "ClusterRole", "name": role}, "subjects": subjects(&flags.subjects)?});
+    let mut value = new_object("ClusterRoleBinding", name);
+    value["roleRef"] = reference("ClusterRole", role);
+    value["subjects"] = subjects(&flags.subjects)?.into();
     submit(
         session,
         &flags.create,
@@ -225,15 +237,12 @@ pub(crate) fn cluster_role_binding(
 }
 
 fn subjects(flags: &SubjectFlags) -> Result<Vec<Value>, Failure> {
-    let subjects_of = |kind: &'static str, names: &List| -> Vec<Value> {
-        names
-            .split()
-            .into_iter()
-            .map(|name| json!({"apiGroup": GROUP, "kind": kind, "name": name}))
-            .collect()
-    };
-    let mut subjects = subjects_of("User", &flags.user);
-    subjects.extend(subjects_of("Group", &flags.group));
+    let mut subjects = Vec::new();
+    for (kind, names) in [("User", &flags.user), ("Group", &flags.group)] {
+        for name in names.split() {
+            subjects.push(reference(kind, name));
+        }
+    }
 
     for arg in flags.serviceaccount.split() {
         match arg.split_once(':') {

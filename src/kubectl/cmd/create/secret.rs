@@ -2,9 +2,9 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use podlab_engine::SortedMap;
 use serde_json::{Map, json};
 
+use podlab_engine::SortedMap;
 use podlab_model::Kind;
 
 use super::data::{self, DataFlags};
@@ -84,8 +84,8 @@ pub(crate) fn docker_registry(
     for (flag, value) in [("docker-username", user), ("docker-password", password)] {
         if value.is_empty() {
             let message = format!(
-                "either --from-file or the combination of --docker-username, --docker-password and --docker-server \
-                                is required; --{flag} is missing"
+                "either --from-file or the combination of --docker-username, --docker-password and \
+                 --docker-server is required; --{flag} is missing"
             );
             return Err(Failure::client(message));
         }

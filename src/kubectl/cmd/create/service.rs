@@ -7,6 +7,7 @@ use podlab_model::{Kind, names};
 use super::{WithoutTemplate, name_arg, submit};
 use crate::failure::Failure;
 use crate::flags::{Args, List, Text, flags};
+use crate::json::int_or_string;
 use crate::session::Session;
 
 flags! {
@@ -80,7 +81,12 @@ fn submit_service(
         }
     }
 
-    let value = json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": name, "labels": labels}, "spec": spec});
+    let value = json!({
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": {"name": name, "labels": labels},
+        "spec": spec,
+    });
     submit(
         session,
         &flags.create,
@@ -93,20 +99,15 @@ fn submit_service(
 /// `80:8080` as a port of a Service.
 fn port(spec: &str, node_port: Option<i64>) -> Result<Value, Failure> {
     let (port, target) = spec.split_once(':').unwrap_or((spec, spec));
-    let invalid = |port: &str, why: &str| {
-        Failure::client(format!("strconv.ParseInt: parsing {port:?}: {why}"))
+    let Ok(number) = port.parse::<i64>() else {
+        return Err(Failure::client(format!("strconv.ParseInt: parsing {port:?}: invalid syntax")));
     };
-    let number: i64 = port.parse().map_err(|_| invalid(port, "invalid syntax"))?;
     let errors = names::port_number(number);
     if !errors.is_empty() {
         return Err(Failure::client(errors.join(",")));
     }
 
-    let target = match target.parse::<i64>() {
-        Ok(number) => json!(number),
-        Err(_) => json!(target),
-    };
-
+    let target = int_or_string(target);
     let name = spec.replace(':', "-");
     let mut value = json!({"name": name, "port": number, "protocol": "TCP", "targetPort": target});
     if let Some(node_port) = node_port {

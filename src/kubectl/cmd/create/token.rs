@@ -32,7 +32,12 @@ pub(crate) fn token(session: &mut Session<'_>, flags: &TokenFlags) -> Result<(),
 
     let request =
         session.request(Verb::Create, Kind::ServiceAccount, &session.namespace()).named(name);
-    let body = json!({"apiVersion": "authentication.k8s.io/v1", "kind": "TokenRequest", "metadata": {}, "spec": spec});
+    let body = json!({
+        "apiVersion": "authentication.k8s.io/v1",
+        "kind": "TokenRequest",
+        "metadata": {},
+        "spec": spec,
+    });
     let request = request.part(Subresource::Token).body(Body::Manifest(body));
     let response = match session.call(request) {
         Err(Failure::Server(status)) => {

@@ -4,7 +4,7 @@
 
 use podlab_apiserver::{Propagation, Reason};
 use podlab_engine::SimDuration;
-use podlab_model::Kind;
+use podlab_model::{Kind, Meta};
 use podlab_printers::manifest as printed;
 
 use super::controller::{
@@ -85,16 +85,16 @@ pub(super) fn rename(
 pub(super) fn find_successor(session: &mut Session<'_>, name: &str) -> Result<Controller, Failure> {
     let namespace = session.namespace();
     let list = session.list(Kind::ReplicationController, &namespace, "", "")?;
-    let all = list.items.iter().map(|object| Controller::from_value(printed::value(object)));
-    let follows = |one: &Controller| {
-        one.annotation(SOURCE_ID_ANNOTATION).is_some_and(|source| source.starts_with(name))
-    };
-    let none = || {
-        let message =
-            format!("couldn't find a replication controller with source id == {namespace}/{name}");
-        Failure::client(message)
-    };
-    all.into_iter().find(follows).ok_or_else(none)
+    for object in &list.items {
+        let source = object.annotation(SOURCE_ID_ANNOTATION);
+        if source.is_some_and(|source| source.starts_with(name)) {
+            return Ok(Controller::from_value(printed::value(object)));
+        }
+    }
+
+    Err(Failure::client(format!(
+        "couldn't find a replication controller with source id == {namespace}/{name}"
+    )))
 }
 
 /// Swaps the roles of the old and new controllers.
@@ -104,9 +104,10 @@ pub(super) fn swap_for_rollback(
     new: Controller,
 ) -> Result<(Controller, Controller), Failure> {
     let (old, mut new) = (new, old);
-    let missing =
-        || Failure::client(format!("couldn't find original replica count of {:?}", new.name()));
-    let original = new.annotation(ORIGINAL_REPLICAS_ANNOTATION).ok_or_else(missing)?.to_owned();
+    let Some(original) = new.annotation(ORIGINAL_REPLICAS_ANNOTATION).map(str::to_owned) else {
+        let name = new.name();
+        return Err(Failure::client(format!("couldn't find original replica count of {name:?}")));
+    };
 
     session.line(&format!("Setting {:?} replicas to {original}", new.name()));
     new.annotate(SOURCE_ID_ANNOTATION, &old.source_id());

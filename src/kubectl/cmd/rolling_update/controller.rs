@@ -1,15 +1,14 @@
 //! Client-side access to a ReplicationController, with updates that retry on conflict.
 
-use std::collections::BTreeMap;
-
 use serde_json::{Value, json};
 
 use podlab_apiserver::{Body, DeleteOptions, Payload, Propagation, Reason, Subresource, Verb};
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedMap};
 use podlab_model::{Kind, ObjectKey};
 use podlab_printers::manifest as printed;
 
 use crate::failure::Failure;
+use crate::json::text_at;
 use crate::session::{Session, into_object};
 
 /// On the new controller: `NAME:UID` of the one it replaces.
@@ -48,7 +47,7 @@ impl Controller {
     }
 
     fn text(&self, pointer: &str) -> &str {
-        self.0.pointer(pointer).and_then(Value::as_str).unwrap_or_default()
+        text_at(&self.0, pointer)
     }
 
     fn number(&self, pointer: &str) -> i64 {
@@ -101,13 +100,22 @@ impl Controller {
     }
 
     /// The selector, which defaults to the template's labels.
-    pub(super) fn selector(&self) -> BTreeMap<String, String> {
+    pub(super) fn selector(&self) -> SortedMap<String, String> {
         let own = self.0.pointer("/spec/selector").filter(|selector| selector.is_object());
         let labels = own
             .or_else(|| self.0.pointer("/spec/template/metadata/labels"))
             .and_then(Value::as_object);
-        let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
-        labels.into_iter().flatten().map(|(key, value)| (key.clone(), text(value))).collect()
+        let pairs = labels.into_iter().flatten();
+        pairs
+            .map(|(key, value)| (key.clone(), value.as_str().unwrap_or_default().to_owned()))
+            .collect()
+    }
+
+    /// The selector as a list request takes it: `a=b,c=d`.
+    pub(super) fn selector_text(&self) -> String {
+        let pairs: Vec<String> =
+            self.selector().iter().map(|(key, value)| format!("{key}={value}")).collect();
+        pairs.join(",")
     }
 
     pub(super) fn set_template_label(&mut self, key: &str, value: &str) {
@@ -209,8 +217,7 @@ impl Controller {
     pub(super) fn scale(&self, session: &mut Session<'_>, replicas: i64) -> Result<(), Failure> {
         let count = i32::try_from(replicas).unwrap_or(i32::MAX);
         let key = Self::key(session, self.name());
-        let request =
-            session.request(Verb::Update, key.kind, &key.namespace).named(key.name.clone());
+        let request = session.request_for(Verb::Update, &key);
         session.call(request.part(Subresource::Scale).body(Body::Scale(count))).map(|_| ())
     }
 
@@ -221,7 +228,7 @@ impl Controller {
         replicas: i64,
     ) -> Result<bool, Failure> {
         let key = Self::key(session, self.name());
-        let request = session.request(Verb::Get, key.kind, &key.namespace).named(key.name.clone());
+        let request = session.request_for(Verb::Get, &key);
         match session.call(request.part(Subresource::Scale))?.payload {
             Payload::Scale(scale) => Ok(scale.spec_replicas == scale.status_replicas
                 && i64::from(scale.status_replicas) == replicas),

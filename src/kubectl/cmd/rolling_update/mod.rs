@@ -14,8 +14,6 @@ mod controller;
 mod target;
 mod updater;
 
-use controller::{Controller, NEXT_CONTROLLER_ANNOTATION};
-
 use podlab_apiserver::Reason;
 use podlab_engine::SimDuration;
 use podlab_model::Kind;
@@ -26,6 +24,7 @@ use crate::flags::{Args, Ignored, List, Text, flags};
 use crate::manifests::FileFlags;
 use crate::output::{self, DryRun, DryRunFlag, OutputFlag};
 use crate::session::Session;
+use controller::{Controller, NEXT_CONTROLLER_ANNOTATION};
 
 /// cobra's message for a deprecated command.
 const DEPRECATION_NOTICE: &str =
@@ -119,9 +118,10 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RollingUpdateFlags) -> Resu
     let (old, new) = updater::update(session, &Timing::from_flags(flags), old, new)?;
     cleanup::finish(session, &Timing::from_flags(flags), &old, &new, cleanup)?;
 
-    let (name, operation) = match keeps_name {
-        true => (old_name, "rolling updated".to_owned()),
-        false => (new.name(), format!("rolling updated to {:?}", new.name())),
+    let (name, operation) = if keeps_name {
+        (old_name, "rolling updated".to_owned())
+    } else {
+        (new.name(), format!("rolling updated to {:?}", new.name()))
     };
     let remaining = session.get(&Controller::key(session, name))?;
     output::print_changed(
@@ -180,9 +180,11 @@ fn validate_pair(
     }
 
     let selector = new.selector();
-    let differs =
-        |(key, value): (&String, &String)| selector.get(key).is_some_and(|other| other != value);
-    if old.selector().iter().any(differs) {
+    let are_disjoint = old
+        .selector()
+        .iter()
+        .any(|(key, value)| selector.get(key).is_some_and(|other| other != value));
+    if are_disjoint {
         return Ok(());
     }
     let old = old.name();
@@ -199,11 +201,8 @@ fn next_name<'f>(flags: &'f RollingUpdateFlags, old: &'f Controller) -> &'f str 
     )
 }
 
-/// The single controller in the `-f` file, and whether its `replicas` is unset.
-fn from_file(
-    session: &mut Session<'_>,
-    flags: &RollingUpdateFlags,
-) -> Result<(Controller, bool), Failure> {
+/// The single controller in the `-f` file.
+fn from_file(session: &mut Session<'_>, flags: &RollingUpdateFlags) -> Result<Controller, Failure> {
     let file = flags.file();
     let (found, failures) =
         FileFlags::from_filename(&flags.filename, false).manifests(session, None)?;
@@ -232,7 +231,5 @@ fn from_file(
         )));
     }
 
-    let new = Controller::from_value(manifest.value);
-    let replicas_unset = new.is_replicas_unset();
-    Ok((new, replicas_unset))
+    Ok(Controller::from_value(manifest.value))
 }

@@ -1,12 +1,12 @@
 //! Determines the new controller of a rolling update: resumed from an earlier run, read from a
 //! file, or copied from the old one with a new image and a distinguishing label.
 
-use podlab_engine::hex;
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use podlab_apiserver::{Body, PatchType, Reason, Verb};
-use podlab_model::{Kind, Meta, ObjectKey};
+use podlab_engine::hex;
+use podlab_model::{Kind, Meta, Object};
 
 use super::controller::{Controller, NEXT_CONTROLLER_ANNOTATION};
 use super::{RollingUpdateFlags, from_file, next_name};
@@ -24,14 +24,15 @@ pub(super) fn find(
 ) -> Result<(Controller, Controller), Failure> {
     if flags.rollback {
         let name = next_name(flags, &old).to_owned();
-        let new = get_if_exists(session, &name)?;
-        let missing = || Failure::client(format!("Could not find {name} to rollback.\n"));
-        return Ok((old, new.ok_or_else(missing)?));
+        let Some(new) = get_if_exists(session, &name)? else {
+            return Err(Failure::client(format!("Could not find {name} to rollback.\n")));
+        };
+        return Ok((old, new));
     }
 
     if flags.filename.is_given() {
-        let (mut new, replicas_unset) = from_file(session, flags)?;
-        if replicas_unset {
+        let mut new = from_file(session, flags)?;
+        if new.is_replicas_unset() {
             new.set_replicas(old.replicas());
         }
         return Ok((old, new));
@@ -44,7 +45,8 @@ pub(super) fn find(
             let current = in_progress.first_image();
             return Err(Failure::client(format!(
                 "Found existing in-progress update to image ({current}).\n\
-                 Either continue in-progress update with --image={current} or rollback with --rollback"
+                 Either continue in-progress update with --image={current} or rollback with \
+                 --rollback"
             )));
         }
         Some(in_progress) => {
@@ -90,8 +92,8 @@ fn derive_from_old(
     let is_same = old.first_image() == image;
     if is_same && policy.is_empty() {
         return Err(Failure::client(
-            "--image-pull-policy (Always|Never|IfNotPresent) must be provided when --image is the same as existing \
-             container image",
+            "--image-pull-policy (Always|Never|IfNotPresent) must be provided when --image is the \
+             same as existing container image",
         ));
     }
 
@@ -138,8 +140,8 @@ fn prepare_old_controller(
     key: &str,
     label_value: &str,
 ) -> Result<Controller, Failure> {
-    let before = old.selector();
-    if before.contains_key(key) {
+    let labels = old.selector_text();
+    if old.selector().contains_key(key) {
         return old
             .update_with_retries(session, |old| old.annotate(NEXT_CONTROLLER_ANNOTATION, next));
     }
@@ -148,34 +150,24 @@ fn prepare_old_controller(
     // Label the template first, so that new Pods carry the label.
     let old = old.update_with_retries(session, |old| old.set_template_label(key, label_value))?;
 
-    let labels =
-        before.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(",");
-    for (pod, _) in list_pods(session, &labels, key)? {
+    for pod in list_pods(session, &labels)? {
         let patch =
             Body::Patch(PatchType::Merge, json!({"metadata": {"labels": {key: label_value}}}));
-        session.write(Verb::Patch, &pod, patch, false)?;
+        session.write(Verb::Patch, &pod.key(), patch, false)?;
     }
 
     // The selector narrows only after the Pods have the label, or it would lose them.
     let old = old.update_with_retries(session, |old| old.set_selector_label(key, label_value))?;
     // Pods created in the meantime without the label are orphans.
-    for (pod, value) in list_pods(session, &labels, key)? {
-        if value.as_deref() != Some(label_value) {
-            session.write(Verb::Delete, &pod, Body::None, false)?;
+    for pod in list_pods(session, &labels)? {
+        if pod.label(key) != Some(label_value) {
+            session.write(Verb::Delete, &pod.key(), Body::None, false)?;
         }
     }
     Ok(old)
 }
 
-/// Pods by their labels, with the value of one label.
-fn list_pods(
-    session: &mut Session<'_>,
-    labels: &str,
-    key: &str,
-) -> Result<Vec<(ObjectKey, Option<String>)>, Failure> {
+fn list_pods(session: &mut Session<'_>, labels: &str) -> Result<Vec<Object>, Failure> {
     let namespace = session.namespace();
-    let list = session.list(Kind::Pod, &namespace, labels, "")?;
-    let entry =
-        |object: &podlab_model::Object| (object.key(), object.label(key).map(str::to_owned));
-    Ok(list.items.iter().map(entry).collect())
+    Ok(session.list(Kind::Pod, &namespace, labels, "")?.items)
 }

@@ -35,7 +35,8 @@ pub(super) fn update(
     let min_available = desired.max(0);
     let max_pods = desired + MAX_SURGE;
     session.line(&format!(
-        "Scaling up {} from {} to {desired}, scaling down {} from {} to 0 (keep {min_available} pods available, don't exceed {max_pods} pods)",
+        "Scaling up {} from {} to {desired}, scaling down {} from {} to 0 (keep {min_available} \
+         pods available, don't exceed {max_pods} pods)",
         new.name(),
         new.replicas(),
         old.name(),
@@ -162,22 +163,17 @@ fn scale_down(
     scale_and_wait(session, timing, &old, wanted)
 }
 
-/// Counts the controller's Pods that are ready and not terminating.
 fn count_available(session: &mut Session<'_>, controller: &Controller) -> Result<i64, Failure> {
-    let labels = controller
-        .selector()
-        .iter()
-        .map(|(key, value)| format!("{key}={value}"))
-        .collect::<Vec<_>>()
-        .join(",");
-
     let namespace = session.namespace();
-    let list = session.list(Kind::Pod, &namespace, &labels, "")?;
-    let is_ready =
-        |pod: &Pod| pod.condition("Ready").is_some_and(|condition| condition.status == "True");
+    let list = session.list(Kind::Pod, &namespace, &controller.selector_text(), "")?;
     let pods = list.items.iter().filter_map(Object::get::<Pod>);
-    let count = pods.filter(|pod| !pod.metadata.is_terminating() && is_ready(pod)).count();
+    let count = pods.filter(|pod| is_available(pod)).count();
     Ok(i64::try_from(count).unwrap_or(i64::MAX))
+}
+
+fn is_available(pod: &Pod) -> bool {
+    let is_ready = pod.condition("Ready").is_some_and(|condition| condition.status == "True");
+    is_ready && !pod.metadata.is_terminating()
 }
 
 /// Scales, then polls until the replica count is reached.

@@ -5,11 +5,11 @@
 
 use std::sync::Arc;
 
-use podlab_engine::SortedMap;
 use serde_json::Value;
 
 use podlab_apiserver::PatchType;
-use podlab_model::apps::{ControllerRevision, DaemonSet, StatefulSet};
+use podlab_engine::SortedMap;
+use podlab_model::apps::ControllerRevision;
 use podlab_model::core::PodTemplateSpec;
 use podlab_model::metav1::LabelSelector;
 use podlab_model::{Kind, Meta, Object, Selector};
@@ -17,7 +17,7 @@ use podlab_printers::describe::pod_template;
 use podlab_printers::manifest as printed;
 
 use super::UndoFlags;
-use super::revision::restore_error;
+use super::revision::{restore_error, unknown_revision_error};
 use crate::cmd::change::Patcher;
 use crate::failure::Failure;
 use crate::output::DryRun;
@@ -29,7 +29,7 @@ pub(super) fn revisions(
     set: &Object,
 ) -> Result<SortedMap<i64, Arc<ControllerRevision>>, Failure> {
     let selector = Selector::from_typed(selector_of(set));
-    let selector = selector.map_err(|error| Failure::client(error.to_string()))?.to_string();
+    let selector = selector.map_err(Failure::from_error)?.to_string();
     let list = session.list(Kind::ControllerRevision, set.namespace(), &selector, "")?;
     let uid = set.uid();
     let owned = list.items.iter().filter_map(Object::get::<ControllerRevision>);
@@ -38,8 +38,11 @@ pub(super) fn revisions(
 }
 
 fn selector_of(set: &Object) -> Option<&LabelSelector> {
-    let of_daemons = || Some(&set.get::<DaemonSet>()?.spec.as_ref()?.selector);
-    of_daemons().or_else(|| Some(&set.get::<StatefulSet>()?.spec.as_ref()?.selector))
+    match set {
+        Object::DaemonSet(set) => Some(&set.spec.as_ref()?.selector),
+        Object::StatefulSet(set) => Some(&set.spec.as_ref()?.selector),
+        _ => None,
+    }
 }
 
 /// The set with the template of a revision.
@@ -76,15 +79,13 @@ pub(super) fn roll_back(
     set: &Object,
 ) -> Result<String, Failure> {
     let wanted = flags.to_revision.unwrap_or(0);
-    let unknown =
-        || Failure::client(format!("unable to find specified revision {wanted} in history"));
     if wanted < 0 {
-        return Err(unknown());
+        return Err(unknown_revision_error(wanted));
     }
 
     let revisions = revisions(session, set)?;
     let target = if wanted > 0 {
-        revisions.get(&wanted).ok_or_else(unknown)?
+        revisions.get(&wanted).ok_or_else(|| unknown_revision_error(wanted))?
     } else {
         // Without `--to-revision`, the target is the revision before the newest.
         revisions

@@ -4,9 +4,9 @@
 
 use std::sync::Arc;
 
-use podlab_engine::SortedMap;
 use serde_json::Value;
 
+use podlab_engine::SortedMap;
 use podlab_model::apps::{ControllerRevision, ReplicaSet};
 use podlab_model::core::PodTemplateSpec;
 use podlab_model::metav1::ObjectMeta;
@@ -42,7 +42,6 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &HistoryFlags) -> Result<(),
     let format = flags.output.format()?;
     for item in &found.items {
         let history = history(session, &item.object)?;
-        let missing = || Failure::client("unable to find the specified revision");
         if !format.is_human() {
             for (_, revision) in
                 history.iter().filter(|(number, _)| wanted == 0 || **number == wanted)
@@ -56,13 +55,16 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &HistoryFlags) -> Result<(),
         let text = if history.is_empty() {
             "\nNo rollout history found.".to_owned()
         } else if wanted > 0 {
-            let revision = history.get(&wanted).ok_or_else(missing)?;
+            let Some(revision) = history.get(&wanted) else {
+                return Err(Failure::client("unable to find the specified revision"));
+            };
             format!("with revision #{wanted}\n{}", pod_template(&revision.template))
         } else {
-            let row =
-                |(number, revision): (&i64, &Revision)| format!("{number}\t{}\n", revision.cause);
-            let rows: String = history.iter().map(row).collect();
-            format!("\n{}", align(&format!("REVISION\tCHANGE-CAUSE\n{rows}"), Spacing::DESCRIBE))
+            let mut table = "REVISION\tCHANGE-CAUSE\n".to_owned();
+            for (number, revision) in &history {
+                table += &format!("{number}\t{}\n", revision.cause);
+            }
+            format!("\n{}", align(&table, Spacing::DESCRIBE))
         };
         session.line(&format!("{name} {text}"));
     }
@@ -78,33 +80,48 @@ struct Revision {
     template: PodTemplateSpec,
 }
 
+impl Revision {
+    fn from_replica_set(set: Arc<ReplicaSet>) -> Self {
+        Self {
+            kind: Kind::ReplicaSet,
+            cause: change_cause(&set.metadata).to_owned(),
+            template: template(&set),
+            value: printed::value(&Object::ReplicaSet(set)),
+        }
+    }
+
+    fn from_controller_revision(
+        set: &Object,
+        revision: &ControllerRevision,
+    ) -> Result<Self, Failure> {
+        Ok(Self {
+            kind: set.kind(),
+            cause: change_cause(&revision.metadata).to_owned(),
+            template: controller_revision::template_of(revision)?,
+            value: controller_revision::with_revision(set, revision),
+        })
+    }
+}
+
 /// The revisions of an object, by number.
 fn history(
     session: &mut Session<'_>,
     object: &Object,
 ) -> Result<SortedMap<i64, Revision>, Failure> {
-    if let Workload::Deployment(deployment) =
-        Workload::from_object(object, "no history viewer has been implemented for \"{}\"")?
-    {
-        let to_revision = |set: Arc<ReplicaSet>| Revision {
-            kind: Kind::ReplicaSet,
-            cause: change_cause(&set.metadata).to_owned(),
-            template: template(&set),
-            value: printed::value(&Object::ReplicaSet(set)),
-        };
-        return Ok(revisions(session, deployment)?
-            .into_iter()
-            .map(|(number, set)| (number, to_revision(set)))
-            .collect());
+    let mut history = SortedMap::new();
+    match Workload::from_object(object, "no history viewer has been implemented for \"{}\"")? {
+        Workload::Deployment(deployment) => {
+            for (number, set) in revisions(session, deployment)? {
+                history.insert(number, Revision::from_replica_set(set));
+            }
+        }
+        Workload::DaemonSet(_) | Workload::StatefulSet(_) => {
+            for (number, revision) in controller_revision::revisions(session, object)? {
+                history.insert(number, Revision::from_controller_revision(object, &revision)?);
+            }
+        }
     }
-
-    let to_revision = |(number, revision): (i64, Arc<ControllerRevision>)| {
-        let cause = change_cause(&revision.metadata).to_owned();
-        let template = controller_revision::template_of(&revision)?;
-        let value = controller_revision::with_revision(object, &revision);
-        Ok((number, Revision { kind: object.kind(), value, cause, template }))
-    };
-    controller_revision::revisions(session, object)?.into_iter().map(to_revision).collect()
+    Ok(history)
 }
 
 fn change_cause(metadata: &ObjectMeta) -> &str {

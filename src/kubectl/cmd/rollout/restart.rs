@@ -35,15 +35,23 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &RestartFlags) -> Result<(),
 
     session.each(&found.items, &mut failures, |session, item| {
         let name = format!("{} {:?}", item.object.kind().group_resource(), item.object.name());
-        check_restartable(&item.object).map_err(|failure| Failure::client(format!("{name} {}", failure.message())))?;
+        check_restartable(&item.object)
+            .map_err(|failure| Failure::client(format!("{name} {}", failure.message())))?;
 
         let mut value = printed::value(&item.object);
         value["spec"]["template"]["metadata"]["annotations"][RESTARTED_AT] = json!(now);
         match patcher.send_diff(session, &item.object, &value) {
-            Ok(Some(value)) => output::print_changed(session, &format, item.object.kind(), &value, "restarted", dry_run),
+            Ok(Some(value)) => output::print_changed(
+                session,
+                &format,
+                item.object.kind(),
+                &value,
+                "restarted",
+                dry_run,
+            ),
             Ok(None) => Err(Failure::client(format!(
-                "failed to create patch for {}: if restart has already been triggered within the past second, please wait before \
-                 attempting to trigger another",
+                "failed to create patch for {}: if restart has already been triggered within the \
+                 past second, please wait before attempting to trigger another",
                 item.object.name()
             ))),
             Err(failure) => Err(Failure::client(format!("failed to patch: {}", failure.message()))),

@@ -78,14 +78,17 @@ pub(super) fn revisions(
     deployment: &Deployment,
 ) -> Result<SortedMap<i64, Arc<ReplicaSet>>, Failure> {
     let selector = Selector::from_typed(deployment.spec.as_ref().map(|spec| &spec.selector));
-    let selector = selector.map_err(|error| Failure::client(error.to_string()))?.to_string();
+    let selector = selector.map_err(Failure::from_error)?.to_string();
     let list = session.list(Kind::ReplicaSet, deployment.metadata.namespace(), &selector, "")?;
 
     let uid = deployment.metadata.uid();
     let owned = list.items.iter().filter_map(Object::get::<ReplicaSet>);
     let owned = owned.filter(|set| set.metadata.controller().is_some_and(|owner| owner.uid == uid));
-    let number = |set: &Arc<ReplicaSet>| set.metadata.annotation(REVISION)?.parse().ok();
-    Ok(owned.filter_map(|set| Some((number(set)?, Arc::clone(set)))).collect())
+    Ok(owned.filter_map(|set| Some((revision_number(&set.metadata)?, Arc::clone(set)))).collect())
+}
+
+pub(super) fn revision_number(meta: &impl Meta) -> Option<i64> {
+    meta.annotation(REVISION)?.parse().ok()
 }
 
 /// The template of a ReplicaSet without the label that its Deployment added.
@@ -103,4 +106,8 @@ pub(super) fn without_hash(mut template: PodTemplateSpec) -> PodTemplateSpec {
 
 pub(super) fn restore_error(revision: i64, failure: &Failure) -> Failure {
     Failure::client(format!("failed restoring revision {revision}: {}", failure.message()))
+}
+
+pub(super) fn unknown_revision_error(revision: i64) -> Failure {
+    Failure::client(format!("unable to find specified revision {revision} in history"))
 }

@@ -7,7 +7,7 @@ use podlab_engine::SimDuration;
 use podlab_model::apps::{DaemonSet, Deployment, StatefulSet};
 use podlab_model::{Meta, Object};
 
-use super::revision::{REVISION, Workload, WorkloadFlags, fetch_targets};
+use super::revision::{Workload, WorkloadFlags, fetch_targets, revision_number};
 use crate::failure::Failure;
 use crate::flags::flags;
 use crate::journal::{Arrival, Handle};
@@ -69,12 +69,12 @@ fn watch_rollout(
                     return Err(Failure::client("timed out waiting for the condition"));
                 }
                 Arrival::Events(events) => {
-                    if events
-                        .iter()
-                        .map(|event| on_event(session, flags, event))
-                        .collect::<Result<Vec<_>, _>>()?
-                        .contains(&true)
-                    {
+                    // All events of a batch are printed, even those after the end.
+                    let mut is_done = false;
+                    for event in events {
+                        is_done |= on_event(session, flags, event)?;
+                    }
+                    if is_done {
                         session.cancel(watch);
                         return Ok(());
                     }
@@ -103,32 +103,39 @@ fn on_event(
     }
 }
 
+/// The state of a rollout, with the line that says so.
+enum Progress {
+    Waiting(String),
+    Done(String),
+}
+
+impl Progress {
+    fn unobserved(kind: &str) -> Self {
+        Self::Waiting(format!("Waiting for {kind} spec update to be observed..."))
+    }
+}
+
 /// Returns whether to stop watching.
 fn print_status(
     session: &mut Session<'_>,
     flags: &StatusFlags,
     object: &Object,
 ) -> Result<bool, Failure> {
-    let (line, is_done) = match Workload::from_object(object, UNSUPPORTED_KIND)? {
+    let progress = match Workload::from_object(object, UNSUPPORTED_KIND)? {
         Workload::Deployment(deployment) => deployment_status(deployment, flags.revision)?,
         Workload::DaemonSet(set) => daemon_set_status(set)?,
         Workload::StatefulSet(set) => stateful_set_status(set)?,
     };
-    session.line(&line);
-    Ok(is_done || !flags.watch.unwrap_or(true))
+
+    let (Progress::Waiting(line) | Progress::Done(line)) = &progress;
+    session.line(line);
+    Ok(matches!(progress, Progress::Done(_)) || flags.watch == Some(false))
 }
 
-fn deployment_status(
-    deployment: &Deployment,
-    revision: Option<i64>,
-) -> Result<(String, bool), Failure> {
+fn deployment_status(deployment: &Deployment, revision: Option<i64>) -> Result<Progress, Failure> {
     let name = deployment.metadata.name();
     if let Some(wanted) = revision.filter(|&wanted| wanted > 0) {
-        let running: i64 = deployment
-            .metadata
-            .annotation(REVISION)
-            .and_then(|text| text.parse().ok())
-            .unwrap_or(0);
+        let running = revision_number(&deployment.metadata).unwrap_or(0);
         if wanted != running {
             let message = format!(
                 "desired revision ({wanted}) is different from the running revision ({running})"
@@ -140,7 +147,7 @@ fn deployment_status(
     // Until the controller has seen the new spec, the status describes the old one.
     let status = deployment.status.clone().unwrap_or_default();
     if deployment.metadata.generation > status.observed_generation {
-        return Ok(("Waiting for deployment spec update to be observed...".into(), false));
+        return Ok(Progress::unobserved("deployment"));
     }
 
     let conditions = status.conditions.unwrap_or_default();
@@ -151,31 +158,30 @@ fn deployment_status(
         return Err(Failure::client(format!("deployment {name:?} exceeded its progress deadline")));
     }
 
-    let count = |value: Option<i32>| value.unwrap_or(0);
-    let updated = count(status.updated_replicas);
-    let available = count(status.available_replicas);
-    let all = count(status.replicas);
+    let updated = status.updated_replicas.unwrap_or(0);
+    let available = status.available_replicas.unwrap_or(0);
+    let all = status.replicas.unwrap_or(0);
     let desired = deployment.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1);
-    let waiting = |rest: String| {
-        (format!("Waiting for deployment {name:?} rollout to finish: {rest}"), false)
-    };
 
-    Ok(if updated < desired {
-        waiting(format!("{updated} out of {desired} new replicas have been updated..."))
+    let missing = if updated < desired {
+        format!("{updated} out of {desired} new replicas have been updated")
     } else if all > updated {
-        waiting(format!("{} old replicas are pending termination...", all - updated))
+        format!("{} old replicas are pending termination", all - updated)
     } else if available < updated {
-        waiting(format!("{available} of {updated} updated replicas are available..."))
+        format!("{available} of {updated} updated replicas are available")
     } else {
-        (format!("deployment {name:?} successfully rolled out"), true)
-    })
+        return Ok(Progress::Done(format!("deployment {name:?} successfully rolled out")));
+    };
+    Ok(Progress::Waiting(format!(
+        "Waiting for deployment {name:?} rollout to finish: {missing}..."
+    )))
 }
 
 fn unsupported_strategy_error() -> Failure {
     Failure::client(format!("rollout status is only available for {ROLLING_UPDATE} strategy type"))
 }
 
-fn daemon_set_status(set: &DaemonSet) -> Result<(String, bool), Failure> {
+fn daemon_set_status(set: &DaemonSet) -> Result<Progress, Failure> {
     let name = set.metadata.name();
     let strategy =
         set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref()?.type_.as_deref());
@@ -185,26 +191,26 @@ fn daemon_set_status(set: &DaemonSet) -> Result<(String, bool), Failure> {
 
     let status = set.status.clone().unwrap_or_default();
     if set.metadata.generation > status.observed_generation {
-        return Ok(("Waiting for daemon set spec update to be observed...".into(), false));
+        return Ok(Progress::unobserved("daemon set"));
     }
 
-    let waiting = |rest: String| {
-        (format!("Waiting for daemon set {name:?} rollout to finish: {rest}"), false)
-    };
     let desired = status.desired_number_scheduled;
     let updated = status.updated_number_scheduled.unwrap_or(0);
     let available = status.number_available.unwrap_or(0);
 
-    Ok(if updated < desired {
-        waiting(format!("{updated} out of {desired} new pods have been updated..."))
+    let missing = if updated < desired {
+        format!("{updated} out of {desired} new pods have been updated")
     } else if available < desired {
-        waiting(format!("{available} of {desired} updated pods are available..."))
+        format!("{available} of {desired} updated pods are available")
     } else {
-        (format!("daemon set {name:?} successfully rolled out"), true)
-    })
+        return Ok(Progress::Done(format!("daemon set {name:?} successfully rolled out")));
+    };
+    Ok(Progress::Waiting(format!(
+        "Waiting for daemon set {name:?} rollout to finish: {missing}..."
+    )))
 }
 
-fn stateful_set_status(set: &StatefulSet) -> Result<(String, bool), Failure> {
+fn stateful_set_status(set: &StatefulSet) -> Result<Progress, Failure> {
     let spec = set.spec.clone().unwrap_or_default();
     let strategy = spec.update_strategy.unwrap_or_default();
     if strategy.type_.as_deref() != Some(ROLLING_UPDATE) {
@@ -215,38 +221,38 @@ fn stateful_set_status(set: &StatefulSet) -> Result<(String, bool), Failure> {
     if status.observed_generation.unwrap_or(0) == 0
         || set.metadata.generation > status.observed_generation
     {
-        return Ok(("Waiting for statefulset spec update to be observed...".into(), false));
+        return Ok(Progress::unobserved("statefulset"));
     }
 
     let replicas = spec.replicas.unwrap_or(1);
     let ready = status.ready_replicas.unwrap_or(0);
     let updated = status.updated_replicas.unwrap_or(0);
-    let revision = |name: &Option<String>| name.clone().unwrap_or_default();
+    if ready < replicas {
+        return Ok(Progress::Waiting(format!(
+            "Waiting for {} pods to be ready...",
+            replicas - ready
+        )));
+    }
 
-    Ok(if ready < replicas {
-        (format!("Waiting for {} pods to be ready...", replicas - ready), false)
-    } else if let Some(rolling) = strategy.rolling_update {
+    // Pods below the partition are not meant to be updated.
+    if let Some(rolling) = strategy.rolling_update {
         let wanted = rolling.partition.map_or(0, |partition| replicas - partition);
-        if updated < wanted {
-            let rest = format!("{updated} out of {wanted} new pods have been updated...");
-            (format!("Waiting for partitioned roll out to finish: {rest}"), false)
+        return Ok(if updated < wanted {
+            let missing = format!("{updated} out of {wanted} new pods have been updated");
+            Progress::Waiting(format!("Waiting for partitioned roll out to finish: {missing}..."))
         } else {
-            (
-                format!("partitioned roll out complete: {updated} new pods have been updated..."),
-                true,
-            )
-        }
-    } else if status.update_revision != status.current_revision {
-        let at = revision(&status.update_revision);
-        (
-            format!(
-                "waiting for statefulset rolling update to complete {updated} pods at revision {at}..."
-            ),
-            false,
-        )
+            Progress::Done(format!(
+                "partitioned roll out complete: {updated} new pods have been updated..."
+            ))
+        });
+    }
+
+    let revision = status.update_revision.as_deref().unwrap_or_default();
+    Ok(if status.update_revision == status.current_revision {
+        let pods = format!("{} pods at revision {revision}", status.current_replicas.unwrap_or(0));
+        Progress::Done(format!("statefulset rolling update complete {pods}..."))
     } else {
-        let current = status.current_replicas.unwrap_or(0);
-        let at = revision(&status.current_revision);
-        (format!("statefulset rolling update complete {current} pods at revision {at}..."), true)
+        let pods = format!("{updated} pods at revision {revision}");
+        Progress::Waiting(format!("waiting for statefulset rolling update to complete {pods}..."))
     })
 }

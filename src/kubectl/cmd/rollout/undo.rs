@@ -16,7 +16,7 @@ use podlab_printers::manifest as printed;
 use super::controller_revision;
 use super::revision::{
     REVISION, Workload, WorkloadFlags, fetch_targets, restore_error, revisions, template_of,
-    without_hash,
+    unknown_revision_error, without_hash,
 };
 use crate::cmd::apply::LAST_APPLIED;
 use crate::cmd::change::Patcher;
@@ -52,20 +52,20 @@ pub(crate) fn run(session: &mut Session<'_>, flags: &UndoFlags) -> Result<(), Fa
         if item.object.annotation(LAST_APPLIED).is_some() {
             let name = format!("{}/{}", kind.plural(), item.object.name());
             session.warn(&format!(
-                "resource {name} was previously managed with 'kubectl apply'. Rolling back will not update the {LAST_APPLIED} \
-                 annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl \
-                 apply' with your previous configuration file instead."
+                "resource {name} was previously managed with 'kubectl apply'. Rolling back will \
+                 not update the {LAST_APPLIED} annotation, which may cause unexpected behavior on \
+                 future 'kubectl apply' operations. Consider using 'kubectl apply' with your \
+                 previous configuration file instead."
             ));
         }
 
-        let rolled = match Workload::from_object(&item.object, "no rollbacker has been implemented for \"{}\"") {
-            Ok(Workload::Deployment(deployment)) => roll_back(session, flags, deployment),
-            Ok(Workload::DaemonSet(_) | Workload::StatefulSet(_)) => {
-                controller_revision::roll_back(session, flags, &item.object)
+        let unsupported = "no rollbacker has been implemented for \"{}\"";
+        let operation = match Workload::from_object(&item.object, unsupported)? {
+            Workload::Deployment(deployment) => roll_back(session, flags, deployment)?,
+            Workload::DaemonSet(_) | Workload::StatefulSet(_) => {
+                controller_revision::roll_back(session, flags, &item.object)?
             }
-            Err(failure) => Err(failure),
         };
-        let operation = rolled?;
 
         let format = flags.output.format()?;
         let value = printed::value(&item.object);
@@ -80,19 +80,20 @@ fn roll_back(
     deployment: &Arc<Deployment>,
 ) -> Result<String, Failure> {
     let wanted = flags.to_revision.unwrap_or(0);
-    let unknown =
-        || Failure::client(format!("unable to find specified revision {wanted} in history"));
     if wanted < 0 {
-        return Err(unknown());
+        return Err(unknown_revision_error(wanted));
     }
 
     let revisions = revisions(session, deployment)?;
     let name = deployment.metadata.name();
     let target = if wanted > 0 {
-        revisions.get(&wanted).ok_or_else(unknown)?
+        revisions.get(&wanted).ok_or_else(|| unknown_revision_error(wanted))?
     } else {
-        let none = || Failure::client(format!("no rollout history found for deployment {name:?}"));
-        revisions.values().rev().nth(1).ok_or_else(none)?
+        // Without `--to-revision`, the target is the revision before the newest.
+        let previous = revisions.values().rev().nth(1);
+        previous.ok_or_else(|| {
+            Failure::client(format!("no rollout history found for deployment {name:?}"))
+        })?
     };
 
     let template = template_of(target);
@@ -106,7 +107,8 @@ fn roll_back(
     let spec = deployment.spec.clone().unwrap_or_default();
     if spec.paused == Some(true) {
         return Err(Failure::client(
-            "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again",
+            "you cannot rollback a paused deployment; resume it first with 'kubectl rollout \
+             resume' and try again",
         ));
     }
     if without_hash(spec.template.clone()) == template {
@@ -117,7 +119,11 @@ fn roll_back(
 
     let patch = json!([
         {"op": "replace", "path": "/spec/template", "value": template},
-        {"op": "replace", "path": "/metadata/annotations", "value": annotations(deployment, target)},
+        {
+            "op": "replace",
+            "path": "/metadata/annotations",
+            "value": annotations(deployment, target),
+        },
     ]);
     let key = podlab_model::Object::from(Arc::clone(deployment)).key();
     Patcher::new(dry_run)
@@ -128,14 +134,12 @@ fn roll_back(
 
 /// The revision's annotations, except that [`DEPLOYMENT_ANNOTATIONS`] keep their current values.
 fn annotations(deployment: &Deployment, target: &ReplicaSet) -> BTreeMap<String, String> {
-    let annotations_of =
-        |meta: &podlab_model::metav1::ObjectMeta| meta.annotations.clone().unwrap_or_default();
-    let mut merged = annotations_of(&deployment.metadata);
+    let mut merged = deployment.metadata.annotations.clone().unwrap_or_default();
     merged.retain(|key, _| DEPLOYMENT_ANNOTATIONS.contains(&key.as_str()));
-    merged.extend(
-        annotations_of(&target.metadata)
-            .into_iter()
-            .filter(|(key, _)| !DEPLOYMENT_ANNOTATIONS.contains(&key.as_str())),
-    );
+    for (key, value) in target.metadata.annotations.iter().flatten() {
+        if !DEPLOYMENT_ANNOTATIONS.contains(&key.as_str()) {
+            merged.insert(key.clone(), value.clone());
+        }
+    }
     merged
 }

@@ -4,12 +4,13 @@
 
 use serde_json::{Value, json};
 
-use podlab_model::{Kind, Object, ObjectKey};
+use podlab_model::{Kind, Object, ObjectKey, json_text};
 use podlab_printers::manifest as printed;
 
 use crate::cmd::change::{self, ChangeFlags};
 use crate::failure::Failure;
 use crate::flags::{Args, Ignored, List, Text, flags};
+use crate::json::{items, text_at};
 use crate::resources::{self, TargetFlags};
 use crate::session::Session;
 
@@ -78,9 +79,9 @@ fn env_from_source(
 ) -> Result<Vec<Value>, Failure> {
     let (word, name) = source.split_once('/').unwrap_or_default();
     let kind = resources::builtin_kind(word)?;
-    let (reference, field) = match kind {
-        Kind::ConfigMap => ("configMapKeyRef", "data"),
-        Kind::Secret => ("secretKeyRef", "data"),
+    let reference = match kind {
+        Kind::ConfigMap => "configMapKeyRef",
+        Kind::Secret => "secretKeyRef",
         _ => {
             return Err(Failure::client(format!(
                 "unsupported resource specified in --from: {source}"
@@ -91,19 +92,21 @@ fn env_from_source(
     let namespace = session.namespace();
     let object = printed::value(&session.get(&ObjectKey::new(kind, namespace, name))?);
     let wanted = flags.keys.split();
-    let keys =
-        object.get(field).and_then(Value::as_object).into_iter().flatten().map(|(key, _)| key);
     let prefix = flags.prefix.or_empty();
 
-    let variable = |key: &String| {
+    let mut variables = Vec::new();
+    for (key, _) in object["data"].as_object().into_iter().flatten() {
+        if !wanted.is_empty() && !wanted.contains(&key.as_str()) {
+            continue;
+        }
         // Variable names are upper case, with `_` for `.` and `-`.
         let plain = key.to_uppercase().replace(['.', '-'], "_");
-        json!({"name": format!("{prefix}{plain}"), "valueFrom": {reference: {"name": name, "key": key}}})
-    };
-    Ok(keys
-        .filter(|key| wanted.is_empty() || wanted.contains(&key.as_str()))
-        .map(variable)
-        .collect())
+        variables.push(json!({
+            "name": format!("{prefix}{plain}"),
+            "valueFrom": {reference: {"name": name, "key": key}},
+        }));
+    }
+    Ok(variables)
 }
 
 fn update(
@@ -124,13 +127,13 @@ fn update(
         }
         found = true;
 
-        let mut variables: Vec<Value> = container["env"].as_array().cloned().unwrap_or_default();
+        let mut variables = items(&container["env"]).to_vec();
         for variable in set {
             match variables.iter_mut().find(|known| known["name"] == variable["name"]) {
                 Some(known) if flags.overwrite.unwrap_or(true) => *known = variable.clone(),
                 Some(_) => {
-                    let name = variable["name"].as_str().unwrap_or_default();
-                    let old = copy["metadata"]["name"].as_str().unwrap_or_default();
+                    let name = text_at(variable, "/name");
+                    let old = text_at(&copy, "/metadata/name");
                     return Err(Failure::client(format!(
                         "'{name}' already has a value in {old}, and --overwrite is false"
                     )));
@@ -158,21 +161,19 @@ fn print_env(session: &mut Session<'_>, object: &Object, wanted: &str) {
     let mut value = printed::value(object);
     let title = format!("{} {}", object.kind().name(), object.name());
     let Some(spec) = change::pod_spec(&mut value) else { return };
-    for container in spec.get("containers").and_then(Value::as_array).into_iter().flatten() {
-        let name = container["name"].as_str().unwrap_or_default();
+    for container in items(&spec["containers"]) {
+        let name = text_at(container, "/name");
         if wanted != "*" && name != wanted {
             continue;
         }
 
         session.line(&format!("# {title}, container {name}"));
-        for variable in container["env"].as_array().into_iter().flatten() {
-            let key = variable["name"].as_str().unwrap_or_default();
-            match variable.get("valueFrom") {
-                Some(source) => session
-                    .line(&format!("# {key} from {}", podlab_model::json_text::compact(source))),
-                None => session
-                    .line(&format!("{key}={}", variable["value"].as_str().unwrap_or_default())),
-            }
+        for variable in items(&container["env"]) {
+            let key = text_at(variable, "/name");
+            session.line(&match variable.get("valueFrom") {
+                Some(source) => format!("# {key} from {}", json_text::compact(source)),
+                None => format!("{key}={}", text_at(variable, "/value")),
+            });
         }
     }
 }

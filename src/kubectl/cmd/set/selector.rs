@@ -65,7 +65,8 @@ fn as_map(selector: &Selector) -> Result<Map<String, Value>, Failure> {
 fn unsupported_operator(operator: Operator) -> Failure {
     let word = match operator {
         Operator::In => {
-            let message = "error: operator \"In\" without a single value cannot be converted into the old label selector format";
+            let message = "error: operator \"In\" without a single value cannot be converted into \
+                the old label selector format";
             return Failure::client(message);
         }
         Operator::NotEquals | Operator::NotIn => "NotIn",
