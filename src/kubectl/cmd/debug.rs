@@ -367,7 +367,7 @@ fn key_of(pod: &Pod) -> ObjectKey {
     ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name())
 }
 
-pub(super) fn create_pod(
+fn create_pod(
     session: &mut Session<'_>,
     namespace: &str,
     manifest: Value,

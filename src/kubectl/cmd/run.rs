@@ -124,7 +124,9 @@ fn run_attached(session: &mut Session<'_>, flags: &RunFlags, pod: Value) -> Resu
     let ends = matches!(pod["spec"]["restartPolicy"].as_str(), Some("Never" | "OnFailure"));
     let container = text_at(&pod, "/spec/containers/0/name").to_owned();
     let namespace = session.namespace();
-    let key = debug::create_pod(session, &namespace, pod)?;
+    let created = create::create_object(session, &flags.create, Kind::Pod, pod, None)?;
+    let key = ObjectKey::new(Kind::Pod, namespace.clone(), text_at(&created, "/metadata/name"));
+
     let terminal = TerminalFlags { stdin: flags.stdin, tty: flags.tty, quiet: flags.quiet };
     let mut outcome = debug::attach_when_ready(session, &terminal, &key, &container);
     if outcome.is_ok() && ends && !flags.leave_stdin_open {

@@ -81,6 +81,20 @@ fn the_command_is_recorded_as_the_cause_of_a_change() {
 }
 
 #[test]
+fn an_attached_pod_is_created_like_any_other() {
+    // No kubelet runs here, so the command is left waiting for its container.
+    let mut console = Console::new();
+    console.run("run shell --image=busybox -i --field-manager=me --save-config");
+    assert_eq!(console.run(&format!("get pod shell {MANAGERS}")), "me");
+    assert!(console.run("apply view-last-applied pod/shell").contains("image: busybox"));
+
+    let misspelt = r#"run other --image=busybox -i --overrides='{"spec":{"nodeNme":"a"}}'"#;
+    let strict = console.run(misspelt);
+    assert!(strict.contains("unknown field") && strict.ends_with("[exit 1]\n"), "{strict}");
+    assert_eq!(console.run(&format!("{misspelt} --validate=ignore")), "[runs]\n");
+}
+
+#[test]
 fn scale_waits_only_with_a_timeout() {
     // No controller runs here, so no Pod is ever created.
     let mut console = Console::new();
