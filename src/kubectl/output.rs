@@ -167,7 +167,7 @@ pub(crate) fn with_template_inline(
 
     let inline = format!("{format}={template}");
     for output in OutputFlag::specs() {
-        flags.append(&output, &inline);
+        flags.resolve(&output, &inline);
     }
     Ok(flags)
 }

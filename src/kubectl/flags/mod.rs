@@ -34,6 +34,8 @@ pub(crate) struct GivenFlag {
     pub(crate) is_ignored: bool,
     /// One for each time that it appears.
     pub(crate) values: Vec<String>,
+    /// What verbs read in place of the last value.
+    resolved: Option<String>,
 }
 
 impl Flags {
@@ -133,15 +135,22 @@ impl Flags {
         Ok(())
     }
 
-    /// Gives a flag one more value, as if that had been typed last.
-    pub(crate) fn append(&mut self, flag: &FlagSpec, value: &str) {
+    fn append(&mut self, flag: &FlagSpec, value: &str) {
         match self.given.iter_mut().find(|given| given.name == flag.name) {
             Some(given) => given.values.push(value.to_owned()),
             None => self.given.push(GivenFlag {
                 name: flag.name,
                 is_ignored: flag.is_ignored,
                 values: vec![value.to_owned()],
+                resolved: None,
             }),
+        }
+    }
+
+    /// Lets verbs read another value of a flag. What was typed is kept for `--record`.
+    pub(crate) fn resolve(&mut self, flag: &FlagSpec, value: &str) {
+        if let Some(given) = self.given.iter_mut().find(|given| given.name == flag.name) {
+            given.resolved = Some(value.to_owned());
         }
     }
 
@@ -151,7 +160,8 @@ impl Flags {
 
     /// The value that counts, unless the flag is a list.
     fn last(&self, name: Name) -> Option<&str> {
-        self.values(name).last().map(String::as_str)
+        let given = self.given.iter().find(|given| given.name == name)?;
+        given.resolved.as_ref().or(given.values.last()).map(String::as_str)
     }
 
     /// The same line without these flags.

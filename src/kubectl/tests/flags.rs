@@ -95,6 +95,19 @@ fn an_attached_pod_is_created_like_any_other() {
 }
 
 #[test]
+fn a_template_file_is_recorded_as_it_was_named() {
+    let mut console = Console::new();
+    let template = r"{.metadata.annotations.kubernetes\.io/change-cause}";
+    console.files.insert("cause.txt".into(), template.into());
+    console.run("create deployment web --image=nginx:1.26");
+
+    let line =
+        "set image deploy/web nginx=nginx:1.28 --record=true --output=jsonpath-file=cause.txt";
+    let output = console.run(line);
+    assert!(output.ends_with(&format!("kubectl {line}")), "{output}");
+}
+
+#[test]
 fn scale_waits_only_with_a_timeout() {
     // No controller runs here, so no Pod is ever created.
     let mut console = Console::new();
