@@ -176,8 +176,7 @@ impl Flags {
 #[must_use]
 pub fn parse_duration(text: &str) -> Option<SimDuration> {
     match text.strip_prefix('-') {
-        Some("") => None,
-        Some(_) => Some(SimDuration::ZERO),
+        Some(magnitude) => SimDuration::parse(magnitude).map(|_| SimDuration::ZERO),
         None => SimDuration::parse(text),
     }
 }

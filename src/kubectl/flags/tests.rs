@@ -50,8 +50,9 @@ fn errors_match_pflag() {
     assert_eq!(refused("-o"), format!("error: flag needs an argument: 'o' in -o{help}"));
     let number = "error: invalid argument \"x\" for \"--replicas\" flag: strconv.ParseInt: parsing \"x\": invalid syntax";
     assert_eq!(refused("--replicas=x"), format!("{number}{help}"));
-    for invalid in ["", "s", "5", "5x", "1..5s", "99999999999999999999s"] {
+    for invalid in ["", "-", "-abc", "-5", "s", "5", "5x", "1..5s", "99999999999999999999s"] {
         assert_eq!(parse_duration(invalid), None, "{invalid}");
     }
+    assert_eq!(parse_duration("-1s"), Some(SimDuration::ZERO));
     assert_eq!(parse_duration("1.5s"), Some(SimDuration::from_millis(1500)));
 }
