@@ -118,7 +118,10 @@ fn find_among<'a>(
     let wanted = requested(claim);
     let mut usable = volumes;
     usable.retain(|volume| {
-        same_mode(volume, claim) && !volume.metadata.is_terminating() && capacity(volume) >= wanted
+        same_mode(volume, claim)
+            && same_attributes(volume, claim)
+            && !volume.metadata.is_terminating()
+            && capacity(volume) >= wanted
     });
 
     // A volume that is reserved for the claim wins, whatever its class and labels.
@@ -134,11 +137,7 @@ fn find_among<'a>(
         labels.map(|labels| Selector::from_typed(Some(labels)).unwrap_or(Selector::nothing()));
     usable
         .into_iter()
-        .filter(|volume| {
-            is_free(volume)
-                && volume_class(volume) == claim_class(claim)
-                && same_attributes(volume, claim)
-        })
+        .filter(|volume| is_free(volume) && volume_class(volume) == claim_class(claim))
         .filter(|volume| {
             selector.as_ref().is_none_or(|selector| selector.matches(volume.metadata.label_map()))
         })
@@ -255,5 +254,16 @@ mod tests {
             mismatch(&volumes[2], &claim("2Gi", once)).as_deref(),
             Some("requested PV is too small")
         );
+    }
+
+    #[test]
+    fn a_reserved_volume_of_another_attributes_class_is_passed_over() {
+        let once = "ReadWriteOnce";
+        let mut reserved = volume("meant", "9Gi", &[once], Some("data"));
+        let spec = Arc::make_mut(&mut reserved).spec.as_mut().unwrap();
+        spec.volume_attributes_class_name = Some("fast".into());
+
+        let volumes = [reserved, volume("small", "2Gi", &[once], None)];
+        assert_eq!(found(&claim("1Gi", once), &volumes, false).as_deref(), Some("small"));
     }
 }
