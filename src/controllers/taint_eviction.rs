@@ -21,15 +21,8 @@ use crate::keys::{core_reference, key_of};
 
 #[derive(Clone, Debug, Default)]
 pub struct TaintEvictionController {
-    /// Scheduled evictions; `None` once the Pod was evicted.
-    scheduled: SortedMap<ObjectKey, Option<Scheduled>>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Scheduled {
-    /// When the controller first saw the taints.
-    since: SimTime,
-    at: SimTime,
+    /// The times of scheduled evictions; `None` once the Pod was evicted.
+    scheduled: SortedMap<ObjectKey, Option<SimTime>>,
 }
 
 /// How long a Pod tolerates the NoExecute taints of its node.
@@ -94,8 +87,11 @@ impl Controller for TaintEvictionController {
         ctx: &mut Ctx<'_>,
     ) -> Plan {
         let pod = caches.get::<Pod>(&key.namespace, &key.name);
-        let tolerated = pod.map(|pod| (pod, toleration_time_on_node(pod, caches)));
-        let Some((pod, TolerationTime::For(span))) = tolerated else {
+        let node = pod.and_then(|pod| caches.get::<Node>("", pod.node_name()));
+        let tolerated = pod.zip(node).map(|(pod, node)| {
+            (pod, node, toleration_time(no_execute_taints(node), tolerations(pod)))
+        });
+        let Some((pod, node, TolerationTime::For(span))) = tolerated else {
             self.cancel(key, recorder, ctx);
             return Plan::none();
         };
@@ -104,14 +100,12 @@ impl Controller for TaintEvictionController {
         // leader therefore starts it again.
         let due = match self.scheduled.get(key).copied() {
             Some(None) => return Plan::none(),
-            Some(Some(scheduled)) if scheduled.at <= ctx.now => scheduled.at,
-            // A scheduled eviction keeps its time unless the toleration has become shorter.
-            Some(Some(scheduled)) if scheduled.since + span >= scheduled.at => scheduled.at,
-            Some(Some(scheduled)) => {
+            Some(Some(at)) if at <= ctx.now || keeps_schedule(pod, node) => at,
+            Some(Some(_)) => {
                 self.cancel(key, recorder, ctx);
-                self.schedule(key, scheduled.since, scheduled.since + span)
+                self.schedule(key, ctx.now)
             }
-            None => self.schedule(key, ctx.now, ctx.now + span),
+            None => self.schedule(key, ctx.now + span),
         };
 
         if due > ctx.now {
@@ -134,7 +128,7 @@ impl Controller for TaintEvictionController {
             Err(status) if status.is(Reason::NotFound) => Verdict::Continue,
             Err(_) => {
                 // The retry must find the eviction due, and not done.
-                self.schedule(key, ctx.now, ctx.now);
+                self.schedule(key, ctx.now);
                 Verdict::Retry
             }
         }
@@ -152,7 +146,7 @@ impl Controller for TaintEvictionController {
 impl TaintEvictionController {
     /// The scheduled evictions with their times.
     pub fn pending(&self) -> impl Iterator<Item = (&ObjectKey, SimTime)> {
-        self.scheduled.iter().filter_map(|(key, scheduled)| Some((key, scheduled.as_ref()?.at)))
+        self.scheduled.iter().filter_map(|(key, at)| Some((key, (*at)?)))
     }
 
     fn on_pod(&self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
@@ -179,8 +173,8 @@ impl TaintEvictionController {
         }
     }
 
-    fn schedule(&mut self, key: &ObjectKey, since: SimTime, at: SimTime) -> SimTime {
-        self.scheduled.insert(key.clone(), Some(Scheduled { since, at }));
+    fn schedule(&mut self, key: &ObjectKey, at: SimTime) -> SimTime {
+        self.scheduled.insert(key.clone(), Some(at));
         at
     }
 
@@ -211,11 +205,14 @@ fn on_node(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
     }
 }
 
-fn toleration_time_on_node(pod: &Pod, caches: &Caches) -> TolerationTime {
-    let Some(node) = caches.get::<Node>("", pod.node_name()) else {
-        return TolerationTime::Forever;
-    };
-    toleration_time(no_execute_taints(node), pod.spec.tolerations.as_deref().unwrap_or_default())
+fn tolerations(pod: &Pod) -> &[Toleration] {
+    pod.spec.tolerations.as_deref().unwrap_or_default()
+}
+
+/// A scheduled eviction keeps its time, even if the toleration has become shorter or longer. Only a
+/// taint that is not tolerated at all brings it forward. Source: `processPodOnNode`.
+fn keeps_schedule(pod: &Pod, node: &Node) -> bool {
+    no_execute_taints(node).all(|taint| tolerations(pod).iter().any(|one| tolerates(one, taint)))
 }
 
 fn evict(pod: &Arc<Pod>, key: &ObjectKey, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
@@ -274,5 +271,19 @@ mod tests {
             TolerationTime::For(SimDuration::ZERO)
         );
         assert_eq!(super::toleration_time([].into_iter(), &[]), TolerationTime::Forever);
+    }
+
+    #[test]
+    fn only_a_taint_without_toleration_brings_an_eviction_forward() {
+        let mut node = Node::default();
+        node.spec.get_or_insert_default().taints = Some(vec![taint("a"), taint("b")]);
+        let mut pod = Pod::default();
+
+        let shortened = vec![toleration("a", Some(300)), toleration("b", Some(0))];
+        Arc::make_mut(&mut pod.spec).tolerations = Some(shortened);
+        assert!(keeps_schedule(&pod, &node));
+
+        Arc::make_mut(&mut pod.spec).tolerations = Some(vec![toleration("a", Some(300))]);
+        assert!(!keeps_schedule(&pod, &node));
     }
 }
