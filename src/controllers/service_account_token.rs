@@ -11,12 +11,13 @@ use serde_json::{Map, Value};
 use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, Outcome, Plan, Recorder, Verb, Verdict,
 };
+use podlab_engine::SortedMap;
 use podlab_model::core::{Secret, ServiceAccount};
 use podlab_model::jwt::{Key, LEGACY_CLAIMS, LEGACY_ISSUER};
 use podlab_model::{ByteString, Kind, Meta, ObjectKey, Resource};
 
 use super::options::Options;
-use crate::calls::deletion_by_uid;
+use crate::calls::{deletion_by_uid, live_get};
 use crate::keys::key_of;
 
 const TYPE: &str = "kubernetes.io/service-account-token";
@@ -28,12 +29,41 @@ const ACCOUNT_UID: &str = "kubernetes.io/service-account.uid";
 pub struct TokensController {
     key: Key,
     root_ca: Arc<str>,
+    /// The Secrets whose ServiceAccount is being read from the API server.
+    lookups: SortedMap<ObjectKey, Lookup>,
+}
+
+#[derive(Clone, Debug)]
+struct Lookup {
+    secret: Arc<Secret>,
+    account: Option<Arc<ServiceAccount>>,
 }
 
 impl TokensController {
     #[must_use]
     pub fn new(options: &Options) -> Self {
-        Self { key: options.signing_key.clone(), root_ca: Arc::clone(&options.root_ca) }
+        Self {
+            key: options.signing_key.clone(),
+            root_ca: Arc::clone(&options.root_ca),
+            lookups: SortedMap::new(),
+        }
+    }
+
+    /// The cache may not have a new ServiceAccount yet, so only the API server can say that there is
+    /// none. Source: `getServiceAccount`.
+    fn look_up(&mut self, secret: &Arc<Secret>, account: &str, ctx: &Ctx<'_>) -> Plan {
+        let lookup = Lookup { secret: Arc::clone(secret), account: None };
+        self.lookups.insert(key_of(Kind::Secret, &secret.metadata), lookup);
+
+        let account = ObjectKey::new(Kind::ServiceAccount, secret.metadata.namespace(), account);
+        Plan::call(live_get(&account, ctx))
+    }
+
+    fn fill_in(&self, secret: &Secret, account: &ServiceAccount, ctx: &Ctx<'_>) -> Plan {
+        match self.filled(secret, account) {
+            Some(filled) => Plan::call(ctx.request_with(Verb::Update, filled)),
+            None => Plan::none(),
+        }
     }
 
     /// The Secret with its missing fields; `None` when it is complete.
@@ -78,6 +108,12 @@ fn account_of(secret: &Secret) -> Option<&str> {
     secret.metadata.annotation(ACCOUNT_NAME).filter(|name| is_token && !name.is_empty())
 }
 
+/// A ServiceAccount that was created again under the same name does not inherit the tokens.
+fn owns(account: &ServiceAccount, secret: &Secret) -> bool {
+    let uid = secret.metadata.annotation(ACCOUNT_UID).unwrap_or_default();
+    uid.is_empty() || uid == account.metadata.uid()
+}
+
 impl Controller for TokensController {
     fn name(&self) -> &'static str {
         "serviceaccount-token-controller"
@@ -118,30 +154,91 @@ impl Controller for TokensController {
         };
         let Some(name) = account_of(secret) else { return Plan::none() };
 
-        // A ServiceAccount that was created again under the same name does not inherit the tokens.
-        let wanted = secret.metadata.annotation(ACCOUNT_UID).unwrap_or_default();
-        let account = caches.get::<ServiceAccount>(&key.namespace, name);
-        match account.filter(|account| wanted.is_empty() || account.metadata.uid() == wanted) {
-            Some(account) => match self.filled(secret, account) {
-                Some(filled) => Plan::call(ctx.request_with(Verb::Update, filled)),
-                None => Plan::none(),
-            },
-            None => Plan::call(deletion_by_uid(Kind::Secret, &secret.metadata, ctx)),
+        match caches.get::<ServiceAccount>(&key.namespace, name) {
+            Some(account) if owns(account, secret) => self.fill_in(secret, account, ctx),
+            _ => self.look_up(secret, name, ctx),
         }
     }
 
     fn on_outcome(
         &mut self,
-        _: &ObjectKey,
+        key: &ObjectKey,
         _: &Call,
         outcome: &Outcome,
         _: &mut Recorder,
         _: &mut Ctx<'_>,
     ) -> Verdict {
-        Verdict::from_outcome(outcome, Verdict::Drop)
+        let Some(lookup) = self.lookups.get_mut(key) else {
+            return Verdict::from_outcome(outcome, Verdict::Drop);
+        };
+
+        let object = outcome.as_ref().ok().and_then(|response| response.object());
+        lookup.account = object.and_then(|object| object.get::<ServiceAccount>()).cloned();
+        Verdict::from_outcome(outcome, Verdict::Continue)
+    }
+
+    fn next_plan(
+        &mut self,
+        key: &ObjectKey,
+        verdict: Verdict,
+        _: &mut Recorder,
+        ctx: &mut Ctx<'_>,
+    ) -> Plan {
+        let lookup = self.lookups.remove(key).filter(|_| verdict == Verdict::Continue);
+        let Some(Lookup { secret, account }) = lookup else { return Plan::none() };
+
+        match account {
+            Some(account) if owns(&account, &secret) => self.fill_in(&secret, &account, ctx),
+            _ => Plan::call(deletion_by_uid(Kind::Secret, &secret.metadata, ctx)),
+        }
     }
 
     fn clone_box(&self) -> Box<dyn Controller> {
         Box::new(self.clone())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use podlab_client::{EffectBuffer, Identity, Payload, Response, Status, User};
+    use podlab_engine::trace::Recording;
+    use podlab_engine::{CauseId, Seed, SimTime, Trace};
+
+    /// The verbs of the requests for a Secret whose ServiceAccount is not in the cache.
+    fn verbs_after(lookup: &Outcome) -> Vec<Verb> {
+        let identity = Identity {
+            actor: "test".into(),
+            user: User::new("test", &[]).into(),
+            agent: "test".into(),
+            host: "test".into(),
+        };
+        let ctx = &mut Ctx {
+            now: SimTime::ZERO,
+            cause: CauseId::NONE,
+            random: &mut Seed(1).stream("test"),
+            trace: &mut Trace::new(Recording::On),
+            identity: &identity,
+            desk: &mut EffectBuffer::default(),
+        };
+        let recorder = &mut Recorder::new("test");
+        let secret = Arc::new(Secret::default());
+        let key = key_of(Kind::Secret, &secret.metadata);
+
+        let mut controller = TokensController::new(&Options::default());
+        let first = controller.look_up(&secret, "robot", ctx);
+        let verdict = controller.on_outcome(&key, &first.stages[0][0], lookup, recorder, ctx);
+        let second = controller.next_plan(&key, verdict, recorder, ctx);
+        first.stages.iter().chain(&second.stages).flatten().map(|call| call.request.verb).collect()
+    }
+
+    #[test]
+    fn a_token_is_deleted_only_if_the_server_lacks_its_account() {
+        let payload = Payload::Object(ServiceAccount::default().into());
+        let found = Ok(Response { payload, warnings: Vec::new(), is_new: false });
+        assert_eq!(verbs_after(&found), [Verb::Get, Verb::Update]);
+
+        let missing = Err(Status::not_found(Kind::ServiceAccount, "robot").into());
+        assert_eq!(verbs_after(&missing), [Verb::Get, Verb::Delete]);
     }
 }
