@@ -4,6 +4,7 @@
 //! `component-helpers/auth/rbac/validation/policy_compact.go`.
 
 use podlab_apiserver::authorization::rbac::escalation::{break_down_rule, compact};
+use podlab_engine::Sort;
 use podlab_model::authorization::SubjectRulesReviewStatus;
 use podlab_model::rbac::PolicyRule;
 use podlab_printers::tabwriter::TableWriter;
@@ -26,7 +27,7 @@ pub(super) fn table(status: &SubjectRulesReviewStatus, with_header: bool) -> Str
 
     let rules: Vec<PolicyRule> = resources.chain(paths).collect();
     let mut rules = compact(rules.iter().flat_map(break_down_rule).collect());
-    rules.sort_by_key(sort_key);
+    rules.stable_sort_by_key(sort_key);
 
     let header = HEADER.map(str::to_owned).to_vec();
     let rows: Vec<Vec<String>> =
@@ -45,22 +46,21 @@ fn row(rule: &PolicyRule) -> Vec<String> {
 
 /// `deployments.apps/scale`.
 fn resource(rule: &PolicyRule) -> String {
-    let first = |texts: &Option<Vec<String>>| {
-        texts.as_ref().and_then(|texts| texts.first().cloned()).unwrap_or_default()
-    };
     let resource = first(&rule.resources);
     let group = first(&rule.api_groups);
-    let (name, subresource) = resource
-        .split_once('/')
-        .map_or((resource.as_str(), None), |(name, subresource)| (name, Some(subresource)));
 
+    // The group stands between the resource and its subresource.
+    let (name, subresource) = resource.split_at(resource.find('/').unwrap_or(resource.len()));
     let dot = if group.is_empty() { "" } else { "." };
-    let subresource = subresource.map(|subresource| format!("/{subresource}")).unwrap_or_default();
     format!("{name}{dot}{group}{subresource}")
 }
 
+fn first(texts: &Option<Vec<String>>) -> &str {
+    texts.iter().flatten().next().map_or("", String::as_str)
+}
+
 /// `[get list]`, as Go prints lists.
-fn go_list(texts: &[String]) -> String {
+pub(super) fn go_list(texts: &[String]) -> String {
     format!("[{}]", texts.join(" "))
 }
 
