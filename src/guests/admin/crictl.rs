@@ -2,7 +2,7 @@
 
 use regex::Regex;
 
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort};
 use podlab_machine::cri::{ContainerState, SignalSender};
 use podlab_machine::guest::Context;
 use podlab_machine::kernel::{Container, Sandbox};
@@ -96,7 +96,9 @@ fn ps(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String
             name.as_ref().is_none_or(|name| name.is_match(&container.config.name))
         })
         .collect();
-    found.sort_by_key(|(_, container)| std::cmp::Reverse((container.created_at, container.id)));
+    found.stable_sort_by_key(|(_, container)| {
+        std::cmp::Reverse((container.created_at, container.id))
+    });
 
     if arguments.letters.contains('q') {
         let ids: String =
@@ -137,7 +139,7 @@ fn ps(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String
 
 fn pods(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String> {
     let mut found: Vec<&Sandbox> = sandboxes(context).collect();
-    found.sort_by_key(|sandbox| std::cmp::Reverse((sandbox.created_at, sandbox.id)));
+    found.stable_sort_by_key(|sandbox| std::cmp::Reverse((sandbox.created_at, sandbox.id)));
 
     if arguments.letters.contains('q') {
         let ids: String = found.iter().map(|sandbox| format!("{}\n", sandbox.id)).collect();

@@ -4,11 +4,9 @@
 //! **Simplified:** objects are kept in memory instead of in etcd, and only their metadata is
 //! validated. There are no watches, and only merge patches.
 
-use std::collections::BTreeMap;
-
 use serde_json::{Value, json};
 
-use podlab_engine::{Seed, SimTime};
+use podlab_engine::{Seed, SimTime, SortedMap};
 use podlab_guest_common::server::{LATENCY, not_found, reply};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId};
 use podlab_machine::guest::{Guest, GuestContext, Reply};
@@ -25,7 +23,7 @@ type Answer = (u16, Value);
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct SampleApiServer {
-    objects: BTreeMap<Key, Value>,
+    objects: SortedMap<Key, Value>,
     revision: u64,
 }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_machine::cri::HttpRequest;
 use podlab_machine::http::url_decode;
 use podlab_machine::kernel::Kernel;
@@ -16,7 +17,7 @@ pub struct Scope {
     env: Arc<Variables>,
     hostname: Arc<str>,
     ip: String,
-    request: BTreeMap<&'static str, String>,
+    request: SortedMap<&'static str, String>,
     query: BTreeMap<String, String>,
 }
 

@@ -1,16 +1,15 @@
 //! The names that a server resolves once, when it loads its configuration.
 
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap};
 use podlab_guest_common::resolve::{Resolution, Resolver, resolve_locally};
 use podlab_machine::cri::resolved_address;
 use podlab_machine::guest::GuestContext;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Addresses {
-    known: BTreeMap<String, IpAddr>,
+    known: SortedMap<String, IpAddr>,
     resolver: Option<Box<Resolver>>,
 }
 

@@ -1,7 +1,8 @@
 //! Counts what trees of files take of the host's memory.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
+
+use podlab_engine::SortedSet;
 
 use super::tree::{Content, Directory, File, Node};
 
@@ -14,7 +15,7 @@ const SHARED_BYTES_MIN: usize = 4 << 10;
 #[derive(Debug, Default)]
 pub struct Census {
     /// Addresses; they are only compared, so the result does not depend on them.
-    seen: BTreeSet<usize>,
+    seen: SortedSet<usize>,
     bytes: u64,
     entries: u64,
 }

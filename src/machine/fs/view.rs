@@ -1,7 +1,6 @@
 //! A container's view of the file system: its root with volumes mounted over it, and path
 //! resolution.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::errno::Errno;
@@ -10,7 +9,7 @@ use super::tree::{Directory, File, Node};
 use super::volume::Volumes;
 use crate::cri::{Mount, MountSource, VolumeHandle};
 use crate::security::Confinement;
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedSet};
 
 /// Links followed before giving up; Linux allows 40.
 const LINKS_MAX: usize = 40;
@@ -417,7 +416,7 @@ impl View<'_> {
         let here = self.parts(path);
 
         // A mount point is listed even if the folder below it has no such entry.
-        let mut names: BTreeSet<Arc<str>> = BTreeSet::new();
+        let mut names: SortedSet<Arc<str>> = SortedSet::new();
         for mount in self.mounts {
             let point = path::parts("/", &mount.path);
             if point.len() > here.len() && point.starts_with(&here) {

@@ -1,12 +1,10 @@
 //! The registry, in which the kernel finds the code behind an executable file.
 
-use std::collections::BTreeMap;
-
 use super::{CommandError, Context, Finished, Guest, GuestContext, Step};
 use crate::image::executable::{Executable, Flavour};
 use crate::image::spec::BuiltinKind;
 use crate::kernel::environment::Variables;
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap};
 
 /// The exit code of a file that cannot be executed.
 const CANNOT_EXECUTE: i32 = 126;
@@ -16,7 +14,7 @@ const CANNOT_EXECUTE: i32 = 126;
 pub struct Registry {
     load: Load,
     start_builtin: StartBuiltin,
-    commands: BTreeMap<&'static str, Command>,
+    commands: SortedMap<&'static str, Command>,
 }
 
 /// Makes the guest of a new process.
@@ -72,7 +70,7 @@ pub enum Run {
 impl Registry {
     #[must_use]
     pub fn new(load: Load, start_builtin: StartBuiltin) -> Self {
-        Self { load, start_builtin, commands: BTreeMap::new() }
+        Self { load, start_builtin, commands: SortedMap::new() }
     }
 
     /// Adds tools, which replace those of the same names.

@@ -1,8 +1,9 @@
 //! The catalogue: every image that exists in the simulated registries, shared by all machines.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_engine::hex;
 use sha2::{Digest, Sha256};
 
@@ -49,7 +50,7 @@ pub struct Image {
 /// All images of all registries, with the guests that run in them. A clone is cheap.
 #[derive(Clone, Debug, Default)]
 pub struct Catalogue {
-    repositories: Arc<BTreeMap<String, Repository>>,
+    repositories: Arc<SortedMap<String, Repository>>,
     /// What unknown images are made from; they are missing without it.
     stand_in: Option<Arc<Source>>,
     guests: Arc<Registry>,
@@ -59,7 +60,7 @@ pub struct Catalogue {
 
 #[derive(Clone, Debug, Default)]
 struct Repository {
-    listed: BTreeMap<String, Lazy<Arc<Image>>>,
+    listed: SortedMap<String, Lazy<Arc<Image>>>,
     /// In the order in which they were added; the last that has a tag wins.
     sources: Vec<Arc<Source>>,
 }

@@ -1,12 +1,12 @@
 //! One machine's image store and its image pulls.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 use super::catalogue::{Catalogue, Image};
 use super::reference::Reference;
 use crate::cri::{Credentials, PullId, Registries, RegistryState};
-use podlab_engine::{CauseId, SimDuration, SimTime};
+use podlab_engine::{CauseId, SimDuration, SimTime, SortedMap};
 
 /// The time to fetch a manifest; typical of public registries.
 const RESOLVE_DURATION: SimDuration = SimDuration::from_millis(350);
@@ -29,7 +29,7 @@ pub struct Pull {
 /// The images of one machine.
 #[derive(Clone, Debug, Default)]
 pub struct Store {
-    images: BTreeMap<String, Arc<Image>>,
+    images: SortedMap<String, Arc<Image>>,
     /// Pulls that wait behind another one.
     pub waiting: VecDeque<Pull>,
     pub running: Vec<Pull>,

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
+use podlab_engine::SortedMap;
+
 use crate::cri::ContainerConfig;
 use crate::image::Image;
 use crate::image::catalogue::DEFAULT_PATH;
@@ -61,7 +63,7 @@ impl Variables {
             Self::Own(own) => Box::new(own.iter().map(|(name, value)| (name.as_str(), value))),
             Self::Container { config, image, hostname } => {
                 let inherited = image.spec.env.iter().chain(config.service_env.iter());
-                let mut all: BTreeMap<&str, &String> = defaults(config, image, hostname).into();
+                let mut all: SortedMap<&str, &String> = defaults(config, image, hostname).into();
                 all.extend(inherited.map(|(name, value)| (name.as_str(), value)));
                 all.extend(config.env.iter().map(|(name, value)| (name.as_str(), value)));
                 Box::new(all.into_iter())

@@ -8,7 +8,7 @@ use std::net::{IpAddr, Ipv4Addr};
 use sha2::{Digest, Sha256};
 
 use super::Kernel;
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort};
 
 /// Pods reach themselves through a Service with every network plugin.
 pub const HAIRPIN_MODE: &str = "hairpin-veth";
@@ -94,7 +94,7 @@ impl Kernel<'_> {
             Some(Veth { name, pod })
         });
         let mut veths: Vec<_> = veths.collect();
-        veths.sort_by_key(|veth| veth.pod);
+        veths.stable_sort_by_key(|veth| veth.pod);
         veths
     }
 

@@ -7,12 +7,10 @@
 //! **Simplified.** A throttled container loses the time it did not get; its responses are not
 //! delayed. Weights are flat, without the QoS and Pod cgroup hierarchy.
 
-use std::collections::BTreeMap;
-
 use super::Machine;
 use crate::cri::ContainerId;
 use crate::kernel::Sandbox;
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort, SortedMap};
 
 /// The weight of a container that requests nothing. Source: `MinShares` of `pkg/kubelet/cm`, 2
 /// of 1024.
@@ -24,7 +22,7 @@ const WEIGHT_MAX: u64 = 256_000;
 #[derive(Clone, Debug, Default)]
 pub(super) struct CpuAccounts {
     settled_at: SimTime,
-    containers: BTreeMap<ContainerId, Account>,
+    containers: SortedMap<ContainerId, Account>,
     /// All that the machine has ever granted.
     machine: u64,
     /// The share of the capacity that is lost to heat.
@@ -112,9 +110,9 @@ impl Machine {
 }
 
 /// The CPU time that each container of a sandbox has demanded since it started.
-fn demanded(sandbox: &Sandbox, now: SimTime) -> BTreeMap<ContainerId, u64> {
+fn demanded(sandbox: &Sandbox, now: SimTime) -> SortedMap<ContainerId, u64> {
     let started = sandbox.containers.values().filter(|container| container.started_at.is_some());
-    let mut demanded: BTreeMap<_, _> =
+    let mut demanded: SortedMap<_, _> =
         started.map(|container| (container.id, container.exited_cpu_micros)).collect();
     for process in sandbox.processes.values().filter(|process| process.is_alive()) {
         if let Some(demanded) = process.container.and_then(|id| demanded.get_mut(&id)) {
@@ -133,7 +131,7 @@ fn cpu_time(micros: u64, milli: u64) -> u64 {
 /// others.
 fn grant(mut demands: Vec<Demand>, mut left: u64) -> Vec<(ContainerId, u64)> {
     // Ascending by demand per weight, cross-multiplied to avoid fractions.
-    demands.sort_by(|one, two| {
+    demands.stable_sort_by(|one, two| {
         let one_side = u128::from(one.micros) * u128::from(two.weight);
         let two_side = u128::from(two.micros) * u128::from(one.weight);
         one_side.cmp(&two_side).then(one.id.cmp(&two.id))
@@ -164,7 +162,7 @@ mod tests {
             weight: *weight,
         };
         let mut granted = grant((0..).zip(demands).map(demand).collect(), left);
-        granted.sort_unstable();
+        granted.stable_sort();
         granted.into_iter().map(|(_, micros)| micros).collect()
     }
 

@@ -4,10 +4,9 @@
 //! to have stored much, so an idle machine costs nothing, and a limit is passed by a few MiB before
 //! it takes effect.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_engine::{CauseId, SimTime};
+use podlab_engine::{CauseId, SimTime, SortedMap};
 use podlab_model::limits::Limit;
 
 use super::Machine;
@@ -29,7 +28,7 @@ const VICTIM_BYTES_MIN: u64 = 512 << 10;
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
     nodes: u64,
-    machines: BTreeMap<Arc<str>, Footprint>,
+    machines: SortedMap<Arc<str>, Footprint>,
     total: Footprint,
     /// Files on disks that no machine has mounted.
     detached_bytes: u64,

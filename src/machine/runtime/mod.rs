@@ -18,7 +18,6 @@ pub mod usage;
 pub mod volumes;
 
 use std::borrow::Borrow;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use cpu::CpuAccounts;
@@ -31,7 +30,7 @@ use super::image::store::Store;
 use super::kernel::process::HostPid;
 use super::kernel::shared::{Shared, Timer};
 use super::kernel::{Kernel, Sandbox};
-use podlab_engine::{SimTime, VecMap, fnv};
+use podlab_engine::{SimTime, SortedMap, VecMap, fnv};
 
 /// One simulated host.
 ///
@@ -51,11 +50,11 @@ pub struct Machine {
     /// The hash of the UID of each sandbox's Pod, to find it without reading the others.
     pod_hashes: VecMap<SandboxId, u64>,
     containers: VecMap<ContainerId, SandboxId>,
-    execs: BTreeMap<ExecId, SandboxId>,
-    sockets: BTreeMap<SocketId, SandboxId>,
-    outgoing_requests: BTreeMap<OutgoingId, SandboxId>,
+    execs: SortedMap<ExecId, SandboxId>,
+    sockets: SortedMap<SocketId, SandboxId>,
+    outgoing_requests: SortedMap<OutgoingId, SandboxId>,
     /// The machine's own connections to other addresses, and when each began.
-    dialled: BTreeMap<OutgoingId, SimTime>,
+    dialled: SortedMap<OutgoingId, SimTime>,
     is_on: bool,
     /// Whether a container has seen the cgroups of Pods in the machine's files.
     has_host_cgroups: bool,
@@ -90,10 +89,10 @@ impl Machine {
             sandboxes: VecMap::new(),
             pod_hashes: VecMap::new(),
             containers: VecMap::new(),
-            execs: BTreeMap::new(),
-            sockets: BTreeMap::new(),
-            outgoing_requests: BTreeMap::new(),
-            dialled: BTreeMap::new(),
+            execs: SortedMap::new(),
+            sockets: SortedMap::new(),
+            outgoing_requests: SortedMap::new(),
+            dialled: SortedMap::new(),
             is_on: true,
             has_host_cgroups: false,
             boots: 0,
@@ -164,6 +163,12 @@ impl Machine {
         id: SandboxId,
         act: impl FnOnce(&mut Kernel<'_>),
     ) {
+        // There are dozens of callers, and the work is compiled only once for all of them.
+        let mut act = Some(act);
+        self.run_kernel(now, id, &mut |kernel| act.take().expect("it is called once")(kernel));
+    }
+
+    fn run_kernel(&mut self, now: SimTime, id: SandboxId, act: &mut dyn FnMut(&mut Kernel<'_>)) {
         // `ps` and `crictl` in such a Pod see the whole machine. They get a snapshot of it.
         if self.sandboxes.get(&id).is_some_and(|sandbox| sandbox.config.host_pid) {
             let others = self.sandboxes.iter().filter(|(other, _)| **other != id);

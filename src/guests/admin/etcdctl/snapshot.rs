@@ -2,6 +2,7 @@
 
 use super::membership::peer_address;
 use super::with_view;
+use podlab_engine::Sort;
 use podlab_machine::data::etcd::{DATABASE_FILE, Database, Restore, Snapshot};
 use podlab_machine::fs::{Errno, View};
 use podlab_machine::guest::{CommandError, format_time, unix_millis};
@@ -51,7 +52,7 @@ impl RestoreOptions {
 
         let mut peers =
             members().map(|(_, url)| peer_address(url)).collect::<Result<Vec<_>, _>>()?;
-        peers.sort();
+        peers.stable_sort();
         peers.dedup();
         let data_dir = flag("data-dir").unwrap_or_else(|| format!("{name}.etcd"));
         Ok(Self { file: (*file).to_owned(), data_dir, peers, bump: (bump > 0).then_some(bump) })

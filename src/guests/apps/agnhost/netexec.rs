@@ -1,13 +1,12 @@
 //! `agnhost netexec`: an HTTP and UDP server that tells about itself, calls other servers and runs
 //! commands.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::json;
 
 use super::{CLIENT_TIMEOUT, Flags, dial_error, load_certificate};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_guest_common::calls::Calls;
 use podlab_guest_common::server::{LATENCY, Started, reply};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId, UDP};
@@ -43,7 +42,7 @@ struct Dial {
     request: HttpRequest,
     tries_left: u32,
     /// Under `responses` and `errors`.
-    results: BTreeMap<&'static str, Vec<String>>,
+    results: SortedMap<&'static str, Vec<String>>,
 }
 
 #[derive(Clone, Debug)]
@@ -91,7 +90,7 @@ impl Guest for Netexec {
             "/echo" => reply(value("code").parse().unwrap_or(200), value("msg")),
             "/header" if value("key").is_empty() => reply(
                 200,
-                json!(BTreeMap::from_iter(
+                json!(SortedMap::from_iter(
                     request.headers.iter().map(|(name, value)| (name, [value]))
                 ))
                 .to_string(),
@@ -187,7 +186,7 @@ impl Netexec {
         };
 
         self.continue_dial(
-            Dial { socket, server, request, tries_left, results: BTreeMap::new() },
+            Dial { socket, server, request, tries_left, results: SortedMap::new() },
             ctx,
         );
         None

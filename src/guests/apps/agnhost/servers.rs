@@ -1,7 +1,6 @@
 //! The small servers of agnhost: `porter`, `serve-hostname` and `nettest`.
 
-use std::collections::BTreeMap;
-
+use podlab_engine::SortedMap;
 use serde_json::{Value, json};
 
 use super::{Flags, json_reply, load_certificate};
@@ -13,13 +12,13 @@ use podlab_machine::http::split_target;
 /// Answers on each port with the value of a variable.
 #[derive(Clone, Debug)]
 struct Porter {
-    bodies: BTreeMap<u16, String>,
+    bodies: SortedMap<u16, String>,
     is_json: bool,
 }
 
 pub(super) fn start_porter(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
     let env = ctx.env();
-    let mut bodies = BTreeMap::new();
+    let mut bodies = SortedMap::new();
     for (name, body) in env.iter() {
         let secure = name.strip_prefix("SERVE_TLS_PORT_");
         let Some(Ok(port)) = secure.or(name.strip_prefix("SERVE_PORT_")).map(str::parse) else {
@@ -98,7 +97,7 @@ impl Guest for ServeHostname {
 /// Counts who has written to it. It does not look for peers.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Nettest {
-    received: BTreeMap<String, u64>,
+    received: SortedMap<String, u64>,
 }
 
 impl Guest for Nettest {

@@ -1,9 +1,8 @@
 //! Expressions of short scripts. `None` always means that something is not modelled, exceptions
 //! included.
 
-use std::collections::BTreeMap;
-
 use super::lexer::Tokens;
+use podlab_engine::SortedMap;
 use podlab_machine::image::spec::BuiltinKind;
 use podlab_machine::kernel::container::Environment;
 
@@ -13,7 +12,7 @@ const OPERATORS: [&[&str]; 3] =
 /// The longest string; podlab's own limit.
 const TEXT_MAX: usize = 4_096;
 
-pub(super) type Variables = BTreeMap<String, Datum>;
+pub(super) type Variables = SortedMap<String, Datum>;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Datum {

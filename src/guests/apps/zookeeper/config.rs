@@ -1,7 +1,6 @@
 //! `zoo.cfg` and `myid`.
 
-use std::collections::BTreeMap;
-
+use podlab_engine::SortedMap;
 use podlab_machine::guest::GuestContext;
 
 #[derive(Clone, Debug)]
@@ -10,7 +9,7 @@ pub(super) struct Config {
     pub(super) client_port: u16,
     pub(super) data_dir: String,
     /// Empty for a standalone server.
-    pub(super) members: BTreeMap<u32, Member>,
+    pub(super) members: SortedMap<u32, Member>,
     /// `4lw.commands.whitelist`
     pub(super) allowed_words: String,
 }
@@ -25,14 +24,14 @@ pub(super) struct Member {
 impl Config {
     pub(super) fn read(file: &str, ctx: &mut GuestContext<'_, '_>) -> Result<Self, String> {
         let text = ctx.read_text(file).map_err(|_| format!("{file} file is missing"))?;
-        let values: BTreeMap<&str, &str> = text
+        let values: SortedMap<&str, &str> = text
             .lines()
             .filter_map(|line| line.split_once('='))
             .map(|(name, value)| (name.trim(), value.trim()))
             .collect();
         let data_dir = (*values.get("dataDir").ok_or("dataDir is not set")?).to_owned();
 
-        let mut members = BTreeMap::new();
+        let mut members = SortedMap::new();
         let mut client_port = values.get("clientPort").copied();
         for (id, value) in values
             .iter()

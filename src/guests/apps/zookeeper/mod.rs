@@ -6,14 +6,13 @@ pub(crate) mod cli;
 mod config;
 mod tree;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
 use self::config::Config;
 use crate::zookeeper::tree::{PROTOCOL, Response, Tree};
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedMap};
 use podlab_guest_common::calls::Calls;
 use podlab_guest_common::connection::Received;
 use podlab_guest_common::json::to_json;
@@ -37,7 +36,7 @@ struct Zookeeper {
     leader: Option<u32>,
     /// What has been saved and told to the others.
     published: Option<Status>,
-    peers: BTreeMap<u32, Peer>,
+    peers: SortedMap<u32, Peer>,
     /// Writes that wait for a majority, with their transactions.
     proposals: Vec<(SocketId, u64, Response)>,
     forwarded: Calls<SocketId>,

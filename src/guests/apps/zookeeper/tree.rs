@@ -2,8 +2,7 @@
 //!
 //! **Not modelled.** Ephemeral nodes, watches and access control.
 
-use std::collections::BTreeMap;
-
+use podlab_engine::SortedMap;
 use serde::{Deserialize, Serialize};
 
 use podlab_machine::guest::format_time;
@@ -23,7 +22,7 @@ pub(crate) type Response = Result<String, String>;
 pub(crate) struct Tree {
     /// The last transaction: the epoch of its leader in the upper half, a count in the lower.
     pub(crate) zxid: u64,
-    nodes: BTreeMap<String, Node>,
+    nodes: SortedMap<String, Node>,
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]

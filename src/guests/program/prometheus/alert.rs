@@ -2,12 +2,11 @@
 //!
 //! Models `rules/alerting.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::query::Query;
 use super::series::{Labels, NAME};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 
 /// How many resolved alerts are retained.
 const RESOLVED_MAX: usize = 500;
@@ -57,7 +56,7 @@ impl AlertInstance {
 /// All alerts of a process.
 #[derive(Clone, Debug, Default)]
 pub struct Alerts {
-    active: BTreeMap<(Arc<str>, Labels), AlertInstance>,
+    active: SortedMap<(Arc<str>, Labels), AlertInstance>,
     resolved: Vec<AlertInstance>,
 }
 
@@ -81,7 +80,7 @@ impl Alerts {
         now: SimTime,
     ) -> Vec<AlertInstance> {
         let mut changed = Vec::new();
-        let mut seen = std::collections::BTreeSet::new();
+        let mut seen = SortedSet::new();
         for (mut labels, value) in result {
             labels.remove(NAME);
             let added: Labels = rule

@@ -2,14 +2,12 @@
 //!
 //! Models `web/api/v1` and `cmd/promtool`.
 
-use std::collections::BTreeMap;
-
 use serde_json::{Value as Json, json};
 
 use super::evaluate::Value;
 use super::monitor::Monitor;
 use super::series::{Labels, NAME};
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort, SortedMap, SortedSet};
 use podlab_machine::http::url_decode;
 use podlab_model::time;
 
@@ -64,8 +62,8 @@ impl Monitor {
 
     /// The metrics and labels with the highest cardinality.
     fn tsdb_status(&self) -> Json {
-        let mut metrics: BTreeMap<&str, usize> = BTreeMap::new();
-        let mut values: BTreeMap<&str, std::collections::BTreeSet<&str>> = BTreeMap::new();
+        let mut metrics: SortedMap<&str, usize> = SortedMap::new();
+        let mut values: SortedMap<&str, SortedSet<&str>> = SortedMap::new();
         for (name, value) in self.store.labels().flatten() {
             if &**name == NAME {
                 *metrics.entry(value).or_default() += 1;
@@ -73,9 +71,9 @@ impl Monitor {
             values.entry(name).or_default().insert(value);
         }
 
-        let largest = |all: BTreeMap<&str, usize>| {
+        let largest = |all: SortedMap<&str, usize>| {
             let mut all: Vec<_> = all.into_iter().collect();
-            all.sort_by_key(|(name, count)| (std::cmp::Reverse(*count), *name));
+            all.stable_sort_by_key(|(name, count)| (std::cmp::Reverse(*count), *name));
             all.into_iter()
                 .take(TOP_COUNT)
                 .map(|(name, value)| json!({"name": name, "value": value}))
@@ -124,7 +122,7 @@ fn format_unix_seconds(now: SimTime) -> String {
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-fn label_map(labels: &Labels) -> BTreeMap<&str, &str> {
+fn label_map(labels: &Labels) -> SortedMap<&str, &str> {
     labels.iter().map(|(name, value)| (&**name, &**value)).collect()
 }
 

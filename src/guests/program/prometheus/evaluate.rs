@@ -2,13 +2,12 @@
 //!
 //! Models `promql/engine.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::function;
 use super::query::{Aggregate, Binary, Group, Matcher, Operator, Query};
 use super::series::{Labels, NAME, Store};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
 
 /// A query result.
 #[derive(Clone, Debug, PartialEq)]
@@ -137,7 +136,7 @@ fn absent_labels(query: &Query) -> Labels {
 }
 
 fn quantiles(share: f64, buckets: Vec<(Labels, f64)>) -> Vec<(Labels, f64)> {
-    let mut groups: BTreeMap<Labels, Vec<(f64, f64)>> = BTreeMap::new();
+    let mut groups: SortedMap<Labels, Vec<(f64, f64)>> = SortedMap::new();
     for (labels, value) in buckets {
         let mut labels = drop_name(labels);
         let Some(bound) = labels.remove("le") else { continue };
@@ -163,7 +162,7 @@ fn group_key(labels: &Labels, group: &Group) -> Labels {
 
 fn eval_aggregate(aggregate: &Aggregate, store: &Store, now: SimTime) -> Result<Value, String> {
     let all = eval_vector(&aggregate.expr, store, now)?;
-    let mut groups: BTreeMap<Labels, Vec<(Labels, f64)>> = BTreeMap::new();
+    let mut groups: SortedMap<Labels, Vec<(Labels, f64)>> = SortedMap::new();
     for (labels, value) in all {
         groups.entry(group_key(&labels, &aggregate.group)).or_default().push((labels, value));
     }
@@ -172,7 +171,7 @@ fn eval_aggregate(aggregate: &Aggregate, store: &Store, now: SimTime) -> Result<
     if let Some(first) = &aggregate.param {
         let count = eval_scalar(first, store, now)?.max(0.0) as usize;
         let largest = groups.into_values().flat_map(|mut members| {
-            members.sort_by(|one, two| two.1.total_cmp(&one.1));
+            members.stable_sort_by(|one, two| two.1.total_cmp(&one.1));
             members.truncate(count);
             members
         });
@@ -272,14 +271,14 @@ fn match_vectors(
         return Ok(Value::Vector(kept));
     }
 
-    let mut others: BTreeMap<Labels, f64> = BTreeMap::new();
+    let mut others: SortedMap<Labels, f64> = SortedMap::new();
     for (labels, value) in &right {
         if others.insert(key(labels), *value).is_some() {
             return Err("found duplicate series for the match group on the right hand-side of the operation".into());
         }
     }
 
-    let mut seen = std::collections::BTreeSet::new();
+    let mut seen = SortedSet::new();
     let mut results = Vec::new();
     for (labels, value) in left {
         let group = key(&labels);

@@ -3,7 +3,7 @@
 //! Models `promql/functions.go`. `extrapolatedRate` is reproduced exactly because `rate` is so
 //! widely used.
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, Sort};
 
 /// (name, takes a range vector)
 const FUNCTIONS: [(&str, bool); 15] = [
@@ -113,7 +113,7 @@ fn extrapolated_rate(
 /// `promql/quantile.go`.
 #[must_use]
 pub fn quantile(share: f64, mut buckets: Vec<(f64, f64)>) -> Option<f64> {
-    buckets.sort_by(|one, two| one.0.total_cmp(&two.0));
+    buckets.stable_sort_by(|one, two| one.0.total_cmp(&two.0));
     let (last, total) = *buckets.last()?;
     if buckets.len() < 2 || last != f64::INFINITY || total == 0.0 {
         return None;

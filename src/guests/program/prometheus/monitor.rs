@@ -1,6 +1,5 @@
 //! The state of one Prometheus process: configuration, series and alerts.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::alert::{AlertInstance, Alerts, Rule};
@@ -8,7 +7,7 @@ use super::configuration::{Configuration, Job, parse_rules};
 use super::evaluate::{Value, evaluate};
 use super::parse::parse;
 use super::series::{Labels, NAME, Store, labels};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::time;
 
 /// What a series in memory costs. Source: the measurements behind the sizing advice of Prometheus,
@@ -121,7 +120,7 @@ impl Monitor {
         round: Vec<(Job, Vec<ScrapeResult>)>,
         now: SimTime,
     ) -> (Vec<String>, Vec<AlertInstance>) {
-        let mut samples: BTreeMap<Labels, f64> = BTreeMap::new();
+        let mut samples: SortedMap<Labels, f64> = SortedMap::new();
         for (job, target) in round
             .into_iter()
             .flat_map(|(job, targets)| targets.into_iter().map(move |t| (job.clone(), t)))
@@ -154,7 +153,7 @@ impl Monitor {
         self.evaluate_rules(now)
     }
 
-    fn add_internal_series(&mut self, samples: &mut BTreeMap<Labels, f64>) {
+    fn add_internal_series(&mut self, samples: &mut SortedMap<Labels, f64>) {
         samples.extend(std::mem::take(&mut self.recorded));
         samples.insert(
             labels([(NAME, "prometheus_tsdb_head_series"), ("job", "prometheus")]),

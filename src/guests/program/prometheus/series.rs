@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use super::query::Matcher;
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 
 /// The label that holds the name of a metric.
 pub const NAME: &str = "__name__";
@@ -25,13 +25,13 @@ pub fn labels<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> Labels
 /// All series.
 #[derive(Clone, Debug, Default)]
 pub struct Store {
-    series: BTreeMap<Labels, VecDeque<Sample>>,
+    series: SortedMap<Labels, VecDeque<Sample>>,
 }
 
 impl Store {
     /// Appends one round of scrapes. Series that are missing from it are marked stale.
     pub fn append(&mut self, now: SimTime, samples: Vec<(Labels, f64)>) {
-        let scraped: BTreeMap<Labels, f64> = samples.into_iter().collect();
+        let scraped: SortedMap<Labels, f64> = samples.into_iter().collect();
         self.series.retain(|labels, samples| {
             if !scraped.contains_key(labels)
                 && samples.back().is_some_and(|(_, value)| value.is_some())

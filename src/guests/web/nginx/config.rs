@@ -1,8 +1,8 @@
 //! A configuration of nginx that has been checked.
 
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 
+use podlab_engine::SortedMap;
 use regex::{Regex, RegexBuilder};
 
 use super::rewrite::{condition, map_pattern};
@@ -22,7 +22,7 @@ const NOT_MODELLED: &str = "add allow auth autoindex dav deny empty fastcgi geo 
 pub(super) struct Config {
     pub(super) main: Directive,
     /// By their text, and whether they ignore case.
-    patterns: BTreeMap<(String, bool), Regex>,
+    patterns: SortedMap<(String, bool), Regex>,
     /// The names that must resolve before the configuration is used, each with the error if it does
     /// not.
     pub(super) hosts: Vec<(String, String)>,

@@ -8,14 +8,13 @@ mod route;
 mod syntax;
 mod workers;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use self::config::{Config, listen_port, listens_with, ports, upstream};
 use self::route::{Action, Route, State, error_page};
 use self::syntax::system_error;
 use super::addresses::{Addresses, is_loopback};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_guest_common::calls::Calls;
 use podlab_guest_common::connection::Received;
 use podlab_machine::cri::{Certificate, HttpRequest, HttpResponse, SocketId};
@@ -393,8 +392,8 @@ fn create_files(config: &Config, ctx: &mut GuestContext<'_, '_>) -> Result<(), S
 fn certificates(
     config: &Config,
     ctx: &mut GuestContext<'_, '_>,
-) -> Result<BTreeMap<u16, Certificate>, String> {
-    let mut found = BTreeMap::new();
+) -> Result<SortedMap<u16, Certificate>, String> {
+    let mut found = SortedMap::new();
     for server in config.servers() {
         for port in ports(server).filter(|port| listens_with(server, *port, "ssl")) {
             let named = server

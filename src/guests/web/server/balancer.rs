@@ -1,11 +1,9 @@
 //! The choice of a server from a pool, by weighted round robin, and the health checks that it rests
 //! on.
 
-use std::collections::BTreeMap;
-
 use super::super::addresses::Addresses;
 use super::settings::{Check, Member, Pool, Settings};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_guest_common::connection::Connection;
 use podlab_machine::cri::{HttpRequest, RAW_TCP};
 use podlab_machine::guest::GuestContext;
@@ -18,9 +16,9 @@ const INTERVAL_MIN: SimDuration = SimDuration::from_millis(100);
 pub(super) struct Balancer {
     pub(super) addresses: Addresses,
     /// By `pool/member`.
-    health: BTreeMap<String, Health>,
+    health: SortedMap<String, Health>,
     /// What each candidate of a choice is owed.
-    credits: BTreeMap<String, Vec<i64>>,
+    credits: SortedMap<String, Vec<i64>>,
 }
 
 #[derive(Clone, Debug, Default)]

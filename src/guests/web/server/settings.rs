@@ -1,22 +1,20 @@
 //! What the configurations of all these servers are read into: sites with rules, and pools of
 //! servers to pass requests to.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use regex::Regex;
 
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedMap, SortedSet};
 
 #[derive(Debug, Default)]
 pub(super) struct Settings {
     pub(super) sites: Vec<Site>,
-    pub(super) pools: BTreeMap<String, Pool>,
+    pub(super) pools: SortedMap<String, Pool>,
     /// The names that are resolved once, each with the error if it does not exist. Others are
     /// resolved for each request.
     pub(super) hosts: Vec<(String, String)>,
     pub(super) logs_requests: bool,
     /// Directives that would change responses; the user is told that they do not.
-    pub(super) not_modelled: BTreeSet<String>,
+    pub(super) not_modelled: SortedSet<String>,
 }
 
 /// A request goes to the first site of its port whose rule applies.

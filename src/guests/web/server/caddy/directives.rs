@@ -1,13 +1,12 @@
 //! The directives and matchers of a Caddyfile.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
 use super::super::lines::{Line, is_among};
 use super::super::settings::{
     ALWAYS, Action, Check, Condition, Member, NEVER, Pool, Rule, Settings, Text, Value,
 };
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, Sort, SortedMap};
 use podlab_machine::http::split_url;
 use podlab_machine::image::spec::parse_duration;
 
@@ -24,7 +23,7 @@ const HEALTH_INTERVAL: SimDuration = SimDuration::from_secs(30);
 pub(super) struct Reader<'a> {
     settings: &'a mut Settings,
     snippets: &'a [Line],
-    matchers: BTreeMap<String, Condition>,
+    matchers: SortedMap<String, Condition>,
 }
 
 fn placeholder(name: &str) -> Option<Value> {
@@ -67,7 +66,7 @@ fn header(words: &[&str], action: fn(String, Text) -> Action) -> Option<Action> 
 
 impl<'a> Reader<'a> {
     pub(super) fn new(settings: &'a mut Settings, snippets: &'a [Line]) -> Self {
-        Self { settings, snippets, matchers: BTreeMap::new() }
+        Self { settings, snippets, matchers: SortedMap::new() }
     }
 
     pub(super) fn block(&mut self, block: &[Line], is_sorted: bool) -> Result<Action, String> {
@@ -104,7 +103,9 @@ impl<'a> Reader<'a> {
                     usize::from(word.starts_with('@'))
                 }
             };
-            lines.sort_by_key(|line| (rank(line), Reverse(line.words.get(1).map_or(0, precision))));
+            lines.stable_sort_by_key(|line| {
+                (rank(line), Reverse(line.words.get(1).map_or(0, precision)))
+            });
         }
 
         let groups = lines.chunk_by(|one, other| rank(one) == rank(other)).map(|group| {

@@ -8,6 +8,7 @@ use super::Dialect;
 use super::lines::{self, DEPTH_MAX, Line, after};
 use super::settings::{ALWAYS, Condition, Rule, Settings, Site, Value};
 use crate::addresses::is_loopback;
+use podlab_engine::Sort;
 use podlab_guest_common::connection::Received;
 use podlab_guest_common::server::Started;
 use podlab_machine::cri::HttpResponse;
@@ -171,6 +172,6 @@ fn parse(blocks: Vec<Line>) -> Result<Settings, String> {
     }
 
     // Sites with a host name come before those that take any.
-    settings.sites.sort_by_key(|site| !matches!(site.rule.0, Condition::Matches(..)));
+    settings.sites.stable_sort_by_key(|site| !matches!(site.rule.0, Condition::Matches(..)));
     Ok(settings)
 }

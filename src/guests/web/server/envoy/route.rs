@@ -6,7 +6,7 @@ use serde_json::Value as Json;
 
 use super::super::settings::{Action, Condition, Pool, Rule, Settings, Text, Value};
 use super::{list, note_other_fields, number, string};
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, Sort};
 use podlab_machine::image::spec::parse_duration;
 
 /// Stands for `timeout: 0s`, which means none.
@@ -30,7 +30,7 @@ pub(super) fn read(config: &Json, settings: &mut Settings) -> Result<Action, Str
             Action::all([headers(host), Action::First(routes.collect::<Result<_, String>>()?)]);
         hosts.extend(list(&host["domains"]).iter().map(|domain| (string(domain), action.clone())));
     }
-    hosts.sort_by_key(|(domain, _)| (domain.contains('*'), Reverse(domain.len())));
+    hosts.stable_sort_by_key(|(domain, _)| (domain.contains('*'), Reverse(domain.len())));
     let rules = hosts.into_iter().map(|(domain, action)| {
         Rule(settings.glob(Value::Host, domain.split(':').next().unwrap_or(domain)), action)
     });

@@ -1,11 +1,11 @@
 //! HAProxy's conditions and the samples that they test.
 
-use std::collections::BTreeMap;
+use podlab_engine::SortedMap;
 
 use super::super::settings::{ALWAYS, Condition, NEVER, Settings, Text, Value};
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Acls(BTreeMap<String, Vec<Condition>>);
+pub(super) struct Acls(SortedMap<String, Vec<Condition>>);
 
 fn sample(name: &str) -> Option<Value> {
     Some(match name.trim_end_matches(')').split_once('(').unwrap_or((name, "")) {

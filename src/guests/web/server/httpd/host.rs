@@ -6,7 +6,7 @@ use super::super::settings::{
 };
 use super::syntax::{TUNING, begins_with_any, syntax_error};
 use super::{SERVER_ROOT, rewrite};
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, Sort};
 use podlab_machine::fs::path;
 use podlab_machine::http::split_url;
 
@@ -120,7 +120,7 @@ impl<'l> Host<'l> {
                 .try_for_each(|inner| self.directive(inner, Some(path), settings))?,
             ("<directory" | "<proxy", [path], _) => {
                 self.sections.push((format!("{}/", path.trim_end_matches('/')), &line.block));
-                self.sections.sort_by_key(|(path, _)| path.len());
+                self.sections.stable_sort_by_key(|(path, _)| path.len());
                 line.block.iter().try_for_each(|inner| self.directive(inner, None, settings))?;
             }
             ("require", ["all", _], _)

@@ -1,9 +1,8 @@
 //! The files of httpd: sections, includes, and which module each directive needs.
 
-use std::collections::BTreeSet;
-
 use super::super::lines::{self, DEPTH_MAX, Line};
 use super::SERVER_ROOT;
+use podlab_engine::SortedSet;
 use podlab_guest_common::glob::expand_path;
 use podlab_machine::fs::path;
 use podlab_machine::guest::GuestContext;
@@ -42,7 +41,7 @@ fn place(line: &Line) -> String {
 
 #[derive(Default)]
 pub(super) struct Reader {
-    modules: BTreeSet<String>,
+    modules: SortedSet<String>,
     files_read: usize,
 }
 
