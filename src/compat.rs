@@ -1,27 +1,49 @@
 //! `podlab::machine` as it was released: one module for the kernel and its guests, which are now
 //! crates of their own. podlab itself uses none of this.
+#![expect(deprecated, reason = "old items refer to each other")]
 
-use std::borrow::Borrow;
-use std::collections::BTreeSet;
 use std::ops::{Deref, DerefMut};
-use std::sync::Arc;
 
-use podlab_machine::image::{Image, ImageSpec, Reference};
+use podlab_engine::SimTime;
+use podlab_guests::compat::Catalogue;
+use podlab_machine::MachineConfig;
+use podlab_machine::fs::Directory;
+use podlab_machine::kernel::{self, HostPid, Timer};
 
 /// The computer under the kubelet, and what runs on it.
 pub mod machine {
-    pub use super::Catalogue;
     pub use podlab_guest_program::Monitors;
+    pub use podlab_guests::compat::Catalogue;
     pub use podlab_machine::*;
 
     /// Container images, defined as data.
     pub mod image {
-        pub use crate::compat::Catalogue;
+        pub use podlab_guests::compat::Catalogue;
         pub use podlab_machine::image::*;
 
         pub mod catalogue {
-            pub use crate::compat::Catalogue;
+            pub use podlab_guests::compat::Catalogue;
             pub use podlab_machine::image::catalogue::*;
+        }
+    }
+
+    /// The in-memory file system.
+    pub mod fs {
+        pub use podlab_machine::fs::*;
+
+        pub mod host {
+            pub use crate::compat::root_filesystem;
+        }
+    }
+
+    /// The simulated kernel.
+    pub mod kernel {
+        pub use crate::compat::Shared;
+        pub use podlab_machine::kernel::*;
+
+        pub mod shared {
+            pub use crate::compat::Shared;
+            pub use podlab_machine::kernel::shared::*;
         }
     }
 
@@ -79,104 +101,57 @@ pub mod machine {
     }
 }
 
-/// All images of all registries, with the guests that run in them.
+/// The files of a machine that has just been set up, with all of podlab's tools.
+#[deprecated(note = "use `Machine::host_files`")]
+#[must_use]
+pub fn root_filesystem(name: &str) -> Directory {
+    podlab_machine::fs::host::root_filesystem(name, &Catalogue::default())
+}
+
+/// The state that all sandboxes of a machine share, with all of podlab's guests.
 ///
-/// It adds the constructors that bring the guests along, which the kernel's own catalogue cannot
-/// have, and stands wherever that one is asked for.
+/// It adds the constructor that brings the guests along, which the kernel's own type cannot have,
+/// and stands wherever that one is asked for.
+#[deprecated(note = "use `Machine::with_main_process`, which lends a whole kernel")]
 #[derive(Clone, Debug)]
-pub struct Catalogue(podlab_machine::Catalogue);
+pub struct Shared(kernel::Shared);
 
-impl Catalogue {
-    /// The built-in images, parsed once.
-    ///
-    /// # Errors
-    /// Names the invalid file.
-    pub fn built_in() -> Result<Self, String> {
-        podlab_guests::catalogue().map(Self)
-    }
-
-    /// The JSON Schema of a catalogue file.
+impl Shared {
+    /// `first_id` separates this machine's ids from those of other machines.
     #[must_use]
-    pub fn schema() -> schemars::Schema {
-        podlab_machine::Catalogue::schema()
+    pub fn new(config: &MachineConfig, first_id: u64) -> Self {
+        Self(kernel::Shared::new(config, first_id, &Catalogue::default()))
     }
 
-    /// Reads a catalogue file.
-    ///
-    /// # Errors
-    /// The message includes the line or field path.
-    pub fn read(text: &str) -> Result<Vec<ImageSpec>, String> {
-        podlab_machine::Catalogue::read(text)
+    // `Deref` would find the following in a method call, but not by a path like `Shared::schedule`.
+
+    pub fn allocate_id(&mut self) -> u64 {
+        self.0.allocate_id()
     }
 
-    /// This catalogue with a stand-in for every unknown image of a plausible name.
-    #[must_use]
-    pub fn with_stand_ins(&self) -> Self {
-        Self(self.0.with_stand_ins())
-    }
-
-    // `Deref` would find the following in a method call, but not by a path like `Catalogue::get`.
-
-    /// See [`podlab_machine::Catalogue::overlay`].
-    ///
-    /// # Errors
-    /// If an image is invalid.
-    pub fn overlay(&mut self, specs: Vec<ImageSpec>) -> Result<(), String> {
-        self.0.overlay(specs)
+    pub fn allocate_pid(&mut self) -> HostPid {
+        self.0.allocate_pid()
     }
 
     #[must_use]
-    pub fn get(&self, reference: &Reference) -> Option<Arc<Image>> {
-        self.0.get(reference)
+    pub fn next_host_pid(&self) -> u32 {
+        self.0.next_host_pid()
     }
 
-    #[must_use]
-    pub fn has_repository(&self, name: &str) -> bool {
-        self.0.has_repository(name)
-    }
-
-    #[must_use]
-    pub fn has_registry(&self, registry: &str) -> bool {
-        self.0.has_registry(registry)
-    }
-
-    #[must_use]
-    pub fn registries(&self) -> BTreeSet<Arc<str>> {
-        self.0.registries()
-    }
-
-    pub fn iter(&self) -> impl Iterator<Item = &Arc<Image>> {
-        self.0.iter()
+    pub fn schedule(&mut self, at: SimTime, timer: Timer) {
+        self.0.schedule(at, timer);
     }
 }
 
-impl Default for Catalogue {
-    fn default() -> Self {
-        Self(podlab_machine::Catalogue::new(podlab_guests::registry()))
-    }
-}
-
-impl From<podlab_machine::Catalogue> for Catalogue {
-    fn from(catalogue: podlab_machine::Catalogue) -> Self {
-        Self(catalogue)
-    }
-}
-
-impl Borrow<podlab_machine::Catalogue> for Catalogue {
-    fn borrow(&self) -> &podlab_machine::Catalogue {
-        &self.0
-    }
-}
-
-impl Deref for Catalogue {
-    type Target = podlab_machine::Catalogue;
+impl Deref for Shared {
+    type Target = kernel::Shared;
 
     fn deref(&self) -> &Self::Target {
         &self.0
     }
 }
 
-impl DerefMut for Catalogue {
+impl DerefMut for Shared {
     fn deref_mut(&mut self) -> &mut Self::Target {
         &mut self.0
     }

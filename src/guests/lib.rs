@@ -18,6 +18,8 @@
 //! which images have it. A crate that stands higher adds its own with [`Registry::with_commands`],
 //! and makes a catalogue with [`Catalogue::new`].
 
+pub mod compat;
+
 use std::sync::OnceLock;
 
 use podlab_guest_program::Program;

@@ -1,16 +1,60 @@
-//! Names of earlier releases.
+//! Names and types of earlier releases, which podlab itself no longer uses.
+#![expect(deprecated, reason = "old items refer to each other")]
 
 use crate::Machine;
 use crate::cri::{MachineEventKind, SandboxId};
 use crate::fs::File;
+use crate::guest::{self, Guest};
 use crate::image::executable::Flavour;
 use crate::image::spec::DataServerKind;
+use crate::kernel::process::{Body, ExitStatus, WaitReason};
+use podlab_engine::SimTime;
 
 #[deprecated(note = "renamed to `MachineEventKind`")]
 pub type Happening = MachineEventKind;
 
 #[deprecated(note = "renamed to `image::spec::DataServerKind`")]
 pub type Kept = DataServerKind;
+
+/// The result of stepping a process, before [`guest::Step`] told `Again` from `Exec`.
+#[deprecated(note = "use `guest::Step`")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Step {
+    /// Blocked, with an optional deadline.
+    Wait(WaitReason, Option<SimTime>),
+    Exit(ExitStatus),
+    /// It must be stepped again.
+    Exec,
+}
+
+impl From<guest::Step> for Step {
+    fn from(step: guest::Step) -> Self {
+        match step {
+            guest::Step::Wait(reason, deadline) => Self::Wait(reason, deadline),
+            guest::Step::Exit(status) => Self::Exit(status),
+            guest::Step::Again | guest::Step::Exec => Self::Exec,
+        }
+    }
+}
+
+/// The former variants, as far as they were constructors. A pattern would have to name the guest.
+#[expect(non_snake_case, reason = "they stand in for variants")]
+impl Body {
+    #[deprecated(note = "use `Body::new`")]
+    pub fn Program(program: Box<impl Guest>) -> Self {
+        Self::Guest(program)
+    }
+
+    #[deprecated(note = "use `Body::new`")]
+    pub fn Shell(shell: Box<impl Guest>) -> Self {
+        Self::Guest(shell)
+    }
+
+    #[deprecated(note = "use `Body::new`")]
+    pub fn Tool(tool: Box<impl Guest>) -> Self {
+        Self::Guest(tool)
+    }
+}
 
 const COMMON_TOOLS: &str = "[ awk base64 basename cat chmod chown chroot cmp comm cp cut date dd \
     df diff dirname du echo egrep env expr fallocate false fgrep find fold \

@@ -20,7 +20,8 @@
 //! [`guest`], [`runtime`]. For the guests there are also one parser of [`options`], and [`http`] as
 //! text.
 
-mod compat;
+#[doc(hidden)]
+pub mod compat;
 pub mod cri;
 pub mod csi;
 pub mod data;

@@ -13,7 +13,7 @@ use podlab_machine::signal::Signal;
 
 impl Guest for Program {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
-        Program::step(self, ctx.host, ctx.kernel)
+        self.advance(ctx.host, ctx.kernel)
     }
 
     fn handles(&self, signal: Signal) -> Option<SignalOutcome> {

@@ -69,14 +69,17 @@ impl Program {
             Some(subcommand) => Arc::new(subcommand.clone()),
             None => Arc::clone(spec),
         };
-        Self { data: spec.keeps.map(data_server), ..Self::new(spec, now) }
+        let data = spec.keeps.map(data_server);
+        Self::with_data_server(spec, data, now)
     }
 
-    /// A program without a data server.
-    #[must_use]
-    pub fn new(spec: Arc<ProgramSpec>, now: SimTime) -> Self {
+    pub(super) fn with_data_server(
+        spec: Arc<ProgramSpec>,
+        data: Option<Box<dyn Guest>>,
+        now: SimTime,
+    ) -> Self {
         Self {
-            data: None,
+            data,
             spec,
             started_at: now,
             stage: Stage::New,
@@ -125,7 +128,7 @@ impl Program {
     }
 
     /// Runs until the program blocks or exits.
-    pub fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
+    pub(super) fn advance(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
         if self.stage == Stage::New {
             self.stage = Stage::Up;
             if let Some(status) = self.missing_environment(host, kernel) {

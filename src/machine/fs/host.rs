@@ -9,6 +9,7 @@ use std::sync::{Arc, OnceLock};
 use super::path;
 use super::tree::{Content, Directory, File, Meta, Node};
 use crate::guest::Registry;
+use crate::image::Catalogue;
 use crate::image::executable::{Dialect, Executable, Flavour, Tool};
 
 const SCRIPTS: [(&str, &str); 3] = [
@@ -49,9 +50,9 @@ const DIRECTORIES: [&str; 18] = [
 /// What `/etc/os-release` says; the version is the one that the node reports.
 const OS_RELEASE: &str = "PRETTY_NAME=\"Ubuntu 24.04.1 LTS\"\nNAME=\"Ubuntu\"\nVERSION_ID=\"24.04\"\nID=ubuntu\nID_LIKE=debian\n";
 
-/// The files of a machine that has just been set up, before its programs are installed.
+/// The files of a machine that has just been set up, with the tools of the catalogue's guests.
 #[must_use]
-pub fn root_filesystem(name: &str) -> Directory {
+pub fn root_filesystem(name: &str, catalogue: &Catalogue) -> Directory {
     static COMMON: OnceLock<Directory> = OnceLock::new();
     let mut root = COMMON.get_or_init(common_files).clone();
     for (file, text) in [
@@ -60,6 +61,9 @@ pub fn root_filesystem(name: &str) -> Directory {
     ] {
         root.put(&["etc", file], Node::File(File::new(text, 0o644))).expect("/etc is a directory");
     }
+
+    let programs = Node::Directory(catalogue.node_programs().clone());
+    root.put(&["usr", "bin"], programs).expect("/usr is a directory");
     root
 }
 
@@ -114,7 +118,7 @@ mod tests {
 
     #[test]
     fn a_machine_has_a_name_and_a_place_for_its_pods() {
-        let files = root_filesystem("node-1");
+        let files = root_filesystem("node-1", &Catalogue::default());
         let Some(Node::File(name)) = files.get(&["etc", "hostname"]) else { panic!("no name") };
         assert_eq!(**name.bytes(), *b"node-1\n");
         assert!(matches!(files.get(&["var", "lib", "kubelet", "pods"]), Some(Node::Directory(_))));

@@ -8,7 +8,7 @@ use super::limits::Restrictions;
 use super::process::HostPid;
 use super::sandbox::Sandbox;
 use crate::cri::{ExecId, MachineConfig, MachineEvent, PullId, SandboxId, SocketId};
-use crate::fs::{Directory, Disk, Node, Volumes, host};
+use crate::fs::{Directory, Disk, Volumes, host};
 use crate::guest::Registry;
 use crate::image::{Catalogue, Image};
 use crate::signal::Signal;
@@ -73,20 +73,20 @@ const SYSTEM_PIDS: u32 = 1_000;
 impl Shared {
     /// `first_id` separates this machine's ids from those of other machines.
     #[must_use]
-    pub fn new(config: &MachineConfig, first_id: u64) -> Self {
+    pub fn new(config: &MachineConfig, first_id: u64, catalogue: &Catalogue) -> Self {
         Self {
             name: Arc::clone(&config.name),
             processors: config.cpu_milli.div_ceil(1_000),
             agenda: Agenda::new(),
             events: Vec::new(),
             volumes: Volumes::default(),
-            host: host::root_filesystem(&config.name),
+            host: host::root_filesystem(&config.name, catalogue),
             disk: Disk::new(config.disk_bytes),
             memory_capacity: config.memory_bytes,
             memory_used: 0,
             pod_mtu: POD_MTU,
             system: HostSystem::default(),
-            guests: Arc::default(),
+            guests: Arc::clone(catalogue.guests()),
             shared_cpus: Vec::new(),
             other_sandboxes: Vec::new(),
             images: Vec::new(),
@@ -97,13 +97,6 @@ impl Shared {
             last_id: first_id,
             last_pid: SYSTEM_PIDS,
         }
-    }
-
-    /// Installs the guests of a catalogue.
-    pub(crate) fn install(&mut self, catalogue: &Catalogue) {
-        self.guests = Arc::clone(catalogue.guests());
-        let programs = Node::Directory(catalogue.node_programs().clone());
-        self.host.put(&["usr", "bin"], programs).expect("/usr is a directory");
     }
 
     /// A number never given out before on this machine.

@@ -76,8 +76,7 @@ impl Machine {
         // Ids of different machines must differ: the machine's name decides where its numbers
         // begin.
         let first = fnv::hash_64a(config.name.as_bytes()) << 24 >> 1;
-        let mut shared = Shared::new(&config, first);
-        shared.install(&catalogue);
+        let shared = Shared::new(&config, first, &catalogue);
 
         Self {
             config: Arc::new(config),

@@ -1,6 +1,7 @@
 //! What released versions of podlab wrote opens whole. The files in `d709d36/` were written by that
 //! commit and never change.
 
+mod machine;
 mod paths;
 
 use std::fs;
