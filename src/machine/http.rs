@@ -1,5 +1,8 @@
 //! HTTP/1.1 as text, for clients and servers in containers: request lines, status lines and query
 //! strings.
+//!
+//! The text comes from what a learner types into `nc`, so it is read leniently: a head needs no
+//! empty line after it, and a line that is no header is skipped. `httparse` refuses both.
 
 use crate::cri::{HttpRequest, HttpResponse};
 use crate::guest::CommandError;
@@ -9,11 +12,13 @@ pub fn parse_request(port: u16, bytes: &[u8]) -> Option<HttpRequest> {
     let text = std::str::from_utf8(bytes).ok()?;
     let (head, body) =
         text.split_once("\r\n\r\n").or_else(|| text.split_once("\n\n")).unwrap_or((text, ""));
+
     let mut lines = head.lines();
     let [method, path, "HTTP/1.0" | "HTTP/1.1"] = lines.next()?.split(' ').collect::<Vec<_>>()[..]
     else {
         return None;
     };
+
     let headers = lines.filter_map(parse_header).collect();
     Some(HttpRequest {
         method: method.into(),
@@ -23,7 +28,7 @@ pub fn parse_request(port: u16, bytes: &[u8]) -> Option<HttpRequest> {
     })
 }
 
-/// Requests in other protocols have no such path.
+/// Whether it is HTTP at all. Requests in other protocols have no path that starts with a slash.
 pub fn is_http(request: &HttpRequest) -> bool {
     request.path.starts_with('/')
 }
@@ -33,13 +38,10 @@ pub fn format_request(request: &HttpRequest) -> Vec<u8> {
     if !is_http(request) {
         return request.body.clone();
     }
-    let headers: String =
-        request.headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
-    [
-        format!("{} {} HTTP/1.1\r\n{headers}\r\n", request.method, request.path).as_bytes(),
-        &request.body,
-    ]
-    .concat()
+
+    let headers = format_headers(&request.headers);
+    let head = format!("{} {} HTTP/1.1\r\n{headers}\r\n", request.method, request.path);
+    [head.as_bytes(), &request.body].concat()
 }
 
 /// `None` unless the bytes begin with a status line.
@@ -47,6 +49,8 @@ pub fn parse_response(bytes: &[u8]) -> Option<HttpResponse> {
     let text = String::from_utf8_lossy(bytes);
     let mut lines = text.split_inclusive('\n');
     let status = lines.next()?.strip_prefix("HTTP/")?.split_whitespace().nth(1)?.parse().ok()?;
+
+    // `format_head` adds the true length, so the one that was sent would be a second.
     let headers = lines
         .by_ref()
         .map_while(parse_header)
@@ -59,10 +63,13 @@ pub fn parse_header(line: &str) -> Option<(String, String)> {
     line.split_once(':').map(|(name, value)| (name.to_owned(), value.trim().to_owned()))
 }
 
+fn format_headers(headers: &[(String, String)]) -> String {
+    headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect()
+}
+
 /// The status line, the headers and the empty line after them.
 pub fn format_head(response: &HttpResponse) -> String {
-    let headers: String =
-        response.headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
+    let headers = format_headers(&response.headers);
     let status = response.status;
     let length = response.body.len();
     format!(
@@ -148,6 +155,7 @@ pub fn split_url(url: &str) -> Result<(String, u16, String, bool), CommandError>
         Some(rest) => (rest, true),
         None => (url.strip_prefix("http://").unwrap_or(url), false),
     };
+
     let (place, path) = rest.split_at(rest.find(['/', '?']).unwrap_or(rest.len()));
     let path = if path.starts_with('/') { path.to_owned() } else { format!("/{path}") };
     let (name, port) = match place.rsplit_once(':') {

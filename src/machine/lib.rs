@@ -17,14 +17,15 @@
 //! [`MachineEventKind::NotModelled`].
 //!
 //! Reading order: [`cri`], [`csi`], [`signal`], [`image`], [`fs`], [`security`], [`kernel`],
-//! [`guest`], [`runtime`]. For the guests there are also one parser of [`options`], and [`http`] as
-//! text.
+//! [`guest`], [`runtime`]. For the guests there are also parsers of getopt's [`options`] and of
+//! long [`flags`], and [`http`] as text.
 
 #[doc(hidden)]
 pub mod compat;
 pub mod cri;
 pub mod csi;
 pub mod data;
+pub mod flags;
 pub mod fs;
 #[cfg(fuzzing)]
 pub mod fuzzing;

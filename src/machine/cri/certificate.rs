@@ -43,25 +43,15 @@ impl Certificate {
 
     fn parse(block: &Pem) -> Option<Self> {
         let parsed = block.parse_x509().ok()?;
-        let named = parsed.subject_alternative_name().ok().flatten();
-        let named = named.iter().flat_map(|extension| &extension.value.general_names);
-        let names = named.filter_map(|name| match name {
-            GeneralName::DNSName(name) => Some((*name).to_ascii_lowercase()),
-            GeneralName::IPAddress(bytes) => {
-                let four: Option<[u8; 4]> = (*bytes).try_into().ok();
-                let sixteen: Option<[u8; 16]> = (*bytes).try_into().ok();
-                four.map(IpAddr::from).or(sixteen.map(IpAddr::from)).map(|ip| ip.to_string())
-            }
-            _ => None,
-        });
+        let extension = parsed.subject_alternative_name().ok().flatten();
+        let names = extension.iter().flat_map(|extension| &extension.value.general_names);
+        let validity = parsed.validity();
+
         Some(Self {
-            names: names.collect(),
+            names: names.filter_map(host_name).collect(),
             subject: parsed.subject().to_string(),
             issuer: parsed.issuer().to_string(),
-            valid: (
-                parsed.validity().not_before.timestamp(),
-                parsed.validity().not_after.timestamp(),
-            ),
+            valid: (validity.not_before.timestamp(), validity.not_after.timestamp()),
         })
     }
 
@@ -79,14 +69,35 @@ impl Certificate {
     #[must_use]
     pub fn verify_error(&self, host: &str, trusted: &[Self], now: SimTime) -> Option<VerifyError> {
         let now = timestamp(now).as_second();
-        let is_known = trusted.iter().any(|one| one == self || one.subject == self.issuer);
-        match (is_known, self.valid) {
-            (false, _) if self.subject == self.issuer => Some(VerifyError::SelfSigned),
-            (false, _) => Some(VerifyError::UnknownIssuer),
-            (true, (_, until)) if until < now => Some(VerifyError::Expired),
-            (true, (from, _)) if now < from => Some(VerifyError::NotYetValid),
-            _ => (!self.matches_host(host)).then_some(VerifyError::HostnameMismatch),
+        let (not_before, not_after) = self.valid;
+        let is_trusted = trusted.iter().any(|one| one == self || one.subject == self.issuer);
+
+        if !is_trusted && self.subject == self.issuer {
+            Some(VerifyError::SelfSigned)
+        } else if !is_trusted {
+            Some(VerifyError::UnknownIssuer)
+        } else if not_after < now {
+            Some(VerifyError::Expired)
+        } else if now < not_before {
+            Some(VerifyError::NotYetValid)
+        } else if !self.matches_host(host) {
+            Some(VerifyError::HostnameMismatch)
+        } else {
+            None
         }
+    }
+}
+
+/// The text of a subject alternative name, if it is a DNS name or an IP address.
+fn host_name(name: &GeneralName<'_>) -> Option<String> {
+    match name {
+        GeneralName::DNSName(name) => Some(name.to_ascii_lowercase()),
+        GeneralName::IPAddress(bytes) => {
+            let v4 = <[u8; 4]>::try_from(*bytes).map(IpAddr::from);
+            let address = v4.or_else(|_| <[u8; 16]>::try_from(*bytes).map(IpAddr::from));
+            address.ok().map(|address| address.to_string())
+        }
+        _ => None,
     }
 }
 

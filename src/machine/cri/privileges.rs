@@ -44,8 +44,7 @@ impl Privileges {
         drop: &[String],
         no_new_privileges: bool,
     ) -> Self {
-        let has_all = |names: &[String]| names.iter().any(|name| name.eq_ignore_ascii_case("ALL"));
-        let mask = |names: &[String]| names.iter().fold(0, |mask, name| mask | bit(name));
+        // `drop` wins over `add`, and `privileged` over both.
         let base = if has_all(drop) {
             0
         } else if has_all(add) {
@@ -53,6 +52,7 @@ impl Privileges {
         } else {
             DEFAULT
         };
+
         Self {
             capabilities: if is_privileged { ALL } else { (base | mask(add)) & !mask(drop) },
             no_new_privileges,
@@ -65,6 +65,15 @@ impl Privileges {
     }
 }
 
+fn has_all(names: &[String]) -> bool {
+    names.iter().any(|name| name.eq_ignore_ascii_case("ALL"))
+}
+
+fn mask(names: &[String]) -> u64 {
+    names.iter().fold(0, |mask, name| mask | bit(name))
+}
+
+/// 0 for an unknown name.
 fn bit(name: &str) -> u64 {
     NAMES
         .split(' ')

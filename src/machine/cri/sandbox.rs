@@ -98,9 +98,11 @@ impl DnsConfig {
     /// `ndots`.
     #[must_use]
     pub fn search_names(&self, host: &str) -> Vec<String> {
+        // A name that ends in a dot is absolute.
         if let Some(full) = host.strip_suffix('.') {
             return vec![full.to_owned()];
         }
+
         let mut names: Vec<String> =
             self.searches.iter().map(|domain| format!("{host}.{domain}")).collect();
         let has_enough_dots = host.matches('.').count() as u64 >= self.option("ndots").unwrap_or(1);

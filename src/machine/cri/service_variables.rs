@@ -17,12 +17,15 @@ impl ServiceVariables {
         Self(Some(Lazy::new(|| {
             let variables = make();
             debug_assert!(variables.iter().all(|(name, _)| is_service_variable(name)));
-            variables.into_iter().collect()
+            let mut by_name = BTreeMap::new();
+            by_name.extend(variables);
+            by_name
         })))
     }
 
     #[must_use]
     pub fn get(&self, name: &str) -> Option<&String> {
+        // The check spares building the map for `PATH`, `HOME` and most other lookups.
         self.0.as_ref().filter(|_| is_service_variable(name))?.get(name)
     }
 

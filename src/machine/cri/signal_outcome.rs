@@ -63,8 +63,10 @@ pub struct ProcessExit {
 /// A command as one short line: a script given to `sh -c` may be a page long.
 fn abbreviate(command: &str) -> String {
     let line = command.split_whitespace().collect::<Vec<_>>().join(" ");
-    let mut rest = line.char_indices().skip(COMMAND_MAX);
-    rest.next().map_or_else(|| line.clone(), |(end, _)| format!("{}…", &line[..end]))
+    match line.char_indices().nth(COMMAND_MAX) {
+        Some((end, _)) => format!("{}…", &line[..end]),
+        None => line,
+    }
 }
 
 impl SignalRecord {

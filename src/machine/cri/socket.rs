@@ -57,6 +57,12 @@ impl HttpRequest {
         find_header(&self.headers, name)
     }
 
+    /// The client's address as a log shows it; empty if it is not known.
+    #[must_use]
+    pub fn client_address(&self) -> String {
+        self.from.map_or_else(String::new, |address| address.to_string())
+    }
+
     /// `TCP` or `UDP`.
     #[must_use]
     pub fn transport(&self) -> &'static str {
@@ -264,7 +270,7 @@ pub enum OutgoingResult {
 #[must_use]
 pub fn resolved_address(name: &str, records: &[DnsRecord]) -> Option<IpAddr> {
     let mut wanted = name;
-    for record in records.iter() {
+    for record in records {
         match &record.data {
             DnsData::Address(ip) if record.name.eq_ignore_ascii_case(wanted) => return Some(*ip),
             DnsData::Alias(target) if record.name.eq_ignore_ascii_case(wanted) => wanted = target,

@@ -58,6 +58,7 @@ impl Census {
         }
     }
 
+    /// A large file counts once, however many trees share its bytes.
     fn add_file(&mut self, file: &File) {
         if let Content::Bytes(bytes, _) = &file.content
             && (bytes.len() < SHARED_BYTES_MIN || self.seen.insert(Arc::as_ptr(bytes).addr()))

@@ -32,12 +32,13 @@ pub fn directory() -> Directory {
 
 /// The high bytes of Knuth's MMIX linear congruential generator.
 pub fn random_bytes(state: &mut u64, count: usize) -> Vec<u8> {
-    let next = |_| {
-        *state =
-            state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        state.to_be_bytes()[0]
-    };
     // Short reads cost more CPU time for each byte, which keeps an endless reader cheap to
     // simulate.
-    (0..count.min(64)).map(next).collect()
+    let mut bytes = vec![0; count.min(64)];
+    for byte in &mut bytes {
+        *state =
+            state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        *byte = state.to_be_bytes()[0];
+    }
+    bytes
 }

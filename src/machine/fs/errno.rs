@@ -62,6 +62,12 @@ pub enum Errno {
 }
 
 impl Errno {
+    /// The message as programs in Go print it: `no such file or directory`.
+    #[must_use]
+    pub fn go_message(self) -> String {
+        self.to_string().to_lowercase()
+    }
+
     /// Source: `asm-generic/errno.h`.
     #[must_use]
     pub fn number(self) -> i32 {

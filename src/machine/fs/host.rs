@@ -4,10 +4,9 @@
 //!
 //! **Not modelled.** What systemd, the container runtime and the kubelet keep in their folders.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::OnceLock;
 
-use super::path;
-use super::tree::{Content, Directory, File, Meta, Node};
+use super::tree::{Directory, File, Node};
 use crate::guest::Registry;
 use crate::image::Catalogue;
 use crate::image::executable::{Dialect, Executable, Flavour, Tool};
@@ -70,44 +69,38 @@ pub fn root_filesystem(name: &str, catalogue: &Catalogue) -> Directory {
 /// What all machines share.
 fn common_files() -> Directory {
     let mut root = Directory::default();
-    let folders = DIRECTORIES.iter().map(|folder| (*folder, Node::Directory(Directory::default())));
-    let links = [("/bin", "usr/bin"), ("/sbin", "usr/bin"), ("/lib", "usr/lib")];
-    let links = links.map(|(place, target)| (place, Node::Link(target.into())));
-    let programs =
-        ["/usr/bin", "/usr/lib"].map(|place| (place, Node::Directory(Directory::default())));
-    let file = |text: &str| Node::File(File::new(text, 0o644));
-    let texts = [
+    for folder in DIRECTORIES.into_iter().chain(["/usr/bin", "/usr/lib"]) {
+        root.insert(folder, Node::Directory(Directory::default()));
+    }
+
+    // Ubuntu has a merged /usr.
+    for (link, target) in [("/bin", "usr/bin"), ("/sbin", "usr/bin"), ("/lib", "usr/lib")] {
+        root.insert(link, Node::Link(target.into()));
+    }
+
+    for (file, text) in [
         ("/etc/os-release", OS_RELEASE),
         ("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n"),
         ("/etc/group", "root:x:0:\n"),
-    ];
-    for (place, node) in
-        folders.chain(links).chain(programs).chain(texts.map(|(place, text)| (place, file(text))))
-    {
-        // None of these is below a file.
-        root.put(&path::parts("/", place), node).unwrap_or_default();
+    ] {
+        root.insert(file, Node::File(File::new(text, 0o644)));
     }
     root
 }
 
 /// The contents of `/usr/bin`.
 pub(crate) fn programs(guests: &Registry) -> Directory {
-    let tool = |name: &'static str| {
-        (name, Executable::Tool(Tool { name: name.into(), flavour: Flavour::Gnu }))
-    };
-    let shells = [("sh", Dialect::Dash), ("dash", Dialect::Dash), ("bash", Dialect::Bash)];
     let mut folder = Directory::default();
-    let shells = shells.map(|(name, dialect)| (name, Executable::Shell(dialect)));
-    for (name, program) in guests.tools_of_nodes().map(tool).chain(shells) {
-        let file =
-            File { content: Content::Executable(Arc::new(program)), meta: Meta::root(0o755) };
-        folder.put(&[name], Node::File(file)).map(drop).unwrap_or_default();
+    for name in guests.tools_of_nodes() {
+        let tool = Tool { name: name.into(), flavour: Flavour::Gnu };
+        folder.insert(name, Node::executable(Executable::Tool(tool)));
+    }
+    for (name, dialect) in [("sh", Dialect::Dash), ("dash", Dialect::Dash), ("bash", Dialect::Bash)]
+    {
+        folder.insert(name, Node::executable(Executable::Shell(dialect)));
     }
     for (name, script) in SCRIPTS {
-        folder
-            .put(&[name], Node::File(File::new(format!("#!/bin/sh\n{script}\n"), 0o755)))
-            .map(drop)
-            .unwrap_or_default();
+        folder.insert(name, Node::File(File::new(format!("#!/bin/sh\n{script}\n"), 0o755)));
     }
     folder
 }

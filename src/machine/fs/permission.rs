@@ -2,12 +2,13 @@
 
 use super::errno::Errno;
 use super::tree::Meta;
-use super::view::{NodeRef, ResolvedPath, SETGID, View};
+use super::view::{NodeRef, ResolvedPath, SETGID, Tree, View};
 
 impl View<'_> {
     /// `bit` is 4 for read, 2 for write, 1 for execute.
     #[must_use]
     pub fn has_permission(&self, meta: Meta, bit: u16) -> bool {
+        // Only one class of bits applies: an owner gains nothing from those of the group.
         let shift = if meta.owner == self.user {
             6
         } else if meta.group == self.group || self.groups.contains(&meta.group) {
@@ -15,6 +16,7 @@ impl View<'_> {
         } else {
             0
         };
+
         // `DAC_OVERRIDE` reads and writes everything, but executes only files with an execute bit.
         meta.mode >> shift & bit != 0
             || (self.is_capable("DAC_OVERRIDE") && (bit != 1 || meta.mode & 0o111 != 0))
@@ -49,11 +51,7 @@ impl View<'_> {
     /// The group of a new entry at `place`, and whether it is inherited from a setgid parent
     /// directory.
     pub(super) fn group_for_new_entry(&self, place: &ResolvedPath) -> (u32, bool) {
-        let parent = place
-            .parts
-            .split_last()
-            .map(|(_, parent)| ResolvedPath { parts: parent.to_vec(), ..place.clone() });
-        match parent.as_ref().and_then(|parent| self.node_at(parent)) {
+        match place.parent().and_then(|parent| self.node_at(&parent)) {
             Some(NodeRef::Directory(folder)) if folder.meta.mode & SETGID != 0 => {
                 (folder.meta.group, true)
             }
@@ -63,15 +61,16 @@ impl View<'_> {
 
     /// Checks that an entry can be created or removed at `place`.
     pub(super) fn check_parent(&self, place: &ResolvedPath) -> Result<(), Errno> {
-        let Some((_, parent)) = place.parts.split_last() else { return Err(Errno::Busy) };
-        let parent = ResolvedPath { parts: parent.to_vec(), ..place.clone() };
+        // The top of a tree is a mount point, which can be neither made nor removed.
+        let parent = place.parent().ok_or(Errno::Busy)?;
+
         // The runtime creates the directories above a mount point.
-        let above_mount = || {
-            let path = (parent.tree == super::view::Tree::Root)
-                .then(|| format!("/{}", parent.parts.join("/")))?;
-            self.implicit_directory(&path)
-        };
-        match self.node_at(&parent).or_else(above_mount) {
+        let mut node = self.node_at(&parent);
+        if node.is_none() && parent.tree == Tree::Root {
+            node = self.implicit_directory(&format!("/{}", parent.parts.join("/")));
+        }
+
+        match node {
             Some(NodeRef::Directory(_)) if place.is_read_only => Err(Errno::ReadOnly),
             Some(NodeRef::Directory(directory)) if self.has_permission(directory.meta, 2) => Ok(()),
             Some(NodeRef::Directory(_)) => Err(Errno::Denied),

@@ -39,6 +39,21 @@ pub enum Node {
 }
 
 impl Node {
+    /// An executable file that root owns and everybody may run.
+    pub(crate) fn executable(executable: Executable) -> Self {
+        let content = Content::Executable(Arc::new(executable));
+        Self::File(File { content, meta: Meta::root(0o755) })
+    }
+
+    /// The bytes of a file, or of all files below a directory.
+    pub(super) fn size(&self) -> u64 {
+        match self {
+            Self::File(file) => file.len(),
+            Self::Directory(directory) => directory.size(),
+            Self::Link(_) => 0,
+        }
+    }
+
     #[must_use]
     pub fn inode_count(&self) -> u64 {
         match self {
@@ -68,6 +83,7 @@ pub struct Directory {
     pub meta: Meta,
 }
 
+/// Shared between clones until one of them writes. A lazy directory is built at the first read.
 #[derive(Clone, Debug)]
 enum Entries {
     Stored(Arc<VecMap<Arc<str>, Node>>),
@@ -170,7 +186,7 @@ impl Directory {
         for (path, bytes) in files {
             let parts = super::path::parts("/", path);
             // A path below a file cannot be made; the earlier file wins.
-            directory.put(&parts, Node::File(File::new(bytes, mode))).unwrap_or_default();
+            let _skipped = directory.put(&parts, Node::File(File::new(bytes, mode)));
         }
         directory
     }
@@ -191,6 +207,7 @@ impl Directory {
         self.entries.is_empty()
     }
 
+    /// The text of the file at `path`, without a byte order mark. Links are not followed.
     #[must_use]
     pub fn text(&self, path: &str) -> Option<String> {
         let Node::File(file) = self.get(&super::path::parts("/", path))? else { return None };
@@ -245,6 +262,11 @@ impl Directory {
         }
     }
 
+    /// Like [`Self::put`], for the layouts that are fixed in podlab's code.
+    pub(crate) fn insert(&mut self, path: &str, node: Node) {
+        self.put(&super::path::parts("/", path), node).expect("only folders are above it");
+    }
+
     pub fn remove<S: AsRef<str>>(&mut self, parts: &[S]) -> Option<Node> {
         let (first, rest) = parts.split_first()?;
         let entries = self.entries.make_mut();
@@ -279,14 +301,7 @@ impl Directory {
     /// Bytes of all files in it, at any depth.
     #[must_use]
     pub fn size(&self) -> u64 {
-        self.entries
-            .values()
-            .map(|node| match node {
-                Node::File(file) => file.len(),
-                Node::Directory(directory) => directory.size(),
-                Node::Link(_) => 0,
-            })
-            .sum()
+        self.entries.values().map(Node::size).sum()
     }
 }
 

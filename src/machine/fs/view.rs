@@ -76,6 +76,19 @@ pub struct ResolvedPath {
     pub(super) is_read_only: bool,
 }
 
+impl ResolvedPath {
+    /// `None` at the top of a tree.
+    pub(super) fn parent(&self) -> Option<Self> {
+        let (_, parts) = self.parts.split_last()?;
+        Some(Self {
+            tree: self.tree.clone(),
+            parts: parts.to_vec(),
+            is_read_only: self.is_read_only,
+        })
+    }
+}
+
+/// What a path leads to.
 #[derive(Clone, Copy, Debug)]
 pub enum NodeRef<'a> {
     Directory(&'a Directory),
@@ -94,10 +107,20 @@ impl<'a> NodeRef<'a> {
     }
 }
 
+fn components(path: &str) -> impl Iterator<Item = &str> {
+    path.split('/').filter(|part| !part.is_empty())
+}
+
+/// Whether `path` is `folder` or lies below it, by their text alone.
+fn is_within(path: &str, folder: &str) -> bool {
+    let mut parts = components(path);
+    components(folder).all(|part| parts.next() == Some(part))
+}
+
 /// The number of components of the mount point, if it is a prefix of `parts`.
 fn mount_depth(point: &str, parts: &[String]) -> Option<usize> {
     let mut depth = 0;
-    for part in point.split('/').filter(|part| !part.is_empty() && *part != ".") {
+    for part in components(point).filter(|part| *part != ".") {
         if parts.get(depth).is_none_or(|own| own != part) {
             return None;
         }
@@ -108,9 +131,11 @@ fn mount_depth(point: &str, parts: &[String]) -> Option<usize> {
 
 /// Whether it is one of the files that the runtime mounts into every container.
 fn is_pod_file(parts: &[String]) -> bool {
-    matches!(parts, [etc, name] if etc == "etc" && POD_FILES.iter().any(|file| file.strip_prefix("etc/") == Some(name)))
+    let [folder, name] = parts else { return false };
+    folder == "etc" && POD_FILES.iter().any(|file| file.strip_prefix("etc/") == Some(name))
 }
 
+/// The file system as one user in one container sees it, borrowed from the kernel.
 #[derive(Debug)]
 pub struct View<'a> {
     /// The container's own root.
@@ -174,11 +199,10 @@ impl View<'_> {
     pub fn canonical(&self, path: &str) -> Result<String, Errno> {
         let parts = self.follow_links(self.parts(path), true)?;
         let parts = &parts[path::parts("/", &self.base).len().min(parts.len())..];
-        let folder = format!(
-            "/{}",
-            parts.split_last().map_or(String::new(), |(_, folder)| folder.join("/"))
-        );
-        self.find(&folder)?;
+
+        // The file may be missing, but its folder may not.
+        let folder = &parts[..parts.len().saturating_sub(1)];
+        self.find(&format!("/{}", folder.join("/")))?;
         Ok(format!("/{}", parts.join("/")))
     }
 
@@ -245,8 +269,8 @@ impl View<'_> {
     }
 
     fn is_mount_point(&self, parts: &[String]) -> bool {
-        let is_there = |mount: &Mount| mount_depth(&mount.path, parts) == Some(parts.len());
-        self.mounts.iter().any(is_there) || self.runtime_tree(parts).is_some()
+        self.mounts.iter().any(|mount| mount_depth(&mount.path, parts) == Some(parts.len()))
+            || self.runtime_tree(parts).is_some()
     }
 
     /// The tree of a path in what the runtime mounts into every container.
@@ -272,6 +296,8 @@ impl View<'_> {
             };
             let mut inner = path::parts(&format!("/{base}"), &mount.sub_path);
             inner.extend_from_slice(&parts[length..]);
+
+            // The machine's `/sys/devices` is generated too, wherever a Pod mounts it.
             if tree == Tree::Host
                 && self.generated.is_some()
                 && mount_depth("/sys/devices", &inner).is_some()
@@ -338,35 +364,27 @@ impl View<'_> {
 
     /// Allocation-free [`Self::find`] for paths without links or mounts; `None` for other paths.
     fn find_fast(&self, path: &str) -> Option<Result<NodeRef<'_>, Errno>> {
-        let parts = || path.split('/').filter(|part| !part.is_empty());
         // These four folders hold what the runtime mounts or generates.
         let is_plain = path.starts_with('/')
             && self.base.is_empty()
-            && !matches!(parts().next(), Some("etc" | "dev" | "proc" | "sys"));
-        if !is_plain || parts().any(|part| part == "." || part == "..") {
+            && !matches!(components(path).next(), Some("etc" | "dev" | "proc" | "sys"));
+        if !is_plain || components(path).any(|part| part == "." || part == "..") {
             return None;
         }
 
         // A path at or below a mount point leads into another tree.
-        let points = || {
-            self.mounts.iter().map(|mount| mount.path.split('/').filter(|part| !part.is_empty()))
-        };
-        if points().any(|mut point| {
-            parts().all(|part| point.next().is_none_or(|own| own == part)) && point.next().is_none()
-        }) {
+        if self.mounts.iter().any(|mount| is_within(path, &mount.path)) {
             return None;
         }
 
         let mut here = NodeRef::Directory(self.root);
-        for part in parts() {
+        for part in components(path) {
             let NodeRef::Directory(folder) = here else { return Some(Err(Errno::NotDirectory)) };
             here = match folder.entry(part).map(NodeRef::from_node) {
                 Some(NodeRef::Link(_)) => return None,
                 Some(found) => found,
                 // It may be a folder above a mount.
-                None if points()
-                    .any(|mut point| parts().all(|part| point.next() == Some(part))) =>
-                {
+                None if self.mounts.iter().any(|mount| is_within(&mount.path, path)) => {
                     return None;
                 }
                 None => return Some(Err(Errno::NotFound)),
@@ -378,8 +396,10 @@ impl View<'_> {
     /// A directory that exists only because something is mounted at or below it.
     pub(super) fn implicit_directory(&self, path: &str) -> Option<NodeRef<'_>> {
         let parts = self.parts(path);
-        let above = |mount: &&Mount| path::parts("/", &mount.path).starts_with(&parts);
-        self.mounts.iter().find(above).map(|_| NodeRef::Directory(self.root))
+        let is_above_mount =
+            self.mounts.iter().any(|mount| path::parts("/", &mount.path).starts_with(&parts));
+        // It has no entry of its own, so it takes the owner and mode of the root.
+        is_above_mount.then_some(NodeRef::Directory(self.root))
     }
 
     /// The type of the file system that holds `path`, as `mount` names it.
@@ -436,6 +456,7 @@ impl View<'_> {
             None => {}
         }
 
+        // The runtime's files live in another tree, and the image may lack them.
         if place.tree == Tree::Root && here == ["etc"] {
             names.extend(POD_FILES.iter().map(|path| Arc::from(path::base_name(path))));
         }

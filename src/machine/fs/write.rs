@@ -39,6 +39,7 @@ impl View<'_> {
         let before = self.length(&place);
         let start = offset.unwrap_or(before);
         let end = start + bytes.len() as u64;
+        // Beyond `FILE_BYTES` nothing is stored, so such a write takes none of podlab's memory.
         if self.confinement.is_out_of_room && start < FILE_BYTES && !bytes.is_empty() {
             return Err(Errno::NoSpace);
         }
@@ -159,7 +160,7 @@ impl View<'_> {
                 }
             }),
             Tree::SharedMemory => {
-                TMPFS_SIZE.saturating_sub(self.pod_files.entry("dev").map_or(0, node_size))
+                TMPFS_SIZE.saturating_sub(self.pod_files.entry("dev").map_or(0, Node::size))
             }
             _ => self.disk.free(),
         }
@@ -239,6 +240,7 @@ impl View<'_> {
         if self.node_at(&place).is_none() {
             return Err(Errno::NotFound);
         }
+        // A mount point, or a folder above one, cannot be removed.
         if self.implicit_directory(path).is_some() {
             return Err(Errno::Busy);
         }
@@ -249,7 +251,7 @@ impl View<'_> {
 
         let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
         let node = tree.remove(&place.parts).ok_or(Errno::NotFound)?;
-        self.account_bytes(&place.tree, node_size(&node), 0)?;
+        self.account_bytes(&place.tree, node.size(), 0)?;
         self.account_inodes(&place.tree, node.inode_count(), 0)?;
         Ok(node)
     }
@@ -267,7 +269,7 @@ impl View<'_> {
 
         let before = self.length(&place);
         let was_there = u64::from(self.node_at(&place).is_some());
-        self.account_bytes(&place.tree, before, node_size(&node))?;
+        self.account_bytes(&place.tree, before, node.size())?;
         self.account_inodes(&place.tree, was_there, node.inode_count())?;
 
         let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
@@ -277,11 +279,11 @@ impl View<'_> {
     /// Changes the permission bits of what is at `path`.
     pub fn set_meta(&mut self, path: &str, change: impl FnOnce(&mut Meta)) -> Result<(), Errno> {
         self.confinement.check(Syscall::Chmod)?;
-        self.change_meta(
-            path,
-            |view, meta| view.user == meta.owner || view.is_capable("FOWNER"),
-            change,
-        )
+        if self.writable_meta(path)?.owner != self.user && !self.is_capable("FOWNER") {
+            return Err(Errno::NotPermitted);
+        }
+        change(self.meta_mut(path)?);
+        Ok(())
     }
 
     /// Without `CHOWN`, an owner may only give a file to one of their own groups.
@@ -292,24 +294,24 @@ impl View<'_> {
         group: Option<u32>,
     ) -> Result<(), Errno> {
         self.confinement.check(Syscall::Chown)?;
-        let is_allowed = |view: &Self, meta: Meta| {
-            let keeps_owner = view.user == meta.owner && user.is_none_or(|user| user == meta.owner);
-            let is_own_group =
-                |group| [meta.group, view.group].contains(&group) || view.groups.contains(&group);
-            view.is_capable("CHOWN") || (keeps_owner && group.is_none_or(is_own_group))
-        };
-        self.change_meta(path, is_allowed, |meta| {
-            meta.owner = user.unwrap_or(meta.owner);
-            meta.group = group.unwrap_or(meta.group);
-        })
+        let meta = self.writable_meta(path)?;
+
+        let keeps_owner = self.user == meta.owner && user.is_none_or(|user| user == meta.owner);
+        let is_own_group = group.is_none_or(|group| {
+            group == meta.group || group == self.group || self.groups.contains(&group)
+        });
+        if !(self.is_capable("CHOWN") || (keeps_owner && is_own_group)) {
+            return Err(Errno::NotPermitted);
+        }
+
+        let meta = self.meta_mut(path)?;
+        meta.owner = user.unwrap_or(meta.owner);
+        meta.group = group.unwrap_or(meta.group);
+        Ok(())
     }
 
-    fn change_meta(
-        &mut self,
-        path: &str,
-        is_allowed: impl FnOnce(&Self, Meta) -> bool,
-        change: impl FnOnce(&mut Meta),
-    ) -> Result<(), Errno> {
+    /// The metadata of `path`, if its mount and the AppArmor profile let it be changed.
+    fn writable_meta(&self, path: &str) -> Result<Meta, Errno> {
         let place = self.resolve(path)?;
         let meta = match self.node_at(&place) {
             Some(NodeRef::File(file)) => file.meta,
@@ -321,18 +323,22 @@ impl View<'_> {
             return Err(Errno::ReadOnly);
         }
         self.check_profile(path, 'w')?;
-        if !is_allowed(self, meta) {
-            return Err(Errno::NotPermitted);
-        }
+        Ok(meta)
+    }
 
+    fn meta_mut(&mut self, path: &str) -> Result<&mut Meta, Errno> {
+        let place = self.resolve(path)?;
         let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
-        match tree.get_mut(&place.parts) {
-            Some(Node::File(file)) => change(&mut file.meta),
-            Some(Node::Directory(directory)) => change(&mut directory.meta),
-            // The path is the top of its tree, which has no entry of its own.
-            _ => change(&mut tree.meta),
+
+        // The top of a tree has no entry of its own.
+        if place.parts.is_empty() {
+            return Ok(&mut tree.meta);
         }
-        Ok(())
+        match tree.get_mut(&place.parts) {
+            Some(Node::File(file)) => Ok(&mut file.meta),
+            Some(Node::Directory(directory)) => Ok(&mut directory.meta),
+            Some(Node::Link(_)) | None => Err(Errno::NotFound),
+        }
     }
 }
 
@@ -341,7 +347,7 @@ impl View<'_> {
 fn overwrite(stored: &mut Vec<u8>, zeros: &mut u64, start: u64, bytes: &[u8]) {
     let before = stored.len() as u64 + *zeros;
     let end = before.max(start + bytes.len() as u64);
-    let index = |at: u64| usize::try_from(at).unwrap_or(usize::MAX);
+
     // Bytes beyond podlab's limit count for the size, but are not stored.
     let kept = &bytes[..bytes.len().min(index(FILE_BYTES.saturating_sub(start)))];
     let appends_zeros = start == before && kept.iter().all(|byte| *byte == 0);
@@ -355,10 +361,6 @@ fn overwrite(stored: &mut Vec<u8>, zeros: &mut u64, start: u64, bytes: &[u8]) {
     *zeros = end - stored.len() as u64;
 }
 
-fn node_size(node: &Node) -> u64 {
-    match node {
-        Node::File(file) => file.len(),
-        Node::Directory(directory) => directory.size(),
-        Node::Link(_) => 0,
-    }
+fn index(offset: u64) -> usize {
+    usize::try_from(offset).unwrap_or(usize::MAX)
 }

@@ -117,11 +117,7 @@ impl<'a, 'm> Context<'a, 'm> {
 
     #[must_use]
     pub fn cwd(&self) -> Arc<str> {
-        self.kernel
-            .sandbox
-            .processes
-            .get(&self.host)
-            .map_or_else(|| "/".into(), |process| Arc::clone(&process.cwd))
+        self.kernel.cwd_of(self.host)
     }
 
     /// The file system as the process sees it.

@@ -9,8 +9,8 @@ use crate::cri::MachineEventKind;
 use crate::fs::{Errno, File, Node, View, path};
 use crate::kernel::Kernel;
 use crate::kernel::container::Environment;
-use crate::kernel::process::HostPid;
-use podlab_engine::SimTime;
+use crate::kernel::process::{HostPid, Process};
+use podlab_engine::{CauseId, SimTime};
 use podlab_model::time::EPOCH_UNIX_SECONDS;
 
 /// The guest's process and kernel, borrowed for one step.
@@ -33,6 +33,11 @@ impl<'k, 'm> GuestContext<'k, 'm> {
         (self.host, self.kernel, &mut self.out)
     }
 
+    /// `None` once the process has been killed and reaped, which can happen during its own step.
+    fn process(&self) -> Option<&Process> {
+        self.kernel.sandbox.processes.get(&self.host)
+    }
+
     pub fn now(&self) -> SimTime {
         self.kernel.now
     }
@@ -47,56 +52,34 @@ impl<'k, 'm> GuestContext<'k, 'm> {
     }
 
     pub fn argv(&self) -> Arc<[String]> {
-        self.kernel
-            .sandbox
-            .processes
-            .get(&self.host)
-            .map_or_else(|| [].into(), |process| Arc::clone(&process.argv))
+        self.process().map_or_else(Arc::default, |process| Arc::clone(&process.argv))
     }
 
     pub fn env(&self) -> Environment {
-        self.kernel
-            .sandbox
-            .processes
-            .get(&self.host)
-            .map(|process| Arc::clone(&process.env))
-            .unwrap_or_default()
+        self.process().map_or_else(Arc::default, |process| Arc::clone(&process.env))
     }
 
     /// Whether `dir` itself is a mount point.
     pub fn is_mounted(&self, dir: &str) -> bool {
-        let container =
-            self.kernel.sandbox.processes.get(&self.host).and_then(|process| process.container);
-        let container = container.and_then(|id| self.kernel.sandbox.containers.get(&id));
-        container.is_some_and(|container| {
+        self.kernel.container_of(self.host).is_some_and(|container| {
             container.config.mounts.iter().any(|mount| mount.path.trim_end_matches('/') == dir)
         })
     }
 
     pub fn cwd(&self) -> Arc<str> {
-        self.kernel
-            .sandbox
-            .processes
-            .get(&self.host)
-            .map_or_else(|| "/".into(), |process| Arc::clone(&process.cwd))
+        self.kernel.cwd_of(self.host)
     }
 
     /// The PID in the container's namespace.
     pub fn pid(&self) -> u32 {
-        self.kernel.sandbox.processes.get(&self.host).map_or(1, |process| process.pid)
+        self.process().map_or(1, |process| process.pid)
     }
 
     /// Consumes a PID for a notional child process that finishes within this step.
     pub fn allocate_child_pid(&mut self) -> u32 {
-        let Some(namespace) =
-            self.kernel.sandbox.processes.get(&self.host).map(|process| process.namespace)
-        else {
-            return 0;
-        };
-        let host = self.kernel.shared.allocate_pid();
-        let last = self.kernel.sandbox.last_pids.get_or_insert_with(namespace, || 0);
-        *last = if self.kernel.sandbox.config.host_pid { host.0 } else { *last + 1 };
-        *last
+        let Some(namespace) = self.process().map(|process| process.namespace) else { return 0 };
+        let (_, pid) = self.kernel.allocate_pids(namespace);
+        pid
     }
 
     pub fn println(&mut self, line: &str) {
@@ -113,7 +96,7 @@ impl<'k, 'm> GuestContext<'k, 'm> {
 
     /// Tells the user, in an Event, of something that podlab leaves out.
     pub fn note_not_modelled(&mut self, note: &str) {
-        if let Some(process) = self.kernel.sandbox.processes.get(&self.host)
+        if let Some(process) = self.process()
             && let Some(container) = process.container
         {
             self.kernel.emit(
@@ -134,31 +117,27 @@ impl<'k, 'm> GuestContext<'k, 'm> {
     /// Listens on just these ports; `true` is for loopback only. The error names the port that is
     /// taken.
     pub fn set_listeners(&mut self, wanted: &[(u16, bool)]) -> Result<(), (u16, Errno)> {
-        let own = self
-            .kernel
-            .sandbox
-            .listeners
-            .iter()
-            .filter(|(_, owner)| **owner == self.host)
-            .map(|(port, _)| *port);
-        for stale in
-            own.filter(|port| wanted.iter().all(|(other, _)| other != port)).collect::<Vec<_>>()
-        {
-            self.kernel.stop_listening(stale, podlab_engine::CauseId::NONE);
+        for open in self.kernel.sandbox.ports_of(self.host) {
+            if wanted.iter().all(|(port, _)| *port != open) {
+                self.kernel.stop_listening(open, CauseId::NONE);
+            }
         }
+
         for &(port, _) in wanted {
             self.listen(port).map_err(|error| (port, error))?;
-            self.kernel.sandbox.loopback_ports.retain(|other| *other != port);
-            self.kernel
-                .sandbox
-                .loopback_ports
-                .extend((!wanted.contains(&(port, false))).then_some(port));
+
+            // A port may be listed more than once. One listener for all addresses opens it to all.
+            let loopback_ports = &mut self.kernel.sandbox.loopback_ports;
+            loopback_ports.retain(|other| *other != port);
+            if !wanted.contains(&(port, false)) {
+                loopback_ports.push(port);
+            }
         }
         Ok(())
     }
 
     pub fn view(&mut self) -> Result<View<'_>, Errno> {
-        let process = self.kernel.sandbox.processes.get(&self.host).ok_or(Errno::NoProcess)?;
+        let process = self.process().ok_or(Errno::NoProcess)?;
         let container = process.container.ok_or(Errno::NotFound)?;
         let user = process.user;
         let umask = process.umask;
@@ -185,11 +164,11 @@ impl<'k, 'm> GuestContext<'k, 'm> {
         let file = self.absolute_path(file);
         let scratch = self.absolute_path(scratch);
         let mut view = self.view()?;
+
+        // The scratch file proves that the folder is writable, and gives the owner and mode.
         view.truncate(&scratch)?;
-        let node = view.remove(&scratch)?;
-        let meta = match node {
-            Node::File(File { meta, .. }) => meta,
-            _ => return Err(Errno::IsDirectory),
+        let Node::File(File { meta, .. }) = view.remove(&scratch)? else {
+            return Err(Errno::IsDirectory);
         };
         view.put_node(&file, Node::File(File { meta, ..File::new(bytes, meta.mode) }))
     }
@@ -224,6 +203,7 @@ impl<'k, 'm> GuestContext<'k, 'm> {
         }
     }
 
+    /// Succeeds too if something is there already.
     pub fn make_directory(&mut self, dir: &str, mode: u16) -> Result<(), Errno> {
         let dir = self.absolute_path(dir);
         match self.view()?.make_directory(&dir, mode) {
@@ -246,13 +226,8 @@ pub fn format_time(millis: i64, format: &str) -> String {
 
 /// Writes a line to one of the process's descriptors.
 pub fn write_line(host: HostPid, descriptor: i32, line: &str, kernel: &mut Kernel<'_>) {
-    let open = kernel
-        .sandbox
-        .processes
-        .get(&host)
-        .and_then(|process| process.descriptors.get(&descriptor))
-        .copied();
-    if let Some(open) = open {
+    let process = kernel.sandbox.processes.get(&host);
+    if let Some(&open) = process.and_then(|process| process.descriptors.get(&descriptor)) {
         // A program that cannot write its log goes on without it.
         let _unwritten = kernel.write(open, format!("{line}\n").as_bytes());
     }

@@ -80,6 +80,7 @@ impl Registry {
         self
     }
 
+    /// The guest of a new process.
     #[must_use]
     pub fn load(&self, launch: &Launch<'_>) -> Box<dyn Guest> {
         (self.load)(launch)

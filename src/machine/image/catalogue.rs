@@ -75,6 +75,7 @@ struct Source {
 
 impl Source {
     fn new(spec: ImageSpec, guests: &Arc<Registry>) -> Self {
+        // Most images are never run, so their files are built only when they are first needed.
         let spec = Arc::new(spec);
         let root = Lazy::new({
             let spec = Arc::clone(&spec);
@@ -108,6 +109,7 @@ impl Source {
 }
 
 impl Repository {
+    /// `margin` is how far each number of a version may exceed the range that the image gives.
     fn get(&self, reference: &Reference, margin: u32) -> Option<Arc<Image>> {
         let tag = reference.tag.as_deref().unwrap_or("latest");
         let listed = match &reference.digest {
@@ -116,15 +118,19 @@ impl Repository {
             }
             None => self.listed.get(tag),
         };
-        listed.map(|image| Arc::clone(image)).or_else(|| {
-            let has_tag = |spec: &ImageSpec| {
-                spec.tags.iter().any(|own| own == tag) || spec.has_tag_by_rule(tag, margin)
-            };
-            let by_tag = self.sources.iter().rfind(|source| has_tag(&source.spec));
-            // The real digests are not known, so every digest exists.
-            let source = by_tag.or(self.sources.last().filter(|_| reference.digest.is_some()))?;
-            Some(source.image(reference.clone()))
-        })
+        if let Some(image) = listed {
+            return Some(Arc::clone(image));
+        }
+
+        let mut source = self.sources.iter().rfind(|source| {
+            source.spec.tags.iter().any(|own| own == tag)
+                || source.spec.has_tag_by_rule(tag, margin)
+        });
+        // The real digests are not known, so every digest exists.
+        if source.is_none() && reference.digest.is_some() {
+            source = self.sources.last();
+        }
+        Some(source?.image(reference.clone()))
     }
 }
 
@@ -193,6 +199,7 @@ impl Catalogue {
             let name =
                 Reference::parse(name).map_err(|error| format!("image `{name}`: {error}"))?;
             let repository = Arc::make_mut(&mut self.repositories).entry(name.name()).or_default();
+
             let tags =
                 if spec.tags.is_empty() { vec!["latest".to_owned()] } else { spec.tags.clone() };
             repository.sources.push(Arc::clone(&source));
@@ -208,15 +215,19 @@ impl Catalogue {
     #[must_use]
     pub fn get(&self, reference: &Reference) -> Option<Arc<Image>> {
         if let Some(repository) = self.repositories.get(&reference.name()) {
-            return repository.get(reference, 0).or_else(|| {
-                repository
-                    .get(reference, self.stand_in.as_ref().map(|_| stand_in::FUTURE_RELEASES)?)
-            });
+            // Where there are stand-ins, a manifest may name a release that is newer than podlab.
+            return match repository.get(reference, 0) {
+                None if self.stand_in.is_some() => {
+                    repository.get(reference, stand_in::FUTURE_RELEASES)
+                }
+                found => found,
+            };
         }
-        let source = self
-            .stand_in
-            .as_ref()
-            .filter(|_| stand_in::is_plausible(reference, self.repositories.keys()))?;
+
+        let source = self.stand_in.as_ref()?;
+        if !stand_in::is_plausible(reference, self.repositories.keys()) {
+            return None;
+        }
         let mut image = source.image(reference.clone());
         Arc::make_mut(&mut image).info.is_stand_in = true;
         Some(image)
@@ -244,7 +255,10 @@ impl Catalogue {
     /// The registries that have images.
     #[must_use]
     pub fn registries(&self) -> BTreeSet<Arc<str>> {
-        self.repositories.keys().filter_map(|name| name.split('/').next()).map(Arc::from).collect()
+        let names = self.repositories.keys().filter_map(|name| name.split('/').next());
+        let mut registries = BTreeSet::new();
+        registries.extend(names.map(Arc::from));
+        registries
     }
 
     /// The images of all listed tags.
@@ -262,6 +276,7 @@ fn sha256(text: &str) -> String {
 }
 
 fn build_image(reference: Reference, spec: Arc<ImageSpec>, root: Directory) -> Image {
+    // An image has no bytes to hash, so its ids are made of its name.
     let named = reference.to_string();
     let digest =
         reference.digest.clone().unwrap_or_else(|| sha256(&format!("manifest of {named}")));
@@ -278,6 +293,7 @@ fn build_image(reference: Reference, spec: Arc<ImageSpec>, root: Directory) -> I
     Image { reference, info, spec, root, user }
 }
 
+/// The number of a `USER`, which may be a name and may be followed by a group.
 fn user_id(user: &str) -> u32 {
     match user.split(':').next().unwrap_or_default() {
         "" | "root" => 0,

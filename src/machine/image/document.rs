@@ -73,6 +73,7 @@ impl<'a> Reader<'a> {
     }
 }
 
+/// Quoted scalars are always text. Of numbers only whole ones are read, so `1.20` stays a version.
 fn scalar(text: &str, style: ScalarStyle) -> Value {
     match text {
         _ if style != ScalarStyle::Plain => text.into(),

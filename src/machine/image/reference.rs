@@ -25,58 +25,47 @@ impl Reference {
     /// The text of `reference.ParseNormalizedNamed`.
     pub fn parse(name: &str) -> Result<Self, String> {
         let (rest, digest) = match name.split_once('@') {
-            Some((rest, digest)) => (rest, Some(digest.to_owned())),
+            Some((rest, digest)) => (rest, Some(digest)),
             None => (name, None),
         };
-        let slash = rest.rfind('/').map_or(0, |at| at + 1);
-        let (path, tag) = match rest[slash..].find(':') {
-            Some(at) => (&rest[..slash + at], Some(rest[slash + at + 1..].to_owned())),
+
+        // A colon before the last slash belongs to the port of a registry.
+        let last_part = rest.rfind('/').map_or(0, |at| at + 1);
+        let (path, tag) = match rest[last_part..].find(':') {
+            Some(at) => (&rest[..last_part + at], Some(&rest[last_part + at + 1..])),
             None => (rest, None),
         };
 
         let (registry, repository) = match path.split_once('/') {
-            Some((first, rest)) if first.contains(['.', ':']) || first == "localhost" => {
-                (first, rest.to_owned())
-            }
-            Some(_) => ("docker.io", path.to_owned()),
-            None => ("docker.io", format!("library/{path}")),
-        };
-        // Upstream splits at the first slash before it knows whether the first part is a host with
-        // capitals.
-        let (registry, repository) = match path.split_once('/') {
-            Some((first, rest)) if first.to_lowercase() != first => (first, rest.to_owned()),
-            _ => (registry, repository),
+            Some((first, rest)) if is_registry(first) => (first, rest),
+            _ => ("docker.io", path),
         };
 
         let registry = if registry == "index.docker.io" { "docker.io" } else { registry };
         let is_official = registry == "docker.io" && !repository.contains('/');
-        let repository = if is_official { format!("library/{repository}") } else { repository };
+        let repository =
+            if is_official { format!("library/{repository}") } else { repository.to_owned() };
+
         if repository.to_lowercase() != repository {
             return Err(format!(
                 "invalid reference format: repository name ({repository}) must be lowercase"
             ));
         }
 
-        let is_valid_component = |part: &str| {
-            part.starts_with(|first: char| first.is_ascii_alphanumeric())
-                && part.ends_with(|last: char| last.is_ascii_alphanumeric())
-                && part.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-'))
-        };
-        let tag_is_good = tag.as_ref().is_none_or(|tag| {
-            (1..=128).contains(&tag.len())
-                && tag.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c))
-        });
-        let digest_is_good = digest.as_ref().is_none_or(|digest| {
-            digest
-                .strip_prefix("sha256:")
-                .is_some_and(|hex| hex.len() == 64 && hex.chars().all(|c| c.is_ascii_hexdigit()))
-        });
-        if !repository.split('/').all(is_valid_component) || !tag_is_good || !digest_is_good {
+        let is_valid = repository.split('/').all(is_valid_component)
+            && tag.is_none_or(is_valid_tag)
+            && digest.is_none_or(is_valid_digest);
+        if !is_valid {
             return Err("invalid reference format".to_owned());
         }
 
-        let tag = tag.or_else(|| digest.is_none().then(|| "latest".to_owned()));
-        Ok(Self { registry: registry.to_owned(), repository, tag, digest })
+        let tag = if tag.is_none() && digest.is_none() { Some("latest") } else { tag };
+        Ok(Self {
+            registry: registry.to_owned(),
+            repository,
+            tag: tag.map(str::to_owned),
+            digest: digest.map(str::to_owned),
+        })
     }
 
     /// `docker.io/library/nginx`
@@ -86,6 +75,30 @@ impl Reference {
     }
 }
 
+/// Whether the first part of a name is a host. A repository has no capitals, so they mark one too.
+fn is_registry(first: &str) -> bool {
+    first.contains(['.', ':']) || first == "localhost" || first.to_lowercase() != first
+}
+
+fn is_name_char(c: char) -> bool {
+    c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-')
+}
+
+fn is_valid_component(part: &str) -> bool {
+    part.starts_with(|first: char| first.is_ascii_alphanumeric())
+        && part.ends_with(|last: char| last.is_ascii_alphanumeric())
+        && part.chars().all(is_name_char)
+}
+
+fn is_valid_tag(tag: &str) -> bool {
+    (1..=128).contains(&tag.len()) && tag.chars().all(is_name_char)
+}
+
+fn is_valid_digest(digest: &str) -> bool {
+    let hex = digest.strip_prefix("sha256:");
+    hex.is_some_and(|hex| hex.len() == 64 && hex.chars().all(|c| c.is_ascii_hexdigit()))
+}
+
 /// `docker.io/library/nginx:1.27`
 impl fmt::Display for Reference {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -93,7 +106,10 @@ impl fmt::Display for Reference {
         if let Some(tag) = &self.tag {
             write!(f, ":{tag}")?;
         }
-        self.digest.iter().try_for_each(|digest| write!(f, "@{digest}"))
+        if let Some(digest) = &self.digest {
+            write!(f, "@{digest}")?;
+        }
+        Ok(())
     }
 }
 

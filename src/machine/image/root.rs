@@ -4,69 +4,85 @@ use std::sync::Arc;
 
 use super::executable::{Dialect, Executable, Flavour, Tool};
 use super::spec::{FileSpec, ImageSpec};
-use crate::fs::{Content, Directory, File, Meta, Node, device, path};
+use crate::fs::{Directory, File, Node, device, path};
 use crate::guest::Registry;
+
+/// A root file system that is being built.
+struct Root {
+    files: Directory,
+    /// Whether `/bin` is a link to `/usr/bin`, as in Debian.
+    is_merged: bool,
+}
+
+impl Root {
+    /// Replaces what is at `path`.
+    fn add(&mut self, path: &str, node: Node) -> Result<(), String> {
+        let path = match path.strip_prefix("/bin/") {
+            Some(name) if self.is_merged => &format!("/usr/bin/{name}"),
+            _ => path,
+        };
+        self.files
+            .put(&path::parts("/", path), node)
+            .map_err(|error| format!("{path}: {error}"))?;
+        Ok(())
+    }
+}
 
 /// The file tree of an image: the usual folders, its shell and tools, its programs, its own files.
 pub(super) fn build_root(spec: &ImageSpec, guests: &Registry) -> Result<Directory, String> {
-    let mut root = Directory::default();
-    add(&mut root, "/dev", Node::Directory(device::directory()))?;
-    let has_system = spec.shell.is_some() || spec.tools.is_some();
-    if has_system {
-        add_system(&mut root, spec);
+    let mut files = Directory::default();
+    files.insert("/dev", Node::Directory(device::directory()));
+    if spec.shell.is_some() || spec.tools.is_some() {
+        add_system(&mut files, spec);
     }
 
-    // Debian-based images have a merged /usr: /bin is a symlink.
     let is_merged = spec.tools == Some(Flavour::Gnu);
     if is_merged {
-        root.put(&["usr", "bin"], Node::Directory(Directory::default())).unwrap_or_default();
-        root.put(&["bin"], Node::Link("usr/bin".into())).unwrap_or_default();
+        files.insert("/usr/bin", Node::Directory(Directory::default()));
+        files.insert("/bin", Node::Link("usr/bin".into()));
     }
-    let add = |root: &mut Directory, path: &str, node: Node| match path.strip_prefix("/bin/") {
-        Some(name) if is_merged => add(root, &format!("/usr/bin/{name}"), node),
-        _ => add(root, path, node),
-    };
+    let mut root = Root { files, is_merged };
 
     for (name, tool) in image_tools(spec, guests) {
-        let tool_path =
-            if name.starts_with('/') { name.to_owned() } else { format!("/bin/{name}") };
-        add(&mut root, &tool_path, executable(Executable::Tool(tool)))?;
+        let path = if name.starts_with('/') { name.to_owned() } else { format!("/bin/{name}") };
+        root.add(&path, Node::executable(Executable::Tool(tool)))?;
     }
     if let Some(dialect) = spec.shell {
-        add(&mut root, "/bin/sh", executable(Executable::Shell(dialect)))?;
-        let dialect_path = match dialect {
+        let own_name = match dialect {
             Dialect::Dash => "/bin/dash",
             Dialect::Ash => "/bin/ash",
             Dialect::Bash => "/bin/bash",
         };
-        add(&mut root, dialect_path, executable(Executable::Shell(dialect)))?;
+        for path in ["/bin/sh", own_name] {
+            root.add(path, Node::executable(Executable::Shell(dialect)))?;
+        }
     }
     if spec.bash {
-        add(&mut root, "/bin/bash", executable(Executable::Shell(Dialect::Bash)))?;
+        root.add("/bin/bash", Node::executable(Executable::Shell(Dialect::Bash)))?;
     }
 
     for path in &spec.root_directories {
-        add(&mut root, path, Node::Directory(Directory::default()))?;
+        root.add(path, Node::Directory(Directory::default()))?;
     }
     for path in spec.directories.iter().chain(&spec.volumes) {
-        add(&mut root, path, Node::Directory(Directory::with_mode(0o777)))?;
+        root.add(path, Node::Directory(Directory::with_mode(0o777)))?;
     }
 
     // What comes later replaces what is there, so an image can override a tool with a file.
     for program in &spec.programs {
-        add(&mut root, &program.path, executable(Executable::Program(Arc::new(program.clone()))))?;
+        root.add(&program.path, Node::executable(Executable::Program(Arc::new(program.clone()))))?;
     }
     if let Some(text) = os_release(spec) {
-        add(&mut root, "/etc/os-release", Node::File(File::new(text, 0o644)))?;
+        root.add("/etc/os-release", Node::File(File::new(text, 0o644)))?;
     }
     for (path, file) in &spec.files {
-        add(&mut root, path, Node::File(build_file(file)?))?;
+        root.add(path, Node::File(build_file(file)?))?;
     }
     for (path, target) in &spec.links {
-        add(&mut root, path, Node::Link(target.as_str().into()))?;
+        root.add(path, Node::Link(target.as_str().into()))?;
     }
 
-    Ok(root)
+    Ok(root.files)
 }
 
 /// The distribution that the shell and tools suggest, without a version. An image of another one
@@ -80,14 +96,6 @@ fn os_release(spec: &ImageSpec) -> Option<String> {
         _ => return None,
     };
     Some(format!("PRETTY_NAME=\"{name}\"\nNAME=\"{name}\"\nID={id}\n"))
-}
-
-fn add(root: &mut Directory, path: &str, node: Node) -> Result<(), String> {
-    root.put(&path::parts("/", path), node).map(|_| ()).map_err(|error| format!("{path}: {error}"))
-}
-
-fn executable(executable: Executable) -> Node {
-    Node::File(File { content: Content::Executable(Arc::new(executable)), meta: Meta::root(0o755) })
 }
 
 fn build_file(spec: &FileSpec) -> Result<File, String> {
@@ -104,18 +112,21 @@ fn build_file(spec: &FileSpec) -> Result<File, String> {
     }
 }
 
+/// The tools of an image, each with its name or, if the image gives one, its path.
 fn image_tools<'a>(spec: &'a ImageSpec, guests: &Registry) -> Vec<(&'a str, Tool)> {
-    let usual = spec
-        .tools
-        .into_iter()
-        .flat_map(|flavour| guests.tools_of(flavour).map(move |name| (name, flavour)));
-    let extra = spec.extra_tools.iter().map(|name| (name.as_str(), Flavour::Gnu));
-    usual
-        .chain(extra)
-        .map(|(name, flavour)| (name, Tool { name: path::base_name(name).into(), flavour }))
-        .collect()
+    let mut tools = Vec::new();
+    if let Some(flavour) = spec.tools {
+        tools.extend(guests.tools_of(flavour).map(|name| (name, tool(name, flavour))));
+    }
+    tools.extend(spec.extra_tools.iter().map(|name| (name.as_str(), tool(name, Flavour::Gnu))));
+    tools
 }
 
+fn tool(path: &str, flavour: Flavour) -> Tool {
+    Tool { name: path::base_name(path).into(), flavour }
+}
+
+/// The folders and user database that come with a distribution, and that a bare image lacks.
 fn add_system(root: &mut Directory, spec: &ImageSpec) {
     let folders = [
         ("run", 0o755),
@@ -127,13 +138,12 @@ fn add_system(root: &mut Directory, spec: &ImageSpec) {
         ("tmp", 0o1777),
         ("usr", 0o755),
         ("var", 0o755),
+        ("var/log", 0o755),
+        ("var/run", 0o755),
     ];
     for (name, mode) in folders {
-        let folder = Node::Directory(Directory::with_mode(mode));
-        root.put(&[name], folder).unwrap_or_default();
+        root.insert(name, Node::Directory(Directory::with_mode(mode)));
     }
-    root.put(&["var", "log"], Node::Directory(Directory::default())).unwrap_or_default();
-    root.put(&["var", "run"], Node::Directory(Directory::default())).unwrap_or_default();
 
     let shell = if spec.shell == Some(Dialect::Bash) { "/bin/bash" } else { "/bin/sh" };
     let mut passwd = format!(
@@ -144,7 +154,6 @@ fn add_system(root: &mut Directory, spec: &ImageSpec) {
         passwd += &format!("{name}:x:{id}:{id}::/home/{name}:/bin/sh\n");
         group += &format!("{name}:x:{id}:\n");
     }
-    for (name, text) in [("passwd", passwd), ("group", group)] {
-        root.put(&["etc", name], Node::File(File::new(text, 0o644))).unwrap_or_default();
-    }
+    root.insert("/etc/passwd", Node::File(File::new(passwd, 0o644)));
+    root.insert("/etc/group", Node::File(File::new(group, 0o644)));
 }

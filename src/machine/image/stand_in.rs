@@ -1,5 +1,7 @@
 //! Stand-ins for images that the catalogue does not know: which names get one, and what it does.
 
+use std::collections::BTreeMap;
+
 use super::Reference;
 use super::executable::{Dialect, Flavour};
 use super::spec::{
@@ -16,6 +18,8 @@ const NAMED_TAGS: [&str; 15] = [
 ];
 /// An empty list of admission rules, so that a stand-in for a webhook admits everything.
 const RULES: &str = "/etc/stand-in/rules.yaml";
+/// Parts of names that say that an image is meant not to exist.
+const FAILING_WORDS: [&str; 5] = ["invalid", "nonexist", "notexist", "doesntexist", "nosuch"];
 /// How far a version may be ahead of the catalogue where there are stand-ins: about a year of a
 /// busy project.
 pub(super) const FUTURE_RELEASES: u32 = 9;
@@ -28,20 +32,21 @@ pub(super) fn is_plausible<'a>(
     reference: &Reference,
     mut known: impl Iterator<Item = &'a String>,
 ) -> bool {
-    let is_plausible_tag = |tag: &str| match tag.parse::<u32>() {
+    let name = reference.name();
+    let plain = name.replace(['-', '_'], "");
+    reference.tag.as_deref().is_none_or(is_plausible_tag)
+        && !FAILING_WORDS.iter().any(|word| plain.contains(word))
+        && !known.any(|known| is_typo(name.as_bytes(), known.as_bytes()))
+}
+
+fn is_plausible_tag(tag: &str) -> bool {
+    match tag.parse::<u32>() {
         Ok(number) => number != 404,
         Err(_) => {
             tag.contains(|letter: char| letter.is_ascii_digit())
                 || tag.split('-').any(|word| NAMED_TAGS.contains(&word))
         }
-    };
-    let name = reference.name();
-    let plain = name.replace(['-', '_'], "");
-    reference.tag.as_deref().is_none_or(is_plausible_tag)
-        && !["invalid", "nonexist", "notexist", "doesntexist", "nosuch"]
-            .iter()
-            .any(|word| plain.contains(word))
-        && !known.any(|known| is_typo(name.as_bytes(), known.as_bytes()))
+    }
 }
 
 /// Whether one letter was added, dropped, changed or swapped with the next.
@@ -57,6 +62,7 @@ fn is_typo(one: &[u8], other: &[u8]) -> bool {
     }
 }
 
+/// The image that all stand-ins share.
 pub(super) fn image() -> ImageSpec {
     ImageSpec {
         size: SIZE,
@@ -67,7 +73,7 @@ pub(super) fn image() -> ImageSpec {
         bash: true,
         tools: Some(Flavour::Busybox),
         extra_tools: vec!["curl".into()],
-        files: [(RULES.to_owned(), FileSpec::Text("[]\n".into()))].into(),
+        files: BTreeMap::from([(RULES.to_owned(), FileSpec::Text("[]\n".into()))]),
         ..ImageSpec::default()
     }
 }
@@ -86,36 +92,39 @@ pub(crate) fn note(image: &str, expected: &Expectations) -> String {
 
 /// The main process.
 pub(crate) fn program(image: &str, expected: &Expectations) -> ProgramSpec {
-    let health = RouteSpec {
+    let greeting =
+        LogSpec { text: format!("podlab: {}", note(image, expected)), ..LogSpec::default() };
+    let stop = ReactionSpec { exit: Some(0), drain: true, ..ReactionSpec::default() };
+    let end = EndSpec { after: Template("1s".into()), ..EndSpec::default() };
+
+    ProgramSpec {
+        log: vec![greeting],
+        listen: expected.ports.iter().map(|port| listener(image, *port)).collect(),
+        signals: BTreeMap::from([(Signal::Term, stop.clone()), (Signal::Int, stop)]),
+        ends: expected.completes.then_some(end),
+        ..ProgramSpec::default()
+    }
+}
+
+/// A port that passes gRPC and HTTP probes, and admits everything if it is called as a webhook.
+fn listener(image: &str, port: u16) -> ListenSpec {
+    let mut routes = vec![RouteSpec {
         path: "/grpc.health.v1.Health/Check".into(),
         body: "SERVING".into(),
         ..RouteSpec::default()
-    };
-    let page = |method: &str| RouteSpec {
-        method: Some(method.into()),
-        body: format!("podlab stand-in for {image} in ${{hostname}}\n"),
-        ..RouteSpec::default()
-    };
-    let listen = |port: &u16| ListenSpec {
+    }];
+    for method in ["GET", "HEAD"] {
+        routes.push(RouteSpec {
+            method: Some(method.into()),
+            body: format!("podlab stand-in for {image} in ${{hostname}}\n"),
+            ..RouteSpec::default()
+        });
+    }
+
+    ListenSpec {
         port: Template(port.to_string()),
-        routes: vec![health.clone(), page("GET"), page("HEAD")],
+        routes,
         admission: Some(RULES.into()),
         ..ListenSpec::default()
-    };
-    ProgramSpec {
-        log: vec![LogSpec {
-            text: format!("podlab: {}", note(image, expected)),
-            ..LogSpec::default()
-        }],
-        listen: expected.ports.iter().map(listen).collect(),
-        signals: [Signal::Term, Signal::Int]
-            .map(|signal| {
-                (signal, ReactionSpec { exit: Some(0), drain: true, ..ReactionSpec::default() })
-            })
-            .into(),
-        ends: expected
-            .completes
-            .then(|| EndSpec { after: Template("1s".into()), ..EndSpec::default() }),
-        ..ProgramSpec::default()
     }
 }

@@ -42,6 +42,7 @@ impl Store {
         if let Some(image) = self.images.get(name) {
             return Some(image);
         }
+
         let reference = Reference::parse(name).ok()?;
         match &reference.digest {
             Some(digest) => {
@@ -78,6 +79,7 @@ impl Store {
         let Some(image) = catalogue.get(&pull.reference) else {
             return if state == RegistryState::TimesOut { DIAL_TIMEOUT } else { RESOLVE_DURATION };
         };
+
         let is_present = self.images.contains_key(&image.reference.to_string());
         let speed = match state {
             RegistryState::TimesOut => return DIAL_TIMEOUT,
@@ -85,6 +87,8 @@ impl Store {
             RegistryState::Slow(percent) => (speed * percent / 100).max(1),
             RegistryState::Reachable | RegistryState::Private => speed.max(1),
         };
+
+        // The manifest is fetched in any case; layers are not if they are there or are denied.
         if is_present || login_fails(pull, &image, state) {
             return RESOLVE_DURATION;
         }
@@ -99,73 +103,75 @@ impl Store {
         catalogue: &Catalogue,
         registries: &Registries,
     ) -> Result<Arc<Image>, String> {
-        let full = pull.reference.to_string();
-        let failed = |code: &str, reason: String| {
-            let whole = format!(
-                "failed to pull and unpack image \"{full}\": failed to resolve reference \"{full}\": {reason}"
-            );
-            Err(format!("rpc error: code = {code} desc = {whole}"))
-        };
-
-        let registry = pull.reference.registry.as_str();
-        let host = if registry == "docker.io" { "registry-1.docker.io" } else { registry };
-        let tag = pull
-            .reference
-            .digest
-            .as_ref()
-            .or(pull.reference.tag.as_ref())
-            .map_or("latest", String::as_str);
-        let url = format!("https://{host}/v2/{}/manifests/{tag}", pull.reference.repository);
-        let dial = |reason: String| {
-            failed("Unknown", format!("failed to do request: Head \"{url}\": {reason}"))
-        };
-
-        let state = registries.get(registry).copied().unwrap_or_default();
-        match state {
-            RegistryState::Down => return dial(format!("dial tcp: lookup {host}: no such host")),
-            RegistryState::TimesOut => {
-                return dial("dial tcp 198.51.100.10:443: i/o timeout".into());
-            }
-            RegistryState::RateLimited => {
-                let limit = "429 Too Many Requests - Server message: toomanyrequests: You have reached your unauthenticated pull rate limit. https://www.docker.com/increase-rate-limit";
-                return failed(
-                    "Unknown",
-                    format!("unexpected status from HEAD request to {url}: {limit}"),
-                );
-            }
-            RegistryState::Reachable | RegistryState::Private | RegistryState::Slow(_) => {}
-        }
-
-        let Some(image) = catalogue.get(&pull.reference) else {
-            if catalogue.has_repository(&pull.reference.name()) {
-                return failed("NotFound", format!("{full}: not found"));
-            }
-            if catalogue.has_registry(registry) {
-                return failed("Unknown", DENIED.into());
-            }
-            return dial(format!("dial tcp: lookup {host}: no such host"));
-        };
-        if login_fails(pull, &image, state) {
-            return failed("Unknown", DENIED.into());
-        }
-        Ok(image)
+        let reference = &pull.reference;
+        resolve(pull, catalogue, registries).map_err(|error| {
+            let code = if matches!(error, ResolveError::NotFound(_)) { "NotFound" } else { "Unknown" };
+            format!(
+                "rpc error: code = {code} desc = failed to pull and unpack image \"{reference}\": failed to resolve reference \"{reference}\": {error}"
+            )
+        })
     }
 }
 
-/// What a registry answers when it will not say whether the repository exists.
-const DENIED: &str = "pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed";
+/// Why a registry gave no manifest, in containerd's words.
+#[derive(Debug, thiserror::Error)]
+enum ResolveError {
+    #[error("failed to do request: Head \"{url}\": dial tcp: lookup {host}: no such host")]
+    NoSuchHost { url: String, host: String },
+    #[error("failed to do request: Head \"{url}\": dial tcp 198.51.100.10:443: i/o timeout")]
+    TimedOut { url: String },
+    #[error(
+        "unexpected status from HEAD request to {url}: 429 Too Many Requests - Server message: toomanyrequests: You have reached your unauthenticated pull rate limit. https://www.docker.com/increase-rate-limit"
+    )]
+    RateLimited { url: String },
+    #[error("{0}: not found")]
+    NotFound(String),
+    /// The registry will not say whether the repository exists.
+    #[error(
+        "pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed"
+    )]
+    Denied,
+}
+
+fn resolve(
+    pull: &Pull,
+    catalogue: &Catalogue,
+    registries: &Registries,
+) -> Result<Arc<Image>, ResolveError> {
+    let reference = &pull.reference;
+    let registry = reference.registry.as_str();
+    let host = if registry == "docker.io" { "registry-1.docker.io" } else { registry }.to_owned();
+    let tag = reference.digest.as_deref().or(reference.tag.as_deref()).unwrap_or("latest");
+    let url = format!("https://{host}/v2/{}/manifests/{tag}", reference.repository);
+
+    let state = registries.get(registry).copied().unwrap_or_default();
+    match state {
+        RegistryState::Down => return Err(ResolveError::NoSuchHost { url, host }),
+        RegistryState::TimesOut => return Err(ResolveError::TimedOut { url }),
+        RegistryState::RateLimited => return Err(ResolveError::RateLimited { url }),
+        RegistryState::Reachable | RegistryState::Private | RegistryState::Slow(_) => {}
+    }
+
+    // The error tells how much of the name is known: the repository, the registry, or nothing.
+    match catalogue.get(reference) {
+        Some(image) if login_fails(pull, &image, state) => Err(ResolveError::Denied),
+        Some(image) => Ok(image),
+        None if catalogue.has_repository(&reference.name()) => {
+            Err(ResolveError::NotFound(reference.to_string()))
+        }
+        None if catalogue.has_registry(registry) => Err(ResolveError::Denied),
+        None => Err(ResolveError::NoSuchHost { url, host }),
+    }
+}
 
 fn login_fails(pull: &Pull, image: &Image, state: RegistryState) -> bool {
-    let has_credentials =
-        pull.credentials.iter().any(|offered| *offered.registry == *pull.reference.registry);
-    if state == RegistryState::Private && !has_credentials {
-        return true;
+    let mut offered =
+        pull.credentials.iter().filter(|offered| *offered.registry == *pull.reference.registry);
+    match &image.spec.credentials {
+        Some(login) => !offered.any(|offered| {
+            *offered.username == *login.username && *offered.password == *login.password
+        }),
+        // A registry that a fault has made private takes any login.
+        None => state == RegistryState::Private && offered.next().is_none(),
     }
-    image.spec.credentials.as_ref().is_some_and(|login| {
-        !pull.credentials.iter().any(|offered| {
-            *offered.registry == *pull.reference.registry
-                && *offered.username == *login.username
-                && *offered.password == *login.password
-        })
-    })
 }

@@ -32,12 +32,18 @@ impl ImageSpec {
 
     /// The same image built on Alpine, if it has such a variant.
     pub(super) fn on_alpine(&self) -> Option<Self> {
-        let shell = Some(Dialect::Ash);
         let tools = Some(Flavour::Busybox);
-        (self.has_variant("alpine") && self.tools != tools).then(|| {
-            let cmd =
-                if self.cmd == ["bash"] { vec!["/bin/sh".to_owned()] } else { self.cmd.clone() };
-            Self { shell, tools, cmd, bash: self.bash_on_alpine, ..self.clone() }
+        if !self.has_variant("alpine") || self.tools == tools {
+            return None;
+        }
+
+        let cmd = if self.cmd == ["bash"] { vec!["/bin/sh".to_owned()] } else { self.cmd.clone() };
+        Some(Self {
+            shell: Some(Dialect::Ash),
+            tools,
+            cmd,
+            bash: self.bash_on_alpine,
+            ..self.clone()
         })
     }
 }
@@ -51,13 +57,20 @@ fn is_in_range(version: &str, range: &str, margin: u32) -> bool {
     let prefix = if range.starts_with('v') { "v" } else { "" };
     let Some(version) = version.strip_prefix(prefix) else { return false };
     let mut bounds = range[prefix.len()..].split('.');
-    version.split('.').all(|part| {
-        bounds.next().is_some_and(|bound| match bound.split_once('-') {
-            None => part == bound,
-            Some((low, high)) => matches!([low, part, high].map(str::parse::<u32>),
-                [Ok(low), Ok(number), Ok(high)] if (low..=high.saturating_add(margin)).contains(&number) && number.to_string() == part),
-        })
-    })
+    version
+        .split('.')
+        .all(|part| bounds.next().is_some_and(|bound| is_in_bound(part, bound, margin)))
+}
+
+/// `bound` is one number, or two as in `7-30`.
+fn is_in_bound(part: &str, bound: &str, margin: u32) -> bool {
+    let Some((low, high)) = bound.split_once('-') else { return part == bound };
+    let [Ok(low), Ok(number), Ok(high)] = [low, part, high].map(str::parse::<u32>) else {
+        return false;
+    };
+
+    // `07` parses as 7, but is another tag.
+    (low..=high.saturating_add(margin)).contains(&number) && number.to_string() == part
 }
 
 /// The version that a tag begins with; empty if it has none.
@@ -70,18 +83,24 @@ pub(super) fn with_tag(spec: &Arc<ImageSpec>, tag: &str) -> Arc<ImageSpec> {
     if !spec.env.values().any(|value| value.contains("${")) {
         return Arc::clone(spec);
     }
+
+    // A tag without a version, such as `latest`, stands for the first that is listed.
     let own = version_of(tag);
     let version =
         spec.tags.first().filter(|_| own.is_empty()).map_or(own, |first| version_of(first));
     let major = version.split('.').next().unwrap_or_default();
+
     let mut tagged = ImageSpec::clone(spec);
     for value in tagged.env.values_mut() {
         *value = match value.strip_prefix("${tag:-").and_then(|rest| rest.strip_suffix('}')) {
+            // `1.27` means the newest `1.27.x`, which the default names.
             Some(usual) if own.is_empty() || usual.starts_with(&format!("{own}.")) => {
                 usual.to_owned()
             }
+            // Any other version is filled up with zeros to the length of the default.
             Some(usual) => {
-                own.to_owned() + &".0".repeat(usual.split('.').skip(own.split('.').count()).count())
+                let missing = usual.split('.').skip(own.split('.').count()).count();
+                own.to_owned() + &".0".repeat(missing)
             }
             None => value.replace("${tag}", version).replace("${major}", major),
         };

@@ -24,33 +24,34 @@ fn text_or_number(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
     schemars::json_schema!({"type": ["string", "number"]})
 }
 
-/// Reads `1m30s`, `200ms`, `5` (seconds).
+/// Reads a duration of Go, such as `1m30s` or `200ms`, and also `5` (seconds) and `2d`.
 #[must_use]
 pub fn parse_duration(text: &str) -> Option<SimDuration> {
     let mut rest = text.trim();
-    let mut total = 0u64;
     if rest.is_empty() {
         return None;
     }
 
+    let mut total = 0_u64;
     while !rest.is_empty() {
-        let digits = rest.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(rest.len());
-        let (number, tail) = rest.split_at(digits);
-        let letters = tail.find(|c: char| c.is_ascii_digit()).unwrap_or(tail.len());
-        let (unit, tail) = tail.split_at(letters);
-        let micros = match unit {
-            "us" | "µs" => 1,
-            "ms" => 1_000,
-            "" | "s" => 1_000_000,
-            "m" => 60_000_000,
-            "h" => 3_600_000_000,
-            "d" => 86_400_000_000,
-            _ => return None,
+        let (number, tail) = split_number(rest);
+        let (unit, tail) =
+            tail.split_at(tail.find(|c: char| c.is_ascii_digit()).unwrap_or(tail.len()));
+        let (unit, factor) = match unit {
+            "" => ("s", 1),
+            "d" => ("h", 24),
+            _ => (unit, 1),
         };
-        total = total.checked_add(scaled(number, micros)?)?;
+        let micros = SimDuration::parse(&format!("{number}{unit}"))?.as_micros();
+        total = total.checked_add(micros.checked_mul(factor)?)?;
         rest = tail;
     }
     Some(SimDuration::from_micros(total))
+}
+
+/// The digits and points at the start, and what follows them.
+fn split_number(text: &str) -> (&str, &str) {
+    text.split_at(text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len()))
 }
 
 /// `number`, perhaps with decimals, times `unit`, without floats.
@@ -70,9 +71,7 @@ fn scaled(number: &str, unit: u64) -> Option<u64> {
 /// Reads `512`, `10Mi`, `1G`.
 #[must_use]
 pub fn parse_bytes(text: &str) -> Option<u64> {
-    let text = text.trim();
-    let digits = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
-    let (number, unit) = text.split_at(digits);
+    let (number, unit) = split_number(text.trim());
     let unit = match unit.trim_end_matches('B') {
         "" => 1,
         "k" | "K" => 1_000,
@@ -132,12 +131,11 @@ impl<'de> Deserialize<'de> for Template {
 impl<'de> Deserialize<'de> for Span {
     fn deserialize<D: serde::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let text = from.deserialize_any(TextVisitor)?;
-        let invalid = || {
-            serde::de::Error::custom(format!(
-                "`{text}` is no duration; write it like 200ms, 5s, 1m30s"
-            ))
+        let Some(duration) = parse_duration(&text) else {
+            let message = format!("`{text}` is no duration; write it like 200ms, 5s, 1m30s");
+            return Err(serde::de::Error::custom(message));
         };
-        parse_duration(&text).map(Self).ok_or_else(invalid)
+        Ok(Self(duration))
     }
 }
 
@@ -150,12 +148,11 @@ impl Serialize for Span {
 impl<'de> Deserialize<'de> for Bytes {
     fn deserialize<D: serde::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let text = from.deserialize_any(TextVisitor)?;
-        let invalid = || {
-            serde::de::Error::custom(format!(
-                "`{text}` is no number of bytes; write it like 512, 10Mi, 1G"
-            ))
+        let Some(bytes) = parse_bytes(&text) else {
+            let message = format!("`{text}` is no number of bytes; write it like 512, 10Mi, 1G");
+            return Err(serde::de::Error::custom(message));
         };
-        parse_bytes(&text).map(Self).ok_or_else(invalid)
+        Ok(Self(bytes))
     }
 }
 

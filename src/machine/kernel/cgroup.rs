@@ -1,10 +1,7 @@
 //! The cgroup v2 files that a container sees under `/sys/fs/cgroup`.
 
-use std::fmt::Write as _;
-
 use super::Kernel;
 use super::container::Container;
-use super::process::Process;
 use crate::cri::Cgroup;
 
 /// The period of the scheduler's quota, in microseconds. Source: `QuotaPeriod` of `pkg/kubelet/cm`.
@@ -29,17 +26,15 @@ pub(super) const CGROUP_FILES: [&str; 12] = [
 /// Formats like the kernel: `0-1,4`.
 #[must_use]
 pub fn format_cpu_list(cpus: &[u32]) -> String {
-    let mut text = String::new();
+    let mut ranges = Vec::new();
     let mut rest = cpus;
     while let Some(first) = rest.first() {
         let count = rest.iter().zip(*first..).take_while(|(cpu, wanted)| **cpu == *wanted).count();
         let last = rest[count - 1];
-        text.push_str(if text.is_empty() { "" } else { "," });
-        if last > *first { write!(text, "{first}-{last}") } else { write!(text, "{first}") }
-            .unwrap_or_default();
+        ranges.push(if last > *first { format!("{first}-{last}") } else { first.to_string() });
         rest = &rest[count..];
     }
-    text
+    ranges.join(",")
 }
 
 impl Kernel<'_> {
@@ -57,42 +52,39 @@ impl Kernel<'_> {
 
     /// A file below `/sys/fs/cgroup`.
     pub(super) fn cgroup_file(&self, container: &Container, name: &str) -> Option<String> {
-        let processes = || {
-            self.sandbox
-                .processes
-                .values()
-                .filter(|process| process.container == Some(container.id))
-        };
-
+        let processes = self.sandbox.processes_of(container.id);
         Some(match name {
-            "cpu.stat" => {
-                let living = processes().filter(|process| process.is_alive());
-                let used = living
-                    .map(|process| process.cpu_spent(self.now, &self.sandbox.config.hostname))
-                    .sum::<u64>();
-                self.cpu_stat(container, used + container.exited_cpu_micros, processes())
-            }
+            "cpu.stat" => self.cpu_stat(container),
             "memory.current" => format!("{}\n", container.memory + container.tmpfs_bytes),
             "memory.swap.max" | "memory.swap.current" => "0\n".to_owned(),
             "cgroup.controllers" => "cpuset cpu memory pids\n".to_owned(),
             "pids.max" => "max\n".to_owned(),
-            "pids.current" => format!("{}\n", processes().count()),
-            "cgroup.procs" => processes().map(|process| format!("{}\n", process.pid)).collect(),
+            "pids.current" => format!("{}\n", processes.count()),
+            "cgroup.procs" => processes.map(|process| format!("{}\n", process.pid)).collect(),
             "cpuset.cpus.effective" => {
                 format!("{}\n", format_cpu_list(&self.effective_cpus(container)))
             }
-            _ => limit_files(&limits_of(container)).into_iter().find(|(file, _)| *file == name)?.1,
+            _ => {
+                let (_, text) = limit_files(&limits_of(container))
+                    .into_iter()
+                    .find(|(file, _)| *file == name)?;
+                text
+            }
         })
     }
 
     /// `cpu.stat`: usage and throttling counters.
-    fn cpu_stat<'p>(
-        &self,
-        container: &Container,
-        used: u64,
-        processes: impl Iterator<Item = &'p Process>,
-    ) -> String {
-        let throttled_micros = processes.map(|process| process.cpu.throttled_micros()).sum::<u64>();
+    fn cpu_stat(&self, container: &Container) -> String {
+        let mut used = container.exited_cpu_micros;
+        let mut throttled_micros = 0;
+        for process in self.sandbox.processes_of(container.id) {
+            // The time of a zombie is already part of `exited_cpu_micros`.
+            if process.is_alive() {
+                used += process.cpu_spent(self.now, &self.sandbox.config.hostname);
+            }
+            throttled_micros += process.cpu.throttled_micros();
+        }
+
         let mut text = format!("usage_usec {used}\nuser_usec {used}\nsystem_usec 0\n");
         if let Some(limit) = container.config.cpu_limit_milli.filter(|limit| *limit > 0) {
             // A busy thread is throttled for the part of each period beyond the quota.
@@ -119,14 +111,16 @@ pub(crate) fn limits_of(container: &Container) -> Cgroup {
 
 /// The files that requests and limits set, by name.
 pub(crate) fn limit_files(cgroup: &Cgroup) -> [(&'static str, String); 3] {
-    let format_limit =
-        |limit: Option<u64>| limit.map_or_else(|| "max".to_owned(), |limit| limit.to_string());
     let quota = cgroup.cpu_limit_milli.map(|milli| milli.saturating_mul(CFS_PERIOD / 1_000));
     [
         ("cpu.max", format!("{} {CFS_PERIOD}\n", format_limit(quota))),
         ("cpu.weight", format!("{}\n", weight(cgroup.cpu_request_milli))),
         ("memory.max", format!("{}\n", format_limit(cgroup.memory_limit))),
     ]
+}
+
+fn format_limit(limit: Option<u64>) -> String {
+    limit.map_or_else(|| "max".to_owned(), |limit| limit.to_string())
 }
 
 /// Converts millicores to `cpu.weight`. Source: `CPUSharesToCPUWeight` of runc 1.2,

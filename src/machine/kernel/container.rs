@@ -10,14 +10,16 @@ use crate::cri::{
     ContainerConfig, ContainerId, ContainerState, ContainerStatus, Exit, ProcessExit, SandboxId,
     SignalRecord,
 };
-use crate::fs::Directory;
+use crate::fs::{Directory, Disk};
 use crate::image::Image;
 use crate::security::Confinement;
 use crate::signal::Signal;
 use podlab_engine::{CauseId, SimTime};
 
+/// For each container. The oldest signals are forgotten, and later exits are not recorded.
 const SIGNAL_RECORDS_MAX: usize = 64;
 
+/// The variables of a process, which its children share until they call `execve`.
 pub type Environment = Arc<Variables>;
 
 #[derive(Clone, Debug)]
@@ -63,6 +65,12 @@ impl Container {
             return 0;
         }
         self.root.inode_count().saturating_sub(self.image.root.inode_count())
+    }
+
+    /// Gives back the bytes and inodes of its writable layer and its log.
+    pub(crate) fn free_disk(&self, disk: &mut Disk) {
+        disk.used = disk.used.saturating_sub(self.layer_bytes + self.log.bytes);
+        disk.inodes_used = disk.inodes_used.saturating_sub(self.inodes());
     }
 
     #[must_use]

@@ -8,17 +8,17 @@ use super::Kernel;
 use super::process::HostPid;
 use podlab_engine::{SimDuration, SimTime};
 
-/// Of a builtin, in microseconds. Measured: dash 0.5.12 does about a million `[ … ]` and
+/// The cost of a builtin, in microseconds. Measured: dash 0.5.12 does about a million `[ … ]` and
 /// `i=$((i+1))` a second on a desktop processor, bash a quarter of that; a container's share of a
 /// processor is smaller.
 pub const BUILTIN_COST: u64 = 10;
-/// Of a fork with what follows it, in microseconds. Measured: 0.4 ms for `(:)`, 0.8 to 1.6 ms for
-/// `/bin/true`, both in dash.
+/// The cost of a fork with what follows it, in microseconds. Measured: 0.4 ms for `(:)`, 0.8 to 1.6
+/// ms for `/bin/true`, both in dash.
 pub const FORK_COST: u64 = 1_000;
-/// Of an `execve`, in microseconds: the difference of the two above.
+/// The cost of an `execve`, in microseconds: the difference between the two measurements above.
 pub const EXEC_COST: u64 = 500;
-/// Of a kibibyte that a tool reads or writes, in microseconds: 50 MB a second, what small pipes and
-/// small disks manage.
+/// The cost of a kibibyte that a tool reads or writes, in microseconds: 50 MB a second, what small
+/// pipes and small disks manage.
 pub const KIB_COST: u64 = 20;
 /// How far a process may run ahead, in microseconds: about a scheduler time slice.
 const QUANTUM: u64 = 10_000;
@@ -26,6 +26,7 @@ const QUANTUM: u64 = 10_000;
 /// simulate.
 const SPINS_PER_SLOWDOWN: u64 = 100;
 
+/// The CPU time of one process, and how far it has run ahead of the simulated clock.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct CpuAccount {
     /// How far the process is ahead of the clock, in microseconds.
@@ -135,9 +136,11 @@ impl Kernel<'_> {
         let now = self.now;
         // Moving bytes costs time, so time bounds the bytes.
         self.shared.activity += micros * 1_024 / KIB_COST;
+
         let process = self.sandbox.processes.get_mut(&host)?;
         let container = process.container.and_then(|id| self.sandbox.containers.get(&id));
         let limit = container.and_then(|container| container.config.cpu_limit_milli);
+        // A single thread cannot use more than one core, so a higher limit never throttles it.
         process.cpu.quota = limit.filter(|limit| *limit < 1_000).map_or(0, |limit| limit.max(1));
         process.cpu.charge(now, micros)
     }

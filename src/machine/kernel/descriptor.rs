@@ -169,9 +169,12 @@ impl Kernel<'_> {
 
     /// Wakes all processes blocked on `pipe`.
     pub(super) fn wake_pipe(&mut self, pipe: PipeId) {
-        let waits = |process: &&super::Process| process.waiting == WaitReason::Pipe(pipe);
-        let waiting: Vec<HostPid> =
-            self.sandbox.processes.values().filter(waits).map(|process| process.host).collect();
+        let mut waiting = Vec::new();
+        for process in self.sandbox.processes.values() {
+            if process.waiting == WaitReason::Pipe(pipe) {
+                waiting.push(process.host);
+            }
+        }
         for process in waiting {
             self.sandbox.make_ready(process);
         }
@@ -184,9 +187,7 @@ impl Kernel<'_> {
         path: &str,
         mode: OpenMode,
     ) -> Result<OpenId, Errno> {
-        let Some(process) = self.sandbox.processes.get(&opener) else {
-            return Err(Errno::NoProcess);
-        };
+        let process = self.sandbox.processes.get(&opener).ok_or(Errno::NoProcess)?;
         let container = process.container.ok_or(Errno::NotFound)?;
         let user = process.user;
         let umask = process.umask;
@@ -221,7 +222,7 @@ impl Kernel<'_> {
         }
 
         let (container, path) = self.proc_root(opener, path)?.unwrap_or((container, path));
-        let Some(mut view) = self.view(container, user) else { return Err(Errno::NotFound) };
+        let mut view = self.view(container, user).ok_or(Errno::NotFound)?;
         view.umask = umask;
         if let Err(error) = apply_open_mode(&mut view, path, mode) {
             return Err(self.explained(error));
@@ -326,11 +327,15 @@ impl Kernel<'_> {
         let stored = &stored[..stored.len().min(count)];
         chunk[..stored.len()].copy_from_slice(stored);
 
+        self.seek(id, start + count as u64);
+        Ok(if chunk.is_empty() { ReadOutcome::Eof } else { ReadOutcome::Bytes(chunk) })
+    }
+
+    fn seek(&mut self, id: OpenId, offset: u64) {
         if let Some(OpenFile { kind: OpenKind::File(handle), .. }) = self.sandbox.open.get_mut(&id)
         {
-            handle.offset = start + count as u64;
+            handle.offset = offset;
         }
-        Ok(if chunk.is_empty() { ReadOutcome::Eof } else { ReadOutcome::Bytes(chunk) })
     }
 
     /// Pushes back excess input. Real shells get the same effect in `read` by reading one byte at a
@@ -374,12 +379,8 @@ impl Kernel<'_> {
             OpenKind::Capture(exec, stream) => {
                 let exec = *exec;
                 let stream = *stream;
-                if self
-                    .sandbox
-                    .execs
-                    .get_mut(&exec)
-                    .is_some_and(|session| session.close_if_full(bytes.len()))
-                {
+                let session = self.sandbox.execs.get_mut(&exec);
+                if session.is_some_and(|session| session.close_if_full(bytes.len())) {
                     return Err(Errno::BrokenPipe);
                 }
                 self.write_session(exec, stream, bytes);
@@ -416,10 +417,7 @@ impl Kernel<'_> {
         self.shared.activity += end.saturating_sub(handle.offset).min(FILE_BYTES);
         self.explain_if_unstored(&handle.path, bytes, end);
 
-        if let Some(OpenFile { kind: OpenKind::File(handle), .. }) = self.sandbox.open.get_mut(&id)
-        {
-            handle.offset = end;
-        }
+        self.seek(id, end);
         Ok(WriteOutcome::Bytes(bytes.len()))
     }
 
@@ -433,6 +431,7 @@ impl Kernel<'_> {
 
     /// Puts bytes into a container's log, as far as the machine's disk has room.
     pub fn write_log(&mut self, container: ContainerId, stream: LogStream, bytes: &[u8]) {
+        // Attached clients get the output even if the disk is full.
         self.write_attached(container, stream, bytes);
         let now = self.now;
 
@@ -488,7 +487,7 @@ impl Kernel<'_> {
 fn apply_open_mode(view: &mut View<'_>, path: &str, mode: OpenMode) -> Result<(), Errno> {
     match mode {
         OpenMode::Read => view.read(path).map(|_| ()),
-        OpenMode::NoClobber if matches!(view.find(path), Ok(crate::fs::view::NodeRef::File(_))) => {
+        OpenMode::NoClobber if matches!(view.find(path), Ok(NodeRef::File(_))) => {
             Err(Errno::Exists)
         }
         OpenMode::Write | OpenMode::NoClobber => view.truncate(path),

@@ -35,19 +35,17 @@ impl Variables {
         match self {
             Self::Own(own) => own.get(name),
             Self::Container { config, image, hostname } => {
-                let of_pod =
-                    config.env.iter().rfind(|(known, _)| known == name).map(|(_, value)| value);
-                of_pod
-                    .or_else(|| config.service_env.get(name))
-                    .or_else(|| image.spec.env.get(name))
-                    .or_else(|| {
-                        Some(
-                            defaults(config, image, hostname)
-                                .into_iter()
-                                .find(|it| it.0 == name)?
-                                .1,
-                        )
-                    })
+                // The Pod's own variables win over those of Services, and those over the image's.
+                if let Some((_, value)) = config.env.iter().rfind(|(known, _)| known == name) {
+                    return Some(value);
+                }
+                if let Some(value) =
+                    config.service_env.get(name).or_else(|| image.spec.env.get(name))
+                {
+                    return Some(value);
+                }
+                let mut defaults = defaults(config, image, hostname).into_iter();
+                defaults.find(|(known, _)| *known == name).map(|(_, value)| value)
             }
         }
     }
@@ -73,7 +71,9 @@ impl Variables {
 
     #[must_use]
     pub fn to_map(&self) -> BTreeMap<String, String> {
-        self.iter().map(|(name, value)| (name.to_owned(), value.clone())).collect()
+        let mut all = BTreeMap::new();
+        all.extend(self.iter().map(|(name, value)| (name.to_owned(), value.clone())));
+        all
     }
 }
 

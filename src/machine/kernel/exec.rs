@@ -121,15 +121,13 @@ impl Kernel<'_> {
     }
 
     fn attached_sessions(&self, container: ContainerId) -> Vec<ExecId> {
-        let is_attached = |session: &Session| {
-            session.container == container && matches!(session.io, SessionIo::Attached { .. })
-        };
-        self.sandbox
-            .execs
-            .iter()
-            .filter(|(_, session)| is_attached(session))
-            .map(|(exec, _)| *exec)
-            .collect()
+        let mut attached = Vec::new();
+        for (exec, session) in &self.sandbox.execs {
+            if session.container == container && matches!(session.io, SessionIo::Attached { .. }) {
+                attached.push(*exec);
+            }
+        }
+        attached
     }
 
     pub fn start_attach(
@@ -168,6 +166,7 @@ impl Kernel<'_> {
         let Some(session) = self.sandbox.execs.get_mut(&exec) else { return };
         match &mut session.io {
             SessionIo::Streaming(stdin_sink) => {
+                // A terminal has no end of file: it stays open until the client hangs up.
                 if let Some(StdinSink::Pipe(open)) = *stdin_sink {
                     *stdin_sink = None;
                     self.release(open);
@@ -188,9 +187,8 @@ impl Kernel<'_> {
         if only_once && !container.config.stdin_once {
             return;
         }
-        if let Some(StdinSink::Pipe(open)) =
-            container.stdin_sink.take_if(|stdin_sink| matches!(stdin_sink, StdinSink::Pipe(_)))
-        {
+        if let Some(StdinSink::Pipe(open)) = container.stdin_sink {
+            container.stdin_sink = None;
             self.release(open);
         }
     }
@@ -230,16 +228,12 @@ impl Kernel<'_> {
             }
             _ => {}
         }
-        let Session { stdout, stderr, output, .. } = session;
+
+        let Session { stdout, stderr, output, cause, .. } = session;
+        let exit_code = status.code();
         self.emit(
-            session.cause,
-            MachineEventKind::ExecFinished {
-                exec,
-                stdout,
-                stderr,
-                output,
-                exit_code: status.code(),
-            },
+            cause,
+            MachineEventKind::ExecFinished { exec, stdout, stderr, output, exit_code },
         );
     }
 
@@ -249,13 +243,10 @@ impl Kernel<'_> {
             // The client learns nothing of the exit code here; it looks at the Pod.
             self.finish_exec(exec, ExitStatus::Code(0));
         }
+
         self.close_container_input(container, false);
-        let stdin_sink = self
-            .sandbox
-            .containers
-            .get_mut(&container)
-            .and_then(|container| container.stdin_sink.take());
-        if let Some(StdinSink::Terminal(id)) = stdin_sink {
+        let Some(container) = self.sandbox.containers.get_mut(&container) else { return };
+        if let Some(StdinSink::Terminal(id)) = container.stdin_sink.take() {
             self.sandbox.terminals.remove(&id);
         }
     }
@@ -263,6 +254,7 @@ impl Kernel<'_> {
     /// Kills a timed-out exec and its descendants.
     pub fn time_out_exec(&mut self, exec: ExecId) {
         let Some(first) = self.exec_process(exec) else { return };
+        // The session goes first, or the exit of its process would report it as finished.
         let Some(session) = self.sandbox.execs.remove(&exec) else { return };
         for host in self.process_tree(first) {
             self.exit_process(host, ExitStatus::Signal(crate::Signal::Kill), session.cause);

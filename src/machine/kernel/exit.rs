@@ -1,9 +1,7 @@
 //! Process exit: closing descriptors, reparenting orphans, reaping zombies, and container exit.
 
-use std::sync::Arc;
-
 use super::Kernel;
-use super::process::{ExitStatus, HostPid, PidNamespace, ProcessState, WaitReason};
+use super::process::{ExitStatus, HostPid, PidNamespace, Process, ProcessState, WaitReason};
 use crate::cri::{ContainerId, Exit, ExitReason, MachineEventKind, ProcessExit};
 use crate::signal::Signal;
 use podlab_engine::CauseId;
@@ -27,12 +25,8 @@ impl Kernel<'_> {
         let Some(group) = self.sandbox.processes.get(&member).map(|process| process.group) else {
             return Vec::new();
         };
-        let alive = self
-            .sandbox
-            .processes
-            .values()
-            .filter(|process| process.is_alive() && process.group == group);
-        alive.map(|process| process.host).collect()
+        let alive = self.sandbox.processes.values().filter(|process| process.is_alive());
+        alive.filter(|process| process.group == group).map(|process| process.host).collect()
     }
 
     /// The targets of `kill -1`: all processes in the namespace except PID 1 and the caller.
@@ -41,12 +35,12 @@ impl Kernel<'_> {
         let Some(own) = self.sandbox.processes.get(&host).map(|process| process.namespace) else {
             return Vec::new();
         };
-        let others = self
-            .sandbox
-            .processes
-            .values()
-            .filter(|it| it.namespace == own && it.pid != 1 && it.host != host);
-        others.filter(|process| process.is_alive()).map(|process| process.host).collect()
+        let alive = self.sandbox.processes.values().filter(|process| process.is_alive());
+        let visible = alive.filter(|process| process.namespace == own);
+        visible
+            .filter(|process| process.pid != 1 && process.host != host)
+            .map(|process| process.host)
+            .collect()
     }
 
     /// The children of a process, zombies included.
@@ -60,17 +54,14 @@ impl Kernel<'_> {
 
     /// Terminates a process, and its container if it is the main process.
     pub fn exit_process(&mut self, host: HostPid, status: ExitStatus, cause: CauseId) {
-        let Some(process) = self.sandbox.processes.get_mut(&host) else { return };
-        if !process.is_alive() {
+        if !self.sandbox.processes.get(&host).is_some_and(Process::is_alive) {
             return;
         }
 
-        let container = process.container;
-        let is_init = container.is_some_and(|id| {
-            self.sandbox.containers.get(&id).is_some_and(|c| c.init == Some(host))
-        });
-        match container {
-            Some(id) if is_init => self.exit_container(id, status, cause),
+        match self.container_of(host) {
+            Some(container) if container.init == Some(host) => {
+                self.exit_container(container.id, status, cause)
+            }
             _ => self.exit_single_process(host, status, cause),
         }
     }
@@ -80,10 +71,8 @@ impl Kernel<'_> {
         let Some(container) = self.sandbox.containers.get_mut(&id) else { return };
         let Some(first) = container.init.take() else { return };
 
-        let others =
-            self.sandbox.processes.values().filter(|process| process.container == Some(id));
-        let others: Vec<HostPid> =
-            others.map(|process| process.host).filter(|host| *host != first).collect();
+        let members = self.sandbox.processes_of(id).map(|process| process.host);
+        let others: Vec<HostPid> = members.filter(|host| *host != first).collect();
         self.exit_single_process(first, status, cause);
         for host in others {
             self.exit_single_process(host, ExitStatus::Signal(Signal::Kill), cause);
@@ -127,27 +116,28 @@ impl Kernel<'_> {
         let spent = process.cpu_spent(self.now, &self.sandbox.config.hostname);
         process.state = ProcessState::Zombie(status);
         process.cause = cause;
-        let parent = process.parent;
-        let namespace = process.namespace;
-        let exec = process.exec;
-        let memory = std::mem::take(&mut process.memory);
-        let container = process.container;
-        let at = self.now;
-        let pid = process.pid;
-        let argv = Arc::clone(&process.argv);
-        let end = || ProcessExit { at, pid, command: argv.join(" ").into(), code: status.code() };
 
+        let Process { parent, namespace, exec, pid, .. } = *process;
+        let memory = std::mem::take(&mut process.memory);
         self.shared.memory_used = self.shared.memory_used.saturating_sub(memory);
-        if let Some(container) = container.and_then(|id| self.sandbox.containers.get_mut(&id)) {
+        if let Some(container) =
+            process.container.and_then(|id| self.sandbox.containers.get_mut(&id))
+        {
             container.memory = container.memory.saturating_sub(memory);
             container.exited_cpu_micros += spent;
-            container.record_process_exit(end);
+            container.record_process_exit(|| ProcessExit {
+                at: self.now,
+                pid,
+                command: process.command(),
+                code: status.code(),
+            });
         }
 
         self.drop_sockets(host, cause, &freed_ports);
         self.adopt_orphans(host, namespace);
         match parent {
             Some(parent) => self.notify_parent(host, parent, cause),
+            // Its parent is the runtime, which always waits for it.
             None => self.reap(host),
         }
         if let Some(exec) = exec {
@@ -161,12 +151,7 @@ impl Kernel<'_> {
         for id in std::mem::take(&mut process.descriptors).into_values() {
             self.release(id);
         }
-        self.sandbox
-            .listeners
-            .iter()
-            .filter(|(_, owner)| **owner == host)
-            .map(|(port, _)| *port)
-            .collect()
+        self.sandbox.ports_of(host)
     }
 
     /// Reparents the children of an exited process to PID 1, which must reap them.
@@ -193,8 +178,8 @@ impl Kernel<'_> {
             self.reap(child);
             return;
         }
-        let waits = process.waiting == WaitReason::Child;
-        if waits {
+
+        if process.waiting == WaitReason::Child {
             // Keep the newer cause: the child's may be much older than the parent's.
             process.cause = process.cause.max(cause);
         }

@@ -8,7 +8,7 @@ use std::net::{IpAddr, Ipv4Addr};
 use sha2::{Digest, Sha256};
 
 use super::Kernel;
-use podlab_engine::{SimTime, Sort};
+use podlab_engine::{SimTime, Sort, hex};
 
 /// Pods reach themselves through a Service with every network plugin.
 pub const HAIRPIN_MODE: &str = "hairpin-veth";
@@ -53,20 +53,28 @@ impl Kernel<'_> {
         if !self.sandbox.config.host_pid {
             return Vec::new();
         }
-        let daemon = |service: Option<SystemService>, pid, name, flags: &str| {
-            let started_at = service.filter(|service| service.is_running)?.started_at;
-            Some(Daemon { pid, name, command: format!("/usr/bin/{name} {flags}"), started_at })
-        };
-        let HostSystem { kubelet, kube_proxy, .. } = self.shared.system;
-        let flags =
+
+        let system = &self.shared.system;
+        let kubelet_flags =
             format!("--config=/var/lib/kubelet/config.yaml --hairpin-mode={HAIRPIN_MODE} --v=2");
-        let kubelet = daemon(kubelet, KUBELET_PID, "kubelet", &flags);
-        let flags =
+        let proxy_flags =
             format!("--hostname-override={} --detect-local-mode=NodeCIDR --v=4", self.shared.name);
-        kubelet
-            .into_iter()
-            .chain(daemon(kube_proxy, KUBE_PROXY_PID, "kube-proxy", &flags))
-            .collect()
+
+        let mut daemons = Vec::new();
+        for (service, pid, name, flags) in [
+            (system.kubelet, KUBELET_PID, "kubelet", kubelet_flags),
+            (system.kube_proxy, KUBE_PROXY_PID, "kube-proxy", proxy_flags),
+        ] {
+            if let Some(SystemService { started_at, is_running: true }) = service {
+                daemons.push(Daemon {
+                    pid,
+                    name,
+                    command: format!("/usr/bin/{name} {flags}"),
+                    started_at,
+                });
+            }
+        }
+        daemons
     }
 
     /// The error for a signal to `pid`, if that is a service.
@@ -81,19 +89,18 @@ impl Kernel<'_> {
         if !self.sandbox.config.host_network || prefix.is_empty() {
             return Vec::new();
         }
-        let pods = self
-            .shared
-            .other_sandboxes
-            .iter()
-            .filter(|pod| pod.is_ready && !pod.config.host_network);
-        let veths = pods.filter_map(|sandbox| {
-            let IpAddr::V4(pod) = sandbox.config.ip? else { return None };
-            let hash = Sha256::digest(sandbox.config.uid.as_bytes());
-            let name =
-                format!("{prefix}{:08x}", u32::from_be_bytes([hash[0], hash[1], hash[2], hash[3]]));
-            Some(Veth { name, pod })
-        });
-        let mut veths: Vec<_> = veths.collect();
+
+        let mut veths = Vec::new();
+        for sandbox in &self.shared.other_sandboxes {
+            if sandbox.is_ready
+                && !sandbox.config.host_network
+                && let Some(IpAddr::V4(pod)) = sandbox.config.ip
+            {
+                // The name looks random, but stays the same for the life of the Pod.
+                let hash = Sha256::digest(sandbox.config.uid.as_bytes());
+                veths.push(Veth { name: format!("{prefix}{}", hex::encode(&hash[..4])), pod });
+            }
+        }
         veths.stable_sort_by_key(|veth| veth.pod);
         veths
     }
@@ -101,11 +108,10 @@ impl Kernel<'_> {
     /// The `hairpin_mode` file of each port of the bridge.
     pub(super) fn hairpin_files(&self) -> Vec<String> {
         let bridge = self.shared.system.bridge;
-        let ports = self.veths().into_iter().filter(|_| !bridge.is_empty());
-        ports
-            .map(|veth| {
-                format!("/sys/devices/virtual/net/{bridge}/brif/{}/hairpin_mode", veth.name)
-            })
-            .collect()
+        if bridge.is_empty() {
+            return Vec::new();
+        }
+        let folder = format!("/sys/devices/virtual/net/{bridge}/brif");
+        self.veths().iter().map(|veth| format!("{folder}/{}/hairpin_mode", veth.name)).collect()
     }
 }

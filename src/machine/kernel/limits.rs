@@ -1,7 +1,7 @@
 //! podlab's own limits as a process meets them, and what processes hold of the host's memory.
 
 use super::Kernel;
-use super::descriptor::OpenKind;
+use super::descriptor::{OpenId, OpenKind};
 use super::process::{Body, HostPid, Process};
 use super::sandbox::Sandbox;
 use crate::cri::{ContainerId, LogStream};
@@ -10,7 +10,7 @@ use podlab_model::limits::{FILE_BYTES, Limit, POD_PROCESSES, VARIABLE_BYTES};
 
 /// A process without its data.
 const PROCESS_BYTES: u64 = 2 << 10;
-/// A Pod may always have so many processes, so that it can run probes, and a command that cleans
+/// A Pod may always have this many processes, so that it can run probes, and a command that cleans
 /// up.
 const PROCESSES_GRANTED: usize = 8;
 
@@ -38,17 +38,14 @@ impl Sandbox {
     /// execs.
     pub(crate) fn held_bytes(&self, container: ContainerId) -> u64 {
         let mut bytes = 0;
-        for process in
-            self.processes.values().filter(|process| process.container == Some(container))
-        {
+        for process in self.processes_of(container) {
             bytes += process.held_bytes();
             for open in process.descriptors.values().filter_map(|id| self.open.get(id)) {
-                bytes += match &open.kind {
-                    OpenKind::PipeRead(pipe) => {
-                        self.pipes.get(pipe).map_or(0, |pipe| pipe.held_bytes())
-                    }
-                    _ => 0,
-                };
+                if let OpenKind::PipeRead(pipe) = &open.kind
+                    && let Some(pipe) = self.pipes.get(pipe)
+                {
+                    bytes += pipe.held_bytes();
+                }
             }
         }
 
@@ -78,10 +75,8 @@ impl Kernel<'_> {
         let line = format!("podlab: {text}\n");
 
         // Writing to a file might meet the same limit.
-        let is_file = |id| {
-            self.sandbox.open.get(id).is_some_and(|open| matches!(open.kind, OpenKind::File(_)))
-        };
-        match (process.descriptors.get(&2).filter(|id| !is_file(*id)).copied(), process.container) {
+        let stderr = process.descriptors.get(&2).copied().filter(|id| !self.is_file(*id));
+        match (stderr, process.container) {
             // A process whose standard error is full or closed hears nothing.
             (Some(open), _) => drop(self.write(open, line.as_bytes())),
             (None, Some(container)) => {
@@ -89,6 +84,10 @@ impl Kernel<'_> {
             }
             (None, None) => {}
         }
+    }
+
+    fn is_file(&self, id: OpenId) -> bool {
+        self.sandbox.open.get(&id).is_some_and(|open| matches!(open.kind, OpenKind::File(_)))
     }
 
     /// OOM-kills the container of a shell or an `awk` that holds too much, and says why in its log.

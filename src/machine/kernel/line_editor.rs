@@ -10,6 +10,24 @@ use crate::signal::Signal;
 /// Lines that are remembered. Source: busybox `FEATURE_EDITING_HISTORY` is 255.
 const HISTORY_MAX: usize = 255;
 
+const CTRL_A: u8 = 0x01;
+const CTRL_B: u8 = 0x02;
+const CTRL_C: u8 = 0x03;
+const CTRL_D: u8 = 0x04;
+const CTRL_E: u8 = 0x05;
+const CTRL_F: u8 = 0x06;
+/// As output, it moves the cursor to the left and erases nothing.
+const BACKSPACE: u8 = 0x08;
+const CTRL_K: u8 = 0x0b;
+const CTRL_N: u8 = 0x0e;
+const CTRL_P: u8 = 0x10;
+const CTRL_U: u8 = 0x15;
+const CTRL_W: u8 = 0x17;
+const ESCAPE: u8 = 0x1b;
+const CTRL_BACKSLASH: u8 = 0x1c;
+const DELETE: u8 = 0x7f;
+
+/// What a key means to the terminal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum KeyOutcome {
     /// The line is not complete yet.
@@ -46,23 +64,24 @@ impl LineEditor {
     /// Processes one input byte; returns the outcome and the bytes to echo.
     pub fn press(&mut self, byte: u8) -> (KeyOutcome, Vec<u8>) {
         self.partial.push(byte);
-        if self.partial[0] == 0x1b && self.is_editing {
+        if self.partial[0] == ESCAPE && self.is_editing {
             return (KeyOutcome::Nothing, self.escape());
         }
 
         let typed = std::mem::take(&mut self.partial);
         match typed.as_slice() {
             [b'\r' | b'\n'] => self.enter(),
-            [0x03] => self.interrupt(Signal::Int, b"^C"),
-            [0x1c] => self.interrupt(Signal::Quit, b"^\\"),
-            [0x04] => self.handle_ctrl_d(),
-            [0x08 | 0x7f] => (KeyOutcome::Nothing, self.erase(1)),
-            [0x15] => (KeyOutcome::Nothing, self.erase(self.cursor)),
-            [0x17] => (KeyOutcome::Nothing, self.erase(self.word_before())),
+            [CTRL_C] => self.interrupt(Signal::Int, b"^C"),
+            [CTRL_BACKSLASH] => self.interrupt(Signal::Quit, b"^\\"),
+            [CTRL_D] => self.handle_ctrl_d(),
+            [BACKSPACE | DELETE] => (KeyOutcome::Nothing, self.erase(1)),
+            [CTRL_U] => (KeyOutcome::Nothing, self.erase(self.cursor)),
+            [CTRL_W] => (KeyOutcome::Nothing, self.erase(self.word_before())),
             [control @ 0..=0x1f] if self.is_editing && *control != b'\t' => {
                 (KeyOutcome::Nothing, self.control(*control))
             }
             [b'\t'] if self.is_editing => (KeyOutcome::Nothing, Vec::new()),
+            // Without an editor a control character is input, and is echoed as in `^A`.
             [control @ 0..=0x1f] if *control != b'\t' => {
                 self.line.insert(self.cursor, char::from(*control));
                 self.cursor += 1;
@@ -83,6 +102,7 @@ impl LineEditor {
     fn enter(&mut self) -> (KeyOutcome, Vec<u8>) {
         let line = std::mem::take(&mut self.line);
         self.cursor = 0;
+
         if std::mem::take(&mut self.is_editing)
             && !line.is_empty()
             && self.history.last() != Some(&line)
@@ -92,6 +112,7 @@ impl LineEditor {
             }
             self.history.push(line.clone());
         }
+
         let mut bytes = line.into_iter().collect::<String>().into_bytes();
         bytes.push(b'\n');
         (KeyOutcome::Line(bytes), b"\r\n".to_vec())
@@ -112,6 +133,8 @@ impl LineEditor {
         if self.is_editing {
             return (KeyOutcome::Nothing, self.delete());
         }
+
+        // In the middle of a line it hands over what has been typed, without a newline.
         self.cursor = 0;
         let line = std::mem::take(&mut self.line).into_iter().collect::<String>();
         (KeyOutcome::Line(line.into_bytes()), Vec::new())
@@ -132,16 +155,14 @@ impl LineEditor {
         if count == 0 {
             return Vec::new();
         }
+
         self.line.drain(self.cursor - count..self.cursor);
         self.cursor -= count;
-        let mut echoed = vec![0x08; count];
         if self.cursor == self.line.len() {
             // What Linux shows for ERASE and KILL at the end of a line.
-            echoed = b"\x08 \x08".repeat(count);
-        } else {
-            echoed.extend(self.redraw_tail(count));
+            return b"\x08 \x08".repeat(count);
         }
-        echoed
+        [vec![BACKSPACE; count], self.redraw_tail(count)].concat()
     }
 
     /// Deletes the character under the cursor.
@@ -159,10 +180,11 @@ impl LineEditor {
         let back = self.line.len() - self.cursor + blanks;
         let mut echoed = rest.into_bytes();
         echoed.extend(std::iter::repeat_n(b' ', blanks));
-        echoed.extend(std::iter::repeat_n(0x08, back));
+        echoed.extend(std::iter::repeat_n(BACKSPACE, back));
         echoed
     }
 
+    /// The length of the word before the cursor, with the blanks that follow it.
     fn word_before(&self) -> usize {
         let before = &self.line[..self.cursor];
         let blanks = before.iter().rev().take_while(|c| c.is_whitespace()).count();
@@ -172,24 +194,24 @@ impl LineEditor {
     /// Handles the Emacs-style control keys of shell editors.
     fn control(&mut self, control: u8) -> Vec<u8> {
         match control {
-            0x01 => self.move_cursor(0),
-            0x05 => self.move_cursor(self.line.len()),
-            0x02 => self.move_cursor(self.cursor.saturating_sub(1)),
-            0x06 => self.move_cursor((self.cursor + 1).min(self.line.len())),
-            0x0b => {
+            CTRL_A => self.move_cursor(0),
+            CTRL_E => self.move_cursor(self.line.len()),
+            CTRL_B => self.move_cursor(self.cursor.saturating_sub(1)),
+            CTRL_F => self.move_cursor((self.cursor + 1).min(self.line.len())),
+            CTRL_K => {
                 let count = self.line.len() - self.cursor;
                 self.line.truncate(self.cursor);
                 self.redraw_tail(count)
             }
-            0x10 => self.recall(self.history_index.saturating_sub(1)),
-            0x0e => self.recall(self.history_index + 1),
+            CTRL_P => self.recall(self.history_index.saturating_sub(1)),
+            CTRL_N => self.recall(self.history_index + 1),
             _ => Vec::new(),
         }
     }
 
     fn move_cursor(&mut self, to: usize) -> Vec<u8> {
         let echoed = if to <= self.cursor {
-            vec![0x08; self.cursor - to]
+            vec![BACKSPACE; self.cursor - to]
         } else {
             self.line[self.cursor..to].iter().collect::<String>().into_bytes()
         };
@@ -202,16 +224,19 @@ impl LineEditor {
         if index > self.history.len() || index == self.history_index {
             return Vec::new();
         }
+
         let old = self.line.len();
         let cursor = self.cursor;
         self.history_index = index;
         self.line = self.history.get(index).cloned().unwrap_or_default();
         self.cursor = self.line.len();
-        let mut echoed = vec![0x08; cursor];
+
+        let mut echoed = vec![BACKSPACE; cursor];
         echoed.extend(self.line.iter().collect::<String>().into_bytes());
+        // Blanks cover the end of a longer line.
         let rest = old.saturating_sub(self.line.len());
         echoed.extend(std::iter::repeat_n(b' ', rest));
-        echoed.extend(std::iter::repeat_n(0x08, rest));
+        echoed.extend(std::iter::repeat_n(BACKSPACE, rest));
         echoed
     }
 
@@ -220,20 +245,22 @@ impl LineEditor {
         let sequence = self.partial.clone();
         let is_complete = match sequence.as_slice() {
             [_] | [_, b'[' | b'O'] => false,
+            // A control sequence ends with a byte in this range (ECMA-48).
             [_, b'[', .., last] => (0x40..=0x7e).contains(last),
             _ => true,
         };
         if !is_complete {
             return Vec::new();
         }
+
         self.partial.clear();
         match &sequence[1..] {
-            b"[A" | b"OA" => self.control(0x10),
-            b"[B" | b"OB" => self.control(0x0e),
-            b"[C" | b"OC" => self.control(0x06),
-            b"[D" | b"OD" => self.control(0x02),
-            b"[H" | b"OH" | b"[1~" | b"[7~" => self.control(0x01),
-            b"[F" | b"OF" | b"[4~" | b"[8~" => self.control(0x05),
+            b"[A" | b"OA" => self.control(CTRL_P),
+            b"[B" | b"OB" => self.control(CTRL_N),
+            b"[C" | b"OC" => self.control(CTRL_F),
+            b"[D" | b"OD" => self.control(CTRL_B),
+            b"[H" | b"OH" | b"[1~" | b"[7~" => self.control(CTRL_A),
+            b"[F" | b"OF" | b"[4~" | b"[8~" => self.control(CTRL_E),
             b"[3~" => self.delete(),
             _ => Vec::new(),
         }

@@ -37,6 +37,7 @@ const CHUNK_LINES: usize = 256;
 pub struct Log {
     /// All but the last are full.
     chunks: Vec<Arc<Vec<LogLine>>>,
+    /// What each stream has written since its last newline.
     partial: [Vec<u8>; 2],
     /// The number of the first line in `chunks`.
     first_held: u64,
@@ -62,32 +63,21 @@ impl Log {
             let mut line = std::mem::take(&mut self.partial[stream as usize]);
             line.extend_from_slice(&rest[..end]);
             rest = &rest[end + 1..];
-            while line.len() > LINE_MAX {
-                let chunk: Vec<u8> = line.drain(..LINE_MAX).collect();
-                self.push(LogLine {
-                    at,
-                    stream,
-                    text: String::from_utf8_lossy(&chunk).into(),
-                    is_partial: true,
-                });
-            }
-            self.push(LogLine {
-                at,
-                stream,
-                text: String::from_utf8_lossy(&line).into(),
-                is_partial: false,
-            });
+            self.push_long_parts(at, stream, &mut line);
+            self.push(log_line(at, stream, &line, false));
         }
 
-        self.partial[stream as usize].extend_from_slice(rest);
-        while self.partial[stream as usize].len() > LINE_MAX {
-            let line: Vec<u8> = self.partial[stream as usize].drain(..LINE_MAX).collect();
-            self.push(LogLine {
-                at,
-                stream,
-                text: String::from_utf8_lossy(&line).into(),
-                is_partial: true,
-            });
+        let mut partial = std::mem::take(&mut self.partial[stream as usize]);
+        partial.extend_from_slice(rest);
+        self.push_long_parts(at, stream, &mut partial);
+        self.partial[stream as usize] = partial;
+    }
+
+    /// Takes partial lines from the front of `line` until the rest fits into one.
+    fn push_long_parts(&mut self, at: SimTime, stream: LogStream, line: &mut Vec<u8>) {
+        while line.len() > LINE_MAX {
+            self.push(log_line(at, stream, &line[..LINE_MAX], true));
+            line.drain(..LINE_MAX);
         }
     }
 
@@ -97,12 +87,7 @@ impl Log {
         for stream in [LogStream::Stdout, LogStream::Stderr] {
             let rest = std::mem::take(&mut self.partial[stream as usize]);
             if !rest.is_empty() {
-                self.push(LogLine {
-                    at,
-                    stream,
-                    text: String::from_utf8_lossy(&rest).into(),
-                    is_partial: true,
-                });
+                self.push(log_line(at, stream, &rest, true));
             }
         }
         self.rotates_at = None;
@@ -141,7 +126,7 @@ impl Log {
         }
     }
 
-    /// Gives up the lines of a log that is not short.
+    /// Drops the lines of a long log at once, because podlab is short of memory.
     pub(super) fn rotate_early(&mut self) {
         if self.file_bytes >= SHORT_FILE_BYTES {
             self.rotate(SimTime::MAX);
@@ -151,6 +136,7 @@ impl Log {
     /// Begins a new file, and forgets the lines from before `held_since`.
     fn rotate(&mut self, held_since: SimTime) {
         self.rotated.push_back(std::mem::take(&mut self.file_bytes));
+        // The newest file counts towards the limit too.
         if self.rotated.len() == FILES_MAX {
             self.rotated.pop_front();
         }
@@ -207,4 +193,8 @@ impl Log {
     pub(crate) fn held_bytes(&self) -> u64 {
         self.held_bytes
     }
+}
+
+fn log_line(at: SimTime, stream: LogStream, bytes: &[u8], is_partial: bool) -> LogLine {
+    LogLine { at, stream, text: String::from_utf8_lossy(bytes).into(), is_partial }
 }

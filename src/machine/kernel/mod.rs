@@ -59,12 +59,30 @@ impl Kernel<'_> {
         self.shared.events.push(MachineEvent { at: self.now, cause, what });
     }
 
+    /// The container that a process runs in; `None` for the pause process.
+    #[must_use]
+    pub fn container_of(&self, host: HostPid) -> Option<&Container> {
+        self.sandbox.containers.get(&self.sandbox.processes.get(&host)?.container?)
+    }
+
+    /// The cause of the last event that affected a process, which is that of what it does next.
+    #[must_use]
+    pub fn cause_of(&self, host: HostPid) -> CauseId {
+        self.sandbox.processes.get(&host).map_or(CauseId::NONE, |process| process.cause)
+    }
+
+    pub(crate) fn cwd_of(&self, host: HostPid) -> Arc<str> {
+        let process = self.sandbox.processes.get(&host);
+        process.map_or_else(|| "/".into(), |process| Arc::clone(&process.cwd))
+    }
+
     /// The files that a container sees, as `user`.
     pub fn view(&mut self, container: ContainerId, user: u32) -> Option<View<'_>> {
         self.sandbox.fill_pod_files();
         let container = self.sandbox.containers.get_mut(&container)?;
         container.confinement.is_out_of_room = self.shared.restrictions.are_files_full;
         let group = container.group();
+
         Some(View {
             root: &mut container.root,
             base: Arc::clone(&self.root),

@@ -6,8 +6,8 @@ use super::process::HostPid;
 use crate::fs::Errno;
 use crate::security::Syscall;
 
-/// The kernel's default, which holds in the node's network namespace. containerd sets 0 in that of
-/// a Pod.
+/// The first port that needs no capability. This is the kernel's default, which holds in the node's
+/// network namespace; containerd sets 0 in a Pod's.
 pub(super) const HOST_PORT_START: &str = "1024";
 pub(super) const PORT_START_SYSCTL: &str = "net.ipv4.ip_unprivileged_port_start";
 
@@ -38,11 +38,12 @@ impl Kernel<'_> {
         if self.is_capable(host, capability) { Ok(()) } else { Err(Errno::NotPermitted) }
     }
 
+    /// A process may signal those of its own user, and with the capability `KILL` all others.
     pub fn may_signal(&self, sender: HostPid, target: HostPid) -> bool {
-        let elsewhere =
-            || self.shared.other_sandboxes.iter().find_map(|other| other.processes.get(&target));
+        let others = self.shared.other_sandboxes.iter().map(|other| &**other);
+        let mut visible = std::iter::once(&*self.sandbox).chain(others);
         let owner =
-            self.sandbox.processes.get(&target).or_else(elsewhere).map(|process| process.user);
+            visible.find_map(|sandbox| sandbox.processes.get(&target)).map(|process| process.user);
         let is_own = owner == self.sandbox.processes.get(&sender).map(|process| process.user);
         self.check_call(sender, Syscall::Kill).is_ok()
             && (is_own || self.is_capable(sender, "KILL"))
@@ -50,9 +51,10 @@ impl Kernel<'_> {
 
     pub(super) fn check_listen(&self, host: HostPid, port: u16) -> Result<(), Errno> {
         let Some((user, container)) = self.user_and_container(host) else { return Ok(()) };
-        [Syscall::Socket, Syscall::Bind, Syscall::Listen]
-            .into_iter()
-            .try_for_each(|call| container.confinement.check(call))?;
+        for call in [Syscall::Socket, Syscall::Bind, Syscall::Listen] {
+            container.confinement.check(call)?;
+        }
+
         // Add-ons such as CoreDNS and ingress-nginx have the capability on their executable, so any
         // user gets it.
         let is_addon =

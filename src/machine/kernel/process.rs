@@ -24,6 +24,7 @@ pub enum PidNamespace {
     Container(ContainerId),
 }
 
+/// A set of signals, one bit for each.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SignalSet(u32);
 
@@ -144,7 +145,8 @@ impl Process {
     /// CPU time demanded since it started, in microseconds.
     #[must_use]
     pub fn cpu_spent(&self, now: SimTime, hostname: &Arc<str>) -> u64 {
-        let described = self.body.service().map_or(0, |it| it.cpu_spent(now, self, hostname));
+        let described =
+            self.body.service().map_or(0, |service| service.cpu_spent(now, self, hostname));
         self.cpu.spent(now) + described
     }
 

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use super::Kernel;
 use super::cgroup::{CGROUP_FILES, format_cpu_list};
-use super::mount_table::mount_table;
+use super::mount_table::{MountEntry, mount_table};
 use super::permission::{HOST_PORT_START, PORT_START_SYSCTL};
 use super::process::{HostPid, Process, ProcessState};
 use crate::cri::{ContainerId, Privileges, SecurityProfile};
@@ -44,9 +44,6 @@ impl Kernel<'_> {
         let container = process.container.ok_or(Errno::NotFound)?;
         let user = process.user;
         let umask = process.umask;
-        let is_generated = |path: &str| {
-            matches!(path.trim_start_matches(['/', '.']).split('/').next(), Some("proc" | "sys"))
-        };
         let is_needed =
             is_generated(&process.cwd) || paths.iter().any(|path| is_generated(path.as_ref()));
         let generated = is_needed.then(|| self.generate_tree(process));
@@ -56,21 +53,15 @@ impl Kernel<'_> {
     }
 
     fn generate_tree(&self, reader: &Process) -> Directory {
-        let visible = || {
-            self.sandbox.processes.values().filter(|process| process.namespace == reader.namespace)
-        };
-
         let mut paths = Vec::from(SYSTEM_FILES.map(|name| format!("/proc/{name}")));
         paths.extend(CGROUP_FILES.map(|name| format!("/sys/fs/cgroup/{name}")));
         paths.extend(self.hairpin_files());
         paths.extend(
             self.sysctls().keys().map(|name| format!("/proc/sys/{}", name.replace('.', "/"))),
         );
-        paths.extend(
-            visible().flat_map(|process| {
-                PROCESS_FILES.map(|name| format!("/proc/{}/{name}", process.pid))
-            }),
-        );
+        for process in self.visible_processes(reader) {
+            paths.extend(PROCESS_FILES.map(|name| format!("/proc/{}/{name}", process.pid)));
+        }
 
         let files: Vec<_> = paths
             .iter()
@@ -81,19 +72,24 @@ impl Kernel<'_> {
             0o444,
         );
 
+        tree.insert("/proc/self", Node::Link(reader.pid.to_string().into()));
+
         // `/proc/<pid>/root` is how a debug container reads the files of its target.
-        let mut add =
-            |parts: &[&str], node| tree.put(parts, node).expect("only folders are above it");
-        add(&["proc", "self"], Node::Link(reader.pid.to_string().into()));
-        for process in visible().filter(|process| self.may_inspect(reader, process)) {
+        for process in
+            self.visible_processes(reader).filter(|process| self.may_inspect(reader, process))
+        {
             let root = match process.container.and_then(|id| self.sandbox.containers.get(&id)) {
                 Some(own) if Some(own.id) == reader.container => Node::Link("/".into()),
                 Some(other) => Node::Directory(other.root.clone()),
                 None => continue,
             };
-            add(&["proc", &process.pid.to_string(), "root"], root);
+            tree.insert(&format!("/proc/{}/root", process.pid), root);
         }
         tree
+    }
+
+    fn visible_processes(&self, reader: &Process) -> impl Iterator<Item = &Process> {
+        self.sandbox.processes.values().filter(|process| process.namespace == reader.namespace)
     }
 
     /// The container and the path in it that `/proc/<pid>/root/…` leads to.
@@ -107,11 +103,11 @@ impl Kernel<'_> {
         else {
             return Ok(None);
         };
-        let target = self
-            .proc_process(reader, pid)
-            .filter(|_| rest.starts_with('/'))
-            .ok_or(Errno::NotFound)?;
-        if !self.may_inspect(self.sandbox.processes.get(&reader).ok_or(Errno::NoProcess)?, target) {
+
+        let target = self.proc_process(reader, pid).filter(|_| rest.starts_with('/'));
+        let target = target.ok_or(Errno::NotFound)?;
+        let reader = self.sandbox.processes.get(&reader).ok_or(Errno::NoProcess)?;
+        if !self.may_inspect(reader, target) {
             return Err(Errno::Denied);
         }
         Ok(target.container.map(|container| (container, rest)))
@@ -124,21 +120,20 @@ impl Kernel<'_> {
 
     #[must_use]
     pub fn privileges(&self, host: HostPid) -> Privileges {
-        let container = self
-            .sandbox
-            .processes
-            .get(&host)
-            .and_then(|process| self.sandbox.containers.get(&process.container?));
-        container.map(|container| container.config.privileges).unwrap_or_default()
+        self.container_of(host)
+            .map_or_else(Privileges::default, |container| container.config.privileges)
     }
 
     /// The kernel parameters as the Pod sees them.
     #[must_use]
     pub fn sysctls(&self) -> BTreeMap<&str, &str> {
         let config = &self.sandbox.config;
-        let mut all = BTreeMap::from(SYSCTLS);
-        all.insert("kernel.hostname", &config.hostname);
-        all.extend(config.host_network.then_some((PORT_START_SYSCTL, HOST_PORT_START)));
+        let mut all = BTreeMap::new();
+        all.extend(SYSCTLS);
+        all.insert("kernel.hostname", &*config.hostname);
+        if config.host_network {
+            all.insert(PORT_START_SYSCTL, HOST_PORT_START);
+        }
         all.extend(config.sysctls.iter().map(|(name, value)| (name.as_str(), value.as_str())));
         all
     }
@@ -153,6 +148,7 @@ impl Kernel<'_> {
         if path.starts_with("/sys/devices/") {
             return self.hairpin_files().iter().any(|file| file == path).then(|| "1\n".to_owned());
         }
+
         let path = path.strip_prefix("/proc/")?;
         if let Some(name) = path.strip_prefix("sys/") {
             return self
@@ -181,7 +177,8 @@ impl Kernel<'_> {
         let total = self.shared.memory_capacity >> 10;
         let used = self.shared.memory_used >> 10;
         let free = total.saturating_sub(used);
-        let seconds = self.now.as_micros() / 10_000;
+        let centiseconds = self.now.as_micros() / 10_000;
+
         Some(match name {
             "meminfo" => format!(
                 "MemTotal:       {total:>8} kB\nMemFree:        {free:>8} kB\nMemAvailable:   {free:>8} kB\nBuffers:               0 kB\nCached:                0 kB\nSwapTotal:             0 kB\nSwapFree:              0 kB\n"
@@ -189,7 +186,7 @@ impl Kernel<'_> {
             "cpuinfo" => {
                 (0..self.shared.processors).map(|cpu| format!("processor\t: {cpu}\n\n")).collect()
             }
-            "uptime" => format!("{}.{:02} 0.00\n", seconds / 100, seconds % 100),
+            "uptime" => format!("{}.{:02} 0.00\n", centiseconds / 100, centiseconds % 100),
             "loadavg" => {
                 let busy =
                     self.sandbox.processes.values().filter(|process| process.cpu.is_busy()).count();
@@ -215,10 +212,15 @@ impl Kernel<'_> {
                 container.confinement.apparmor_label(&container.config)
             }
             "cgroup" => "0::/\n".to_owned(),
-            "mounts" => mount_table(process.host, self)
-                .iter()
-                .map(|it| format!("{} {} {} {} 0 0\n", it.device, it.target, it.kind, it.options))
-                .collect(),
+            "mounts" => {
+                let mut text = String::new();
+                for MountEntry { device, target, kind, options, .. } in
+                    mount_table(process.host, self)
+                {
+                    text += &format!("{device} {target} {kind} {options} 0 0\n");
+                }
+                text
+            }
             "oom_score_adj" => format!(
                 "{}\n",
                 self.sandbox.containers.get(&process.container?)?.config.oom_score_adj
@@ -235,17 +237,16 @@ impl Kernel<'_> {
         let sets =
             [("Inh", 0), ("Prm", effective), ("Eff", effective), ("Bnd", capabilities), ("Amb", 0)];
         let sets = sets.map(|(name, bits)| format!("Cap{name}:\t{bits:016x}\n")).concat();
-        let container = process.container.and_then(|id| self.sandbox.containers.get(&id));
-        let cpus = format_cpu_list(
-            &container.map(|container| self.effective_cpus(container)).unwrap_or_default(),
-        );
+
+        let container = self.container_of(process.host);
+        let cpus = container
+            .map_or_else(String::new, |container| format_cpu_list(&self.effective_cpus(container)));
+
         // 2 is `SECCOMP_MODE_FILTER`.
-        let seccomp =
-            if container.is_some_and(|it| it.config.seccomp != SecurityProfile::Unconfined) {
-                2
-            } else {
-                0
-            };
+        let is_filtered = container
+            .is_some_and(|container| container.config.seccomp != SecurityProfile::Unconfined);
+        let seccomp = if is_filtered { 2 } else { 0 };
+
         format!(
             "{sets}NoNewPrivs:\t{}\nSeccomp:\t{seccomp}\nCpus_allowed_list:\t{cpus}\n",
             u8::from(no_new_privileges)
@@ -254,10 +255,8 @@ impl Kernel<'_> {
 
     /// `/proc/<pid>/status`: `SigCgt` says which signals it has a handler for.
     fn status_file(&self, process: &Process, name: &str) -> String {
-        let parent = process
-            .parent
-            .and_then(|parent| self.sandbox.processes.get(&parent))
-            .map_or(0, |it| it.pid);
+        let parent = process.parent.and_then(|parent| self.sandbox.processes.get(&parent));
+        let parent = parent.map_or(0, |parent| parent.pid);
         let state = match process.state {
             ProcessState::Zombie(_) => "Z (zombie)",
             ProcessState::Stopped => "T (stopped)",
@@ -272,25 +271,34 @@ impl Kernel<'_> {
             .map(ToString::to_string)
             .collect();
 
-        let mask = |is_in: &dyn Fn(Signal) -> bool| {
-            Signal::ALL
-                .into_iter()
-                .filter(|signal| is_in(*signal))
-                .fold(0_u64, |mask, it| mask | 1 << (it.number() - 1))
-        };
-        let ignored = mask(&|signal| process.ignored.contains(signal));
-        let caught = mask(&|signal| process.body.handles(signal).is_some());
-        let four = |id: u32| format!("{id}\t{id}\t{id}\t{id}");
+        let ignored = signal_mask(&|signal| process.ignored.contains(signal));
+        let caught = signal_mask(&|signal| process.body.handles(signal).is_some());
 
         format!(
             "Name:\t{name}\nUmask:\t{:04o}\nState:\t{state}\nTgid:\t{pid}\nPid:\t{pid}\nPPid:\t{parent}\nUid:\t{}\nGid:\t{}\nGroups:\t{}\nVmRSS:\t{:>8} kB\nThreads:\t1\nSigBlk:\t{:016x}\nSigIgn:\t{ignored:016x}\nSigCgt:\t{caught:016x}\n",
             process.umask,
-            four(process.user),
-            four(group),
+            four_ids(process.user),
+            four_ids(group),
             groups.join(" "),
             process.memory >> 10,
             0,
             pid = process.pid,
         )
     }
+}
+
+/// Whether a path, absolute or relative to the root, leads into `/proc` or `/sys`.
+fn is_generated(path: &str) -> bool {
+    matches!(path.trim_start_matches(['/', '.']).split('/').next(), Some("proc" | "sys"))
+}
+
+/// A set of signals as `/proc` shows it: signal n is bit n − 1.
+fn signal_mask(is_in: &dyn Fn(Signal) -> bool) -> u64 {
+    let members = Signal::ALL.into_iter().filter(|signal| is_in(*signal));
+    members.fold(0, |mask, signal| mask | 1 << (signal.number() - 1))
+}
+
+/// The real, effective, saved and file system id, which never differ here.
+fn four_ids(id: u32) -> String {
+    format!("{id}\t{id}\t{id}\t{id}")
 }

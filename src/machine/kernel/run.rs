@@ -28,6 +28,12 @@ impl Step {
         Self::Wait(WaitReason::Time, deadline)
     }
 
+    /// Like [`Self::until`], for the earliest of several deadlines.
+    #[must_use]
+    pub fn until_earliest(deadlines: &[Option<SimTime>]) -> Self {
+        Self::until(deadlines.iter().flatten().min().copied())
+    }
+
     #[must_use]
     pub fn exit(code: i32) -> Self {
         Self::Exit(ExitStatus::Code(code))
@@ -54,16 +60,13 @@ impl Kernel<'_> {
 
     /// Handles an expired timer, unless a newer one superseded it.
     pub fn wake(&mut self, host: HostPid, generation: u32) {
-        if self
-            .sandbox
-            .processes
-            .get(&host)
-            .is_some_and(|process| process.timer_generation == generation)
-        {
+        let process = self.sandbox.processes.get(&host);
+        if process.is_some_and(|process| process.timer_generation == generation) {
             self.sandbox.make_ready(host);
         }
     }
 
+    /// Steps a process until it blocks or exits.
     fn run_one(&mut self, host: HostPid) {
         loop {
             let Some(process) = self.sandbox.processes.get_mut(&host) else { return };
@@ -88,7 +91,9 @@ impl Kernel<'_> {
 
             // Files in memory count towards the limit, and any step may have written some.
             let container = process.container.and_then(|id| self.sandbox.containers.get(&id));
-            if container.is_some_and(|it| it.tmpfs_bytes > 0 && it.is_over_memory_limit()) {
+            if container.is_some_and(|container| {
+                container.tmpfs_bytes > 0 && container.is_over_memory_limit()
+            }) {
                 self.oom_kill(host);
                 return;
             }
@@ -96,6 +101,7 @@ impl Kernel<'_> {
             match step {
                 Step::Again => {}
                 Step::Exec => {
+                    // Without a cost, a script that executes itself would stop the clock.
                     if let Some(until) = self.charge_cpu(host, EXEC_COST) {
                         return self.block(host, WaitReason::Time, Some(until));
                     }

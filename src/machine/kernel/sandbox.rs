@@ -1,7 +1,6 @@
 //! A Pod sandbox: the containers, processes, open files and sockets that share a network namespace.
 
 use std::collections::VecDeque;
-use std::fmt::Write;
 use std::sync::Arc;
 
 use super::container::Container;
@@ -88,6 +87,18 @@ impl Sandbox {
         self.listeners.contains_key(&port) && !self.loopback_ports.contains(&port)
     }
 
+    /// The TCP ports that a process listens on.
+    #[must_use]
+    pub fn ports_of(&self, host: HostPid) -> Vec<u16> {
+        let own = self.listeners.iter().filter(|(_, owner)| **owner == host);
+        own.map(|(port, _)| *port).collect()
+    }
+
+    /// The processes of a container, zombies included.
+    pub(crate) fn processes_of(&self, container: ContainerId) -> impl Iterator<Item = &Process> {
+        self.processes.values().filter(move |process| process.container == Some(container))
+    }
+
     /// Adds a process to the run queue.
     pub fn make_ready(&mut self, process: HostPid) {
         if !self.ready.contains(&process) {
@@ -112,15 +123,14 @@ impl Sandbox {
 }
 
 fn pod_files(config: &SandboxConfig) -> Directory {
-    let files = [
-        ("hosts", hosts(config)),
-        ("hostname", format!("{}\n", config.hostname)),
-        ("resolv.conf", resolv_conf(config)),
-    ];
     let mut root = Directory::default();
-    root.put(&["dev", "shm"], Node::Directory(Directory::with_mode(0o1777))).unwrap_or_default();
-    for (name, text) in files {
-        root.put(&["etc", name], Node::File(File::new(text, 0o644))).unwrap_or_default();
+    root.insert("/dev/shm", Node::Directory(Directory::with_mode(0o1777)));
+    for (file, text) in [
+        ("/etc/hosts", hosts(config)),
+        ("/etc/hostname", format!("{}\n", config.hostname)),
+        ("/etc/resolv.conf", resolv_conf(config)),
+    ] {
+        root.insert(file, Node::File(File::new(text, 0o644)));
     }
     root
 }
@@ -128,12 +138,13 @@ fn pod_files(config: &SandboxConfig) -> Directory {
 /// `/etc/hosts` as `ensureHostsFile` in `pkg/kubelet/kubelet_pods.go` writes it.
 fn hosts(config: &SandboxConfig) -> String {
     if config.host_network {
-        let ip = config.ip.map(|ip| format!("{ip}\t{}\n", config.hostname)).unwrap_or_default();
+        let ip = config.ip.map_or_else(String::new, |ip| format!("{ip}\t{}\n", config.hostname));
         return format!(
             "# Kubernetes-managed hosts file (host network).\n127.0.0.1\tlocalhost\n{ip}{}",
             aliases(config)
         );
     }
+
     let mut text = String::from(
         "# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n",
     );
@@ -163,8 +174,7 @@ fn resolv_conf(config: &SandboxConfig) -> String {
         text += &format!("nameserver {server}\n");
     }
     if !dns.options.is_empty() {
-        // Writing to a String cannot fail.
-        writeln!(text, "options {}", dns.options.join(" ")).unwrap_or_default();
+        text += &format!("options {}\n", dns.options.join(" "));
     }
     text
 }

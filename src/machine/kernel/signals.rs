@@ -59,11 +59,10 @@ impl Kernel<'_> {
 
     /// Signals that a running process sent itself.
     pub fn take_self_signals(&mut self, host: HostPid) -> Vec<(Signal, SignalSender, CauseId)> {
-        self.sandbox
-            .processes
-            .get_mut(&host)
-            .map(|process| std::mem::take(&mut process.self_signals))
-            .unwrap_or_default()
+        match self.sandbox.processes.get_mut(&host) {
+            Some(process) => std::mem::take(&mut process.self_signals),
+            None => Vec::new(),
+        }
     }
 
     /// Determines and records the outcome of a signal, without applying it. `handled` is the
@@ -89,6 +88,7 @@ impl Kernel<'_> {
             (DefaultAction::Ignore | DefaultAction::Continue, _) => SignalOutcome::NoEffect,
             _ if is_protected => SignalOutcome::IgnoredByPidOne,
             (DefaultAction::Terminate, _) => SignalOutcome::Terminated,
+            // Stopping ends nothing; `send_signal` carries it out.
             (DefaultAction::Stop, _) => SignalOutcome::NoEffect,
         };
 

@@ -38,19 +38,23 @@ impl Kernel<'_> {
     pub fn listen(&mut self, host: HostPid, port: u16) -> Result<(), Errno> {
         self.check_listen(host, port)?;
         let id = self.sandbox.id;
+
+        // All Pods in the machine's network compete for its ports.
         if self.sandbox.config.host_network {
             if self.shared.host_ports.get(&port).is_some_and(|owner| *owner != (id, host)) {
                 return Err(Errno::AddressInUse);
             }
             self.shared.host_ports.insert(port, (id, host));
         }
+
         if self.sandbox.listeners.get(&port).is_some_and(|owner| *owner != host) {
             return Err(Errno::AddressInUse);
         }
         if self.sandbox.listeners.insert(port, host).is_none() {
-            let cause =
-                self.sandbox.processes.get(&host).map_or(CauseId::NONE, |process| process.cause);
-            self.emit(cause, MachineEventKind::Listening { sandbox: id, port, open: true });
+            self.emit(
+                self.cause_of(host),
+                MachineEventKind::Listening { sandbox: id, port, open: true },
+            );
         }
         Ok(())
     }
@@ -73,16 +77,13 @@ impl Kernel<'_> {
             self.stop_listening(*port, cause);
         }
         self.sandbox.udp_listeners.retain(|_, owner| *owner != host);
-        let broken: Vec<SocketId> = self
-            .sandbox
-            .connections
-            .iter()
-            .filter(|(_, open)| open.server == host)
-            .map(|(id, _)| *id)
-            .collect();
+
+        let served = self.sandbox.connections.iter().filter(|(_, open)| open.server == host);
+        let broken: Vec<SocketId> = served.map(|(id, _)| *id).collect();
         for socket in broken {
             self.finish_socket(socket, SocketOutcome::Reset, Some(cause));
         }
+
         self.sandbox.pending_requests.retain(|_, pending| pending.process != host);
     }
 
@@ -106,6 +107,7 @@ impl Kernel<'_> {
         let Some(server) = listeners.get(&request.port).copied().filter(|_| is_reachable) else {
             return self.refuse_connection(socket, reply_to, cause);
         };
+
         let connection = Connection {
             socket,
             port: request.port,
@@ -119,6 +121,7 @@ impl Kernel<'_> {
         self.deliver_request(socket, request);
     }
 
+    /// Lets the guest that listens see a request, or queues it if that guest is the one running.
     pub(super) fn deliver_request(&mut self, socket: SocketId, request: HttpRequest) {
         let Some(server) = self.sandbox.connections.get(&socket).map(|open| open.server) else {
             return;
@@ -127,6 +130,8 @@ impl Kernel<'_> {
         if matches!(process.body, Body::Running) {
             return self.sandbox.backlog.push_back((socket, request));
         }
+
+        // The guest is moved out, so that it can borrow the kernel.
         let mut body = std::mem::replace(&mut process.body, Body::Running);
         self.shared.activity += request.body.len() as u64;
         let reply = body
@@ -160,14 +165,7 @@ impl Kernel<'_> {
     ) {
         match reply_to {
             Some(request) => self.complete_request(request, OutgoingResult::Refused),
-            None => self.emit(
-                cause,
-                MachineEventKind::SocketDone {
-                    socket,
-                    outcome: SocketOutcome::Refused,
-                    took: SimDuration::ZERO,
-                },
-            ),
+            None => self.connect(socket, false, cause),
         }
     }
 
@@ -209,6 +207,8 @@ impl Kernel<'_> {
         failure_cause: Option<CauseId>,
     ) {
         let Some(open) = self.sandbox.connections.remove(&socket) else { return };
+
+        // A client in the same sandbox is told directly; no event leaves the machine.
         if let Some(request) = open.reply_to {
             let result = match outcome {
                 SocketOutcome::Answered(response) => OutgoingResult::Http(response),
@@ -219,6 +219,7 @@ impl Kernel<'_> {
             };
             return self.complete_request(request, result);
         }
+
         let took = self.now.since(open.connection.since);
         self.emit(
             failure_cause.unwrap_or(open.cause),
@@ -230,8 +231,8 @@ impl Kernel<'_> {
     pub fn send_request(&mut self, process: HostPid, outgoing: Outgoing) -> OutgoingId {
         let request = OutgoingId(self.shared.allocate_id());
         self.sandbox.pending_requests.insert(request, PendingRequest { process, result: None });
-        let cause =
-            self.sandbox.processes.get(&process).map_or(CauseId::NONE, |process| process.cause);
+        let cause = self.cause_of(process);
+
         match outgoing {
             Outgoing::Http { to, request: http } if self.is_local_connection(to) => {
                 let socket = SocketId(self.shared.allocate_id());
@@ -241,10 +242,9 @@ impl Kernel<'_> {
             Outgoing::Tcp { to } if self.is_local_connection(to) => {
                 let listens = self.sandbox.listens_externally(to.port())
                     || to.ip().is_loopback() && self.sandbox.listeners.contains_key(&to.port());
-                self.complete_request(
-                    request,
-                    if listens { OutgoingResult::Connected } else { OutgoingResult::Refused },
-                );
+                let result =
+                    if listens { OutgoingResult::Connected } else { OutgoingResult::Refused };
+                self.complete_request(request, result);
             }
             Outgoing::Echo { to } if self.is_local_address(to) => {
                 self.complete_request(request, OutgoingResult::Echo { routers: 0 })

@@ -95,7 +95,9 @@ impl Kernel<'_> {
             let interpreter = line.strip_prefix("#!").ok_or(Errno::ExecFormat)?.trim();
             let (program, argument) = interpreter.split_once(' ').unwrap_or((interpreter, ""));
             let mut next = vec![program.to_owned()];
-            next.extend(Some(argument.trim().to_owned()).filter(|argument| !argument.is_empty()));
+            if !argument.trim().is_empty() {
+                next.push(argument.trim().to_owned());
+            }
             next.push(if name.contains('/') { name.clone() } else { file });
             next.extend_from_slice(&argv[1..]);
             argv = next;
@@ -105,14 +107,13 @@ impl Kernel<'_> {
 
     /// Shells and busybox give the privilege up as soon as they start.
     fn honours_setuid(&self, container: ContainerId, executable: &Executable) -> bool {
-        !matches!(
+        let drops_it = matches!(
             executable,
             Executable::Shell(_) | Executable::Tool(Tool { flavour: Flavour::Busybox, .. })
-        ) && self
-            .sandbox
-            .containers
-            .get(&container)
-            .is_some_and(|it| !it.config.privileges.no_new_privileges)
+        );
+        let container = self.sandbox.containers.get(&container);
+        !drops_it
+            && container.is_some_and(|container| !container.config.privileges.no_new_privileges)
     }
 
     /// Looks `name` up by path or `$PATH`; returns the file's path and content.
@@ -147,13 +148,8 @@ impl Kernel<'_> {
 
     /// [`Self::execve`] with the process's current environment.
     pub fn execv(&mut self, host: HostPid, argv: &[String]) -> Result<(), Errno> {
-        let env = self
-            .sandbox
-            .processes
-            .get(&host)
-            .map(|process| Arc::clone(&process.env))
-            .ok_or(Errno::NoProcess)?;
-        self.execve(host, argv, env)
+        let process = self.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
+        self.execve(host, argv, Arc::clone(&process.env))
     }
 
     /// Replaces the program of a process, keeping its PID and descriptors.
@@ -175,6 +171,7 @@ impl Kernel<'_> {
         argv: &[String],
         env: Environment,
     ) -> Result<HostPid, Errno> {
+        // The command is found first, so that a failure leaves no child behind.
         let command = self.resolve_command(parent, argv, &env)?;
         let child = self.fork(parent, Body::Running).ok_or(Errno::Again)?;
         self.load_command(child, command, env);
@@ -268,35 +265,41 @@ impl Kernel<'_> {
 
     /// Reaps all zombie children and returns their statuses.
     pub fn reap_children(&mut self, parent: HostPid) -> Vec<(HostPid, ExitStatus)> {
-        let ended =
-            self.sandbox.processes.values().filter(|process| process.parent == Some(parent));
-        let ended: Vec<(HostPid, ExitStatus)> = ended
-            .filter_map(|process| match process.state {
-                ProcessState::Zombie(status) => Some((process.host, status)),
-                ProcessState::Alive | ProcessState::Stopped => None,
-            })
-            .collect();
+        let mut ended = Vec::new();
+        for process in self.sandbox.processes.values() {
+            if process.parent == Some(parent)
+                && let ProcessState::Zombie(status) = process.state
+            {
+                ended.push((process.host, status));
+            }
+        }
+
         for (child, _) in &ended {
             self.reap(*child);
         }
         ended
     }
 
-    /// Makes a process and lets it run.
-    pub fn spawn(&mut self, spawn: SpawnConfig, body: Body) -> HostPid {
+    /// The numbers of a new process: in the machine's namespace, and in `namespace`.
+    pub(crate) fn allocate_pids(&mut self, namespace: PidNamespace) -> (HostPid, u32) {
         let host = self.shared.allocate_pid();
-        let last = self.sandbox.last_pids.get_or_insert_with(spawn.namespace, || 0);
+        let last = self.sandbox.last_pids.get_or_insert_with(namespace, || 0);
         // With `hostPID`, the PID is the host PID.
         *last = if self.sandbox.config.host_pid { host.0 } else { *last + 1 };
+        (host, *last)
+    }
 
-        let group = spawn
-            .parent
-            .and_then(|parent| self.sandbox.processes.get(&parent))
-            .map_or(host, |it| it.group);
+    /// Makes a process and lets it run.
+    pub fn spawn(&mut self, spawn: SpawnConfig, body: Body) -> HostPid {
+        let (host, pid) = self.allocate_pids(spawn.namespace);
+
+        // Without job control, a process stays in the group of its first ancestor.
+        let parent = spawn.parent.and_then(|parent| self.sandbox.processes.get(&parent));
+        let group = parent.map_or(host, |parent| parent.group);
         let process = Process {
             host,
             group,
-            pid: *last,
+            pid,
             parent: spawn.parent,
             namespace: spawn.namespace,
             container: spawn.container,

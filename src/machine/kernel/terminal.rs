@@ -59,6 +59,8 @@ impl Kernel<'_> {
                 KeyOutcome::Signal(signal) => interrupted = Some(signal),
                 KeyOutcome::Nothing => {}
             }
+
+            // The echo comes first, so that `^C` stands before what a handler prints.
             self.terminal_output(owner, &echo);
             if let Some(signal) = interrupted {
                 self.signal_from_terminal(owner, signal, cause);
@@ -149,7 +151,7 @@ impl Kernel<'_> {
                 self.sandbox.containers.get(&container).and_then(|found| found.init)
             }
         };
-        first.map(|first| self.process_tree(first)).unwrap_or_default()
+        first.map_or_else(Vec::new, |first| self.process_tree(first))
     }
 
     /// Sends `SIGWINCH` if the size changed.

@@ -12,13 +12,14 @@ use crate::fs::{File, Node, path};
 use crate::image::Image;
 use crate::kernel::container::{Container, Log};
 use crate::kernel::environment::Variables;
-use crate::kernel::process::ProcessState;
+use crate::kernel::process::{ExitStatus, ProcessState};
 use crate::security::Confinement;
 use crate::signal::Signal;
 use podlab_engine::{CauseId, SimTime};
 
 /// The termination message is the last this many bytes. Source: `pkg/kubelet/container/runtime.go`.
 const TERMINATION_MESSAGE_MAX: usize = 4096;
+const DEFAULT_TERMINATION_FILE: &str = "/dev/termination-log";
 
 impl Machine {
     /// Makes a container; it does not run yet.
@@ -67,10 +68,9 @@ impl Machine {
 
         let confinement = Confinement::load(&config, &self.shared.host)?;
         let id = ContainerId(self.allocate_id());
-        let holder = self
-            .sandboxes
-            .get_mut(&sandbox)
-            .ok_or_else(|| RuntimeError::NotFound(sandbox.to_string()))?;
+        let Some(holder) = self.sandboxes.get_mut(&sandbox) else {
+            return Err(RuntimeError::NotFound(sandbox.to_string()));
+        };
         let holder = Arc::make_mut(holder);
 
         let config = Arc::new(config);
@@ -81,10 +81,8 @@ impl Machine {
         ));
 
         let mut root = image.root.clone();
-        if let Some(file) = config
-            .termination_message_path
-            .as_deref()
-            .filter(|file| *file != "/dev/termination-log")
+        if let Some(file) = &config.termination_message_path
+            && file != DEFAULT_TERMINATION_FILE
         {
             // The kubelet mounts a file there that every user may write.
             let made = root.put(&path::parts("/", file), Node::File(File::new("", 0o666)));
@@ -197,16 +195,9 @@ impl Machine {
         }
 
         self.with_kernel(now, sandbox, |kernel| {
-            kernel.exit_container(
-                id,
-                crate::kernel::process::ExitStatus::Signal(Signal::Kill),
-                cause,
-            );
+            kernel.exit_container(id, ExitStatus::Signal(Signal::Kill), cause);
             if let Some(container) = kernel.sandbox.containers.remove(&id) {
-                let freed = container.layer_bytes + container.log.bytes;
-                let disk = &mut kernel.shared.disk;
-                disk.used = disk.used.saturating_sub(freed);
-                disk.inodes_used = disk.inodes_used.saturating_sub(container.inodes());
+                container.free_disk(&mut kernel.shared.disk);
             }
         });
 
@@ -243,35 +234,37 @@ impl Machine {
     #[must_use]
     pub fn processes(&self, id: SandboxId) -> Vec<ProcessInfo> {
         let Some(sandbox) = self.sandboxes.get(&id) else { return Vec::new() };
-        let parent_of = |host| sandbox.processes.get(&host).map_or(0, |parent| parent.pid);
-        let info = |process: &crate::kernel::Process| ProcessInfo {
-            pid: process.pid,
-            parent: process.parent.map_or(0, parent_of),
-            container: process.container,
-            command: process.command(),
-            is_zombie: matches!(process.state, ProcessState::Zombie(_)),
-            since: process.started_at,
-            handles: Signal::ALL
-                .into_iter()
-                .filter(|signal| process.body.handles(*signal).is_some())
-                .collect(),
-        };
-        sandbox.processes.values().map(info).collect()
+
+        let mut all = Vec::new();
+        for process in sandbox.processes.values() {
+            // As in `ps`, a parent outside the namespace is 0.
+            let parent = process.parent.and_then(|host| sandbox.processes.get(&host));
+            let handles =
+                Signal::ALL.into_iter().filter(|signal| process.body.handles(*signal).is_some());
+            all.push(ProcessInfo {
+                pid: process.pid,
+                parent: parent.map_or(0, |parent| parent.pid),
+                container: process.container,
+                command: process.command(),
+                is_zombie: matches!(process.state, ProcessState::Zombie(_)),
+                since: process.started_at,
+                handles: handles.collect(),
+            });
+        }
+        all
     }
 
     /// The contents of the termination message file; empty if there is none.
     #[must_use]
     pub fn termination_message(&self, id: ContainerId) -> String {
         let Some(container) = self.container(id) else { return String::new() };
-        let file =
-            container.config.termination_message_path.as_deref().unwrap_or("/dev/termination-log");
-        let parts = path::parts("/", file);
-        let bytes = match container.root.get(&parts) {
-            Some(Node::File(file)) => file.bytes(),
-            _ => return String::new(),
-        };
-        String::from_utf8_lossy(&bytes[bytes.len().saturating_sub(TERMINATION_MESSAGE_MAX)..])
-            .into_owned()
+        let path = container.config.termination_message_path.as_deref();
+        let parts = path::parts("/", path.unwrap_or(DEFAULT_TERMINATION_FILE));
+        let Some(Node::File(file)) = container.root.get(&parts) else { return String::new() };
+
+        let bytes = file.bytes();
+        let start = bytes.len().saturating_sub(TERMINATION_MESSAGE_MAX);
+        String::from_utf8_lossy(&bytes[start..]).into_owned()
     }
 
     /// Runs a command in a running container. Completes with [`MachineEventKind::ExecFinished`],

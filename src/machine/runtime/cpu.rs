@@ -18,7 +18,7 @@ const WEIGHT_MIN: u64 = 2;
 /// In millicores. Source: the kubelet's `MaxShares`, 262,144 shares of 1,024 to a core.
 const WEIGHT_MAX: u64 = 256_000;
 
-/// What was granted so far.
+/// The CPU time that has been granted so far.
 #[derive(Clone, Debug, Default)]
 pub(super) struct CpuAccounts {
     settled_at: SimTime,
@@ -55,8 +55,7 @@ impl Machine {
         // Each container's own limit applies first; what is left competes for the machine.
         let mut demands = Vec::new();
         for sandbox in self.sandboxes.values() {
-            let demanded = demanded(sandbox, now);
-            for (id, demanded) in demanded {
+            for (id, demanded) in demanded(sandbox, now) {
                 let Some(container) = sandbox.containers.get(&id) else { continue };
                 let started = container.started_at.unwrap_or(now);
                 let fresh = Account { settled_at: started, ..Account::default() };

@@ -13,37 +13,29 @@ use crate::kernel::container::Container;
 const KUBEPODS: [&str; 4] = ["sys", "fs", "cgroup", "kubepods.slice"];
 
 impl Machine {
-    /// The files are kept only from the time when a container that can see them is `starting`.
+    /// Rewrites the files. To save time, they exist only once a container that can see them is
+    /// `starting`.
     pub(super) fn update_host_cgroups(&mut self, starting: Option<ContainerId>) {
-        self.has_host_cgroups |= starting
-            .and_then(|id| self.container(id))
-            .is_some_and(|it| it.config.mounts.iter().any(shows_cgroups));
+        let starting = starting.and_then(|id| self.container(id));
+        self.has_host_cgroups |=
+            starting.is_some_and(|container| container.config.mounts.iter().any(shows_cgroups));
         if !self.has_host_cgroups {
             return;
         }
 
         let mut files = Vec::new();
-        let mut add = |folder: &str, limits| {
-            files
-                .extend(limit_files(&limits).map(|(name, text)| (format!("{folder}/{name}"), text)))
-        };
         for sandbox in self.sandboxes.values() {
-            let running =
-                || sandbox.containers.values().filter(|container| container.exit.is_none());
-            let Some((first, total)) = running().next().zip(running().map(limits_of).reduce(sum))
-            else {
-                continue;
-            };
+            let running: Vec<&Container> =
+                sandbox.containers.values().filter(|container| container.exit.is_none()).collect();
+            let Some(total) = running.iter().copied().map(limits_of).reduce(sum) else { continue };
 
-            let slice = format!(
-                "/{}-pod{}.slice",
-                slice_prefix(first),
-                sandbox.config.uid.replace('-', "_")
-            );
-            add(&slice, total);
-            for container in running() {
+            // In the name of a slice a dash separates the levels, so the UID cannot keep its own.
+            let uid = sandbox.config.uid.replace('-', "_");
+            let slice = format!("/{}-pod{uid}.slice", slice_prefix(running[0]));
+            files.extend(files_in(&slice, total));
+            for container in running {
                 let scope = format!("{slice}/cri-containerd-{}.scope", container.id);
-                add(&scope, limits_of(container));
+                files.extend(files_in(&scope, limits_of(container)));
             }
         }
 
@@ -54,6 +46,11 @@ impl Machine {
         // Fails only if a Pod has put a file in the place of /sys.
         drop(self.shared.host.put(&KUBEPODS, Node::Directory(tree)));
     }
+}
+
+/// The paths and texts of the files of one cgroup.
+fn files_in(folder: &str, limits: Cgroup) -> [(String, String); 3] {
+    limit_files(&limits).map(|(name, text)| (format!("{folder}/{name}"), text))
 }
 
 fn shows_cgroups(mount: &Mount) -> bool {
@@ -72,10 +69,13 @@ fn slice_prefix(container: &Container) -> &'static str {
 
 /// A Pod has a limit only if all of its containers have.
 fn sum(one: Cgroup, other: Cgroup) -> Cgroup {
-    let limit = |one: Option<u64>, other: Option<u64>| one?.checked_add(other?);
     Cgroup {
-        memory_limit: limit(one.memory_limit, other.memory_limit),
-        cpu_limit_milli: limit(one.cpu_limit_milli, other.cpu_limit_milli),
+        memory_limit: sum_of_limits(one.memory_limit, other.memory_limit),
+        cpu_limit_milli: sum_of_limits(one.cpu_limit_milli, other.cpu_limit_milli),
         cpu_request_milli: one.cpu_request_milli.saturating_add(other.cpu_request_milli),
     }
+}
+
+fn sum_of_limits(one: Option<u64>, other: Option<u64>) -> Option<u64> {
+    one?.checked_add(other?)
 }

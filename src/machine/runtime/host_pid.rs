@@ -20,12 +20,8 @@ impl Machine {
 
     pub(super) fn deliver_cross_pod_signals(&mut self, now: SimTime) {
         for (host, signal, cause) in std::mem::take(&mut self.shared.outgoing_signals) {
-            let target = self
-                .sandboxes
-                .iter()
-                .find(|(_, sandbox)| sandbox.processes.contains_key(&host))
-                .map(|(id, _)| *id);
-            if let Some(target) = target {
+            let target = self.sandboxes().find(|sandbox| sandbox.processes.contains_key(&host));
+            if let Some(target) = target.map(|sandbox| sandbox.id) {
                 // The sender is outside the target's namespace, so `SIGKILL` reaches PID 1.
                 self.with_kernel(now, target, |kernel| {
                     kernel.send_signal(host, signal, SignalSender::Runtime, cause)

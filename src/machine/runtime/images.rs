@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use super::Machine;
 use crate::cri::{Credentials, ImageInfo, MachineEvent, MachineEventKind, PullId, RuntimeError};
-use crate::image::Reference;
 use crate::image::store::{Pull, Store};
+use crate::image::{Image, Reference};
 use crate::kernel::shared::Timer;
 use podlab_engine::{CauseId, SimTime};
 
@@ -60,12 +60,19 @@ impl Machine {
             return false;
         };
 
-        let size = image.info.size;
-        let fits = size <= self.shared.disk.free();
-        if fits && self.images.insert(image) {
-            self.shared.disk.used += size;
+        let fits = image.info.size <= self.shared.disk.free();
+        if fits {
+            self.store_image(image);
         }
         fits
+    }
+
+    /// An image that is there already takes no more of the disk.
+    fn store_image(&mut self, image: Arc<Image>) {
+        let size = image.info.size;
+        if self.images.insert(image) {
+            self.shared.disk.used += size;
+        }
     }
 
     fn start_pull(&mut self, now: SimTime, mut pull: Pull) {
@@ -91,9 +98,7 @@ impl Machine {
             }
             Ok(image) => {
                 let info = image.info.clone();
-                if self.images.insert(image) {
-                    self.shared.disk.used += info.size;
-                }
+                self.store_image(image);
                 let took = now.since(pull.started_at);
                 MachineEventKind::ImagePulled {
                     pull: id,
@@ -138,9 +143,7 @@ impl Machine {
         let found = self.catalogue.get(&reference);
         let found = found.ok_or_else(|| RuntimeError::ImageMissing(reference.to_string()))?;
         let info = found.info.clone();
-        if self.images.insert(found) {
-            self.shared.disk.used += info.size;
-        }
+        self.store_image(found);
         Ok(info)
     }
 
@@ -154,10 +157,7 @@ impl Machine {
         let found = self.catalogue.get(&reference).map(Arc::unwrap_or_clone);
         let mut found = found.ok_or_else(|| RuntimeError::ImageMissing(reference.to_string()))?;
         found.info.digest = Arc::clone(&found.info.id);
-        let size = found.info.size;
-        if self.images.insert(Arc::new(found)) {
-            self.shared.disk.used += size;
-        }
+        self.store_image(Arc::new(found));
         Ok(())
     }
 

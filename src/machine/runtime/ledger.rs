@@ -19,7 +19,7 @@ use crate::kernel::process::ExitStatus;
 /// one.
 const INTERVAL_MIN: u64 = 64 << 10;
 const INTERVAL_MAX: u64 = 2 << 20;
-/// A machine with many files is measured less often, by so much for each.
+/// A machine with many files is measured less often: each file adds this much to the interval.
 const INTERVAL_PER_ENTRY: u64 = 1 << 10;
 /// A container that holds less is never killed.
 const VICTIM_BYTES_MIN: u64 = 512 << 10;
@@ -58,7 +58,7 @@ impl Ledger {
         self.total.file_bytes + self.detached_bytes + self.total.memory_bytes
     }
 
-    /// Whether the machine has done enough to be measured, or has not heard what is refused now;
+    /// Whether the machine has done enough to be measured, or has outdated restrictions. This is
     /// cheap.
     #[must_use]
     pub fn is_due(&self, machine: &Machine) -> bool {
@@ -68,9 +68,11 @@ impl Ledger {
 
         let activity = machine.shared.activity;
         let share = Limit::FileBytes.for_nodes(self.nodes) / self.nodes.max(1) / 4;
-        let entries = || self.machines.get(&machine.config.name).map_or(0, |known| known.entries);
-        activity >= share.clamp(INTERVAL_MIN, INTERVAL_MAX)
-            && activity >= entries() * INTERVAL_PER_ENTRY
+        if activity < share.clamp(INTERVAL_MIN, INTERVAL_MAX) {
+            return false;
+        }
+        let entries = self.machines.get(&machine.config.name).map_or(0, |known| known.entries);
+        activity >= entries * INTERVAL_PER_ENTRY
     }
 
     /// The machines that hold much. Deleting takes no activity, so they have to be measured from
@@ -78,14 +80,13 @@ impl Ledger {
     #[must_use]
     pub fn large_machines(&self) -> Vec<Arc<str>> {
         let is_restricted = self.restrictions() != Restrictions::default();
-        let is_large = |known: &Footprint| {
-            is_restricted || known.file_bytes + known.memory_bytes >= 4 * INTERVAL_MAX
-        };
-        self.machines
-            .iter()
-            .filter(|(_, known)| is_large(known))
-            .map(|(name, _)| Arc::clone(name))
-            .collect()
+        let mut names = Vec::new();
+        for (name, known) in &self.machines {
+            if is_restricted || known.file_bytes + known.memory_bytes >= 4 * INTERVAL_MAX {
+                names.push(Arc::clone(name));
+            }
+        }
+        names
     }
 
     /// Measures a machine and enforces the limits on it. Returns those that are exceeded.
@@ -93,6 +94,7 @@ impl Ledger {
         let mut exceeded = Vec::new();
         self.update(machine);
 
+        // Memory is taken back by killing. Files and processes are only refused from now on.
         while self.total.memory_bytes > Limit::MemoryBytes.for_nodes(self.nodes)
             && machine.kill_largest_container(now, &Limit::MemoryBytes.message(self.nodes))
         {
@@ -101,8 +103,13 @@ impl Ledger {
         }
 
         let restrictions = self.restrictions();
-        exceeded.extend(restrictions.are_files_full.then_some(Limit::FileBytes));
-        exceeded.extend(restrictions.are_processes_full.then_some(Limit::Processes));
+        if restrictions.are_files_full {
+            exceeded.push(Limit::FileBytes);
+        }
+        if restrictions.are_processes_full {
+            exceeded.push(Limit::Processes);
+        }
+
         machine.shared.restrictions = restrictions;
         machine.shared.activity = 0;
         exceeded
@@ -144,7 +151,8 @@ impl Machine {
                 footprint.memory_bytes += sandbox.held_bytes(container.id);
             }
             footprint.processes +=
-                sandbox.processes.values().filter(|it| it.body.is_command()).count() as u64;
+                sandbox.processes.values().filter(|process| process.body.is_command()).count()
+                    as u64;
         }
 
         Footprint {

@@ -20,6 +20,7 @@ use podlab_engine::{CauseId, SimTime};
 const NAMESPACE: &str = "user.slice";
 const OPERATING_SYSTEM: &str = "ubuntu:24.04";
 
+/// A login session to start.
 #[derive(Clone, Debug)]
 pub struct Login {
     /// The address of the machine.
@@ -47,16 +48,15 @@ impl Machine {
         login: Login,
         cause: CauseId,
     ) -> Result<(SandboxId, ExecId), RuntimeError> {
-        let image = Reference::parse(OPERATING_SYSTEM)
-            .ok()
-            .and_then(|reference| self.catalogue.get(&reference));
+        let reference = Reference::parse(OPERATING_SYSTEM).expect("the name is valid");
+        let image = self.catalogue.get(&reference);
         let image = image.ok_or_else(|| RuntimeError::ImageMissing(OPERATING_SYSTEM.into()))?;
 
         // The machine's own `/dev` is empty until somebody logs in.
-        if let Some(devices) =
-            image.root.entry("dev").filter(|_| self.shared.host.get(&["dev", "null"]).is_none())
+        if self.shared.host.get(&["dev", "null"]).is_none()
+            && let Some(devices) = image.root.entry("dev")
         {
-            self.shared.host.put(&["dev"], devices.clone()).expect("the root is a directory");
+            self.shared.host.insert("/dev", devices.clone());
         }
 
         let config = SandboxConfig {

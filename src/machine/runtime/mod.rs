@@ -23,11 +23,11 @@ use std::sync::Arc;
 use cpu::CpuAccounts;
 
 use super::cri::{
-    ContainerId, ExecId, MachineConfig, MachineEvent, OutgoingId, Registries, SandboxId, SocketId,
+    ContainerId, ExecId, MachineConfig, MachineEvent, MachineEventKind, OutgoingId, Registries,
+    SandboxId, SocketId,
 };
 use super::image::Catalogue;
 use super::image::store::Store;
-use super::kernel::process::HostPid;
 use super::kernel::shared::{Shared, Timer};
 use super::kernel::{Kernel, Sandbox};
 use podlab_engine::{SimTime, SortedMap, VecMap, fnv};
@@ -120,10 +120,7 @@ impl Machine {
     #[must_use]
     pub fn next_at(&self) -> Option<SimTime> {
         let first_event = self.shared.events.first().map(|event| event.at);
-        match (first_event, self.shared.agenda.next_at()) {
-            (Some(first_event), Some(next)) => Some(first_event.min(next)),
-            (first_event, next) => first_event.or(next),
-        }
+        [first_event, self.shared.agenda.next_at()].into_iter().flatten().min()
     }
 
     /// Advances to `now` and returns the events since the last call, oldest first.
@@ -138,7 +135,7 @@ impl Machine {
             let Some((at, timer)) = self.shared.agenda.pop() else { return };
             match timer {
                 Timer::Process(sandbox, host, generation) => {
-                    self.wake_process(at, sandbox, host, generation)
+                    self.with_kernel(at, sandbox, |kernel| kernel.wake(host, generation))
                 }
                 Timer::Response(sandbox, socket) => {
                     self.with_kernel(at, sandbox, |kernel| kernel.send_response(socket))
@@ -149,10 +146,6 @@ impl Machine {
                 Timer::Pull(pull) => self.finish_pull(at, pull),
             }
         }
-    }
-
-    fn wake_process(&mut self, at: SimTime, sandbox: SandboxId, host: HostPid, generation: u32) {
-        self.with_kernel(at, sandbox, |kernel| kernel.wake(host, generation));
     }
 
     /// Calls `act` on a sandbox's kernel, then runs its processes until they block.
@@ -199,7 +192,6 @@ impl Machine {
 
     /// Updates the id-to-sandbox indexes from new events.
     fn index_events(&mut self, first_new: usize, sandbox: SandboxId) {
-        use super::cri::MachineEventKind;
         for event in &self.shared.events[first_new..] {
             match &event.what {
                 MachineEventKind::Outgoing { request, .. } => {

@@ -37,24 +37,17 @@ impl Machine {
         pattern: &str,
     ) -> Vec<(String, String)> {
         let (folder, last) = pattern.rsplit_once('/').unwrap_or(("", pattern));
-        let mut names = vec![last.to_owned()];
-        if let Some((prefix, end)) = last.split_once('*') {
-            let is_match = |name: &str| {
+        let names = match last.split_once('*') {
+            Some((start, end)) => {
+                let mut names = self.file_names(now, id, folder);
                 // A ConfigMap volume keeps its versions in entries that begin with `..`.
-                name.starts_with(prefix) && name.ends_with(end) && !name.starts_with("..")
-            };
-            names.clear();
-            self.with_view(now, id, |view| {
-                if let Ok(NodeRef::Directory(found)) = view.find(folder) {
-                    names.extend(
-                        found
-                            .iter()
-                            .map(|(name, _)| name.to_string())
-                            .filter(|name| is_match(name)),
-                    );
-                }
-            });
-        }
+                names.retain(|name| {
+                    name.starts_with(start) && name.ends_with(end) && !name.starts_with("..")
+                });
+                names
+            }
+            None => vec![last.to_owned()],
+        };
 
         let mut texts = Vec::new();
         for name in names {
@@ -64,5 +57,16 @@ impl Machine {
             }
         }
         texts
+    }
+
+    /// Empty if the container has no such folder.
+    fn file_names(&mut self, now: SimTime, id: ContainerId, folder: &str) -> Vec<String> {
+        let mut names = Vec::new();
+        self.with_view(now, id, |view| {
+            if let Ok(NodeRef::Directory(found)) = view.find(folder) {
+                names.extend(found.iter().map(|(name, _)| name.to_string()));
+            }
+        });
+        names
     }
 }

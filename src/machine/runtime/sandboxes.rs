@@ -5,18 +5,17 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use super::Machine;
+use super::start::{FirstProcess, described_command};
 use crate::cri::{
     Exit, ExitReason, MachineEvent, MachineEventKind, RuntimeError, SandboxConfig, SandboxId,
     SocketId, SocketOutcome,
 };
+use crate::image::ProgramSpec;
 use crate::image::spec::{MemorySpec, ReactionSpec, Template};
-use crate::image::{Executable, ProgramSpec};
-use crate::kernel::cpu::CpuAccount;
-use crate::kernel::process::{ExitStatus, PidNamespace, SignalSet};
-use crate::kernel::spawn::{ResolvedCommand, SpawnConfig};
-use crate::kernel::{Sandbox, UMASK};
+use crate::kernel::process::{ExitStatus, PidNamespace};
+use crate::kernel::{Kernel, Sandbox};
 use crate::signal::Signal;
-use podlab_engine::{CauseId, SimTime, VecMap, fnv};
+use podlab_engine::{Agenda, CauseId, SimDuration, SimTime, VecMap, fnv};
 
 impl Machine {
     /// Makes a sandbox.
@@ -41,31 +40,7 @@ impl Machine {
 
         // The pause process is visible, and so worth running, only in a shared PID namespace.
         if shares {
-            self.with_kernel(now, id, |kernel| {
-                let pause = ResolvedCommand {
-                    executable: Arc::new(Executable::Program(Arc::new(pause()))),
-                    argv: Arc::new(["/pause".to_owned()]),
-                    set_user: None,
-                };
-                let spawn = SpawnConfig {
-                    parent: None,
-                    namespace: PidNamespace::Pod,
-                    container: None,
-                    exec: None,
-                    argv: Arc::clone(&pause.argv),
-                    env: Arc::default(),
-                    cwd: "/".into(),
-                    root: Arc::default(),
-                    user: 65_535,
-                    umask: UMASK,
-                    descriptors: VecMap::new(),
-                    ignored: SignalSet::default(),
-                    cpu: CpuAccount::default(),
-                    cause,
-                };
-                let body = kernel.new_body(&pause, &spawn.env, 1);
-                kernel.spawn(spawn, body);
-            });
+            self.with_kernel(now, id, |kernel| start_pause(kernel, cause));
         }
         Ok(id)
     }
@@ -118,9 +93,7 @@ impl Machine {
         for (container, state) in &sandbox.containers {
             self.terminated.record(&sandbox, state);
             self.containers.remove(container);
-            let disk = &mut self.shared.disk;
-            disk.used = disk.used.saturating_sub(state.layer_bytes + state.log.bytes);
-            disk.inodes_used = disk.inodes_used.saturating_sub(state.inodes());
+            state.free_disk(&mut self.shared.disk);
         }
 
         self.execs.retain(|_, sandbox| *sandbox != id);
@@ -130,18 +103,14 @@ impl Machine {
     }
 
     fn drop_sockets_of(&mut self, now: SimTime, id: SandboxId) {
-        let lost: Vec<SocketId> = self
-            .sockets
-            .iter()
-            .filter(|(_, sandbox)| **sandbox == id)
-            .map(|(socket, _)| *socket)
-            .collect();
+        let own = self.sockets.iter().filter(|(_, sandbox)| **sandbox == id);
+        let lost: Vec<SocketId> = own.map(|(socket, _)| *socket).collect();
         for socket in lost {
             self.sockets.remove(&socket);
             let what = MachineEventKind::SocketDone {
                 socket,
                 outcome: SocketOutcome::Reset,
-                took: Default::default(),
+                took: SimDuration::ZERO,
             };
             self.shared.events.push(MachineEvent { at: now, cause: CauseId::NONE, what });
         }
@@ -181,6 +150,7 @@ impl Machine {
             for container in
                 sandbox.containers.values_mut().filter(|container| container.init.is_some())
             {
+                // This is what containerd reports for them once it is up again.
                 let reason = ExitReason::Unknown;
                 container.mark_exited(Exit {
                     code: 255,
@@ -211,7 +181,7 @@ impl Machine {
         self.dialled.clear();
         self.sockets.clear();
 
-        self.shared.agenda = podlab_engine::Agenda::new();
+        self.shared.agenda = Agenda::new();
         self.shared.memory_used = 0;
         self.shared.host_ports.clear();
         self.shared.volumes.retain(|_, volume| !volume.options.in_memory);
@@ -232,14 +202,29 @@ impl Machine {
     }
 }
 
+fn start_pause(kernel: &mut Kernel<'_>, cause: CauseId) {
+    let command = described_command(pause(), Arc::new(["/pause".to_owned()]));
+    let process = FirstProcess {
+        namespace: PidNamespace::Pod,
+        container: None,
+        exec: None,
+        env: Arc::default(),
+        cwd: "/".into(),
+        user: 65_535,
+        descriptors: VecMap::new(),
+        cause,
+    };
+    kernel.spawn_first(command, process);
+}
+
 /// The program that holds the namespaces of a Pod: ends on INT and TERM, collects orphans.
 /// Source: `build/pause/linux/pause.c`.
 fn pause() -> ProgramSpec {
-    let end = |code| ReactionSpec { exit: Some(code), ..Default::default() };
+    let end = ReactionSpec { exit: Some(0), ..ReactionSpec::default() };
     ProgramSpec {
         path: "/pause".into(),
         reaps: true,
-        signals: BTreeMap::from([(Signal::Int, end(0)), (Signal::Term, end(0))]),
+        signals: BTreeMap::from([(Signal::Int, end.clone()), (Signal::Term, end)]),
         memory: MemorySpec { start: Template("512Ki".into()), ..Default::default() },
         ..ProgramSpec::default()
     }

@@ -51,10 +51,8 @@ impl Machine {
         port: u16,
         cause: CauseId,
     ) -> SocketId {
-        let listens = self
-            .sandboxes
-            .get(&sandbox)
-            .is_some_and(|sandbox| sandbox.listeners.contains_key(&port));
+        let listens =
+            self.sandbox(sandbox).is_some_and(|found| found.listeners.contains_key(&port));
         self.connect(now, sandbox, listens, cause)
     }
 
@@ -87,11 +85,10 @@ impl Machine {
         self.catch_up(now);
         let request = OutgoingId(self.allocate_id());
         self.dialled.insert(request, now);
-        self.shared.events.push(MachineEvent {
-            at: now,
-            cause,
-            what: MachineEventKind::Outgoing { request, sandbox, what },
-        });
+        let what = MachineEventKind::Outgoing { request, sandbox, what };
+        self.shared.events.push(MachineEvent { at: now, cause, what });
+
+        // The socket has the number of its request, so either can be found from the other.
         SocketId(request.0)
     }
 

@@ -9,11 +9,11 @@ use crate::cri::{
 use crate::fs::{Directory, Errno, Node, path};
 use crate::image::spec::{EndSpec, LogSpec, ProgramSpec, Template};
 use crate::image::{Executable, stand_in};
-use crate::kernel::container::Container;
+use crate::kernel::container::{Container, Environment};
 use crate::kernel::cpu::CpuAccount;
-use crate::kernel::descriptor::{OpenId, OpenKind};
+use crate::kernel::descriptor::{OpenId, OpenKind, PipeId};
 use crate::kernel::exec::{Session, SessionIo, StdinSink};
-use crate::kernel::process::{PidNamespace, SignalSet};
+use crate::kernel::process::{HostPid, PidNamespace, SignalSet};
 use crate::kernel::spawn::{ResolvedCommand, SpawnConfig};
 use crate::kernel::terminal::TerminalOwner;
 use crate::kernel::{Kernel, Timer, UMASK};
@@ -21,6 +21,24 @@ use podlab_engine::{CauseId, VecMap};
 
 /// The architecture of every machine; the kubelet reports it as `kubernetes.io/arch`.
 const ARCHITECTURE: &str = "amd64";
+
+/// A process that the runtime starts, and that has no parent in its namespace.
+pub(super) struct FirstProcess {
+    pub(super) namespace: PidNamespace,
+    pub(super) container: Option<ContainerId>,
+    pub(super) exec: Option<ExecId>,
+    pub(super) env: Environment,
+    pub(super) cwd: Arc<str>,
+    pub(super) user: u32,
+    pub(super) descriptors: VecMap<i32, OpenId>,
+    pub(super) cause: CauseId,
+}
+
+/// A command that runs `program`, which is in no file of the image.
+pub(super) fn described_command(program: ProgramSpec, argv: Arc<[String]>) -> ResolvedCommand {
+    let executable = Arc::new(Executable::Program(Arc::new(program)));
+    ResolvedCommand { executable, argv, set_user: None }
+}
 
 /// Stands in for a binary of another architecture or a script without `#!`: runc prints the error
 /// and exits with 255.
@@ -33,12 +51,7 @@ fn exec_format_error_command(argv: Arc<[String]>) -> ResolvedCommand {
         exit: Template("255".into()),
         log: Vec::new(),
     });
-    let program = ProgramSpec { log, ends, ..ProgramSpec::default() };
-    ResolvedCommand {
-        executable: Arc::new(Executable::Program(Arc::new(program))),
-        argv,
-        set_user: None,
-    }
+    described_command(ProgramSpec { log, ends, ..ProgramSpec::default() }, argv)
 }
 
 /// runc's message for a command that cannot be run.
@@ -49,7 +62,7 @@ fn start_error_message(command: &str, error: Errno) -> String {
         }
         Errno::NotFound => format!("exec: \"{command}\": executable file not found in $PATH"),
         Errno::IsDirectory => format!("exec: \"{command}\": is a directory"),
-        error => format!("exec: \"{command}\": {}", error.to_string().to_lowercase()),
+        error => format!("exec: \"{command}\": {}", error.go_message()),
     }
 }
 
@@ -74,9 +87,10 @@ impl Kernel<'_> {
             // runc creates the working directory (`prepareRootfs` in
             // `libcontainer/rootfs_linux.go`).
             let parts = path::parts("/", &cwd);
+            // If a file is in the way, the command starts all the same.
             if !parts.is_empty() && container.root.get(&parts).is_none() {
                 let folder = Node::Directory(Directory::default());
-                container.root.put(&parts, folder).map(drop).unwrap_or_default();
+                let _in_the_way = container.root.put(&parts, folder);
             }
         }
 
@@ -91,26 +105,17 @@ impl Kernel<'_> {
 
         let namespace = self.namespace_of(id);
         let (stdin_sink, descriptors) = self.container_descriptors(id);
-        // The first process of a container is PID 1 unless the Pod shares its namespace.
-        let body = self.new_body(&command, &env, self.next_pid(namespace));
-        let ignored = SignalSet::default();
-        let spawn = SpawnConfig {
-            parent: None,
+        let process = FirstProcess {
             namespace,
             container: Some(id),
             exec: None,
-            argv: command.argv,
             env,
             cwd,
-            root: Arc::default(),
-            user: command.set_user.unwrap_or(user),
-            umask: UMASK,
+            user,
             descriptors,
-            ignored,
-            cpu: CpuAccount::default(),
             cause,
         };
-        let first = self.spawn(spawn, body);
+        let first = self.spawn_first(command, process);
 
         let now = self.now;
         if let Some(container) = self.sandbox.containers.get_mut(&id) {
@@ -123,6 +128,28 @@ impl Kernel<'_> {
         Ok(())
     }
 
+    pub(super) fn spawn_first(&mut self, command: ResolvedCommand, first: FirstProcess) -> HostPid {
+        let FirstProcess { namespace, container, exec, env, cwd, user, descriptors, cause } = first;
+        let body = self.new_body(&command, &env, self.next_pid(namespace));
+        let spawn = SpawnConfig {
+            parent: None,
+            namespace,
+            container,
+            exec,
+            argv: command.argv,
+            env,
+            cwd,
+            root: Arc::default(),
+            user: command.set_user.unwrap_or(user),
+            umask: UMASK,
+            descriptors,
+            ignored: SignalSet::default(),
+            cpu: CpuAccount::default(),
+            cause,
+        };
+        self.spawn(spawn, body)
+    }
+
     /// What runs in a container of an unknown image. A command that somebody types into, such as a
     /// shell, runs as it is, and so does one that the catalogue describes.
     fn stand_in_command(
@@ -132,18 +159,16 @@ impl Kernel<'_> {
         cause: CauseId,
     ) -> Option<ResolvedCommand> {
         let Container { config, argv, image, .. } = self.sandbox.containers.get(&id)?;
-        let mut expected = config
-            .stand_in
-            .clone()
-            .filter(|_| !(has_command && (config.stdin || image.spec.stand_in)))?;
+        if has_command && (config.stdin || image.spec.stand_in) {
+            return None;
+        }
+
         // A sidecar is often probed on its neighbour's port.
+        let mut expected = config.stand_in.clone()?;
         expected.ports.retain(|port| !self.sandbox.listeners.contains_key(port));
-        let program = Executable::Program(Arc::new(stand_in::program(&config.image, &expected)));
-        let command = ResolvedCommand {
-            executable: Arc::new(program),
-            argv: Arc::clone(argv),
-            set_user: None,
-        };
+
+        let command =
+            described_command(stand_in::program(&config.image, &expected), Arc::clone(argv));
         let note = stand_in::note(&config.image, &expected).into();
         self.emit(cause, MachineEventKind::NotModelled { container: id, note });
         Some(command)
@@ -157,14 +182,12 @@ impl Kernel<'_> {
         cause: CauseId,
     ) -> RuntimeError {
         let failure = RuntimeError::Start(start_error_message(command, error));
-        let now = self.now;
-        let reason = ExitReason::StartError;
         let exit = Exit {
             code: 128,
             signal: None,
-            reason,
+            reason: ExitReason::StartError,
             message: failure.to_string().into(),
-            at: now,
+            at: self.now,
             cause,
         };
         if let Some(container) = self.sandbox.containers.get_mut(&id) {
@@ -173,6 +196,7 @@ impl Kernel<'_> {
         failure
     }
 
+    /// The PID that the next process of a namespace will have; a shell has to know it as `$$`.
     fn next_pid(&self, namespace: PidNamespace) -> u32 {
         if self.sandbox.config.host_pid {
             return self.shared.next_host_pid();
@@ -180,14 +204,17 @@ impl Kernel<'_> {
         self.sandbox.last_pids.get(&namespace).copied().unwrap_or(0) + 1
     }
 
-    fn standard_descriptors(&mut self, kinds: [OpenKind; 3]) -> VecMap<i32, OpenId> {
-        (0..).zip(kinds).map(|(number, kind)| (number, self.open_kind(kind))).collect()
+    /// Standard input, output and error on one terminal.
+    fn terminal_descriptors(&mut self, terminal: PipeId) -> VecMap<i32, OpenId> {
+        (0..3).map(|number| (number, self.open_kind(OpenKind::Terminal(terminal)))).collect()
     }
 
     fn namespace_of(&self, id: ContainerId) -> PidNamespace {
         if self.sandbox.config.share_processes || self.sandbox.config.host_pid {
             return PidNamespace::Pod;
         }
+
+        // A debug container joins the namespace of its target.
         let target = self.sandbox.containers.get(&id).and_then(|container| container.config.target);
         PidNamespace::Container(target.unwrap_or(id))
     }
@@ -197,20 +224,16 @@ impl Kernel<'_> {
         &mut self,
         id: ContainerId,
     ) -> (Option<StdinSink>, VecMap<i32, OpenId>) {
-        let config = self
-            .sandbox
-            .containers
-            .get(&id)
-            .map(|container| Arc::clone(&container.config))
-            .unwrap_or_default();
+        let config = &self.sandbox.containers.get(&id).expect("it is being started").config;
+        let has_stdin = config.stdin;
         if config.tty {
             let terminal = self.new_terminal(TerminalOwner::Container(id));
-            let kinds = [0; 3].map(|_| OpenKind::Terminal(terminal));
-            return (Some(StdinSink::Terminal(terminal)), self.standard_descriptors(kinds));
+            return (Some(StdinSink::Terminal(terminal)), self.terminal_descriptors(terminal));
         }
+
         let outputs = [OpenKind::Log(id, LogStream::Stdout), OpenKind::Log(id, LogStream::Stderr)];
         let (stdin_sink, input) =
-            if config.stdin { self.stdin_pipe() } else { (None, self.open_kind(OpenKind::Null)) };
+            if has_stdin { self.stdin_pipe() } else { (None, self.open_kind(OpenKind::Null)) };
         (stdin_sink, self.with_outputs(input, outputs))
     }
 
@@ -232,11 +255,8 @@ impl Kernel<'_> {
             }
             Some(live) if live.tty => {
                 let terminal = self.new_terminal(TerminalOwner::Exec(exec));
-                let kinds = [0; 3].map(|_| OpenKind::Terminal(terminal));
-                (
-                    SessionIo::Streaming(Some(StdinSink::Terminal(terminal))),
-                    self.standard_descriptors(kinds),
-                )
+                let io = SessionIo::Streaming(Some(StdinSink::Terminal(terminal)));
+                (io, self.terminal_descriptors(terminal))
             }
             Some(live) if live.stdin => {
                 let (stdin_sink, input) = self.stdin_pipe();
@@ -264,7 +284,7 @@ impl Kernel<'_> {
         &mut self,
         exec: ExecId,
         id: ContainerId,
-        config: ExecConfig,
+        mut config: ExecConfig,
         cause: CauseId,
     ) {
         let ready = self.sandbox.containers.get(&id).filter(|container| container.init.is_some());
@@ -279,13 +299,11 @@ impl Kernel<'_> {
         let search = env.get("PATH").map(String::as_str);
 
         // A stand-in lacks the commands of the real image's probes, so they are made to pass.
-        let is_expected =
-            container.config.stand_in.as_ref().is_some_and(|it| it.commands.contains(&config.argv));
-        let config = if is_expected {
-            ExecConfig { argv: vec!["/bin/true".into()], ..config }
-        } else {
-            config
-        };
+        if let Some(expected) = &container.config.stand_in
+            && expected.commands.contains(&config.argv)
+        {
+            config.argv = vec!["/bin/true".into()];
+        }
 
         let command = match self.find_command(id, user, &cwd, search, &config.argv) {
             Ok(command) => command,
@@ -306,25 +324,17 @@ impl Kernel<'_> {
         }
 
         let namespace = self.namespace_of(id);
-        let body = self.new_body(&command, &env, self.next_pid(namespace));
-        let ignored = SignalSet::default();
-        let spawn = SpawnConfig {
-            parent: None,
+        let process = FirstProcess {
             namespace,
             container: Some(id),
             exec: Some(exec),
-            argv: command.argv,
             env,
             cwd,
-            root: Arc::default(),
-            user: command.set_user.unwrap_or(user),
-            umask: UMASK,
+            user,
             descriptors,
-            ignored,
-            cpu: CpuAccount::default(),
             cause,
         };
-        self.spawn(spawn, body);
+        self.spawn_first(command, process);
     }
 }
 

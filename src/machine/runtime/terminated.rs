@@ -62,18 +62,20 @@ impl Machine {
     /// containers.
     #[must_use]
     pub fn termination_records(&self, namespace: &str, pod: &str) -> Vec<Arc<TerminationRecord>> {
-        let removed = self
-            .terminated
-            .0
-            .iter()
-            .filter(|one| *one.namespace == *namespace && *one.pod == *pod)
-            .cloned();
-        let own = self
-            .sandboxes()
-            .filter(|own| *own.config.namespace == *namespace && *own.config.name == *pod);
-        let present = own.flat_map(|sandbox| {
-            sandbox.containers.values().map(|one| Arc::new(TerminationRecord::new(sandbox, one)))
-        });
-        removed.chain(present).collect()
+        let mut records = Vec::new();
+        for record in &self.terminated.0 {
+            if *record.namespace == *namespace && *record.pod == *pod {
+                records.push(Arc::clone(record));
+            }
+        }
+
+        for sandbox in self.sandboxes() {
+            if *sandbox.config.namespace == *namespace && *sandbox.config.name == *pod {
+                for container in sandbox.containers.values() {
+                    records.push(Arc::new(TerminationRecord::new(sandbox, container)));
+                }
+            }
+        }
+        records
     }
 }

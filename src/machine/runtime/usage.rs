@@ -12,14 +12,13 @@ impl Machine {
     /// `oom_score_adj` (proc(5)). The whole container dies because of `memory.oom.group`.
     pub(super) fn run_oom_killer(&mut self, now: SimTime) {
         let capacity = self.config.memory_bytes.max(1);
-        let score = |container: &Container| {
-            let share = i64::try_from(container.memory * 1_000 / capacity).unwrap_or(i64::MAX);
-            share + i64::from(container.config.oom_score_adj)
-        };
         let running = self.containers().filter(|container| container.init.is_some());
-        let Some(victim) = running.max_by_key(|container| (score(container), container.id)) else {
+        let Some(victim) =
+            running.max_by_key(|container| (oom_score(container, capacity), container.id))
+        else {
             return;
         };
+
         let container = victim.id;
         let sandbox = victim.sandbox;
         let process = victim.argv.first().map_or("", |name| base_name(name)).into();
@@ -38,9 +37,9 @@ impl Machine {
             return Usage::default();
         };
         let Some(container) = sandbox.containers.get(&id) else { return Usage::default() };
-        let processes = sandbox.processes.values().filter(|process| process.container == Some(id));
+
         let mut usage = disk_usage(container);
-        for process in processes.filter(|process| process.is_alive()) {
+        for process in sandbox.processes_of(id).filter(|process| process.is_alive()) {
             usage.processes += 1;
             usage.memory_bytes += process.memory;
             usage.cpu_milli += process.cpu_milli(&sandbox.config.hostname);
@@ -100,6 +99,11 @@ impl Machine {
             ..all
         }
     }
+}
+
+fn oom_score(container: &Container, memory_capacity: u64) -> i64 {
+    let share = i64::try_from(container.memory * 1_000 / memory_capacity).unwrap_or(i64::MAX);
+    share + i64::from(container.config.oom_score_adj)
 }
 
 fn sum(left: Usage, right: Usage) -> Usage {

@@ -13,8 +13,10 @@ impl Machine {
     pub fn create_volume(&mut self, handle: VolumeHandle, options: VolumeOptions) {
         // The root of a tmpfs is like /tmp.
         let mode = if options.in_memory { 0o1777 } else { 0o777 };
-        let empty = || Volume::new(Directory::with_mode(mode), options, true);
-        self.shared.volumes.entry(handle).or_insert_with(empty);
+        self.shared
+            .volumes
+            .entry(handle)
+            .or_insert_with(|| Volume::new(Directory::with_mode(mode), options, true));
     }
 
     /// Attaches an external volume with its contents: a PVC, or the files of a ConfigMap or Secret.
@@ -140,6 +142,7 @@ impl Machine {
         result
     }
 
+    /// Calls `act` with the files of a container as root sees them, if there is such a container.
     pub(super) fn with_view(
         &mut self,
         now: SimTime,

@@ -39,21 +39,19 @@ impl Profile {
     }
 
     fn parse(name: &str, text: &str) -> Option<Self> {
-        let words: Vec<&str> = text
-            .lines()
-            .flat_map(|line| line.split('#').take(1))
-            .flat_map(str::split_whitespace)
-            .collect();
+        let lines = text.lines().map(|line| line.split_once('#').map_or(line, |(code, _)| code));
+        let words: Vec<&str> = lines.flat_map(str::split_whitespace).collect();
         let start = words
             .windows(2)
             .position(|pair| pair[0] == "profile" && pair[1].trim_matches('"') == name)?;
+
+        // The flags stand before the opening brace, and the rules after it.
         let mut blocks = words[start + 2..].split(|word| matches!(*word, "{" | "}"));
         let only_complains = blocks.next()?.iter().any(|flags| flags.contains("complain"));
-        let rules = blocks
-            .next()?
-            .split_inclusive(|word| word.ends_with([',', '>']))
-            .filter_map(Rule::parse)
-            .collect();
+
+        // A rule ends with a comma, and an `include <…>` with its bracket.
+        let rules = blocks.next()?.split_inclusive(|word| word.ends_with([',', '>']));
+        let rules = rules.filter_map(Rule::parse).collect();
         Some(Self { only_complains, rules })
     }
 
@@ -67,7 +65,7 @@ impl Profile {
     pub(super) fn allows_capability(&self, name: &str) -> bool {
         self.allows(|target| match target {
             Target::Capabilities(names) => {
-                names.is_empty() || names.iter().any(|it| it.eq_ignore_ascii_case(name))
+                names.is_empty() || names.iter().any(|listed| listed.eq_ignore_ascii_case(name))
             }
             _ => false,
         })
@@ -79,10 +77,9 @@ impl Profile {
 
     /// `deny` rules hold in complain mode too.
     fn allows(&self, covers: impl Fn(&Target) -> bool) -> bool {
-        let has_rule = |denies: bool| {
-            self.rules.iter().any(|rule| rule.denies == denies && covers(&rule.target))
-        };
-        !has_rule(true) && (self.only_complains || has_rule(false))
+        let mut covering = self.rules.iter().filter(|rule| covers(&rule.target)).peekable();
+        let is_covered = covering.peek().is_some();
+        !covering.any(|rule| rule.denies) && (is_covered || self.only_complains)
     }
 }
 
@@ -94,6 +91,7 @@ impl Rule {
         let words: Vec<&str> = words
             .skip_while(|word| matches!(*word, "audit" | "allow" | "deny" | "owner"))
             .collect();
+
         let target = match words.as_slice() {
             ["file"] => Target::AllFiles,
             ["capability", names @ ..] => {
@@ -126,6 +124,7 @@ fn glob_to_regex(glob: &str) -> Option<Regex> {
         (r"\]", "]"),
         (r"\-", "-"),
     ];
+    // The glob is escaped whole, and its own syntax is then put back; `**` has to go first.
     let pattern =
         SYNTAX.iter().fold(regex::escape(glob), |pattern, (from, to)| pattern.replace(from, to));
     Regex::new(&format!("^({pattern})$")).ok()

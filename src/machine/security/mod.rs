@@ -40,6 +40,7 @@ impl Confinement {
             ),
             _ => None,
         };
+
         Ok(Self {
             privileges: config.privileges,
             seccomp: seccomp.map(Arc::new),
@@ -52,7 +53,7 @@ impl Confinement {
     pub(crate) fn is_capable(&self, user: u32, capability: &str) -> bool {
         user == 0
             && self.privileges.has(capability)
-            && self.apparmor.as_ref().is_none_or(|it| it.allows_capability(capability))
+            && self.apparmor.as_ref().is_none_or(|profile| profile.allows_capability(capability))
     }
 
     pub fn check(&self, call: Syscall) -> Result<(), Errno> {
@@ -85,7 +86,7 @@ impl Confinement {
             SecurityProfile::Unconfined => "unconfined\n".into(),
             SecurityProfile::RuntimeDefault => "cri-containerd.apparmor.d (enforce)\n".into(),
             SecurityProfile::Localhost(name)
-                if self.apparmor.as_ref().is_some_and(|it| it.only_complains) =>
+                if self.apparmor.as_ref().is_some_and(|profile| profile.only_complains) =>
             {
                 format!("{name} (complain)\n")
             }

@@ -93,9 +93,9 @@ impl Filter {
             .syscalls
             .iter()
             .find(|rule| rule.names.iter().any(|name| call.names().contains(&name.as_str())));
-        matches!(
-            rule.map_or(&self.default_action, |rule| &rule.action).as_str(),
-            ALLOW | "SCMP_ACT_LOG"
-        )
+        let action = rule.map_or(&self.default_action, |rule| &rule.action);
+
+        // A call that is logged is still made.
+        matches!(action.as_str(), ALLOW | "SCMP_ACT_LOG")
     }
 }
