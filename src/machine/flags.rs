@@ -8,6 +8,7 @@ use std::str::FromStr;
 /// The flags of a command line, in their order.
 #[derive(Clone, Debug, Default)]
 pub struct Flags<'a> {
+    args: &'a [String],
     flags: Vec<Flag<'a>>,
     /// The words that are no flags. After [`Self::scan`] they include the values of flags.
     pub operands: Vec<&'a str>,
@@ -45,7 +46,7 @@ impl<'a> Flags<'a> {
     /// Reads the arguments of a program whose flags are all known. A flag with `=` need not be
     /// listed, since it is clear where it ends.
     pub fn parse(args: &'a [String], syntax: &Syntax) -> Result<Self, FlagError> {
-        let mut parsed = Self::default();
+        let mut parsed = Self { args, ..Self::default() };
         let mut words = args.iter().map(String::as_str);
         while let Some(word) = words.next() {
             let long = syntax.short.iter().find(|(short, _)| *short == word);
@@ -73,7 +74,7 @@ impl<'a> Flags<'a> {
     /// the next word is decided by how it is asked for.
     #[must_use]
     pub fn scan(args: &'a [String]) -> Self {
-        let mut scanned = Self::default();
+        let mut scanned = Self { args, ..Self::default() };
         for (index, word) in args.iter().enumerate() {
             if word.starts_with('-') {
                 let (name, attached) = split(word);
@@ -84,6 +85,12 @@ impl<'a> Flags<'a> {
             }
         }
         scanned
+    }
+
+    /// The first word.
+    #[must_use]
+    pub fn subcommand(&self) -> Option<&'a str> {
+        self.args.first().map(String::as_str)
     }
 
     #[must_use]

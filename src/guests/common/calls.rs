@@ -4,7 +4,6 @@ use crate::connection::{Connection, Received};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::{HttpRequest, HttpResponse, RAW_TCP};
 use podlab_machine::guest::GuestContext;
-use podlab_machine::kernel::run::Step;
 
 /// Further calls are refused, which also ends a server that calls itself. Source: nginx's default
 /// `worker_connections`.
@@ -35,29 +34,31 @@ impl<T> Calls<T> {
     ) {
         let mut connection = Connection::new(server, request.port, RAW_TCP);
         connection.timeout = timeout;
+        // A connection on which nothing was sent counts as closed when it is next polled.
         if self.pending.len() < CALLS_MAX {
             connection.send_request(Some(request), ctx.host, ctx.kernel);
         }
         self.pending.push((connection, purpose));
     }
 
+    /// Takes a call that has ended, with its purpose; `None` if all are still waiting.
     pub fn next_done(
         &mut self,
         ctx: &mut GuestContext<'_, '_>,
     ) -> Option<(T, Result<HttpResponse, Received>)> {
         self.deadline = None;
         for (index, (connection, _)) in self.pending.iter_mut().enumerate() {
-            match connection.receive_response(ctx.host, ctx.kernel) {
+            match connection.poll(ctx.host, ctx.kernel) {
                 Ok(outcome) => {
+                    let (_, purpose) = self.pending.remove(index);
                     return Some((
-                        self.pending.remove(index).1,
-                        outcome.and_then(|it| it.ok_or(Received::Closed)),
+                        purpose,
+                        outcome.and_then(|response| response.ok_or(Received::Closed)),
                     ));
                 }
-                Err(Step::Wait(_, until)) => {
-                    self.deadline = self.deadline.into_iter().chain(until).min()
+                Err(waiting) => {
+                    self.deadline = self.deadline.into_iter().chain([waiting.deadline]).min();
                 }
-                Err(step) => unreachable!("a connection only waits, but it asked for {step:?}"),
             }
         }
         None

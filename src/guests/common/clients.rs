@@ -36,16 +36,14 @@ impl<State> Clients<State> {
         request: &HttpRequest,
         new: impl FnOnce() -> State,
     ) -> Option<Client<State>> {
-        let known = self
-            .0
-            .iter()
-            .position(|client| client.id == request.path)
-            .and_then(|index| self.0.remove(index));
+        let index = self.0.iter().position(|client| client.id == request.path);
+        let known = index.and_then(|index| self.0.remove(index));
         let mut client = known.unwrap_or_else(|| Client {
             id: Arc::clone(&request.path),
             unread: Vec::new(),
             state: new(),
         });
+
         if client.unread.len() > UNREAD_MAX {
             self.keep(client);
             return None;
@@ -54,6 +52,7 @@ impl<State> Clients<State> {
         Some(client)
     }
 
+    /// Puts a client back. One without an id has made a single request, and is forgotten.
     pub fn keep(&mut self, client: Client<State>) {
         if !client.id.is_empty() {
             self.0.push_front(client);

@@ -29,6 +29,19 @@ pub enum Received {
 /// `Ok(None)` if the server accepted the connection and sent nothing.
 pub type Outcome = Result<Option<HttpResponse>, Received>;
 
+/// A request that has no answer yet.
+#[derive(Clone, Copy, Debug)]
+pub struct Waiting {
+    request: OutgoingId,
+    pub deadline: SimTime,
+}
+
+impl From<Waiting> for Step {
+    fn from(waiting: Waiting) -> Self {
+        Self::Wait(WaitReason::Response(waiting.request), Some(waiting.deadline))
+    }
+}
+
 impl Received {
     /// The C library's message for the connection error.
     pub fn error_message(&self) -> &'static str {
@@ -40,8 +53,14 @@ impl Received {
             Self::Bytes(_) | Self::Closed => "Connection reset by peer",
         }
     }
+
+    /// The same message as programs in Go print it.
+    pub fn go_message(&self) -> String {
+        self.error_message().to_lowercase()
+    }
 }
 
+/// A client's side of a conversation with one server. Its name is resolved only once.
 #[derive(Clone, Debug)]
 pub struct Connection {
     pub name: String,
@@ -78,11 +97,8 @@ impl Connection {
 
     /// Resolves the name if necessary and sends bytes; [`Connection::receive`] returns the reply.
     pub fn send(&mut self, bytes: Vec<u8>, host: HostPid, kernel: &mut Kernel<'_>) {
-        self.send_request(
-            Some(HttpRequest::with_protocol(self.port, self.protocol, bytes)),
-            host,
-            kernel,
-        );
+        let request = HttpRequest::with_protocol(self.port, self.protocol, bytes);
+        self.send_request(Some(request), host, kernel);
     }
 
     /// Without a request it only connects.
@@ -95,10 +111,8 @@ impl Connection {
         match self.address.or_else(|| resolve_locally(&self.name, kernel)) {
             Some(address) => self.send_to(address, request, host, kernel),
             None => {
-                self.state = State::Resolving(
-                    Box::new(Resolver::new(&self.name, host, kernel)),
-                    request.map(Box::new),
-                )
+                let resolver = Box::new(Resolver::new(&self.name, host, kernel));
+                self.state = State::Resolving(resolver, request.map(Box::new));
             }
         }
     }
@@ -112,8 +126,10 @@ impl Connection {
     ) {
         self.address = Some(address);
         let to = SocketAddr::new(address, self.port);
-        let outgoing =
-            request.map_or(Outgoing::Tcp { to }, |request| Outgoing::Http { to, request });
+        let outgoing = match request {
+            Some(request) => Outgoing::Http { to, request },
+            None => Outgoing::Tcp { to },
+        };
         self.state =
             State::AwaitingReply(kernel.send_request(host, outgoing), kernel.now + self.timeout);
     }
@@ -136,10 +152,15 @@ impl Connection {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Result<Outcome, Step> {
+        self.poll(host, kernel).map_err(Step::from)
+    }
+
+    /// Like [`Self::receive_response`], for a guest that waits for other things as well.
+    pub fn poll(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Outcome, Waiting> {
         if let State::Resolving(resolver, unsent) = &mut self.state {
             let resolution = resolver.step(host, kernel);
             if let Resolution::Waiting(request, deadline) = resolution {
-                return Err(Step::Wait(WaitReason::Response(request), Some(deadline)));
+                return Err(Waiting { request, deadline });
             }
 
             let unsent = unsent.take().map(|request| *request);
@@ -163,9 +184,7 @@ impl Connection {
             Some(OutgoingResult::Refused) => Err(Received::Refused),
             Some(OutgoingResult::NoRoute) => Err(Received::NoRoute),
             Some(_) => Err(Received::Closed),
-            None if kernel.now < deadline => {
-                return Err(Step::Wait(WaitReason::Response(request), Some(deadline)));
-            }
+            None if kernel.now < deadline => return Err(Waiting { request, deadline }),
             None => {
                 kernel.cancel_request(request);
                 Err(Received::TimedOut)

@@ -1,7 +1,10 @@
 //! Backslash escapes (`echo`, `printf`, `$'…'`, backquotes) and shell quoting.
 
-/// `\n`, `\t`, `\\`, `\0nn`, `\xhh`… of `echo -e` and `printf`. Says also whether `\c` ended the
-/// output.
+use std::iter::Peekable;
+use std::str::Chars;
+
+/// Expands `\n`, `\t`, `\\`, `\0nn`, `\xhh`… as `echo -e` and `printf` do. Also returns whether
+/// `\c` has ended the output.
 #[must_use]
 pub fn unescape(text: &str, octal_needs_zero: bool) -> (String, bool) {
     unescape_with(text, octal_needs_zero, true)
@@ -30,17 +33,12 @@ pub fn unescape_with(text: &str, octal_needs_zero: bool, is_extended: bool) -> (
             Some('\\') => out.push('\\'),
             Some('c') => return (out, true),
             Some('x') if is_extended && chars.peek().is_some_and(char::is_ascii_hexdigit) => {
-                out.push(read_char_code(&mut chars, 16, 2));
+                out.push(read_char_code(0, &mut chars, 16, 2));
             }
-            Some('0') if octal_needs_zero => out.push(read_char_code(&mut chars, 8, 3)),
+            Some('0') if octal_needs_zero => out.push(read_char_code(0, &mut chars, 8, 3)),
             Some(digit @ '0'..='7') if !octal_needs_zero => {
-                let mut value = digit.to_digit(8).unwrap_or(0);
-                for _ in 0..2 {
-                    let Some(next) = chars.peek().and_then(|c| c.to_digit(8)) else { break };
-                    value = value * 8 + next;
-                    chars.next();
-                }
-                out.push(char::from_u32(value).unwrap_or('?'));
+                let first = u32::from(digit) - u32::from('0');
+                out.push(read_char_code(first, &mut chars, 8, 2));
             }
             Some(other) => {
                 out.push('\\');
@@ -52,12 +50,13 @@ pub fn unescape_with(text: &str, octal_needs_zero: bool, is_extended: bool) -> (
     (out, false)
 }
 
+/// Appends up to `digits` digits to `value`, and returns the character with that code.
 fn read_char_code(
-    chars: &mut std::iter::Peekable<std::str::Chars<'_>>,
+    mut value: u32,
+    chars: &mut Peekable<Chars<'_>>,
     radix: u32,
     digits: usize,
 ) -> char {
-    let mut value = 0;
     for _ in 0..digits {
         let Some(next) = chars.peek().and_then(|c| c.to_digit(radix)) else { break };
         value = value * radix + next;
@@ -94,25 +93,29 @@ pub fn unescape_backquoted(text: &str, is_quoted: bool) -> String {
 /// Quotes like bash (`set -x`, `trap`, `declare -p`).
 #[must_use]
 pub fn quote(text: &str) -> String {
-    let is_special = |c: char| " \t\n'\"\\|&;()<>!{}*[?]^$`".contains(c);
-    let is_special_first = |c: char| c == '~' || c == '#';
+    // Plain quotes cannot show control characters.
     if text.chars().any(|c| c.is_control() && c != '\n') {
-        let escape = |c: char| match c {
-            '\t' => "\\t".to_owned(),
-            '\r' => "\\r".to_owned(),
-            '\n' => "\\n".to_owned(),
-            '\u{1b}' => "\\E".to_owned(),
-            '\'' => "\\'".to_owned(),
-            '\\' => "\\\\".to_owned(),
-            c if c.is_control() => format!("\\{:03o}", u32::from(c)),
-            c => c.to_string(),
-        };
-        return format!("$'{}'", text.chars().map(escape).collect::<String>());
+        return format!("$'{}'", text.chars().map(escape_for_ansi_c).collect::<String>());
     }
-    if !text.is_empty() && !text.contains(is_special) && !text.starts_with(is_special_first) {
-        return text.to_owned();
+
+    // `~` and `#` are special only at the start of a word.
+    let is_plain = !text.is_empty()
+        && !text.contains(|c| " \t\n'\"\\|&;()<>!{}*[?]^$`".contains(c))
+        && !text.starts_with(['~', '#']);
+    if is_plain { text.to_owned() } else { format!("'{}'", text.replace('\'', "'\\''")) }
+}
+
+fn escape_for_ansi_c(c: char) -> String {
+    match c {
+        '\t' => "\\t".to_owned(),
+        '\r' => "\\r".to_owned(),
+        '\n' => "\\n".to_owned(),
+        '\u{1b}' => "\\E".to_owned(),
+        '\'' => "\\'".to_owned(),
+        '\\' => "\\\\".to_owned(),
+        c if c.is_control() => format!("\\{:03o}", u32::from(c)),
+        c => c.to_string(),
     }
-    format!("'{}'", text.replace('\'', "'\\''"))
 }
 
 /// Quotes unconditionally, as dash and busybox do when listing variables.
@@ -123,6 +126,8 @@ pub fn quote_always(text: &str) -> String {
     loop {
         let plain = rest.find('\'').unwrap_or(rest.len());
         out += &format!("'{}'", &rest[..plain]);
+
+        // A run of single quotes goes between double ones.
         let after = rest[plain..].trim_start_matches('\'');
         let quotes = &rest[plain..rest.len() - after.len()];
         if !quotes.is_empty() {
@@ -138,8 +143,8 @@ pub fn quote_always(text: &str) -> String {
 /// Quotes like busybox's `set -x`: only if needed.
 #[must_use]
 pub fn quote_for_ash(text: &str) -> String {
-    let is_plain = |c: char| c.is_ascii_alphanumeric() || "_-./:,+@^]".contains(c);
-    if text.chars().all(is_plain) { text.to_owned() } else { quote_always(text) }
+    let is_plain = text.chars().all(|c| c.is_ascii_alphanumeric() || "_-./:,+@^]".contains(c));
+    if is_plain { text.to_owned() } else { quote_always(text) }
 }
 
 #[cfg(test)]

@@ -24,21 +24,22 @@ fn apply_symbolic_mode(mode: u16, change: &str) -> u16 {
         }
     });
 
-    let is_selected = |letter: &char| who.is_empty() || who.contains('a') || who.contains(*letter);
-    let shifts: Vec<u16> = [('u', 6), ('g', 3), ('o', 0)]
-        .into_iter()
-        .filter(|(it, _)| is_selected(it))
-        .map(|it| it.1)
-        .collect();
-    let mask = |bits: u16| shifts.iter().fold(0, |mask, shift| mask | bits << shift);
-    let set_ids = [('u', SETUID), ('g', SETGID)]
-        .into_iter()
-        .filter(|(it, _)| change.contains('s') && is_selected(it));
-    let named = set_ids.fold(mask(bits), |named, (_, bit)| named | bit);
+    // `class` has all bits of the users that are meant, `named` those that the letters name.
+    let mut class = 0;
+    let mut named = 0;
+    for (letter, shift, set_id) in [('u', 6, SETUID), ('g', 3, SETGID), ('o', 0, 0)] {
+        if who.is_empty() || who.contains(['a', letter]) {
+            class |= 7 << shift;
+            named |= bits << shift;
+            if change.contains('s') {
+                named |= set_id;
+            }
+        }
+    }
 
     match &change[at..=at] {
         "-" => mode & !named,
-        "=" => mode & !mask(7) | named,
+        "=" => mode & !class | named,
         _ => mode | named,
     }
 }

@@ -29,16 +29,20 @@ impl Spec {
 }
 
 pub fn sign_prefix(is_negative: bool, spec: &Spec) -> &'static str {
-    match spec {
-        _ if is_negative => "-",
-        Spec { flags, .. } if flags.contains('+') => "+",
-        Spec { flags, .. } if flags.contains(' ') => " ",
-        _ => "",
+    if is_negative {
+        "-"
+    } else if spec.flags.contains('+') {
+        "+"
+    } else if spec.flags.contains(' ') {
+        " "
+    } else {
+        ""
     }
 }
 
 /// Joins sign and digits, with leading zeros if the specification asks for them.
 pub fn zero_pad(sign: &str, digits: &str, spec: &Spec) -> String {
+    // As in C, a precision or the flag `-` cancels the flag `0`.
     let zeros = match spec.precision {
         Some(precision) => precision,
         None if spec.flags.contains('0') && !spec.flags.contains('-') => {
@@ -60,37 +64,29 @@ pub fn format_float(number: f64, letter: char, precision: Option<usize>) -> Stri
     match letter {
         'f' | 'F' => format!("{number:.places$}"),
         'e' | 'E' => format_exponential(number, places),
-        _ => {
-            // `%g`: the precision counts significant digits, and the exponent chooses the form.
-            let places = places.max(1);
-            let scientific = format_exponential(number, places - 1);
-            let exponent: i32 = scientific
-                .split_once('e')
-                .and_then(|(_, exponent)| exponent.parse().ok())
-                .unwrap_or(0);
-            let text = if exponent < -4 || exponent >= i32::try_from(places).unwrap_or(i32::MAX) {
-                scientific
-            } else {
-                let behind =
-                    usize::try_from(i32::try_from(places).unwrap_or(0) - 1 - exponent).unwrap_or(0);
-                format!("{number:.behind$}")
-            };
-
-            // Trailing zeros go, and the point with them.
-            let (digits, tail) =
-                text.split_once('e').map_or((text.as_str(), String::new()), |(digits, tail)| {
-                    (digits, format!("e{tail}"))
-                });
-            let digits = if digits.contains('.') {
-                digits.trim_end_matches('0').trim_end_matches('.')
-            } else {
-                digits
-            };
-            format!("{digits}{tail}")
-        }
+        _ => format_general(number, places.max(1)),
     }
 }
 
+/// `%g`: the precision counts significant digits, and the exponent chooses the form.
+fn format_general(number: f64, significant: usize) -> String {
+    let scientific = format_exponential(number, significant - 1);
+    let exponent = scientific.split_once('e').and_then(|(_, exponent)| exponent.parse().ok());
+    let exponent: isize = exponent.unwrap_or(0);
+    let text = match (significant - 1).checked_add_signed(-exponent) {
+        Some(places) if exponent >= -4 => format!("{number:.places$}"),
+        _ => scientific,
+    };
+
+    // Trailing zeros go, and the point with them.
+    let (mut digits, tail) = text.split_at(text.find('e').unwrap_or(text.len()));
+    if digits.contains('.') {
+        digits = digits.trim_end_matches('0').trim_end_matches('.');
+    }
+    format!("{digits}{tail}")
+}
+
+/// `%e`. C gives the exponent a sign and at least two digits; Rust does neither.
 fn format_exponential(number: f64, places: usize) -> String {
     let text = format!("{number:.places$e}");
     let Some((digits, exponent)) = text.split_once('e') else { return text };

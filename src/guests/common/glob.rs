@@ -1,7 +1,5 @@
 //! Pathname expansion (globbing).
 
-use std::sync::Arc;
-
 use super::pattern;
 use podlab_machine::fs::{View, path};
 
@@ -13,31 +11,33 @@ pub fn expand_path(view: &View<'_>, cwd: &str, pattern: &str) -> Vec<String> {
     for part in pattern.split('/').filter(|part| !part.is_empty()) {
         let mut next = Vec::new();
         for base in found {
-            let join = |name: &str| {
-                if base.is_empty() || base.ends_with('/') {
-                    format!("{base}{name}")
-                } else {
-                    format!("{base}/{name}")
-                }
-            };
-
             if !pattern::is_pattern(part) {
-                let file = join(&part.replace('\\', ""));
+                let file = join(&base, &part.replace('\\', ""));
                 if view.find(&path::absolute(cwd, &file)).is_ok() {
                     next.push(file);
                 }
                 continue;
             }
 
-            let names = view
-                .list(&path::absolute(cwd, if base.is_empty() { "." } else { &base }))
-                .unwrap_or_default();
-            let is_match = |name: &&Arc<str>| {
-                (part.starts_with('.') || !name.starts_with('.')) && pattern::matches(part, name)
-            };
-            next.extend(names.iter().filter(is_match).map(|name| join(name)));
+            // As in a shell, a folder that cannot be listed has no matches and gives no error.
+            let folder = path::absolute(cwd, if base.is_empty() { "." } else { &base });
+            let Ok(names) = view.list(&folder) else { continue };
+            for name in names {
+                let is_hidden = name.starts_with('.') && !part.starts_with('.');
+                if !is_hidden && pattern::matches(part, &name) {
+                    next.push(join(&base, &name));
+                }
+            }
         }
         found = next;
     }
     found
+}
+
+fn join(base: &str, name: &str) -> String {
+    if base.is_empty() || base.ends_with('/') {
+        format!("{base}{name}")
+    } else {
+        format!("{base}/{name}")
+    }
 }

@@ -6,13 +6,13 @@ use crate::connection::{Connection, Received};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId};
 use podlab_machine::guest::GuestContext;
-use podlab_machine::kernel::run::Step;
 
 /// Source: `repl-ping-replica-period` of Redis.
 pub const HEARTBEAT: SimDuration = SimDuration::from_secs(10);
 /// Marks the connections of followers.
 const PATH: &str = "replication";
 
+/// The follower's side.
 #[derive(Clone, Debug)]
 pub struct LongPoll {
     connection: Connection,
@@ -41,35 +41,32 @@ impl LongPoll {
             }
             let request =
                 HttpRequest::with_protocol(self.connection.port, self.protocol, question());
-            self.connection.send_request(
-                Some(HttpRequest { path: PATH.into(), ..request }),
-                ctx.host,
-                ctx.kernel,
-            );
+            let request = HttpRequest { path: PATH.into(), ..request };
+            self.connection.send_request(Some(request), ctx.host, ctx.kernel);
             self.is_waiting = true;
         }
 
-        match self.connection.receive(ctx.host, ctx.kernel) {
-            Ok(Received::Bytes(bytes)) => {
+        match self.connection.poll(ctx.host, ctx.kernel) {
+            Ok(Ok(Some(response))) => {
                 // A megabyte and a thousand requests a second bound the work of copying a busy
                 // server.
-                (self.is_waiting, self.wake_at) =
-                    (false, ctx.now() + SimDuration::from_micros(bytes.len().max(1_000) as u64));
-                Some(Received::Bytes(bytes))
+                let pause = SimDuration::from_micros(response.body.len().max(1_000) as u64);
+                self.is_waiting = false;
+                self.wake_at = ctx.now() + pause;
+                Some(Received::Bytes(response.body.to_vec()))
             }
-            Ok(failure) => {
+            Ok(outcome) => {
                 self.reconnect_later(ctx.now());
-                Some(failure)
+                Some(outcome.err().unwrap_or(Received::Closed))
             }
-            Err(Step::Wait(_, Some(until))) => {
-                self.wake_at = until;
+            Err(waiting) => {
+                self.wake_at = waiting.deadline;
                 None
             }
-            Err(step) => unreachable!("a connection only waits, but it asked for {step:?}"),
         }
     }
 
-    /// The name is resolved anew.
+    /// Starts again after the retry delay. The name is resolved anew, as the server may have moved.
     pub fn reconnect_later(&mut self, now: SimTime) {
         let fresh =
             Self::new(&self.connection.name, self.connection.port, self.protocol, self.retry_delay);
@@ -79,17 +76,17 @@ impl LongPoll {
 
 /// The requests that this server holds back.
 pub fn waiting(ctx: &GuestContext<'_, '_>) -> Vec<SocketId> {
-    let own = ctx
-        .kernel
-        .sandbox
-        .connections
-        .iter()
-        .filter(|(_, open)| open.server == ctx.host && *open.connection.path == *PATH);
-    own.filter(|(_, open)| open.response.as_ref().is_some_and(|it| it.body.is_empty()))
-        .map(|(socket, _)| *socket)
-        .collect()
+    let mut sockets = Vec::new();
+    for (socket, open) in &ctx.kernel.sandbox.connections {
+        let is_follower = open.server == ctx.host && *open.connection.path == *PATH;
+        if is_follower && open.response.as_ref().is_some_and(|response| response.body.is_empty()) {
+            sockets.push(*socket);
+        }
+    }
+    sockets
 }
 
+/// Makes all followers ask again at once.
 pub fn announce_news(ctx: &mut GuestContext<'_, '_>) {
     for socket in waiting(ctx) {
         ctx.kernel.respond(socket, HttpResponse::text(200, ""), SimDuration::ZERO);

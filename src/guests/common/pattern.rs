@@ -36,6 +36,7 @@ impl Pattern {
         let chars: Vec<char> = pattern.chars().collect();
         // A `[` after the last `]` is literal. Knowing this avoids a scan to the end for each one.
         let last = chars.iter().rposition(|c| *c == ']').unwrap_or(0);
+
         let mut elements = Vec::new();
         let mut at = 0;
         while let Some(c) = chars.get(at) {
@@ -44,6 +45,7 @@ impl Pattern {
                 at += 1;
                 continue;
             }
+
             let next = match c {
                 '\\' if at + 1 < chars.len() => at + 2,
                 '[' if at < last => {
@@ -76,8 +78,7 @@ impl Pattern {
         let mut states = Vec::new();
         let mut next = Vec::new();
         self.add_state(0, &mut states);
-        let is_accepting = |states: &[usize]| states.last() == Some(&self.0.len());
-        let mut found = is_accepting(&states).then_some(0);
+        let mut found = self.accepts(&states).then_some(0);
 
         for (index, c) in text.enumerate() {
             if (found.is_some() && extent == Extent::Shortest) || states.is_empty() {
@@ -96,11 +97,15 @@ impl Pattern {
             }
 
             std::mem::swap(&mut states, &mut next);
-            if is_accepting(&states) {
+            if self.accepts(&states) {
                 found = Some(index + 1);
             }
         }
         found
+    }
+
+    fn accepts(&self, states: &[usize]) -> bool {
+        states.last() == Some(&self.0.len())
     }
 
     /// Adds a state and those after any stars at it, since a star may match nothing.
@@ -130,6 +135,7 @@ pub fn is_pattern(pattern: &str) -> bool {
     false
 }
 
+/// A pattern that matches only `text`.
 #[must_use]
 pub fn escape(text: &str) -> String {
     if !text.contains(['*', '?', '[', ']', '\\']) {
@@ -150,6 +156,7 @@ fn match_whole(pattern: &[char], text: &[char]) -> bool {
     let mut p = 0;
     let mut t = 0;
     let mut effort = 0;
+    // The place in the pattern after the last star, and where in the text that star ends.
     let mut star: Option<(usize, usize)> = None;
 
     while t < text.len() {
@@ -157,6 +164,7 @@ fn match_whole(pattern: &[char], text: &[char]) -> bool {
         if effort > EFFORT_MAX {
             return false;
         }
+
         if pattern.get(p) == Some(&'*') {
             star = Some((p + 1, t));
             p += 1;

@@ -6,6 +6,7 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::{
     DnsOutcome, DnsRecord, Outgoing, OutgoingId, OutgoingResult, RecordType,
 };
+use podlab_machine::fs::Node;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 
@@ -116,13 +117,14 @@ impl Resolver {
                 Some(OutgoingResult::Dns(DnsOutcome::Records(records))) if !records.is_empty() => {
                     return Resolution::Records(name, records);
                 }
+                // Without records the search goes on, also after a server failure.
                 Some(OutgoingResult::Dns(outcome)) => {
                     match outcome {
                         DnsOutcome::NoSuchName(records) => aliases = records,
                         DnsOutcome::ServerFailure => self.has_failed = true,
                         DnsOutcome::Records(_) => {}
                     }
-                    (self.next, self.failed_attempts) = (self.next + 1, 0);
+                    self.move_to(self.next + 1);
                 }
                 Some(_) if self.is_last_try() => return Resolution::Refused,
                 Some(_) => self.failed_attempts += 1,
@@ -140,22 +142,26 @@ impl Resolver {
         }
     }
 
+    fn move_to(&mut self, candidate: usize) {
+        self.next = candidate;
+        self.failed_attempts = 0;
+    }
+
     fn is_last_try(&self) -> bool {
         self.failed_attempts + 1 >= self.attempts * self.servers.len()
     }
 
     /// Abandons the search list. Returns whether the bare name is still to be queried.
     fn skip_to_bare(&mut self) -> bool {
-        let bare_name = self.bare_name.take();
-        let left = self.candidates.iter().skip(self.next + 1);
-        match left.zip(self.next + 1..).find(|(name, _)| Some(*name) == bare_name.as_ref()) {
-            Some((_, index)) => {
-                (self.next, self.failed_attempts) = (index, 0);
-                self.candidates.truncate(index + 1);
-                true
-            }
-            None => false,
-        }
+        let Some(bare_name) = self.bare_name.take() else { return false };
+        let mut left = self.next + 1..self.candidates.len();
+        let Some(index) = left.find(|index| self.candidates[*index] == bare_name) else {
+            return false;
+        };
+
+        self.move_to(index);
+        self.candidates.truncate(index + 1);
+        true
     }
 }
 
@@ -164,15 +170,13 @@ pub fn resolve_locally(name: &str, kernel: &mut Kernel<'_>) -> Option<IpAddr> {
     if let Ok(address) = name.parse() {
         return Some(address);
     }
-    let podlab_machine::fs::Node::File(file) =
-        kernel.sandbox.fill_pod_files().get(&["etc", "hosts"])?
-    else {
+
+    let Node::File(file) = kernel.sandbox.fill_pod_files().get(&["etc", "hosts"])? else {
         return None;
     };
     let text = file.bytes();
     let text = String::from_utf8_lossy(&text);
-    let lines = text.lines().filter(|line| !line.starts_with('#'));
-    lines.into_iter().find_map(|line| {
+    text.lines().filter(|line| !line.starts_with('#')).find_map(|line| {
         let mut words = line.split_whitespace();
         let address = words.next()?.parse().ok()?;
         words.any(|word| word == name).then_some(address)

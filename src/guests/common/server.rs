@@ -25,6 +25,7 @@ pub fn hold_back() -> Reply {
     Some((HttpResponse::text(200, ""), crate::long_poll::HEARTBEAT))
 }
 
+/// Closes a connection without an answer.
 pub fn reset(socket: SocketId, ctx: &mut GuestContext<'_, '_>) -> Reply {
     ctx.kernel.finish_socket(socket, SocketOutcome::Reset, None);
     None
@@ -37,7 +38,7 @@ pub fn not_found() -> Reply {
 
 /// A line of an access log.
 pub fn log_request(request: &HttpRequest, status: u16, ctx: &mut GuestContext<'_, '_>) {
-    let from = request.from.map(|ip| ip.to_string()).unwrap_or_default();
+    let from = request.client_address();
     ctx.println(&format!("{from} - - \"{} {} HTTP/1.1\" {status}", request.method, request.path));
 }
 
