@@ -24,6 +24,7 @@ use super::Program;
 use podlab_engine::SimDuration;
 use podlab_machine::cri::{HttpRequest, HttpResponse};
 use podlab_machine::guest::write_line;
+use podlab_machine::http::split_target;
 use podlab_machine::image::spec::parse_duration;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
@@ -77,38 +78,35 @@ impl Program {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Option<(HttpResponse, SimDuration)> {
-        let json_response = |status: u16, body: String| {
-            let headers = vec![("content-type".into(), "application/json".into())];
-            HttpResponse::plain(status, headers, body.into_bytes().into())
-        };
-
         let outcome = read_rules(rules, host, kernel).and_then(|rules| {
             let review: Value = serde_json::from_slice(&request.body)
                 .map_err(|error| format!("the review cannot be read: {error}"))?;
-            apply_rules(&rules, request.path.split('?').next().unwrap_or_default(), &review)
+            apply_rules(&rules, split_target(&request.path).0, &review)
         });
         let (outcome, latency) = match outcome {
             Ok(decided) => decided,
             Err(error) => {
                 write_line(host, 2, &format!("webhook: {error}"), kernel);
-                return Some((json_response(500, error), DEFAULT_LATENCY));
+                return Some((json_response(500, &error), DEFAULT_LATENCY));
             }
         };
 
         match outcome {
             Outcome::Hang => None,
-            Outcome::Review(review) => Some((json_response(200, review.to_string()), latency)),
+            Outcome::Review(review) => Some((json_response(200, &review.to_string()), latency)),
             Outcome::HttpError(status, exit) => {
                 if let Some(code) = exit {
                     self.exit_after_response(code, kernel.now);
                 }
-                Some((
-                    json_response(status, "panic: runtime error: invalid memory address".into()),
-                    latency,
-                ))
+                let body = "panic: runtime error: invalid memory address";
+                Some((json_response(status, body), latency))
             }
         }
     }
+}
+
+fn json_response(status: u16, body: &str) -> HttpResponse {
+    HttpResponse::text(status, body).with_header("content-type", "application/json")
 }
 
 /// The file is read again for every review.
@@ -118,6 +116,7 @@ fn read_rules(path: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Vec<
     let user = process.user;
     let view = kernel.view(container, user).ok_or("the container has no files")?;
     let bytes = view.read(path).map_err(|error| format!("open {path}: {error}"))?;
+
     let text = String::from_utf8_lossy(&bytes);
     let documents = yaml::read(path, &text).map_err(|error| error.to_string())?;
     let value = documents.into_iter().next().map_or(Value::Null, |document| document.value);
@@ -180,12 +179,16 @@ fn apply_rules(
     }
 
     if is_authorization {
-        let status = json!({"allowed": is_allowed, "denied": rejection.is_some(), "reason": rejection.unwrap_or_default()["message"]});
+        // Neither allowed nor denied means no opinion, and the next authorizer is asked.
+        let reason = rejection.as_ref().map(|rejection| &rejection["message"]);
+        let status =
+            json!({"allowed": is_allowed, "denied": rejection.is_some(), "reason": reason});
         let review =
             json!({"kind": review["kind"], "apiVersion": review["apiVersion"], "status": status});
         return Ok((Outcome::Review(review), latency.max(DEFAULT_LATENCY)));
     }
 
+    // Admission, unlike authorization, allows what no rule has denied.
     let mut response = json!({"uid": request["uid"], "allowed": rejection.is_none()});
     if let Some(rejection) = rejection {
         response["status"] = rejection;
@@ -197,6 +200,10 @@ fn apply_rules(
         response["warnings"] = warnings.into();
     }
 
-    let review = json!({"kind": "AdmissionReview", "apiVersion": "admission.k8s.io/v1", "response": response});
+    let review = json!({
+        "kind": "AdmissionReview",
+        "apiVersion": "admission.k8s.io/v1",
+        "response": response,
+    });
     Ok((Outcome::Review(review), latency.max(DEFAULT_LATENCY)))
 }

@@ -7,7 +7,7 @@ use super::template::Scope;
 use podlab_machine::cri::SignalSender;
 use podlab_machine::guest::write_line;
 use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::{ExitStatus, HostPid, Process};
+use podlab_machine::kernel::process::{ExitStatus, HostPid};
 
 impl Program {
     /// Sends the signal that an argument stands for.
@@ -20,16 +20,17 @@ impl Program {
 
         let pid = caller.pid;
         let cause = caller.cause;
-        let is_running_instance = |other: &&Process| {
+        let signal = caller.argv.iter().rev().find_map(|arg| control.signals.get(arg)).copied();
+
+        // The real programs read a PID file. Here the instance is found by its name.
+        let target = kernel.sandbox.processes.values().find(|other| {
             other.host != host
                 && other.is_alive()
                 && other.namespace == caller.namespace
                 && other.body.get::<Self>().is_some()
                 && other.name() == caller.name()
-        };
-        let signal = caller.argv.iter().rev().find_map(|arg| control.signals.get(arg)).copied();
-        let target =
-            kernel.sandbox.processes.values().find(is_running_instance).map(|process| process.host);
+        });
+        let target = target.map(|process| process.host);
 
         let error_message = match (signal, target) {
             (Some(signal), Some(target)) => {

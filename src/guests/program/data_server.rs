@@ -6,14 +6,15 @@ use podlab_machine::cri::{HttpRequest, HttpResponse, RAW_TCP, SocketId};
 use podlab_machine::guest::GuestContext;
 use podlab_machine::image::spec::DataServerKind;
 use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
+use podlab_machine::kernel::process::{ExitStatus, HostPid};
 use podlab_machine::kernel::run::Step;
+use podlab_machine::ready;
 
 /// The latency of a small in-memory request. Source: `redis-benchmark` with one client.
 const LATENCY: SimDuration = SimDuration::from_micros(100);
 
 impl Program {
-    /// If not, the program closes the connection.
+    /// Whether it can read a request. If not, it closes the connection.
     #[must_use]
     pub fn speaks_protocol_of(&self, request: &HttpRequest) -> bool {
         self.spec.keeps.is_none_or(|kind| {
@@ -35,14 +36,11 @@ impl Program {
             step => return step,
         };
 
+        // Data that grows takes podlab's own memory, so the machine is due to be measured sooner.
         kernel.shared.activity += data.held_bytes().saturating_sub(self.held_bytes);
         self.held_bytes = data.held_bytes();
-        match self.update_memory(host, kernel) {
-            Ok(next_growth) => {
-                Step::Wait(WaitReason::Time, next.into_iter().chain(next_growth).min())
-            }
-            Err(status) => Step::Exit(status),
-        }
+        let next_growth = ready!(self.update_memory(host, kernel));
+        Step::until_earliest(&[next, next_growth])
     }
 
     /// `None` if the server closes the connection without a response, as it does when it exits.

@@ -31,6 +31,7 @@ impl Program {
         let server = Scope::for_process(host, kernel).expand(&dependency.server);
         let Some((name, port)) = server.rsplit_once(':') else { return };
         let Ok(port) = port.parse() else { return };
+
         self.dependency_check = Some(match resolve_locally(name, kernel) {
             Some(address) => connect(address, port, host, kernel),
             None => DependencyCheck::Resolving(Box::new(Resolver::new(name, host, kernel)), port),
@@ -105,8 +106,6 @@ impl Program {
 
 fn connect(address: IpAddr, port: u16, host: HostPid, kernel: &mut Kernel<'_>) -> DependencyCheck {
     let to = SocketAddr::new(address, port);
-    DependencyCheck::Connecting(
-        kernel.send_request(host, Outgoing::Tcp { to }),
-        kernel.now + CONNECT_TIMEOUT,
-    )
+    let request = kernel.send_request(host, Outgoing::Tcp { to });
+    DependencyCheck::Connecting(request, kernel.now + CONNECT_TIMEOUT)
 }

@@ -6,14 +6,15 @@ use std::sync::Arc;
 use super::dependency::DependencyCheck;
 use super::prometheus::Monitor;
 use super::shutdown::Shutdown;
-use super::template::Scope;
+use super::template::{Scope, fill};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::{Guest, write_line};
 use podlab_machine::image::spec::{DataServerKind, LogSpec, ProgramSpec, Template, parse_duration};
 use podlab_machine::kernel::Kernel;
-use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
+use podlab_machine::kernel::process::{ExitStatus, HostPid};
 use podlab_machine::kernel::run::Step;
+use podlab_machine::ready;
 use podlab_machine::signal::Signal;
 
 /// A running program of the catalogue.
@@ -140,13 +141,7 @@ impl Program {
             return step;
         }
 
-        let mut next = None;
-        let mut wake_at = |at: Option<SimTime>| {
-            if let Some(at) = at {
-                next = Some(next.map_or(at, |next: SimTime| next.min(at)));
-            }
-        };
-        wake_at(self.write_due_lines(host, kernel));
+        let next_line = self.write_due_lines(host, kernel);
 
         // These kinds of programs do none of what follows.
         if self.spec.tells.is_some() {
@@ -159,10 +154,7 @@ impl Program {
             return self.step_data_server(host, kernel);
         }
 
-        match self.open_due_ports(host, kernel) {
-            Ok(at) => wake_at(at),
-            Err(status) => return Step::Exit(status),
-        }
+        let next_port = ready!(self.open_due_ports(host, kernel));
 
         for signal in std::mem::take(&mut self.signals) {
             self.handle_signal(signal, host, kernel);
@@ -171,26 +163,31 @@ impl Program {
             }
         }
 
-        match self.step_builtin(host, kernel) {
-            Step::Wait(_, at) => wake_at(at),
+        let next_of_builtin = match self.step_builtin(host, kernel) {
+            Step::Wait(_, at) => at,
             step => return step,
-        }
-
-        match self.update_memory(host, kernel) {
-            Ok(at) => wake_at(at),
-            Err(status) => return Step::Exit(status),
-        }
+        };
+        let next_growth = ready!(self.update_memory(host, kernel));
 
         self.start_scheduled_exit(host, kernel);
-        match self.exit_due_at(kernel.now) {
-            Some(at) if at <= kernel.now => return Step::Exit(self.finish_shutdown(host, kernel)),
-            at => wake_at(at),
+        let exit_at = self.exit_due_at(kernel.now);
+        if exit_at.is_some_and(|at| at <= kernel.now) {
+            return Step::Exit(self.finish_shutdown(host, kernel));
         }
-        wake_at(self.scheduled_exit_at(host, kernel));
 
-        Step::Wait(WaitReason::Time, next)
+        let scheduled_exit = self.scheduled_exit_at(host, kernel);
+        Step::until_earliest(&[
+            next_line,
+            next_port,
+            next_of_builtin,
+            next_growth,
+            exit_at,
+            scheduled_exit,
+        ])
     }
 
+    /// Prints the message of the first required variable that is not set, and returns its exit
+    /// status.
     fn missing_environment(&self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<ExitStatus> {
         let process = kernel.sandbox.processes.get(&host)?;
         // An entrypoint script checks its variables only when it is about to start its server.
@@ -200,10 +197,11 @@ impl Program {
         {
             return None;
         }
+
         let env = Arc::clone(&process.env);
-        let is_set = |name: &String| env.get(name).is_some_and(|value| !value.is_empty());
-        let missing =
-            self.spec.requires_env.iter().find(|required| !required.any_of.iter().any(is_set))?;
+        let missing = self.spec.requires_env.iter().find(|required| {
+            required.any_of.iter().all(|name| env.get(name).is_none_or(String::is_empty))
+        })?;
         write_line(host, 2, &missing.message, kernel);
         Some(ExitStatus::Code(missing.exit))
     }
@@ -245,6 +243,7 @@ impl Program {
         match kernel.execv(host, &argv) {
             Ok(()) => Step::Exec,
             Err(error) => {
+                // The entrypoint stands for a shell script, so it fails as a shell does.
                 let script = &self.spec.path;
                 let (message, code) = match error {
                     Errno::NotFound => ("not found".to_owned(), 127),
@@ -262,6 +261,7 @@ impl Program {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Result<Option<SimTime>, ExitStatus> {
+        // A program that is shutting down must not open again what it has closed.
         if self.shutdown.is_some() {
             return Ok(None);
         }
@@ -276,8 +276,7 @@ impl Program {
             self.ports_opened += 1;
             let Some(port) = self.resolve_port(&listen.port, host, kernel) else { continue };
             if let Err(error) = kernel.listen(host, port) {
-                let text =
-                    format!("listen tcp :{port}: bind: {}", error.to_string().to_lowercase());
+                let text = format!("listen tcp :{port}: bind: {}", error.go_message());
                 write_line(host, 2, &text, kernel);
                 return Err(ExitStatus::Code(1));
             }
@@ -326,16 +325,8 @@ impl Program {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> SimDuration {
-        let Template(text) = template;
-        if text.is_empty() {
-            return SimDuration::ZERO;
-        }
-        let filled = if text.contains("${") {
-            Scope::for_process(host, kernel).expand(text)
-        } else {
-            text.clone()
-        };
-        parse_duration(&filled).unwrap_or_default()
+        // An empty or invalid duration means none; it may come from a variable of the Pod.
+        parse_duration(&fill(template, host, kernel)).unwrap_or(SimDuration::ZERO)
     }
 
     pub(super) fn resolve_port(

@@ -31,14 +31,12 @@ pub fn promtool(context: &mut Context<'_, '_>) -> i32 {
 
 fn query_instant(context: &mut Context<'_, '_>, query: &str) -> i32 {
     let now = context.kernel.now;
-    let monitors = context
-        .kernel
-        .sandbox
-        .processes
+    let processes = &context.kernel.sandbox.processes;
+    let monitor = processes
         .values()
         .filter(|process| process.is_alive())
-        .filter_map(|process| process.body.get::<Program>()?.monitor());
-    let response = monitors.into_iter().next().map(|monitor| monitor.promtool_query(query, now));
+        .find_map(|process| process.body.get::<Program>()?.monitor());
+    let response = monitor.map(|monitor| monitor.promtool_query(query, now));
 
     match response {
         Some(Ok(text)) => {
@@ -58,6 +56,7 @@ fn query_instant(context: &mut Context<'_, '_>, query: &str) -> i32 {
     }
 }
 
+/// Checks every file, also after a failure. `read` returns the summary of one that is valid.
 fn check(
     context: &mut Context<'_, '_>,
     files: &[&str],
@@ -68,6 +67,7 @@ fn check(
         let path = context.path(file);
         let bytes = context.view().and_then(|view| view.read(&path));
         context.print_line(&format!("Checking {file}"));
+
         let outcome = match bytes {
             Ok(bytes) => read(file, &String::from_utf8_lossy(&bytes)),
             Err(error) => Err(format!("open {file}: {error}")),

@@ -6,14 +6,14 @@ use super::Program;
 use super::template::Scope;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::{HttpRequest, HttpResponse, RAW_TCP, SocketId};
-use podlab_machine::fs::path;
-use podlab_machine::guest::write_line;
+use podlab_machine::guest::{GuestContext, write_line};
 use podlab_machine::http;
 use podlab_machine::image::spec::{ListenSpec, RouteSpec, Template, parse_duration};
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 
 const FILE_LATENCY: SimDuration = SimDuration::from_millis(1);
+const NGINX_NOT_FOUND: &str = "<html>\r\n<head><title>404 Not Found</title></head>\r\n<body>\r\n<center><h1>404 Not Found</h1></center>\r\n<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n";
 
 impl Program {
     /// Returns the response and its latency. `None` if the program responds later or never.
@@ -32,61 +32,50 @@ impl Program {
         }
 
         let spec = Arc::clone(&self.spec);
-        let port = |listen: &&ListenSpec| {
-            self.resolve_port(&listen.port, host, kernel) == Some(request.port)
-        };
-        let listen = spec.listen.iter().find(port)?;
+        let listen = spec
+            .listen
+            .iter()
+            .find(|listen| self.resolve_port(&listen.port, host, kernel) == Some(request.port))?;
         let weight = self.count_request(request);
 
         if *request.method == *RAW_TCP {
             let is_web = !listen.routes.is_empty()
                 || listen.document_root.is_some()
                 || listen.admission.is_some();
-            return Some((
-                if is_web { http::bad_request() } else { HttpResponse::text(200, "") },
-                FILE_LATENCY,
-            ));
+            let response = if is_web { http::bad_request() } else { HttpResponse::text(200, "") };
+            return Some((response, FILE_LATENCY));
         }
 
         let scope = Scope::for_process(host, kernel).with_request(request, self.requests);
-        let path = request.path.split('?').next().unwrap_or_default();
-        let matches = |route: &&RouteSpec| {
-            let is_path = match route.path.strip_suffix('*') {
-                Some(prefix) => path.starts_with(prefix),
-                None => path == route.path,
-            };
-            is_path && route.method.as_ref().is_none_or(|method| **method == *request.method)
-        };
+        let (path, _) = http::split_target(&request.path);
+        let route = listen.routes.iter().find(|route| matches(route, path, &request.method));
 
+        // The API of a Prometheus comes before the routes of its image.
         let api_response =
             self.monitor().and_then(|monitor| monitor.handle_http(&request.path, kernel.now));
-        let (response, latency) = match (listen.routes.iter().find(matches), &listen.admission) {
-            _ if api_response.is_some() => {
-                let (status, body) = api_response.unwrap_or_default();
-                (HttpResponse::plain(status, Vec::new(), body.into_bytes().into()), FILE_LATENCY)
-            }
-            (Some(route), _) if self.hangs(route, &scope, kernel) => return None,
-            (Some(route), _) => self.route_response(route, &scope, kernel),
-            (None, Some(rules)) if *request.method == *"POST" => {
+        let (mut response, mut latency) = match (api_response, route, &listen.admission) {
+            (Some((status, body)), ..) => (HttpResponse::text(status, body), FILE_LATENCY),
+            (_, Some(route), _) if self.hangs(route, &scope, kernel) => return None,
+            (_, Some(route), _) => self.route_response(route, &scope, kernel),
+            (_, None, Some(rules)) if *request.method == *"POST" => {
                 self.handle_admission_review(&scope.expand(rules), request, host, kernel)?
             }
-            (None, _) => (serve_file(listen, &scope, host, path, kernel), FILE_LATENCY),
+            (_, None, _) => (serve_file(listen, &scope, host, path, kernel), FILE_LATENCY),
         };
 
-        let number = |template: &Option<Template>| scope.expand(&template.as_ref()?.0).parse().ok();
-        let (response, latency) = match number(&listen.capacity).filter(|capacity| *capacity > 0) {
-            Some(capacity) => {
-                match self.enqueue(capacity, number(&listen.queue), latency, weight, kernel.now) {
-                    Some(latency) => (response, latency),
-                    None => (queue_full_response(), FILE_LATENCY),
+        if let Some(capacity @ 1..) = number(listen.capacity.as_ref(), &scope) {
+            let queue_limit = number(listen.queue.as_ref(), &scope);
+            match self.enqueue(capacity, queue_limit, latency, weight, kernel.now) {
+                Some(with_waiting) => latency = with_waiting,
+                None => {
+                    response = HttpResponse::text(503, "the queue is full\n");
+                    latency = FILE_LATENCY;
                 }
             }
-            None => (response, latency),
-        };
+        }
 
-        let mut response = response;
-        if number(&listen.keepalive_requests)
-            .is_some_and(|limit| closes_connection(self.requests, limit))
+        if let Some(limit) = number(listen.keepalive_requests.as_ref(), &scope)
+            && closes_connection(self.requests, limit)
         {
             response.headers.push(("Connection".to_owned(), "close".to_owned()));
         }
@@ -144,8 +133,7 @@ impl Program {
 
     /// Whether the route's `hangsAfter` has passed.
     fn hangs(&self, route: &RouteSpec, scope: &Scope, kernel: &Kernel<'_>) -> bool {
-        let after =
-            route.hangs_after.as_ref().and_then(|after| parse_duration(&scope.expand(&after.0)));
+        let after = route.hangs_after.as_ref().and_then(|after| duration(after, scope));
         after.is_some_and(|after| kernel.now.since(self.started_at) >= after)
     }
 
@@ -156,21 +144,18 @@ impl Program {
         kernel: &Kernel<'_>,
     ) -> (HttpResponse, SimDuration) {
         let age = kernel.now.since(self.started_at);
-        let duration = |text: &str| parse_duration(&scope.expand(text));
-        let is_early = duration(&route.ready_after.0).is_some_and(|after| age < after);
+        let is_early = duration(&route.ready_after, scope).is_some_and(|after| age < after);
         let is_unready = route.when_ready && !self.is_ready;
-        let is_broken = route
-            .fails_after
-            .as_ref()
-            .and_then(|after| duration(&after.0))
-            .is_some_and(|after| age >= after);
+        let fails_after = route.fails_after.as_ref().and_then(|after| duration(after, scope));
+        let is_broken = fails_after.is_some_and(|after| age >= after);
 
         self.leaked_bytes += route.leaks.0;
-        let status = match (is_early, is_broken) {
-            (true, _) => 503,
-            (_, true) => 500,
-            _ if is_unready => 500,
-            _ => scope.expand(&route.status.0).parse().unwrap_or(200),
+        let status = if is_early {
+            503
+        } else if is_broken || is_unready {
+            500
+        } else {
+            scope.expand(&route.status.0).parse().unwrap_or(200)
         };
         let body = match status {
             503 if is_early => "not ready\n".to_owned(),
@@ -187,11 +172,25 @@ impl Program {
 
         let headers =
             route.headers.iter().map(|(name, value)| (name.clone(), scope.expand(value))).collect();
-        (
-            HttpResponse::plain(status, headers, body.into_bytes().into()),
-            duration(&route.latency.0).unwrap_or_default(),
-        )
+        let latency = duration(&route.latency, scope).unwrap_or(SimDuration::ZERO);
+        (HttpResponse::plain(status, headers, body.into_bytes().into()), latency)
     }
+}
+
+fn matches(route: &RouteSpec, path: &str, method: &str) -> bool {
+    let is_path = match route.path.strip_suffix('*') {
+        Some(prefix) => path.starts_with(prefix),
+        None => path == route.path,
+    };
+    is_path && route.method.as_ref().is_none_or(|wanted| wanted == method)
+}
+
+fn number(template: Option<&Template>, scope: &Scope) -> Option<u64> {
+    scope.expand(&template?.0).parse().ok()
+}
+
+fn duration(Template(text): &Template, scope: &Scope) -> Option<SimDuration> {
+    parse_duration(&scope.expand(text))
 }
 
 /// Whether this response closes its keep-alive connection. Connections are not tracked: one
@@ -202,10 +201,6 @@ fn closes_connection(requests: u64, limit: u64) -> bool {
     limit > 0 && (mixed ^ mixed >> 32).is_multiple_of(limit)
 }
 
-fn queue_full_response() -> HttpResponse {
-    HttpResponse::plain(503, Vec::new(), b"the queue is full\n".as_slice().into())
-}
-
 /// A file below the document root, or 404.
 fn serve_file(
     listen: &ListenSpec,
@@ -214,19 +209,15 @@ fn serve_file(
     file: &str,
     kernel: &mut Kernel<'_>,
 ) -> HttpResponse {
-    let missing = |text: &str| HttpResponse::plain(404, Vec::new(), text.as_bytes().into());
-    let Some(root) = &listen.document_root else { return missing("404 page not found\n") };
-    let page = "<html>\r\n<head><title>404 Not Found</title></head>\r\n<body>\r\n<center><h1>404 Not Found</h1></center>\r\n<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n";
-    let not_found = listen.not_found.as_deref().unwrap_or(page);
-    let Some(process) = kernel.sandbox.processes.get(&host) else { return missing(not_found) };
-    let (Some(container), user) = (process.container, process.user) else {
-        return missing(not_found);
+    let Some(Template(root)) = &listen.document_root else {
+        return HttpResponse::text(404, "404 page not found\n");
     };
-    let root = path::absolute(&process.cwd, &scope.expand(&root.0));
-    let Some(view) = kernel.view(container, user) else { return missing(not_found) };
+
     let index = if file.ends_with('/') { "index.html" } else { "" };
-    match view.read(&format!("{root}/{file}{index}")) {
-        Ok(bytes) => HttpResponse::plain(200, Vec::new(), bytes.as_slice().into()),
-        Err(_) => missing(not_found),
+    let ctx = &mut GuestContext::new(host, kernel);
+    let root = ctx.absolute_path(&scope.expand(root));
+    match ctx.view().and_then(|view| view.read(&format!("{root}/{file}{index}"))) {
+        Ok(bytes) => HttpResponse::text(200, &*bytes),
+        Err(_) => HttpResponse::text(404, listen.not_found.as_deref().unwrap_or(NGINX_NOT_FOUND)),
     }
 }

@@ -22,6 +22,20 @@ pub(super) struct Shutdown {
     log_to_stderr: bool,
 }
 
+impl Shutdown {
+    /// An exit without waiting and without a word.
+    fn immediate(code: i32, now: SimTime) -> Self {
+        Self {
+            code,
+            earliest: now,
+            latest: now,
+            drains: false,
+            last_log: Vec::new(),
+            log_to_stderr: true,
+        }
+    }
+}
+
 impl Program {
     pub(super) fn handle_signal(&mut self, signal: Signal, host: HostPid, kernel: &mut Kernel<'_>) {
         let spec = Arc::clone(&self.spec);
@@ -48,30 +62,21 @@ impl Program {
         };
 
         // A second signal may cut a drain short: the earlier exit wins.
-        let drains = reaction.drain;
-        let shutdown = Shutdown {
-            code,
-            earliest,
-            latest,
-            drains,
-            last_log: reaction.last_log.clone(),
-            log_to_stderr: false,
-        };
         if self.shutdown.as_ref().is_some_and(|old| !old.drains && old.earliest <= earliest) {
             return;
         }
-        self.shutdown = Some(shutdown);
+        self.shutdown = Some(Shutdown {
+            code,
+            earliest,
+            latest,
+            drains: reaction.drain,
+            last_log: reaction.last_log.clone(),
+            log_to_stderr: false,
+        });
 
         if !reaction.keep_listening {
-            let cause = kernel
-                .sandbox
-                .processes
-                .get(&host)
-                .map_or(podlab_engine::CauseId::NONE, |process| process.cause);
-            let listeners = kernel.sandbox.listeners.iter().filter(|(_, owner)| **owner == host);
-            let ports: Vec<u16> = listeners.map(|(port, _)| *port).collect();
-            for port in ports {
-                kernel.stop_listening(port, cause);
+            for port in kernel.sandbox.ports_of(host) {
+                kernel.stop_listening(port, kernel.cause_of(host));
             }
         }
     }
@@ -108,38 +113,22 @@ impl Program {
         if self.scheduled_exit_at(host, kernel).is_none_or(|at| at > kernel.now) {
             return;
         }
+
         let spec = Arc::clone(&self.spec);
         let Some(ends) = &spec.ends else { return };
         let code = Scope::for_process(host, kernel).expand(&ends.exit.0).parse().unwrap_or(0);
-        let now = kernel.now;
-        let last_log = ends.log.clone();
-        self.shutdown = Some(Shutdown {
-            code,
-            earliest: now,
-            latest: now,
-            drains: false,
-            last_log,
-            log_to_stderr: true,
-        });
+        self.shutdown =
+            Some(Shutdown { last_log: ends.log.clone(), ..Shutdown::immediate(code, kernel.now) });
     }
 
     /// Exits as soon as all in-flight requests have their responses.
     pub(super) fn exit_after_response(&mut self, code: i32, now: SimTime) {
-        let earliest = now;
-        let latest = SimTime::MAX;
-        let drains = true;
-        let last_log = Vec::new();
-        let log_to_stderr = true;
-        self.shutdown = Some(Shutdown { code, earliest, latest, drains, last_log, log_to_stderr });
+        self.shutdown =
+            Some(Shutdown { drains: true, latest: SimTime::MAX, ..Shutdown::immediate(code, now) });
     }
 
     /// Exits at once, on behalf of the cluster component that the program stands for.
     pub fn quit(&mut self, now: SimTime, code: i32) {
-        let earliest = now;
-        let latest = now;
-        let drains = false;
-        let last_log = Vec::new();
-        let log_to_stderr = true;
-        self.shutdown = Some(Shutdown { code, earliest, latest, drains, last_log, log_to_stderr });
+        self.shutdown = Some(Shutdown::immediate(code, now));
     }
 }

@@ -1,11 +1,11 @@
 //! Expands `${…}` in the templates of a program spec.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_engine::SortedMap;
 use podlab_machine::cri::HttpRequest;
-use podlab_machine::http::url_decode;
+use podlab_machine::http::{split_target, url_decode};
+use podlab_machine::image::spec::Template;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::environment::Variables;
 use podlab_machine::kernel::process::HostPid;
@@ -18,7 +18,12 @@ pub struct Scope {
     hostname: Arc<str>,
     ip: String,
     request: SortedMap<&'static str, String>,
-    query: BTreeMap<String, String>,
+    query: SortedMap<String, String>,
+}
+
+/// Expands a template for a process. Most have no placeholder, and then no scope is made.
+pub(super) fn fill(Template(text): &Template, host: HostPid, kernel: &Kernel<'_>) -> String {
+    if text.contains("${") { Scope::for_process(host, kernel).expand(text) } else { text.clone() }
 }
 
 impl Scope {
@@ -30,7 +35,7 @@ impl Scope {
             argv: Arc::clone(&process.argv),
             env: Arc::clone(&process.env),
             hostname: Arc::clone(&config.hostname),
-            ip: config.ip.map(|ip| ip.to_string()).unwrap_or_default(),
+            ip: config.ip.map_or_else(String::new, |ip| ip.to_string()),
             ..Self::default()
         }
     }
@@ -50,20 +55,20 @@ impl Scope {
     /// Adds the request variables; `requests` is the count so far.
     #[must_use]
     pub fn with_request(mut self, request: &HttpRequest, requests: u64) -> Self {
-        let (path, query) = request.path.split_once('?').unwrap_or((&request.path, ""));
-        let from = request.from.map(|ip| ip.to_string()).unwrap_or_default();
+        let (path, query) = split_target(&request.path);
         self.request.extend([
             ("path", path.to_owned()),
             ("method", request.method.to_string()),
-            ("from", from),
+            ("from", request.client_address()),
             ("requests", requests.to_string()),
             ("body", String::from_utf8_lossy(&request.body).into_owned()),
         ]);
-        let pairs = query.split('&').filter(|pair| !pair.is_empty());
-        self.query = pairs
-            .map(|pair| pair.split_once('=').unwrap_or((pair, "")))
-            .map(|(k, v)| (k.into(), url_decode(v)))
-            .collect();
+
+        self.query.clear();
+        for pair in query.split('&').filter(|pair| !pair.is_empty()) {
+            let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
+            self.query.insert(name.to_owned(), url_decode(value));
+        }
         self
     }
 
@@ -88,6 +93,7 @@ impl Scope {
         expanded
     }
 
+    /// The value of what stands between `${` and `}`.
     fn value(&self, expression: &str) -> String {
         if let Some((name, alternative)) = expression.split_once(":+") {
             return if self.value(name).is_empty() {
@@ -96,6 +102,7 @@ impl Scope {
                 self.expand(alternative)
             };
         }
+
         let (name, default) = expression.split_once(":-").unwrap_or((expression, ""));
         let found = match name.split_once(':') {
             Some(("env", name)) => self.env.get(name).cloned(),
@@ -107,6 +114,7 @@ impl Scope {
                 name => self.request.get(name).cloned(),
             },
         };
+        // As with `:-` in a shell, an empty value counts as unset.
         found.filter(|value| !value.is_empty()).unwrap_or_else(|| self.expand(default))
     }
 
@@ -120,6 +128,8 @@ impl Scope {
                 .nth(number.checked_sub(1)?)
                 .cloned();
         }
+
+        // One dash or two, as Go's package `flag` allows.
         for (index, argument) in arguments.iter().enumerate() {
             let Some(option) = argument.strip_prefix('-') else { continue };
             let option = option.strip_prefix('-').unwrap_or(option);
@@ -153,7 +163,7 @@ mod tests {
     #[test]
     fn arguments_variables_and_defaults_are_filled_in() {
         let argv = ["http-echo", "-text=hello", "--listen", ":80", "extra"].map(String::from);
-        let env = BTreeMap::from([("PORT".to_owned(), "8080".to_owned())]);
+        let env = [("PORT".to_owned(), "8080".to_owned())].into();
         let scope = Scope {
             argv: argv.into(),
             env: Variables::Own(env).into(),

@@ -1,7 +1,7 @@
 //! A program's memory and CPU usage.
 
 use super::Program;
-use super::template::Scope;
+use super::template::{Scope, fill};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::image::spec::{Template, parse_bytes, parse_cpu};
 use podlab_machine::kernel::Kernel;
@@ -21,6 +21,7 @@ impl Program {
         if kernel.set_memory_usage(host, bytes) {
             return Err(ExitStatus::OomKilled);
         }
+
         if self.grown_until.is_none() {
             let over = self.resolve_duration(&self.spec.memory.over, host, kernel);
             let after = self.resolve_duration(&self.spec.memory.after, host, kernel);
@@ -29,10 +30,9 @@ impl Program {
                 None => self.started_at,
             });
         }
-        Ok(self
-            .grown_until
-            .filter(|until| *until > kernel.now)
-            .map(|until| until.min(kernel.now + GROWTH_STEP)))
+
+        let until = self.grown_until.filter(|until| *until > kernel.now);
+        Ok(until.map(|until| until.min(kernel.now + GROWTH_STEP)))
     }
 
     fn memory_usage(&self, host: HostPid, kernel: &mut Kernel<'_>) -> u64 {
@@ -40,6 +40,8 @@ impl Program {
         let start = self.resolve_bytes(&memory.start, host, kernel);
         let used = self.leaked_bytes + self.held_bytes + memory.per_request.0 * self.in_flight;
         let Some(target) = &memory.grow_to else { return start + used };
+
+        // Memory grows in a straight line from `start` to `target`.
         let target = self.resolve_bytes(target, host, kernel);
         let over = self.resolve_duration(&memory.over, host, kernel).as_micros().max(1);
         let growth_start = self.started_at + self.resolve_duration(&memory.after, host, kernel);
@@ -51,17 +53,20 @@ impl Program {
     /// Current CPU usage in millicores.
     #[must_use]
     pub fn cpu_milli(&self, scope: &Scope) -> u64 {
-        let idle = parse_cpu(&scope.expand(&self.spec.cpu.idle.0)).unwrap_or(0);
-        idle + self.in_flight * self.millicores_per_request
+        self.idle_milli(scope) + self.in_flight * self.millicores_per_request
     }
 
     /// CPU time demanded since the start, in microseconds: idle usage plus requests.
     #[must_use]
     pub fn cpu_spent(&self, now: SimTime, scope: &Scope) -> u64 {
-        let idle = parse_cpu(&scope.expand(&self.spec.cpu.idle.0)).unwrap_or(0);
+        let idle = self.idle_milli(scope);
         let idle_micros =
             u128::from(idle) * u128::from(now.since(self.started_at).as_micros()) / 1_000;
         u64::try_from(idle_micros).unwrap_or(u64::MAX).saturating_add(self.cpu_spent.as_micros())
+    }
+
+    fn idle_milli(&self, scope: &Scope) -> u64 {
+        parse_cpu(&scope.expand(&self.spec.cpu.idle.0)).unwrap_or(0)
     }
 
     /// Sets the memory held by the backing component.
@@ -75,12 +80,6 @@ impl Program {
     }
 
     fn resolve_bytes(&self, template: &Template, host: HostPid, kernel: &mut Kernel<'_>) -> u64 {
-        let Template(text) = template;
-        let filled = if text.contains("${") {
-            Scope::for_process(host, kernel).expand(text)
-        } else {
-            text.clone()
-        };
-        parse_bytes(&filled).unwrap_or(0)
+        parse_bytes(&fill(template, host, kernel)).unwrap_or(0)
     }
 }

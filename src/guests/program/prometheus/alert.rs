@@ -53,10 +53,17 @@ impl AlertInstance {
     }
 }
 
+/// What tells one alert from another.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Key {
+    rule: Arc<str>,
+    labels: Labels,
+}
+
 /// All alerts of a process.
 #[derive(Clone, Debug, Default)]
 pub struct Alerts {
-    active: SortedMap<(Arc<str>, Labels), AlertInstance>,
+    active: SortedMap<Key, AlertInstance>,
     resolved: Vec<AlertInstance>,
 }
 
@@ -82,20 +89,20 @@ impl Alerts {
         let mut changed = Vec::new();
         let mut seen = SortedSet::new();
         for (mut labels, value) in result {
+            // The rule's labels see those of the series, but not each other.
             labels.remove(NAME);
-            let added: Labels = rule
+            let added = rule
                 .labels
                 .iter()
-                .map(|(name, text)| (Arc::clone(name), expand_template(text, &labels, value)))
-                .collect();
-            labels.extend(added);
+                .map(|(name, text)| (Arc::clone(name), expand_template(text, &labels, value)));
+            labels.extend(added.collect::<Vec<_>>());
 
             let summary =
                 rule.annotations.get("summary").or_else(|| rule.annotations.values().next());
             let summary =
-                summary.map(|text| expand_template(text, &labels, value)).unwrap_or_default();
+                summary.map_or_else(Arc::default, |text| expand_template(text, &labels, value));
 
-            let key = (Arc::clone(&rule.name), labels.clone());
+            let key = Key { rule: Arc::clone(&rule.name), labels: labels.clone() };
             seen.insert(key.clone());
             let alert = self.active.entry(key).or_insert_with(|| AlertInstance {
                 name: Arc::clone(&rule.name),
@@ -106,7 +113,8 @@ impl Alerts {
                 ended_at: None,
                 value,
             });
-            (alert.summary, alert.value) = (summary, value);
+            alert.summary = summary;
+            alert.value = value;
 
             if alert.fired_at.is_none() && now.since(alert.since) >= rule.hold_duration {
                 alert.fired_at = Some(now);
@@ -115,10 +123,8 @@ impl Alerts {
         }
 
         // An alert whose series is no longer in the result has ended.
-        let ended = |(key, _): &(&(Arc<str>, Labels), &AlertInstance)| {
-            key.0 == rule.name && !seen.contains(*key)
-        };
-        let ended: Vec<_> = self.active.iter().filter(ended).map(|(key, _)| key.clone()).collect();
+        let own = self.active.keys().filter(|key| key.rule == rule.name);
+        let ended: Vec<Key> = own.filter(|key| !seen.contains(*key)).cloned().collect();
         for key in ended {
             changed.extend(self.resolve(&key, now));
         }
@@ -127,17 +133,16 @@ impl Alerts {
 
     /// Resolves alerts whose rule was removed. Returns those that had fired.
     pub fn retain_rules(&mut self, rules: &[Rule], now: SimTime) -> Vec<AlertInstance> {
-        let is_gone = |key: &&(Arc<str>, Labels)| {
-            !rules.iter().any(|rule| rule.is_alert && rule.name == key.0)
-        };
-        let gone: Vec<_> = self.active.keys().filter(is_gone).cloned().collect();
+        let mut gone: Vec<Key> = self.active.keys().cloned().collect();
+        gone.retain(|key| !rules.iter().any(|rule| rule.is_alert && rule.name == key.rule));
         gone.iter().filter_map(|key| self.resolve(key, now)).collect()
     }
 
     /// An alert that never fired is dropped silently.
-    fn resolve(&mut self, key: &(Arc<str>, Labels), now: SimTime) -> Option<AlertInstance> {
+    fn resolve(&mut self, key: &Key, now: SimTime) -> Option<AlertInstance> {
         let mut alert = self.active.remove(key)?;
         alert.fired_at?;
+
         alert.ended_at = Some(now);
         self.resolved.push(alert.clone());
         if self.resolved.len() > RESOLVED_MAX {

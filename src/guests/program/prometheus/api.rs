@@ -2,13 +2,16 @@
 //!
 //! Models `web/api/v1` and `cmd/promtool`.
 
+use std::cmp::Reverse;
+
 use serde_json::{Value as Json, json};
 
+use super::alert::AlertInstance;
 use super::evaluate::Value;
 use super::monitor::Monitor;
 use super::series::{Labels, NAME};
 use podlab_engine::{SimTime, Sort, SortedMap, SortedSet};
-use podlab_machine::http::url_decode;
+use podlab_machine::http::{split_target, url_decode};
 use podlab_model::time;
 
 /// Length of the top lists. Source: `api/v1/status/tsdb`.
@@ -18,18 +21,14 @@ impl Monitor {
     /// Returns status and body, or `None` for an unknown path.
     #[must_use]
     pub fn handle_http(&self, path: &str, now: SimTime) -> Option<(u16, String)> {
-        let (path, query) = path.split_once('?').unwrap_or((path, ""));
-        let success =
-            |data: Json| Some((200, json!({"status": "success", "data": data}).to_string()));
-
+        let (path, query) = split_target(path);
         match path {
             "/-/healthy" => Some((200, "Prometheus Server is Healthy.\n".into())),
             "/-/ready" => Some((200, "Prometheus Server is Ready.\n".into())),
             "/api/v1/query" => {
-                let expression = query
-                    .split('&')
-                    .find_map(|pair| pair.strip_prefix("query="))
-                    .unwrap_or_default();
+                // Without the parameter the query is empty, which the parser refuses.
+                let expression =
+                    query.split('&').find_map(|pair| pair.strip_prefix("query=")).unwrap_or("");
                 match self.query(&url_decode(expression), now) {
                     Ok(value) => success(result_json(&value, now)),
                     Err(error) => {
@@ -39,25 +38,13 @@ impl Monitor {
                     }
                 }
             }
-            "/api/v1/alerts" => success(json!({"alerts": self.alerts_json()})),
+            "/api/v1/alerts" => {
+                let alerts: Json = self.alerts.active().map(alert_json).collect();
+                success(json!({"alerts": alerts}))
+            }
             "/api/v1/status/tsdb" => success(self.tsdb_status()),
             _ => None,
         }
-    }
-
-    fn alerts_json(&self) -> Vec<Json> {
-        let alert = |alert: &super::alert::AlertInstance| {
-            let mut labels = alert.labels.clone();
-            labels.insert("alertname".into(), alert.name.clone());
-            json!({
-                "labels": label_map(&labels),
-                "annotations": {"summary": &*alert.summary},
-                "state": if alert.is_firing() { "firing" } else { "pending" },
-                "activeAt": time::timestamp(alert.since).to_string(),
-                "value": alert.value.to_string(),
-            })
-        };
-        self.alerts.active().map(alert).collect()
     }
 
     /// The metrics and labels with the highest cardinality.
@@ -71,19 +58,11 @@ impl Monitor {
             values.entry(name).or_default().insert(value);
         }
 
-        let largest = |all: SortedMap<&str, usize>| {
-            let mut all: Vec<_> = all.into_iter().collect();
-            all.stable_sort_by_key(|(name, count)| (std::cmp::Reverse(*count), *name));
-            all.into_iter()
-                .take(TOP_COUNT)
-                .map(|(name, value)| json!({"name": name, "value": value}))
-                .collect::<Vec<_>>()
-        };
-
+        let value_counts = values.into_iter().map(|(name, all)| (name, all.len()));
         json!({
             "headStats": {"numSeries": self.store.len()},
-            "seriesCountByMetricName": largest(metrics),
-            "labelValueCountByLabelName": largest(values.into_iter().map(|(name, all)| (name, all.len())).collect()),
+            "seriesCountByMetricName": largest(metrics.into_iter().collect()),
+            "labelValueCountByLabelName": largest(value_counts.collect()),
         })
     }
 
@@ -98,6 +77,29 @@ impl Monitor {
                 .collect(),
         })
     }
+}
+
+fn success(data: Json) -> Option<(u16, String)> {
+    Some((200, json!({"status": "success", "data": data}).to_string()))
+}
+
+fn alert_json(alert: &AlertInstance) -> Json {
+    let mut labels = alert.labels.clone();
+    labels.insert("alertname".into(), alert.name.clone());
+    json!({
+        "labels": label_map(&labels),
+        "annotations": {"summary": &*alert.summary},
+        "state": if alert.is_firing() { "firing" } else { "pending" },
+        "activeAt": time::timestamp(alert.since).to_string(),
+        "value": alert.value.to_string(),
+    })
+}
+
+/// The names with the highest counts.
+fn largest(mut counts: Vec<(&str, usize)>) -> Json {
+    counts.stable_sort_by_key(|(name, count)| (Reverse(*count), *name));
+    counts.truncate(TOP_COUNT);
+    counts.into_iter().map(|(name, value)| json!({"name": name, "value": value})).collect()
 }
 
 /// `http_requests_total{code="200", service="shop"}`.
@@ -128,11 +130,14 @@ fn label_map(labels: &Labels) -> SortedMap<&str, &str> {
 
 fn result_json(value: &Value, now: SimTime) -> Json {
     let at = time::timestamp(now).as_millisecond() as f64 / 1e3;
+    // The API sends values as strings, because JSON has no NaN and no infinity.
     match value {
         Value::Scalar(value) => json!({"resultType": "scalar", "result": [at, value.to_string()]}),
         Value::Vector(all) => {
-            let one = |(labels, value): &(Labels, f64)| json!({"metric": label_map(labels), "value": [at, value.to_string()]});
-            json!({"resultType": "vector", "result": all.iter().map(one).collect::<Vec<_>>()})
+            let result = all.iter().map(|(labels, value)| {
+                json!({"metric": label_map(labels), "value": [at, value.to_string()]})
+            });
+            json!({"resultType": "vector", "result": result.collect::<Json>()})
         }
     }
 }

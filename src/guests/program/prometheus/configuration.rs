@@ -10,7 +10,7 @@ use serde::Deserialize;
 
 use super::alert::Rule;
 use super::parse::parse;
-use super::series::{Labels, NAME};
+use super::series::{Labels, NAME, labels};
 use podlab_engine::SimDuration;
 use podlab_machine::image::spec::parse_duration;
 use podlab_model::yaml;
@@ -56,7 +56,17 @@ pub struct Relabel {
     pattern: regex::Regex,
     target: String,
     replacement: String,
-    action: String,
+    action: RelabelAction,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum RelabelAction {
+    Replace,
+    Keep,
+    Drop,
+    LabelDrop,
+    LabelKeep,
+    LabelMap,
 }
 
 #[derive(Deserialize, Default)]
@@ -177,13 +187,17 @@ impl Scrape {
 
 impl Change {
     fn into_relabel(self) -> Result<Relabel, String> {
-        let action = self.action.unwrap_or_else(|| "replace".into()).to_lowercase();
-        if !["replace", "keep", "drop", "labeldrop", "labelkeep", "labelmap"]
-            .contains(&action.as_str())
-        {
-            return Err(format!("unknown relabel action {action:?}"));
-        }
+        let action = match self.action.as_deref().unwrap_or("replace").to_lowercase().as_str() {
+            "replace" => RelabelAction::Replace,
+            "keep" => RelabelAction::Keep,
+            "drop" => RelabelAction::Drop,
+            "labeldrop" => RelabelAction::LabelDrop,
+            "labelkeep" => RelabelAction::LabelKeep,
+            "labelmap" => RelabelAction::LabelMap,
+            other => return Err(format!("unknown relabel action {other:?}")),
+        };
 
+        // Prometheus anchors a pattern at both ends.
         let pattern =
             regex::Regex::new(&format!("^(?:{})$", self.regex.as_deref().unwrap_or("(.*)")));
         Ok(Relabel {
@@ -197,26 +211,32 @@ impl Change {
 }
 
 impl Relabel {
-    /// Changes labels; `None`: the series is dropped.
+    /// Returns the changed labels, or `None` if the series is dropped.
     #[must_use]
     pub fn apply(&self, mut labels: Labels) -> Option<Labels> {
-        let value = |name: &String| labels.get(name.as_str()).map_or("", |value| &**value);
-        let joined = self.sources.iter().map(value).collect::<Vec<_>>().join(";");
+        let values =
+            self.sources.iter().map(|name| labels.get(name.as_str()).map_or("", |value| &**value));
+        let joined = values.collect::<Vec<_>>().join(";");
 
-        match self.action.as_str() {
-            "keep" if !self.pattern.is_match(&joined) => return None,
-            "drop" if self.pattern.is_match(&joined) => return None,
-            "labeldrop" => labels.retain(|name, _| &**name == NAME || !self.pattern.is_match(name)),
-            "labelkeep" => labels.retain(|name, _| &**name == NAME || self.pattern.is_match(name)),
-            "labelmap" => {
-                let matching = labels.iter().filter(|(name, _)| self.pattern.is_match(name));
-                let named =
-                    |name: &str| self.pattern.replace(name, self.replacement.as_str()).into_owned();
-                let added: Vec<_> =
-                    matching.map(|(name, value)| (named(name), Arc::clone(value))).collect();
-                labels.extend(added.into_iter().map(|(name, value)| (name.as_str().into(), value)));
+        match self.action {
+            RelabelAction::Keep if !self.pattern.is_match(&joined) => return None,
+            RelabelAction::Drop if self.pattern.is_match(&joined) => return None,
+            RelabelAction::Keep | RelabelAction::Drop => {}
+            RelabelAction::LabelDrop => {
+                labels.retain(|name, _| &**name == NAME || !self.pattern.is_match(name))
             }
-            "replace" => {
+            RelabelAction::LabelKeep => {
+                labels.retain(|name, _| &**name == NAME || self.pattern.is_match(name))
+            }
+            RelabelAction::LabelMap => {
+                let mut copies = Vec::new();
+                for (name, value) in labels.iter().filter(|(name, _)| self.pattern.is_match(name)) {
+                    let name = self.pattern.replace(name, self.replacement.as_str());
+                    copies.push((Arc::from(name), Arc::clone(value)));
+                }
+                labels.extend(copies);
+            }
+            RelabelAction::Replace => {
                 if let Some(found) = self.pattern.captures(&joined) {
                     let mut value = String::new();
                     found.expand(&self.replacement, &mut value);
@@ -228,39 +248,41 @@ impl Relabel {
                     }
                 }
             }
-            _ => {}
         }
         Some(labels)
     }
 }
 
+/// The rules of all groups of a rule file, in their order.
 pub fn parse_rules(name: &str, text: &str) -> Result<Vec<Rule>, String> {
     let file: RuleFile = parse_yaml(name, text)?;
-    let all = file.groups.into_iter().flat_map(|group| group.rules);
-    all.map(|rule| {
-        let (name, is_alert) = match (rule.alert, rule.record) {
+    file.groups.into_iter().flat_map(|group| group.rules).map(RuleText::into_rule).collect()
+}
+
+impl RuleText {
+    fn into_rule(self) -> Result<Rule, String> {
+        let (name, is_alert) = match (self.alert, self.record) {
             (Some(name), None) => (name, true),
             (None, Some(name)) => (name, false),
             _ => return Err("one of 'record' or 'alert' must be set".to_owned()),
         };
-
-        let query = parse(&rule.expr)
+        let query = parse(&self.expr)
             .map_err(|error| format!("could not parse expression of {name}: {error}"))?;
-        let pairs = |map: BTreeMap<String, String>| {
-            map.into_iter().map(|(k, v)| (k.as_str().into(), v.as_str().into()))
-        };
 
         Ok(Rule {
-            name: name.as_str().into(),
+            name: name.into(),
             is_alert,
-            text: rule.expr.as_str().into(),
+            text: self.expr.into(),
             query,
-            hold_duration: duration_or(rule.wait.as_ref(), SimDuration::ZERO)?,
-            labels: pairs(rule.labels).collect(),
-            annotations: pairs(rule.annotations).collect(),
+            hold_duration: duration_or(self.wait.as_ref(), SimDuration::ZERO)?,
+            labels: to_labels(&self.labels),
+            annotations: to_labels(&self.annotations),
         })
-    })
-    .collect()
+    }
+}
+
+fn to_labels(map: &BTreeMap<String, String>) -> Labels {
+    labels(map.iter().map(|(name, value)| (name.as_str(), value.as_str())))
 }
 
 #[cfg(test)]

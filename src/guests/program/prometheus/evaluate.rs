@@ -2,11 +2,9 @@
 //!
 //! Models `promql/engine.go`.
 
-use std::sync::Arc;
-
 use super::function;
 use super::query::{Aggregate, Binary, Group, Matcher, Operator, Query};
-use super::series::{Labels, NAME, Store};
+use super::series::{Labels, NAME, Store, labels};
 use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
 
 /// A query result.
@@ -94,8 +92,11 @@ fn eval_call(
         }
         "absent" => {
             let is_present = !eval_vector(&arguments[0], store, now)?.is_empty();
-            let labels = || absent_labels(&arguments[0]);
-            Value::Vector(if is_present { Vec::new() } else { vec![(labels(), 1.0)] })
+            Value::Vector(if is_present {
+                Vec::new()
+            } else {
+                vec![(absent_labels(&arguments[0]), 1.0)]
+            })
         }
         "round" => {
             let all = eval_vector(&arguments[0], store, now)?;
@@ -103,6 +104,7 @@ fn eval_call(
                 all.into_iter().map(|(labels, value)| (drop_name(labels), value.round())).collect(),
             )
         }
+        // The parser knows no other function than `histogram_quantile`.
         _ => Value::Vector(quantiles(
             eval_scalar(&arguments[0], store, now)?,
             eval_vector(&arguments[1], store, now)?,
@@ -132,9 +134,10 @@ fn absent_labels(query: &Query) -> Labels {
     let exact = matchers.iter().filter(|matcher| {
         matcher.pattern.is_none() && !matcher.is_negated && &*matcher.name != NAME
     });
-    exact.map(|matcher| (Arc::clone(&matcher.name), Arc::clone(&matcher.value))).collect()
+    labels(exact.map(|matcher| (&*matcher.name, &*matcher.value)))
 }
 
+/// `histogram_quantile`: the series that differ only in `le` are the buckets of one histogram.
 fn quantiles(share: f64, buckets: Vec<(Labels, f64)>) -> Vec<(Labels, f64)> {
     let mut groups: SortedMap<Labels, Vec<(f64, f64)>> = SortedMap::new();
     for (labels, value) in buckets {
@@ -152,12 +155,13 @@ fn quantiles(share: f64, buckets: Vec<(Labels, f64)>) -> Vec<(Labels, f64)> {
 }
 
 fn group_key(labels: &Labels, group: &Group) -> Labels {
-    let all = labels.iter().filter(|(name, _)| match group {
+    let mut key = labels.clone();
+    key.retain(|name, _| match group {
         Group::All => false,
         Group::By(names) => names.contains(name),
-        Group::Without(names) => !names.contains(name) && &***name != NAME,
+        Group::Without(names) => !names.contains(name) && &**name != NAME,
     });
-    all.map(|(name, value)| (Arc::clone(name), Arc::clone(value))).collect()
+    key
 }
 
 fn eval_aggregate(aggregate: &Aggregate, store: &Store, now: SimTime) -> Result<Value, String> {
@@ -178,19 +182,21 @@ fn eval_aggregate(aggregate: &Aggregate, store: &Store, now: SimTime) -> Result<
         return Ok(Value::Vector(largest.collect()));
     }
 
-    let reduce = |members: Vec<(Labels, f64)>| {
-        let values = || members.iter().map(|(_, value)| *value);
-        match aggregate.operator.as_str() {
-            "sum" => values().sum(),
-            "avg" => values().sum::<f64>() / members.len() as f64,
-            "min" => values().fold(f64::INFINITY, f64::min),
-            "max" => values().fold(f64::NEG_INFINITY, f64::max),
-            _ => members.len() as f64,
-        }
-    };
-    Ok(Value::Vector(
-        groups.into_iter().map(|(labels, members)| (labels, reduce(members))).collect(),
-    ))
+    let reduced =
+        groups.into_iter().map(|(labels, members)| (labels, reduce(&aggregate.operator, &members)));
+    Ok(Value::Vector(reduced.collect()))
+}
+
+/// The members are in the order of their labels, so a sum always rounds in the same way.
+fn reduce(operator: &str, members: &[(Labels, f64)]) -> f64 {
+    let values = members.iter().map(|(_, value)| *value);
+    match operator {
+        "sum" => values.sum(),
+        "avg" => values.sum::<f64>() / members.len() as f64,
+        "min" => values.fold(f64::INFINITY, f64::min),
+        "max" => values.fold(f64::NEG_INFINITY, f64::max),
+        _ => members.len() as f64,
+    }
 }
 
 /// `None` if a comparison filters the sample out.
@@ -212,24 +218,30 @@ fn apply_operator(binary: &Binary, left: f64, right: f64) -> Option<f64> {
     if binary.is_bool { Some(f64::from(u8::from(holds))) } else { holds.then_some(left) }
 }
 
+/// Whether the operator only selects samples: a comparison without `bool`.
+fn is_filter(binary: &Binary) -> bool {
+    binary.operator.is_comparison() && !binary.is_bool
+}
+
+/// Only a filter keeps the metric name; any other result is a new quantity.
+fn result_labels(binary: &Binary, labels: Labels) -> Labels {
+    if is_filter(binary) { labels } else { drop_name(labels) }
+}
+
 fn eval_binary(binary: &Binary, store: &Store, now: SimTime) -> Result<Value, String> {
     let left = evaluate(&binary.left, store, now)?;
     let right = evaluate(&binary.right, store, now)?;
 
-    // Only a comparison that filters keeps the metric name; any other result is a new quantity.
-    let keeps_name = binary.operator.is_comparison() && !binary.is_bool;
-    let named = |labels: Labels| if keeps_name { labels } else { drop_name(labels) };
-
     match (left, right) {
         (Value::Scalar(left), Value::Scalar(right)) => {
-            if keeps_name {
+            if is_filter(binary) {
                 return Err("comparisons between scalars must use BOOL modifier".into());
             }
             Ok(Value::Scalar(apply_operator(binary, left, right).unwrap_or(f64::NAN)))
         }
         (Value::Vector(all), Value::Scalar(right)) => {
             let kept = all.into_iter().filter_map(|(labels, left)| {
-                Some((named(labels), apply_operator(binary, left, right)?))
+                Some((result_labels(binary, labels), apply_operator(binary, left, right)?))
             });
             Ok(Value::Vector(kept.collect()))
         }
@@ -237,11 +249,11 @@ fn eval_binary(binary: &Binary, store: &Store, now: SimTime) -> Result<Value, St
             let kept = all.into_iter().filter_map(|(labels, right)| {
                 let value = apply_operator(binary, left, right)?;
                 // A comparison keeps the vector's value, whichever side it is on.
-                Some((named(labels), if keeps_name { right } else { value }))
+                Some((result_labels(binary, labels), if is_filter(binary) { right } else { value }))
             });
             Ok(Value::Vector(kept.collect()))
         }
-        (Value::Vector(left), Value::Vector(right)) => match_vectors(binary, left, right, named),
+        (Value::Vector(left), Value::Vector(right)) => match_vectors(binary, left, right),
     }
 }
 
@@ -250,30 +262,15 @@ fn match_vectors(
     binary: &Binary,
     left: Vec<(Labels, f64)>,
     right: Vec<(Labels, f64)>,
-    named: impl Fn(Labels) -> Labels,
 ) -> Result<Value, String> {
     let group = binary.matching.clone().unwrap_or_else(|| Group::Without(Vec::new()));
-    let key = |labels: &Labels| group_key(labels, &group);
-    let has = |all: &[(Labels, f64)], labels: &Labels| {
-        all.iter().any(|(other, _)| key(other) == key(labels))
-    };
-
-    let is_set = matches!(binary.operator, Operator::Or | Operator::And | Operator::Unless);
-    if is_set {
-        let mut kept = left.clone();
-        match binary.operator {
-            Operator::Or => {
-                kept.extend(right.into_iter().filter(|(labels, _)| !has(&left, labels)))
-            }
-            Operator::And => kept.retain(|(labels, _)| has(&right, labels)),
-            _ => kept.retain(|(labels, _)| !has(&right, labels)),
-        }
-        return Ok(Value::Vector(kept));
+    if matches!(binary.operator, Operator::Or | Operator::And | Operator::Unless) {
+        return Ok(Value::Vector(combine_sets(binary.operator, &group, left, right)));
     }
 
     let mut others: SortedMap<Labels, f64> = SortedMap::new();
     for (labels, value) in &right {
-        if others.insert(key(labels), *value).is_some() {
+        if others.insert(group_key(labels, &group), *value).is_some() {
             return Err("found duplicate series for the match group on the right hand-side of the operation".into());
         }
     }
@@ -281,17 +278,43 @@ fn match_vectors(
     let mut seen = SortedSet::new();
     let mut results = Vec::new();
     for (labels, value) in left {
-        let group = key(&labels);
-        let Some(other) = others.get(&group) else { continue };
-        if !seen.insert(group.clone()) {
+        let key = group_key(&labels, &group);
+        let Some(other) = others.get(&key) else { continue };
+        if !seen.insert(key.clone()) {
             return Err(
                 "multiple matches for labels: many-to-one matching must be explicit (group_left/group_right)".into()
             );
         }
+
         let Some(result) = apply_operator(binary, value, *other) else { continue };
-        results.push((if binary.operator.is_comparison() { named(labels) } else { group }, result));
+        let labels =
+            if binary.operator.is_comparison() { result_labels(binary, labels) } else { key };
+        results.push((labels, result));
     }
     Ok(Value::Vector(results))
+}
+
+/// `or`, `and` and `unless`, which look only at labels.
+fn combine_sets(
+    operator: Operator,
+    group: &Group,
+    mut left: Vec<(Labels, f64)>,
+    mut right: Vec<(Labels, f64)>,
+) -> Vec<(Labels, f64)> {
+    if operator == Operator::Or {
+        let present = group_keys(&left, group);
+        right.retain(|(labels, _)| !present.contains(&group_key(labels, group)));
+        left.extend(right);
+    } else {
+        let present = group_keys(&right, group);
+        let wants_match = operator == Operator::And;
+        left.retain(|(labels, _)| present.contains(&group_key(labels, group)) == wants_match);
+    }
+    left
+}
+
+fn group_keys(vector: &[(Labels, f64)], group: &Group) -> SortedSet<Labels> {
+    vector.iter().map(|(labels, _)| group_key(labels, group)).collect()
 }
 
 #[cfg(test)]

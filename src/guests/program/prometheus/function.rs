@@ -43,15 +43,15 @@ pub fn over_time(
     range: SimDuration,
     now: SimTime,
 ) -> Option<f64> {
-    let samples = || values.iter().map(|(_, value)| *value);
+    let samples = values.iter().map(|(_, value)| *value);
     let count = values.len() as f64;
     match name {
         "rate" | "increase" | "delta" => extrapolated_rate(name, values, range, now),
         "changes" => Some(values.windows(2).filter(|pair| pair[0].1 != pair[1].1).count() as f64),
-        "avg_over_time" => Some(samples().sum::<f64>() / count),
-        "min_over_time" => samples().reduce(f64::min),
-        "max_over_time" => samples().reduce(f64::max),
-        "sum_over_time" => Some(samples().sum()),
+        "avg_over_time" => Some(samples.sum::<f64>() / count),
+        "min_over_time" => samples.reduce(f64::min),
+        "max_over_time" => samples.reduce(f64::max),
+        "sum_over_time" => Some(samples.sum()),
         "count_over_time" => Some(count),
         _ => None,
     }
@@ -68,14 +68,10 @@ fn extrapolated_rate(
     range: SimDuration,
     now: SimTime,
 ) -> Option<f64> {
-    let first = values.first()?;
-    let last = values.last()?;
-    if values.len() < 2 {
-        return None;
-    }
+    let [(first_at, first), .., (last_at, last)] = *values else { return None };
 
     let is_counter = name != "delta";
-    let mut growth = last.1 - first.1;
+    let mut growth = last - first;
     if is_counter {
         // A decrease is a counter reset.
         growth += values
@@ -88,18 +84,18 @@ fn extrapolated_rate(
     // A gap to the edge of the range is extrapolated in full only if it is about one scrape
     // interval. A longer one means that the series began or ended there, and counts as half an
     // interval.
-    let sampled = seconds(last.0.since(first.0));
+    let sampled = seconds(last_at.since(first_at));
     let mean = sampled / (values.len() - 1) as f64;
     let threshold = mean * 1.1;
     let start = SimTime::from_micros(now.as_micros().saturating_sub(range.as_micros()));
-    let mut to_start = seconds(first.0.since(start));
-    let mut to_end = seconds(now.since(last.0));
+    let mut to_start = seconds(first_at.since(start));
+    let mut to_end = seconds(now.since(last_at));
     if to_start >= threshold {
         to_start = mean / 2.0;
     }
     // A counter is not extrapolated back beyond the time at which it would have been zero.
-    if is_counter && growth > 0.0 && first.1 >= 0.0 {
-        to_start = to_start.min(sampled * (first.1 / growth));
+    if is_counter && growth > 0.0 && first >= 0.0 {
+        to_start = to_start.min(sampled * (first / growth));
     }
     if to_end >= threshold {
         to_end = mean / 2.0;
@@ -126,11 +122,7 @@ pub fn quantile(share: f64, mut buckets: Vec<(f64, f64)>) -> Option<f64> {
         return Some(buckets[index - 1].0);
     }
 
-    let mut start = 0.0;
-    let mut before = 0.0;
-    if index > 0 {
-        (start, before) = buckets[index - 1];
-    }
+    let (start, before) = if index > 0 { buckets[index - 1] } else { (0.0, 0.0) };
     let (end, count) = buckets[index];
     // Observations are assumed to be spread evenly within the bucket.
     Some(start + (end - start) * ((rank - before) / (count - before)))

@@ -46,7 +46,8 @@ impl Monitor {
     /// The files with rules that a configuration names.
     #[must_use]
     pub fn rule_files(&self, text: &str) -> Vec<String> {
-        Configuration::read("", text).map(|config| config.rule_files).unwrap_or_default()
+        // `load` reports a configuration that cannot be read.
+        Configuration::read("", text).map_or_else(|_| Vec::new(), |config| config.rule_files)
     }
 
     /// Reloads the configuration and rule files. Returns log lines.
@@ -56,19 +57,21 @@ impl Monitor {
         files: Vec<(String, String)>,
         now: SimTime,
     ) -> Vec<String> {
-        let configuration = match Configuration::read(main.0, main.1) {
+        let (main_name, main_text) = main;
+        let mut all = vec![(main_name.to_owned(), main_text.to_owned())];
+        let configuration = match Configuration::read(main_name, main_text) {
             Ok(configuration) => configuration,
             Err(error) => {
-                let read = vec![(main.0.to_owned(), main.1.to_owned())];
-                self.config_error = Some(error.clone());
-                let is_known = std::mem::replace(&mut self.loaded_files, read) == self.loaded_files;
                 let log =
                     log_line(now, "ERROR", &format!("Error reloading config\" err={error:?}"));
+                let is_known = self.loaded_files == all;
+                self.config_error = Some(error);
+                self.loaded_files = all;
                 return if is_known { Vec::new() } else { vec![log] };
             }
         };
 
-        let mut all = vec![(main.0.to_owned(), main.1.to_owned())];
+        // This is called for every scrape, so it must do nothing while the files stay the same.
         all.extend(files.iter().cloned());
         if all == self.loaded_files {
             return Vec::new();
@@ -85,7 +88,7 @@ impl Monitor {
                 log_line(
                     now,
                     "INFO",
-                    &format!("Completed loading of configuration file\" filename={}", main.0),
+                    &format!("Completed loading of configuration file\" filename={main_name}"),
                 )
             }
             // The previous rules stay in effect.
@@ -121,30 +124,9 @@ impl Monitor {
         now: SimTime,
     ) -> (Vec<String>, Vec<AlertInstance>) {
         let mut samples: SortedMap<Labels, f64> = SortedMap::new();
-        for (job, target) in round
-            .into_iter()
-            .flat_map(|(job, targets)| targets.into_iter().map(move |t| (job.clone(), t)))
-        {
-            let mut add = |labels: Labels, value: f64| {
-                // Series that are identical after relabeling are summed.
-                *samples.entry(labels).or_default() += value;
-            };
-
-            let target_labels = labels([("job", &*job.name), ("instance", &target.instance)]);
-            let up = target_labels
-                .iter()
-                .chain(&labels([(NAME, "up")]))
-                .map(|(k, v)| (Arc::clone(k), Arc::clone(v)))
-                .collect();
-            add(up, f64::from(u8::from(target.is_up)));
-
-            for (mut labels, value) in target.samples {
-                for (name, text) in &target_labels {
-                    labels.entry(Arc::clone(name)).or_insert_with(|| Arc::clone(text));
-                }
-                let changed =
-                    job.relabels.iter().try_fold(labels, |labels, relabel| relabel.apply(labels));
-                changed.into_iter().for_each(|labels| add(labels, value));
+        for (job, targets) in round {
+            for target in targets {
+                add_scrape(&job, target, &mut samples);
             }
         }
 
@@ -153,6 +135,7 @@ impl Monitor {
         self.evaluate_rules(now)
     }
 
+    /// Adds what Prometheus writes itself: recorded series, its own size, and `ALERTS`.
     fn add_internal_series(&mut self, samples: &mut SortedMap<Labels, f64>) {
         samples.extend(std::mem::take(&mut self.recorded));
         samples.insert(
@@ -241,6 +224,26 @@ impl Monitor {
     /// Parses and evaluates an instant query.
     pub fn query(&self, text: &str, now: SimTime) -> Result<Value, String> {
         evaluate(&parse(text)?, &self.store, now)
+    }
+}
+
+/// Adds the series of one target, and its `up`. Those that are equal after relabeling are summed.
+fn add_scrape(job: &Job, target: ScrapeResult, samples: &mut SortedMap<Labels, f64>) {
+    let target_labels = labels([("job", &*job.name), ("instance", &target.instance)]);
+
+    let mut up = target_labels.clone();
+    up.insert(NAME.into(), "up".into());
+    *samples.entry(up).or_default() += f64::from(u8::from(target.is_up));
+
+    for (mut labels, value) in target.samples {
+        for (name, text) in &target_labels {
+            labels.entry(Arc::clone(name)).or_insert_with(|| Arc::clone(text));
+        }
+        let relabeled =
+            job.relabels.iter().try_fold(labels, |labels, relabel| relabel.apply(labels));
+        if let Some(labels) = relabeled {
+            *samples.entry(labels).or_default() += value;
+        }
     }
 }
 

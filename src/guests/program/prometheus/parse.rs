@@ -60,35 +60,27 @@ fn describe_token(token: &Token) -> String {
     }
 }
 
+/// The tokens, each with its offset in the text.
 fn tokenize(text: &str) -> Result<Vec<(usize, Token)>, String> {
     let mut tokens = Vec::new();
     let mut at = 0;
     while let Some(first) = text[at..].chars().next() {
         let rest = &text[at..];
-        let taken = |more: fn(char) -> bool| rest.find(|c: char| !more(c)).unwrap_or(rest.len());
-
         if first.is_whitespace() {
             at += first.len_utf8();
         } else if first == '#' {
-            at += taken(|c| c != '\n');
+            at += length_while(rest, |c| c != '\n');
         } else if first.is_ascii_alphabetic() || first == '_' {
-            let length = taken(|c| c.is_ascii_alphanumeric() || c == '_' || c == ':');
+            let length = length_while(rest, |c| c.is_ascii_alphanumeric() || c == '_' || c == ':');
             tokens.push((at, Token::Identifier(rest[..length].to_owned())));
             at += length;
         } else if first.is_ascii_digit() || first == '.' {
-            let length = taken(|c| c.is_ascii_alphanumeric() || c == '.');
+            let length = length_while(rest, |c| c.is_ascii_alphanumeric() || c == '.');
             let word = &rest[..length];
-            let duration = || {
-                parse_duration(word).filter(|_| word.ends_with(|c: char| c.is_ascii_alphabetic()))
+            let Some(token) = number_or_duration(word) else {
+                return Err(error(text, at, &format!("bad number or duration syntax: {word:?}")));
             };
-            let token =
-                word.parse().ok().map(Token::Number).or_else(|| duration().map(Token::Duration));
-            tokens.push((
-                at,
-                token.ok_or_else(|| {
-                    error(text, at, &format!("bad number or duration syntax: {word:?}"))
-                })?,
-            ));
+            tokens.push((at, token));
             at += length;
         } else if matches!(first, '"' | '\'' | '`') {
             let Some(length) = rest[1..].find(first) else {
@@ -105,6 +97,19 @@ fn tokenize(text: &str) -> Result<Vec<(usize, Token)>, String> {
         }
     }
     Ok(tokens)
+}
+
+fn length_while(text: &str, is_part: fn(char) -> bool) -> usize {
+    text.find(|c| !is_part(c)).unwrap_or(text.len())
+}
+
+fn number_or_duration(word: &str) -> Option<Token> {
+    if let Ok(number) = word.parse() {
+        return Some(Token::Number(number));
+    }
+    // Unlike in the catalogue, every number of a duration needs a unit.
+    let has_unit = word.ends_with(|c: char| c.is_ascii_alphabetic());
+    parse_duration(word).filter(|_| has_unit).map(Token::Duration)
 }
 
 struct Parser<'a> {
@@ -199,6 +204,7 @@ impl Parser<'_> {
     }
 
     fn unary_expr(&mut self) -> Result<Query, String> {
+        // `-x` is `0 - x`, and binds more tightly than every binary operator.
         if self.eat("-") {
             let left = Query::Number(0.0);
             let right = self.binary(u8::MAX)?;
@@ -295,18 +301,21 @@ impl Parser<'_> {
                 "wrong number of arguments for aggregate expression provided, expected {wanted}"
             ));
         }
-        let expr = arguments.pop().unwrap_or(Query::Number(0.0));
+        let expr = arguments.pop().expect("their number was checked");
         Ok(Query::Aggregate(Box::new(Aggregate { operator, group, param: arguments.pop(), expr })))
     }
 
     fn selector(&mut self, name: Option<&str>) -> Result<Query, String> {
-        let is_name = |name: &str| Matcher {
-            name: NAME.into(),
-            value: name.into(),
-            pattern: None,
-            is_negated: false,
-        };
-        let mut matchers: Vec<Matcher> = name.map(is_name).into_iter().collect();
+        // The name of a metric is short for a matcher on `__name__`.
+        let mut matchers = Vec::new();
+        if let Some(name) = name {
+            matchers.push(Matcher {
+                name: NAME.into(),
+                value: name.into(),
+                pattern: None,
+                is_negated: false,
+            });
+        }
 
         if self.eat("{") {
             while !self.eat("}") {

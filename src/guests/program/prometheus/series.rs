@@ -19,7 +19,11 @@ type Sample = (SimTime, Option<f64>);
 
 #[must_use]
 pub fn labels<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> Labels {
-    pairs.into_iter().map(|(name, value)| (name.into(), value.into())).collect()
+    let mut labels = Labels::new();
+    for (name, value) in pairs {
+        labels.insert(name.into(), value.into());
+    }
+    labels
 }
 
 /// All series.
@@ -33,6 +37,7 @@ impl Store {
     pub fn append(&mut self, now: SimTime, samples: Vec<(Labels, f64)>) {
         let scraped: SortedMap<Labels, f64> = samples.into_iter().collect();
         self.series.retain(|labels, samples| {
+            // The marker makes a series vanish from queries at once, and not after the lookback.
             if !scraped.contains_key(labels)
                 && samples.back().is_some_and(|(_, value)| value.is_some())
             {
@@ -68,12 +73,8 @@ impl Store {
     /// The latest value of each matching series.
     #[must_use]
     pub fn instant_vector(&self, matchers: &[Matcher], now: SimTime) -> Vec<(Labels, f64)> {
-        let newest = |samples: &VecDeque<Sample>| {
-            let (at, value) = samples.iter().rev().find(|(at, _)| *at <= now)?;
-            value.filter(|_| now.since(*at) < LOOKBACK)
-        };
         self.matching(matchers)
-            .filter_map(|(labels, samples)| Some((labels.clone(), newest(samples)?)))
+            .filter_map(|(labels, samples)| Some((labels.clone(), newest(samples, now)?)))
             .collect()
     }
 
@@ -85,13 +86,15 @@ impl Store {
         from: SimTime,
         now: SimTime,
     ) -> Vec<(Labels, Vec<(SimTime, f64)>)> {
-        let values = |samples: &VecDeque<Sample>| -> Vec<(SimTime, f64)> {
+        let mut vector = Vec::new();
+        for (labels, samples) in self.matching(matchers) {
             let inside = samples.iter().filter(|(at, _)| *at > from && *at <= now);
-            inside.filter_map(|(at, value)| Some((*at, (*value)?))).collect()
-        };
-        let all =
-            self.matching(matchers).map(|(labels, samples)| (labels.clone(), values(samples)));
-        all.filter(|(_, values)| !values.is_empty()).collect()
+            let values: Vec<_> = inside.filter_map(|(at, value)| Some((*at, (*value)?))).collect();
+            if !values.is_empty() {
+                vector.push((labels.clone(), values));
+            }
+        }
+        vector
     }
 
     fn matching<'a>(
@@ -102,4 +105,10 @@ impl Store {
             .iter()
             .filter(|(labels, _)| matchers.iter().all(|matcher| matcher.matches(labels)))
     }
+}
+
+/// The last value up to `now`, unless it is stale or too old.
+fn newest(samples: &VecDeque<Sample>, now: SimTime) -> Option<f64> {
+    let (at, value) = samples.iter().rev().find(|(at, _)| *at <= now)?;
+    value.filter(|_| now.since(*at) < LOOKBACK)
 }
