@@ -14,8 +14,8 @@ pub(super) struct Addresses {
 }
 
 impl Addresses {
-    /// Each name comes with the error if it does not exist. Returns the deadline of the one that is
-    /// being resolved, if any.
+    /// Resolves the names one by one; each comes with the error if it does not exist. Returns the
+    /// deadline of the one that is being resolved, or `None` once all are known.
     pub(super) fn resolve(
         &mut self,
         names: &[(String, String)],
@@ -37,6 +37,7 @@ impl Addresses {
                     _ => {}
                 }
             }
+
             self.resolver = None;
             self.known.insert(name.clone(), address.ok_or(error)?);
         }

@@ -20,6 +20,7 @@ impl Guest for FileServer {
         let path = decode_path(split_target(&request.path).0);
         let view = ctx.view().ok()?;
         let file = if path.ends_with('/') { format!("{path}index.html") } else { path.clone() };
+
         match (view.read(&file), view.list(&path)) {
             (Ok(bytes), _) => reply(200, &*bytes),
             (Err(Errno::IsDirectory), _) => Some((
@@ -27,15 +28,14 @@ impl Guest for FileServer {
                 LATENCY,
             )),
             (_, Ok(names)) => {
-                let link = |name| {
+                let mut links = String::new();
+                for name in names {
                     let is_folder =
                         matches!(view.find(&format!("{path}{name}")), Ok(NodeRef::Directory(_)));
-                    format!(
-                        "<a href=\"{name}{0}\">{name}{0}</a>\n",
-                        if is_folder { "/" } else { "" }
-                    )
-                };
-                reply(200, format!("<pre>\n{}</pre>\n", names.iter().map(link).collect::<String>()))
+                    let slash = if is_folder { "/" } else { "" };
+                    links += &format!("<a href=\"{name}{slash}\">{name}{slash}</a>\n");
+                }
+                reply(200, format!("<pre>\n{links}</pre>\n"))
             }
             (Err(Errno::Denied), _) => reply(403, "403 Forbidden\n"),
             _ => not_found(),

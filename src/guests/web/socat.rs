@@ -26,6 +26,7 @@ pub fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
     Ok(Box::new(socat))
 }
 
+/// Returns the port to listen on, and the server. The options after a comma are ignored.
 fn parse(argv: &[String]) -> Option<(u16, Socat)> {
     let [.., from, to] = argv else { return None };
     let both = format!("{}:{}", from.split(',').next()?, to.split(',').next()?).to_lowercase();
@@ -34,10 +35,10 @@ fn parse(argv: &[String]) -> Option<(u16, Socat)> {
     else {
         return None;
     };
-    Some((
-        own.parse().ok()?,
-        Socat { server: server.to_owned(), port: port.parse().ok()?, calls: Calls::default() },
-    ))
+
+    let socat =
+        Socat { server: server.to_owned(), port: port.parse().ok()?, calls: Calls::default() };
+    Some((own.parse().ok()?, socat))
 }
 
 impl Guest for Socat {
@@ -47,13 +48,8 @@ impl Guest for Socat {
         request: &HttpRequest,
         ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
-        self.calls.start(
-            &self.server,
-            HttpRequest { port: self.port, ..request.clone() },
-            TIMEOUT,
-            socket,
-            ctx,
-        );
+        let request = HttpRequest { port: self.port, ..request.clone() };
+        self.calls.start(&self.server, request, TIMEOUT, socket, ctx);
         None
     }
 

@@ -18,6 +18,19 @@ const TUNING: &str = "absolute accept aio charset chunked client connection debu
 const NOT_MODELLED: &str = "add allow auth autoindex dav deny empty fastcgi geo geoip grpc gunzip hash http3 image internal ip js least limit mail \
     memcached mirror mp4 otel perl quic random real satisfy scgi secure set slice split ssi stream stub sub userid uwsgi valid";
 
+/// The parameters of `listen` that have no value.
+const LISTEN_SWITCHES: [&str; 9] = [
+    "default_server",
+    "default",
+    "ssl",
+    "http2",
+    "quic",
+    "reuseport",
+    "deferred",
+    "bind",
+    "proxy_protocol",
+];
+
 #[derive(Debug, Default)]
 pub(super) struct Config {
     pub(super) main: Directive,
@@ -43,9 +56,10 @@ impl Config {
 
     /// `None` if the operator is not one of `~`, or podlab cannot match the pattern.
     pub(super) fn pattern(&self, operator: &str, text: &str) -> Option<&Regex> {
-        operator
-            .contains('~')
-            .then(|| self.patterns.get(&(text.to_owned(), operator.ends_with('*'))))?
+        if !operator.contains('~') {
+            return None;
+        }
+        self.patterns.get(&(text.to_owned(), operator.ends_with('*')))
     }
 
     fn compile(&mut self, operator: &str, text: &str) -> Result<(), String> {
@@ -57,6 +71,7 @@ impl Config {
                     "pcre2_compile() failed: missing closing parenthesis in \"{text}\""
                 ));
             }
+            // PCRE knows more than `regex`, such as lookarounds, so the pattern may well be valid.
             Err(_) => self.not_modelled.push(format!("the pattern {text}")),
         }
         Ok(())
@@ -66,9 +81,8 @@ impl Config {
         const HTTP: &[&str] = &["http", "server", "location", "if"];
         for directive in parent.children() {
             let name = directive.name.as_str();
-            let is_in =
-                |list: &str| list.split(' ').any(|word| name.split('_').next() == Some(word));
 
+            // Where a directive may stand, how many arguments it takes, and whether it has a block.
             let (contexts, counts, has_block): (&[&str], _, _) = match name {
                 "http" | "events" => (&[""], 0..=0, true),
                 "user" | "worker_processes" | "pid" | "daemon" => (&[""], 1..=2, false),
@@ -88,8 +102,8 @@ impl Config {
                 "index" | "access_log" => (HTTP, 1..=usize::MAX, false),
                 "error_page" | "try_files" => (HTTP, 2..=usize::MAX, false),
                 "add_header" | "proxy_set_header" => (HTTP, 2..=3, false),
-                _ if name.ends_with("_temp_path") || is_in(TUNING) => continue,
-                _ if is_in(NOT_MODELLED) => {
+                _ if name.ends_with("_temp_path") || has_first_word(name, TUNING) => continue,
+                _ if has_first_word(name, NOT_MODELLED) => {
                     self.not_modelled.push(name.to_owned());
                     continue;
                 }
@@ -124,21 +138,8 @@ impl Config {
                 listen_port(directive).ok_or_else(|| {
                     format!("host not found in \"{first}\" of the \"listen\" directive")
                 })?;
-                let known = [
-                    "default_server",
-                    "default",
-                    "ssl",
-                    "http2",
-                    "quic",
-                    "reuseport",
-                    "deferred",
-                    "bind",
-                    "proxy_protocol",
-                ];
-                if let Some(other) = directive.args[1..]
-                    .iter()
-                    .find(|arg| !arg.contains('=') && !known.contains(&arg.as_str()))
-                {
+                let mut switches = directive.args[1..].iter().filter(|arg| !arg.contains('='));
+                if let Some(other) = switches.find(|arg| !LISTEN_SWITCHES.contains(&arg.as_str())) {
                     return Err(format!("invalid parameter \"{other}\""));
                 }
             }
@@ -164,6 +165,7 @@ impl Config {
             "set" if !first.starts_with('$') => {
                 return Err(format!("invalid variable name \"{first}\""));
             }
+            // With a variable the name is known, and resolved, only for each request.
             "proxy_pass" if first.contains('$') => {}
             "proxy_pass" if !first.starts_with("http://") && !first.starts_with("https://") => {
                 return Err("invalid URL prefix".into());
@@ -171,12 +173,12 @@ impl Config {
             "proxy_pass" | "server" if !first.is_empty() => {
                 let (host, ..) = split_url(first)
                     .map_err(|_| format!("invalid port in upstream \"{first}\""))?;
+
+                // `proxy_pass` may name an `upstream` block instead of a host.
                 let is_member = directive.name == "server";
                 if is_member || upstream(main, &host).is_none() {
-                    let error = directive.error(&format!(
-                        "host not found in upstream \"{}\"",
-                        if is_member { first } else { &host }
-                    ));
+                    let shown = if is_member { first } else { &host };
+                    let error = directive.error(&format!("host not found in upstream \"{shown}\""));
                     self.hosts.push((host, error));
                 }
             }
@@ -186,15 +188,21 @@ impl Config {
     }
 }
 
+fn has_first_word(name: &str, words: &str) -> bool {
+    words.split(' ').any(|word| name.split('_').next() == Some(word))
+}
+
 pub(super) fn upstream<'a>(main: &'a Directive, name: &str) -> Option<&'a Directive> {
     main.get("http")?.all("upstream").find(|upstream| upstream.arg(0).eq_ignore_ascii_case(name))
 }
 
 pub(super) fn listen_port(listen: &Directive) -> Option<u16> {
     let last = listen.arg(0).rsplit(':').next()?;
+    // An address without a port means port 80.
     if last == "localhost" || last.parse::<IpAddr>().is_ok() { Some(80) } else { last.parse().ok() }
 }
 
+/// The ports of a server; 80 if it has no `listen`.
 pub(super) fn ports(server: &Directive) -> impl Iterator<Item = u16> {
     server.all("listen").filter_map(listen_port).chain(server.get("listen").is_none().then_some(80))
 }

@@ -12,12 +12,13 @@ use std::sync::Arc;
 
 use self::config::{Config, listen_port, listens_with, ports, upstream};
 use self::route::{Action, Route, State, error_page};
-use self::syntax::system_error;
+use self::syntax::{Directive, system_error};
 use super::addresses::{Addresses, is_loopback};
 use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_guest_common::calls::Calls;
 use podlab_guest_common::connection::Received;
 use podlab_machine::cri::{Certificate, HttpRequest, HttpResponse, SocketId};
+use podlab_machine::flags::Flags;
 use podlab_machine::fs::path;
 use podlab_machine::guest::{Guest, GuestContext, Reply};
 use podlab_machine::http::{split_target, split_url};
@@ -56,7 +57,15 @@ struct Nginx {
     listen_at: Option<SimTime>,
     /// Counts proxied requests, for round robin.
     turn: u32,
-    calls: Calls<(SocketId, HttpRequest, State)>,
+    calls: Calls<Client>,
+}
+
+/// A request that waits for an upstream server.
+#[derive(Clone, Debug)]
+struct Client {
+    socket: SocketId,
+    request: HttpRequest,
+    state: State,
 }
 
 /// nginx resolves names once, when it loads its configuration.
@@ -99,7 +108,7 @@ impl Guest for Nginx {
             );
         }
 
-        while let Some(((socket, request, state), result)) = self.calls.next_done(ctx) {
+        while let Some((Client { socket, request, state }, result)) = self.calls.next_done(ctx) {
             let response =
                 self.finish_proxy(&request, state, result, ctx).unwrap_or_else(|| error_page(502));
             ctx.kernel.respond(socket, response, RESPONSE_TIME);
@@ -111,9 +120,7 @@ impl Guest for Nginx {
             self.workers.replace_dead(ctx);
         }
 
-        Step::until(
-            [resolving_until, self.listen_at, self.calls.deadline].into_iter().flatten().min(),
-        )
+        Step::until_earliest(&[resolving_until, self.listen_at, self.calls.deadline])
     }
 
     fn serve(
@@ -137,19 +144,18 @@ impl Guest for Nginx {
         };
 
         // The servers of an upstream take turns.
-        let members: Vec<_> = upstream(&config.main, &name)
-            .into_iter()
-            .flat_map(|group| group.all("server"))
-            .collect();
-        let member = members
-            .get(self.turn as usize % members.len().max(1))
-            .and_then(|member| split_url(member.arg(0)).ok());
+        let group = upstream(&config.main, &name);
+        let members: Vec<_> = group.into_iter().flat_map(|group| group.all("server")).collect();
+        let member = members.get(self.turn as usize % members.len().max(1));
         self.turn = self.turn.wrapping_add(1);
-        let (server, port) =
-            member.map_or((name.clone(), port), |(server, port, ..)| (server, port));
+        let (server, port) = match member.map(|member| split_url(member.arg(0))) {
+            Some(Ok((server, port, ..))) => (server, port),
+            _ => (name.clone(), port),
+        };
 
         let tls = is_secure.then(|| name.as_str().into());
         let mut outgoing = HttpRequest { port, path: target.into(), tls, ..request.clone() };
+        // Unless the configuration sets it, `Host` is the name in `proxy_pass`, not the client's.
         let set = route
             .inherited("proxy_set_header")
             .map(|header| (header.arg(0), route.expand(header.arg(1), ctx)));
@@ -160,10 +166,11 @@ impl Guest for Nginx {
 
         let timeout = route
             .inherited("proxy_read_timeout")
-            .find_map(|it| parse_duration(it.arg(0)))
+            .find_map(|timeout| parse_duration(timeout.arg(0)))
             .unwrap_or(PROXY_TIMEOUT);
         let server = addresses.target(&server);
-        self.calls.start(&server, outgoing, timeout, (socket, request.clone(), route.state), ctx);
+        let client = Client { socket, request: request.clone(), state: route.state };
+        self.calls.start(&server, outgoing, timeout, client, ctx);
         None
     }
 
@@ -180,6 +187,7 @@ impl Nginx {
             self.loading =
                 Some(Loaded { config: read_config(ctx)?.into(), addresses: Addresses::default() });
         }
+
         let Some(Loaded { config, addresses }) = &mut self.loading else { return Ok(None) };
         if let Some(until) = addresses.resolve(&config.hosts, ctx)? {
             return Ok(Some(until));
@@ -188,7 +196,7 @@ impl Nginx {
         create_files(config, ctx).map(|()| None)
     }
 
-    /// Starts to use a configuration, or exits if it was only to be tested, or for a daemon.
+    /// Starts to use a configuration. It exits instead after `-t`, and after starting a daemon.
     fn activate(&mut self, loaded: Loaded, ctx: &mut GuestContext<'_, '_>) -> Step {
         if is_test(ctx) {
             let file = config_file(ctx);
@@ -230,14 +238,10 @@ impl Nginx {
         let mut route = Route::new(&self.active.as_ref()?.config, request)?;
         route.resume(state);
         let response = result.unwrap_or_else(|failure| {
-            log(
-                "error",
-                &format!(
-                    "connect() failed ({}) while connecting to upstream",
-                    failure.error_message()
-                ),
-                ctx,
-            );
+            let why = failure.error_message();
+            log("error", &format!("connect() failed ({why}) while connecting to upstream"), ctx);
+
+            // The failure goes through `error_page` like any other.
             let status = if failure == Received::TimedOut { 504 } else { 502 };
             match route.run(Some(status), ctx) {
                 Action::Respond(page) => page,
@@ -255,12 +259,12 @@ fn finish(
     mut response: HttpResponse,
     ctx: &mut GuestContext<'_, '_>,
 ) -> HttpResponse {
-    let added = route
-        .inherited("add_header")
-        .filter(|header| response.status < 400 || header.arg(2) == "always");
-    response
-        .headers
-        .extend(added.map(|header| (header.arg(0).to_owned(), route.expand(header.arg(1), ctx))));
+    for header in route.inherited("add_header") {
+        // Errors get only the headers that are marked `always`.
+        if response.status < 400 || header.arg(2) == "always" {
+            response.headers.push((header.arg(0).to_owned(), route.expand(header.arg(1), ctx)));
+        }
+    }
 
     let from = route.expand("$remote_addr", ctx);
     let path = split_target(&request.path).0;
@@ -273,13 +277,8 @@ fn finish(
                 ("status".into(), response.status.to_string()),
                 ("body_bytes_sent".into(), response.body.len().to_string()),
             ]);
-            format
-                .args
-                .iter()
-                .skip(1)
-                .filter(|part| !part.starts_with("escape="))
-                .map(|part| route.expand(part, ctx))
-                .collect()
+            let parts = format.args.iter().skip(1).filter(|part| !part.starts_with("escape="));
+            parts.map(|part| route.expand(part, ctx)).collect()
         }
         None => format!("{from} - - \"{} {path} HTTP/1.1\" {}", request.method, response.status),
     };
@@ -290,7 +289,7 @@ fn finish(
         // In the image the file is a link to standard output.
         ACCESS_LOG if !ctx.is_mounted("/var/log/nginx") => ctx.println(&line),
         // nginx goes on serving when it cannot log.
-        file => ctx.append(file, format!("{line}\n").as_bytes()).unwrap_or_default(),
+        file => _ = ctx.append(file, format!("{line}\n").as_bytes()),
     }
     response
 }
@@ -308,11 +307,15 @@ fn report_failure(message: &str, ctx: &mut GuestContext<'_, '_>) -> ExitStatus {
 }
 
 fn option(name: &str, ctx: &GuestContext<'_, '_>) -> Option<String> {
-    ctx.argv().windows(2).rfind(|pair| pair[0] == name).map(|pair| pair[1].clone())
+    Flags::scan(&ctx.argv()).last(name).map(str::to_owned)
+}
+
+fn has_option(name: &str, ctx: &GuestContext<'_, '_>) -> bool {
+    Flags::scan(&ctx.argv()).has(name)
 }
 
 fn is_test(ctx: &GuestContext<'_, '_>) -> bool {
-    ctx.argv().iter().any(|arg| arg == "-t" || arg == "-T")
+    has_option("-t", ctx) || has_option("-T", ctx)
 }
 
 fn config_file(ctx: &GuestContext<'_, '_>) -> String {
@@ -334,7 +337,8 @@ fn read_config(ctx: &mut GuestContext<'_, '_>) -> Result<Config, String> {
     let (main, files) =
         syntax::read(&file, &globals, &ctx.view().map_err(|error| error.to_string())?)?;
     let config = Config::new(main)?;
-    if ctx.argv().iter().any(|arg| arg == "-T") {
+
+    if has_option("-T", ctx) {
         for file in files {
             let text = ctx.read(&file).map_err(|error| system_error("open", &file, error))?;
             ctx.println(&format!(
@@ -346,12 +350,14 @@ fn read_config(ctx: &mut GuestContext<'_, '_>) -> Result<Config, String> {
     Ok(config)
 }
 
+/// Makes the folders, logs and PID file, which is where nginx fails with a read-only root.
 fn create_files(config: &Config, ctx: &mut GuestContext<'_, '_>) -> Result<(), String> {
     if let Some(http) = config.main.get("http") {
         for (name, default) in TEMP_PATHS {
             let folder = http.get(name).map_or(default, |own| own.arg(0));
             ctx.make_directory(folder, 0o700)
                 .map_err(|error| system_error("mkdir", folder, error))?;
+            // Root hands the folders to the workers, which fails if `CHOWN` is dropped.
             if ctx.view().is_ok_and(|view| view.user == 0) {
                 let allowed = ctx.kernel.check_privileged_call(ctx.host, Syscall::Chown, "CHOWN");
                 allowed.map_err(|error| {
@@ -378,9 +384,11 @@ fn create_files(config: &Config, ctx: &mut GuestContext<'_, '_>) -> Result<(), S
     // `/var/run` is a link to `/run`, so a volume on either serves both.
     let mounted = ["/run", "/var/run"].into_iter().find(|folder| ctx.is_mounted(folder));
     let name = file.trim_start_matches("/var").strip_prefix("/run/");
-    let place = mounted
-        .zip(name)
-        .map_or_else(|| ctx.absolute_path(file), |(folder, name)| format!("{folder}/{name}"));
+    let place = match (mounted, name) {
+        (Some(folder), Some(name)) => format!("{folder}/{name}"),
+        _ => ctx.absolute_path(file),
+    };
+
     let text = format!("{}\n", ctx.pid());
     let written = ctx.view().and_then(|mut view| {
         view.truncate(&place).and_then(|()| view.write(&place, None, text.as_bytes()))
@@ -388,7 +396,7 @@ fn create_files(config: &Config, ctx: &mut GuestContext<'_, '_>) -> Result<(), S
     written.map(drop).map_err(|error| system_error("open", file, error))
 }
 
-/// That of the first server on each port that speaks TLS.
+/// The certificate of each port that speaks TLS, which is that of its first server.
 fn certificates(
     config: &Config,
     ctx: &mut GuestContext<'_, '_>,
@@ -403,31 +411,40 @@ fn certificates(
                 server
                     .error("no \"ssl_certificate\" is defined for the \"listen ... ssl\" directive")
             })?;
-            let file = path::absolute("/etc/nginx", named.arg(0));
-            let error = |call| format!("cannot load certificate \"{file}\": {call}() failed");
-            let chain =
-                Certificate::parse_chain(&ctx.read(&file).map_err(|_| error("BIO_new_file"))?);
-            found
-                .entry(port)
-                .or_insert(chain.into_iter().next().ok_or_else(|| error("PEM_read_bio_X509_AUX"))?);
+            let certificate = load_certificate(&path::absolute("/etc/nginx", named.arg(0)), ctx)?;
+            found.entry(port).or_insert(certificate);
         }
     }
     Ok(found)
 }
 
-fn open_ports(config: &Config, ctx: &mut GuestContext<'_, '_>) -> Result<(), String> {
-    let is_local = |server: &syntax::Directive, port| {
-        let mut listens =
-            server.all("listen").filter(|it| listen_port(it) == Some(port)).peekable();
-        listens.peek().is_some() && listens.all(|it| is_loopback(it.arg(0)))
+fn load_certificate(file: &str, ctx: &mut GuestContext<'_, '_>) -> Result<Certificate, String> {
+    let failed_call = match ctx.read(file) {
+        Ok(pem) => match Certificate::parse_chain(&pem).into_iter().next() {
+            Some(certificate) => return Ok(certificate),
+            None => "PEM_read_bio_X509_AUX",
+        },
+        Err(_) => "BIO_new_file",
     };
-    let wanted: Vec<_> = config
-        .servers()
-        .flat_map(|server| ports(server).map(|port| (port, is_local(server, port))))
-        .collect();
+    Err(format!("cannot load certificate \"{file}\": {failed_call}() failed"))
+}
+
+/// Whether a server has `listen` for this port, and only with loopback addresses.
+fn is_local(server: &Directive, port: u16) -> bool {
+    let mut listens =
+        server.all("listen").filter(|listen| listen_port(listen) == Some(port)).peekable();
+    listens.peek().is_some() && listens.all(|listen| is_loopback(listen.arg(0)))
+}
+
+fn open_ports(config: &Config, ctx: &mut GuestContext<'_, '_>) -> Result<(), String> {
+    let mut wanted = Vec::new();
+    for server in config.servers() {
+        wanted.extend(ports(server).map(|port| (port, is_local(server, port))));
+    }
     ctx.set_listeners(&wanted).map_err(|(port, error)| {
         format!("bind() to 0.0.0.0:{port} failed ({}: {error})", error.number())
     })?;
+
     for (port, certificate) in certificates(config, ctx)? {
         ctx.kernel.sandbox.certificates.insert(port, certificate.into());
     }

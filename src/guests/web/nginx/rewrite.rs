@@ -18,17 +18,19 @@ pub(super) enum Stop {
 /// The words between the parentheses of an `if`.
 pub(super) fn condition(directive: &Directive) -> Result<Vec<&str>, String> {
     let mut words: Vec<&str> = directive.args.iter().map(String::as_str).collect();
-    let invalid = |word: &str| format!("invalid condition \"{word}\"");
+
+    // A parenthesis may be a word of its own, or stick to its neighbour.
     let first = words.remove(0);
-    words.splice(
-        ..0,
-        Some(first.strip_prefix('(').ok_or_else(|| invalid(first))?)
-            .filter(|rest| !rest.is_empty()),
-    );
+    let after_open = first.strip_prefix('(').ok_or_else(|| invalid(first))?;
+    if !after_open.is_empty() {
+        words.insert(0, after_open);
+    }
     let last = words.pop().unwrap_or(first);
-    words.extend(
-        Some(last.strip_suffix(')').ok_or_else(|| invalid(last))?).filter(|rest| !rest.is_empty()),
-    );
+    let before_close = last.strip_suffix(')').ok_or_else(|| invalid(last))?;
+    if !before_close.is_empty() {
+        words.push(before_close);
+    }
+
     match words[..] {
         [name] | [name, "=" | "!=" | "~" | "~*" | "!~" | "!~*", _] if name.starts_with('$') => {
             Ok(words)
@@ -39,6 +41,10 @@ pub(super) fn condition(directive: &Directive) -> Result<Vec<&str>, String> {
         ["-f" | "-d" | "-e" | "!-f" | "!-d" | "!-e", _] => Ok(words),
         _ => Err(invalid(words.first().unwrap_or(&first))),
     }
+}
+
+fn invalid(word: &str) -> String {
+    format!("invalid condition \"{word}\"")
 }
 
 /// Operator and pattern of a key of a `map`, if it is a regular expression.
@@ -73,11 +79,14 @@ impl<'a> Route<'a> {
         Ok(has_changed)
     }
 
-    /// Unlike in nginx, all at the start of a request and in the order of the file.
+    /// Sets the variables of all `map`s. nginx does so when one is read; here it happens at the
+    /// start of a request, in the order of the file.
     pub(super) fn evaluate_maps(&mut self, ctx: &GuestContext<'_, '_>) {
         let http = self.scopes[0];
         for map in http.all("map") {
             let key = self.expand(map.arg(0), ctx);
+
+            // An exact key wins over the patterns, and those over `default`.
             let mut entries = map.children().iter();
             let exact = entries.clone().find(|entry| entry.name.eq_ignore_ascii_case(&key));
             let found = exact.or_else(|| {
@@ -86,11 +95,8 @@ impl<'a> Route<'a> {
                         .is_some_and(|(operator, pattern)| self.capture(operator, pattern, &key))
                 })
             });
-            self.assign(
-                map.arg(1),
-                found.or(map.get("default")).map_or("", |entry| entry.arg(0)),
-                ctx,
-            );
+            let value = found.or(map.get("default")).map_or("", |entry| entry.arg(0));
+            self.assign(map.arg(1), value, ctx);
         }
     }
 
@@ -105,9 +111,11 @@ impl<'a> Route<'a> {
         let Some(pattern) = self.config.pattern(operator, pattern) else { return false };
         let Some(groups) = pattern.captures(text) else { return false };
         for (number, (name, group)) in pattern.capture_names().zip(groups.iter()).enumerate() {
-            for name in name.map(str::to_owned).into_iter().chain([number.to_string()]) {
-                self.state.variables.insert(name, group.map_or("", |it| it.as_str()).to_owned());
+            let value = group.map_or("", |group| group.as_str());
+            if let Some(name) = name {
+                self.state.variables.insert(name.to_owned(), value.to_owned());
             }
+            self.state.variables.insert(number.to_string(), value.to_owned());
         }
         true
     }
@@ -134,28 +142,27 @@ impl<'a> Route<'a> {
     fn rewrite(&mut self, directive: &Directive, ctx: &GuestContext<'_, '_>) -> Result<(), Stop> {
         let target = self.expand(directive.arg(1).trim_end_matches('?'), ctx);
         let (path, query) = split_target(&target);
+
+        // The old query is appended to the new one, unless the target ends in `?`.
         let kept = if directive.arg(1).ends_with('?') { "" } else { &self.state.query };
         self.state.query = format!("{query}&{kept}").trim_matches('&').to_owned();
-        (self.state.uri, self.state.is_rewritten) = (path.to_owned(), true);
-        let redirect = |status| {
-            Err(Stop::Leave(self.redirect(status, &self.expand("$uri$is_args$args", ctx), ctx)))
+        self.state.uri = path.to_owned();
+        self.state.is_rewritten = true;
+
+        let is_absolute = path.starts_with("http://") || path.starts_with("https://");
+        let status = match directive.arg(2) {
+            "permanent" => 301,
+            flag if flag == "redirect" || is_absolute => 302,
+            "last" => return Err(Stop::Last),
+            "break" => return Err(Stop::Break),
+            _ => return Ok(()),
         };
-        match directive.arg(2) {
-            "permanent" => redirect(301),
-            flag if flag == "redirect"
-                || path.starts_with("http://")
-                || path.starts_with("https://") =>
-            {
-                redirect(302)
-            }
-            "last" => Err(Stop::Last),
-            "break" => Err(Stop::Break),
-            _ => Ok(()),
-        }
+        Err(Stop::Leave(self.redirect(status, &self.expand("$uri$is_args$args", ctx), ctx)))
     }
 
     fn returned(&self, directive: &Directive, ctx: &GuestContext<'_, '_>) -> Detour {
         let text = self.expand(last_arg(directive), ctx);
+        // `return URL` has no status, and means 302.
         match directive.arg(0).parse().unwrap_or(302) {
             status @ (301..=303 | 307 | 308) => self.redirect(status, &text, ctx),
             status if directive.args.len() == 2 => {
@@ -166,17 +173,22 @@ impl<'a> Route<'a> {
         }
     }
 
+    fn is_off(&self, name: &'static str) -> bool {
+        self.inherited(name).any(|directive| directive.arg(0) == "off")
+    }
+
     /// nginx names its own port, which is wrong behind a Service with another one.
     fn redirect(&self, status: u16, target: &str, ctx: &GuestContext<'_, '_>) -> Detour {
-        let is_off = |name| self.inherited(name).any(|it| it.arg(0) == "off");
         let origin = match self.request.port {
             _ if !target.starts_with('/')
-                || is_off("absolute_redirect")
+                || self.is_off("absolute_redirect")
                 || self.request.header("host").is_none() =>
             {
                 ""
             }
-            port if port == 80 || port == 443 || is_off("port_in_redirect") => "$scheme://$host",
+            port if port == 80 || port == 443 || self.is_off("port_in_redirect") => {
+                "$scheme://$host"
+            }
             _ => "$scheme://$host:$server_port",
         };
         Detour::Respond(

@@ -4,7 +4,6 @@
 //! Source: nginx.org/en/docs/http/request_processing.html.
 
 use std::collections::BTreeMap;
-use std::net::IpAddr;
 
 use super::config::{Config, listens_with, ports};
 use super::rewrite::Stop;
@@ -20,12 +19,14 @@ const REDIRECTS_MAX: usize = 10;
 /// `large_client_header_buffers`.
 const EXPANSION_MAX: usize = 32 << 10;
 
+/// What the server does with a request in the end.
 pub(super) enum Action {
     Respond(HttpResponse),
     /// To this URL.
     Proxy(String),
 }
 
+/// Why a request leaves its location before a file or a proxy answers it.
 pub(super) enum Detour {
     Respond(HttpResponse),
     /// To a path or a named location.
@@ -44,6 +45,7 @@ pub(super) struct State {
     entered: String,
 }
 
+/// One request on its way through a configuration.
 pub(super) struct Route<'a> {
     pub(super) config: &'a Config,
     pub(super) request: &'a HttpRequest,
@@ -55,27 +57,14 @@ pub(super) struct Route<'a> {
 
 impl<'a> Route<'a> {
     pub(super) fn new(config: &'a Config, request: &'a HttpRequest) -> Option<Self> {
-        let mut servers =
-            config.servers().filter(|server| ports(server).any(|port| port == request.port));
-        let host = host_name(request);
-        let named = |is_match: &dyn Fn(&str) -> bool| {
-            servers.clone().find(|server| {
-                server.all("server_name").flat_map(|it| &it.args).any(|name| is_match(name))
-            })
-        };
-        let server = named(&|name| name.eq_ignore_ascii_case(host)).or_else(|| {
-            named(&|name| name.strip_prefix('*').is_some_and(|end| host.ends_with(end)))
-        });
-        let server = server.or_else(|| {
-            servers.clone().find(|server| listens_with(server, request.port, "default_server"))
-        });
-        let scopes = vec![config.main.get("http")?, server.or_else(|| servers.next())?];
+        let scopes = vec![config.main.get("http")?, choose_server(config, request)?];
         let state = State { query: split_target(&request.path).1.to_owned(), ..State::default() };
         let mut route = Self { config, request, state, scopes, skips_server: false };
         route.enter(&decode_path(split_target(&request.path).0));
         Some(route)
     }
 
+    /// Returns to where the request was when it was passed to an upstream server.
     pub(super) fn resume(&mut self, state: State) {
         self.enter(&state.entered);
         self.state = state;
@@ -94,6 +83,7 @@ impl<'a> Route<'a> {
             .flat_map(move |scope| scope.all(name))
     }
 
+    /// Finds the location of a path, or the named location `@name`.
     fn enter(&mut self, target: &str) {
         self.scopes.truncate(2);
         target.clone_into(&mut self.state.entered);
@@ -104,10 +94,13 @@ impl<'a> Route<'a> {
                 .scopes
                 .extend(scope.all("location").find(|location| location.arg(0) == target));
         }
+
         self.state.uri = path::absolute("/", target);
         if target.ends_with('/') && self.state.uri != "/" {
             self.state.uri.push('/');
         }
+
+        // Locations may be nested.
         while let Some(location) = self.location_in(scope) {
             self.scopes.push(location);
             if location.arg(0).starts_with('~') {
@@ -117,21 +110,31 @@ impl<'a> Route<'a> {
         }
     }
 
+    /// An exact match wins, then the longest prefix if it has `^~`, then the first pattern, and
+    /// last the longest prefix.
     fn location_in(&self, scope: &'a Directive) -> Option<&'a Directive> {
-        let all = || scope.all("location");
-        let prefixes = all().filter(|it| {
-            (it.args.len() == 1 || it.arg(0) == "^~") && self.state.uri.starts_with(last_arg(it))
+        let uri = &self.state.uri;
+        let mut locations = scope.all("location");
+        let exact =
+            locations.clone().find(|location| location.arg(0) == "=" && location.arg(1) == uri);
+        if exact.is_some() {
+            return exact;
+        }
+
+        let prefixes = locations.clone().filter(|location| {
+            (location.args.len() == 1 || location.arg(0) == "^~")
+                && uri.starts_with(last_arg(location))
         });
-        let longest = prefixes.max_by_key(|it| last_arg(it).len());
-        let by_pattern = || {
-            all().find(|it| {
-                self.config
-                    .pattern(it.arg(0), it.arg(1))
-                    .is_some_and(|it| it.is_match(&self.state.uri))
-            })
-        };
-        let exact = all().find(|it| it.arg(0) == "=" && it.arg(1) == self.state.uri);
-        exact.or(longest.filter(|it| it.arg(0) == "^~")).or_else(by_pattern).or(longest)
+        let longest = prefixes.max_by_key(|location| last_arg(location).len());
+        if longest.is_some_and(|location| location.arg(0) == "^~") {
+            return longest;
+        }
+
+        let by_pattern = locations.find(|location| {
+            let pattern = self.config.pattern(location.arg(0), location.arg(1));
+            pattern.is_some_and(|pattern| pattern.is_match(uri))
+        });
+        by_pattern.or(longest)
     }
 
     /// `failure` is the status of an attempt to proxy that has failed.
@@ -144,10 +147,11 @@ impl<'a> Route<'a> {
         let mut kept_status = None;
 
         for _ in 0..=REDIRECTS_MAX {
-            match failure
-                .take()
-                .map_or_else(|| self.handle(ctx), |status| Err(Detour::Error(status)))
-            {
+            let outcome = match failure.take() {
+                Some(status) => Err(Detour::Error(status)),
+                None => self.handle(ctx),
+            };
+            match outcome {
                 Ok(Action::Respond(response)) | Err(Detour::Respond(response)) => {
                     return Action::Respond(HttpResponse {
                         status: kept_status.unwrap_or(response.status),
@@ -157,29 +161,26 @@ impl<'a> Route<'a> {
                 Ok(proxy) => return proxy,
                 Err(Detour::Redirect(target)) => self.enter(split_target(&target).0),
                 Err(Detour::Error(status)) => {
+                    // An error on the way to an error page gets nginx's own page.
                     let page = self
                         .inherited("error_page")
                         .find(|page| !is_error_page && page.args.contains(&status.to_string()));
                     let Some(page) = page else { return Action::Respond(error_page(status)) };
                     is_error_page = true;
-                    kept_status = page
-                        .args
-                        .iter()
-                        .find_map(|arg| arg.strip_prefix('='))
-                        .map_or(Some(status), |own| own.parse().ok());
+
+                    // `=200` replaces the status, and a bare `=` takes that of the page.
+                    kept_status = match page.args.iter().find_map(|arg| arg.strip_prefix('=')) {
+                        Some(own) => own.parse().ok(),
+                        None => Some(status),
+                    };
                     self.enter(last_arg(page));
                 }
             }
         }
 
-        super::log(
-            "error",
-            &format!(
-                "rewrite or internal redirection cycle while processing \"{}\"",
-                self.state.uri
-            ),
-            ctx,
-        );
+        let uri = &self.state.uri;
+        let message = format!("rewrite or internal redirection cycle while processing \"{uri}\"");
+        super::log("error", &message, ctx);
         Action::Respond(error_page(500))
     }
 
@@ -192,6 +193,7 @@ impl<'a> Route<'a> {
             }
             self.enter(&self.state.uri.clone());
         }
+
         let Some(location) = self.scopes[2..].last().copied() else { return Ok(()) };
         match self.run_block(location, ctx) {
             Ok(false) | Err(Stop::Break) => Ok(()),
@@ -210,9 +212,10 @@ impl<'a> Route<'a> {
 
         let mut uri = self.state.uri.clone();
         if let Some((fallback, candidates)) =
-            location.get("try_files").and_then(|it| it.args.split_last())
+            location.get("try_files").and_then(|directive| directive.args.split_last())
         {
             let found = candidates.iter().find_map(|candidate| {
+                // A candidate that ends in a slash has to be a folder, and any other a file.
                 let uri = self.expand(candidate.trim_end_matches('/'), ctx);
                 let wanted = candidate.ends_with('/').then_some(Errno::IsDirectory);
                 (ctx.read(&self.file_of(&uri)).err() == wanted).then_some(uri)
@@ -250,6 +253,7 @@ impl<'a> Route<'a> {
     }
 
     fn file_of(&self, uri: &str) -> String {
+        // `alias` replaces the prefix of its location; `root` goes before the whole path.
         let alias = self.scopes.iter().rev().find_map(|scope| {
             Some((scope.get("alias")?.arg(0), uri.strip_prefix(last_arg(scope))?))
         });
@@ -292,32 +296,23 @@ impl<'a> Route<'a> {
     /// Replaces `$name` and `${name}`.
     pub(super) fn expand(&self, text: &str, ctx: &GuestContext<'_, '_>) -> String {
         let mut pieces = text.split('$');
-        let start = pieces.next().unwrap_or_default().to_owned();
-        pieces.fold(start, |expanded, piece| {
-            let end = piece
-                .find(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_')
-                .unwrap_or(piece.len());
-            let end =
-                if piece.starts_with(|letter: char| letter.is_ascii_digit()) { 1 } else { end };
-            let (name, rest) = piece
-                .strip_prefix('{')
-                .and_then(|it| it.split_once('}'))
-                .unwrap_or(piece.split_at(end));
-            if expanded.len() > EXPANSION_MAX {
-                expanded + rest
-            } else {
-                expanded + &format!("{:.EXPANSION_MAX$}", self.variable(name, ctx)) + rest
+        let mut expanded = pieces.next().unwrap_or_default().to_owned();
+        for piece in pieces {
+            let (name, rest) = split_variable(piece);
+            if expanded.len() <= EXPANSION_MAX {
+                expanded += &format!("{:.EXPANSION_MAX$}", self.variable(name, ctx));
             }
-        })
+            expanded += rest;
+        }
+        expanded
     }
 
     fn variable(&self, name: &str, ctx: &GuestContext<'_, '_>) -> String {
         if let Some(value) = self.state.variables.get(name) {
             return value.clone();
         }
-        let request = self.request;
-        let address = |ip: Option<IpAddr>| ip.map(|ip| ip.to_string()).unwrap_or_default();
 
+        let request = self.request;
         match name {
             "uri" => self.state.uri.clone(),
             "request_uri" => request.path.to_string(),
@@ -331,10 +326,14 @@ impl<'a> Route<'a> {
             "host" => host_name(request).into(),
             "hostname" => ctx.hostname().into(),
             "scheme" => if request.tls.is_some() { "https" } else { "http" }.into(),
-            "remote_addr" | "proxy_add_x_forwarded_for" => address(request.from),
-            "server_addr" => address(ctx.kernel.sandbox.config.ip),
+            "remote_addr" | "proxy_add_x_forwarded_for" => request.client_address(),
+            "server_addr" => {
+                ctx.kernel.sandbox.config.ip.map_or_else(String::new, |ip| ip.to_string())
+            }
             "server_port" => request.port.to_string(),
-            "server_name" => self.scopes[1].get("server_name").map_or("", |it| it.arg(0)).into(),
+            "server_name" => {
+                self.scopes[1].get("server_name").map_or("", |names| names.arg(0)).into()
+            }
             "time_local" => format_time(ctx.unix_millis(), "%d/%b/%Y:%H:%M:%S +0000"),
             _ => match name.split_once('_') {
                 Some(("http", header)) => {
@@ -348,6 +347,40 @@ impl<'a> Route<'a> {
             },
         }
     }
+}
+
+/// Among the servers of the port, an exact name wins, then a wildcard, then `default_server`, and
+/// last the first in the file.
+fn choose_server<'a>(config: &'a Config, request: &HttpRequest) -> Option<&'a Directive> {
+    let host = host_name(request);
+    let servers: Vec<&Directive> =
+        config.servers().filter(|server| ports(server).any(|port| port == request.port)).collect();
+
+    let exact =
+        servers.iter().find(|server| names(server).any(|name| name.eq_ignore_ascii_case(host)));
+    let wildcard = servers.iter().find(|server| {
+        names(server).filter_map(|name| name.strip_prefix('*')).any(|end| host.ends_with(end))
+    });
+    let default =
+        servers.iter().find(|server| listens_with(server, request.port, "default_server"));
+    exact.or(wildcard).or(default).or(servers.first()).copied()
+}
+
+fn names(server: &Directive) -> impl Iterator<Item = &String> {
+    server.all("server_name").flat_map(|directive| &directive.args)
+}
+
+/// Splits what follows a `$` into the name of a variable and the rest.
+fn split_variable(text: &str) -> (&str, &str) {
+    if let Some(braced) = text.strip_prefix('{').and_then(|text| text.split_once('}')) {
+        return braced;
+    }
+    // The number of a group is a single digit.
+    if text.starts_with(|letter: char| letter.is_ascii_digit()) {
+        return text.split_at(1);
+    }
+    let end = text.find(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_');
+    text.split_at(end.unwrap_or(text.len()))
 }
 
 pub(super) fn last_arg(directive: &Directive) -> &str {

@@ -59,11 +59,8 @@ pub(super) fn read(
         folder: file.rsplit_once('/').map_or("/", |(folder, _)| folder),
         files: Vec::new(),
     };
-    let mut all = reader.block(
-        &mut Lexer { rest: globals, file: "command line".into(), line: 1 },
-        false,
-        0,
-    )?;
+    let mut lexer = Lexer { rest: globals, file: "command line".into(), line: 1 };
+    let mut all = reader.block(&mut lexer, false, 0)?;
     all.extend(reader.file(file, None, 0)?);
     Ok((Directive { block: Some(all), ..Directive::default() }, reader.files))
 }
@@ -86,11 +83,9 @@ impl Reader<'_> {
             include.map(|include| include.error(&message)).unwrap_or(message)
         })?;
         self.files.push(file.to_owned());
-        self.block(
-            &mut Lexer { rest: &String::from_utf8_lossy(&bytes), file: file.into(), line: 1 },
-            false,
-            depth,
-        )
+
+        let text = String::from_utf8_lossy(&bytes);
+        self.block(&mut Lexer { rest: &text, file: file.into(), line: 1 }, false, depth)
     }
 
     fn block(
@@ -127,11 +122,13 @@ impl Reader<'_> {
                 }
                 (true, Some(';')) if directive.name == "include" => {
                     let pattern = path::absolute(self.folder, directive.arg(0));
-                    for file in if pattern.contains('*') {
+                    // A pattern may match nothing, but a plain name has to exist.
+                    let files = if pattern.contains('*') {
                         expand_path(self.view, "/", &pattern)
                     } else {
                         vec![pattern]
-                    } {
+                    };
+                    for file in files {
                         all.extend(self.file(&file, Some(&directive), depth + 1)?);
                     }
                 }
@@ -178,6 +175,7 @@ impl Lexer<'_> {
 
         let mut word = String::new();
         while let Some(letter) = self.peek() {
+            // A brace ends a word, except in `${name}`.
             if quote.is_none()
                 && (letter.is_whitespace()
                     || letter == ';'
@@ -188,7 +186,9 @@ impl Lexer<'_> {
             if self.take() == quote {
                 break;
             }
-            match (letter == '\\').then(|| self.take()).flatten() {
+
+            let escaped = if letter == '\\' { self.take() } else { None };
+            match escaped {
                 None => word.push(letter),
                 Some('n') => word.push('\n'),
                 Some('r') => word.push('\r'),

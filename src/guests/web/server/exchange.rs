@@ -9,6 +9,7 @@ use podlab_machine::http::{decode_path, split_target};
 /// Ends rules that double a path or a header again and again. Source: `LimitRequestLine` of httpd.
 const FIELD_MAX: usize = 8_190;
 
+/// What the rules have decided about a request.
 pub(super) enum Verdict<'s> {
     Respond(HttpResponse),
     Error(u16),
@@ -24,9 +25,12 @@ pub(super) struct Exchange {
     groups: Vec<String>,
 }
 
+/// Replaces a header, or removes it if `value` is empty.
 pub(super) fn set_header(headers: &mut Vec<(String, String)>, name: &str, value: &str) {
     headers.retain(|(other, _)| !other.eq_ignore_ascii_case(name));
-    headers.extend((!value.is_empty()).then(|| (name.to_owned(), format!("{value:.FIELD_MAX$}"))));
+    if !value.is_empty() {
+        headers.push((name.to_owned(), format!("{value:.FIELD_MAX$}")));
+    }
 }
 
 impl Exchange {
@@ -46,7 +50,7 @@ impl Exchange {
                 let Some(groups) = pattern.captures(&text) else { return false };
                 self.groups = groups
                     .iter()
-                    .map(|group| group.map_or("", |it| it.as_str()).to_owned())
+                    .map(|group| group.map_or("", |group| group.as_str()).to_owned())
                     .collect();
                 true
             }
@@ -75,15 +79,17 @@ impl Exchange {
                 self.response_headers.push((name.clone(), self.expand(text, ctx)))
             }
             Action::Each(rules) => {
-                return rules.iter().find_map(|Rule(when, action)| {
-                    self.holds(when, ctx).then(|| self.run(action, ctx))?
-                });
+                for Rule { condition, action } in rules {
+                    if self.holds(condition, ctx)
+                        && let Some(verdict) = self.run(action, ctx)
+                    {
+                        return Some(verdict);
+                    }
+                }
             }
             Action::First(rules) => {
-                return rules
-                    .iter()
-                    .find(|rule| self.holds(&rule.0, ctx))
-                    .and_then(|rule| self.run(&rule.1, ctx));
+                let rule = rules.iter().find(|rule| self.holds(&rule.condition, ctx))?;
+                return self.run(&rule.action, ctx);
             }
             Action::Respond(status, text) => {
                 return Some(Verdict::Respond(HttpResponse::text(*status, self.expand(text, ctx))));
@@ -106,17 +112,16 @@ impl Exchange {
 
     /// The query stays unless `target` has one.
     fn rewrite(&mut self, target: &str) {
-        let query = self
-            .request
-            .path
-            .find('?')
-            .filter(|_| !target.contains('?'))
-            .map_or("", |at| &self.request.path[at..]);
-        self.request.path =
-            format!("/{:.FIELD_MAX$}{query}", target.strip_prefix('/').unwrap_or(target)).into();
+        let query = match self.request.path.find('?') {
+            Some(at) if !target.contains('?') => &self.request.path[at..],
+            _ => "",
+        };
+        let path = target.strip_prefix('/').unwrap_or(target);
+        self.request.path = format!("/{path:.FIELD_MAX$}{query}").into();
     }
 
     fn file(&self, target: &str) -> String {
+        // `..` is resolved before the root is put in front, so it cannot lead out of the root.
         self.root.clone() + &path::absolute("/", &decode_path(split_target(target).0))
     }
 
@@ -170,7 +175,7 @@ impl Exchange {
                 .unwrap_or_default()
                 .to_lowercase(),
             Value::Header(name) => request.header(name).unwrap_or_default().to_owned(),
-            Value::Client => request.from.map(|ip| ip.to_string()).unwrap_or_default(),
+            Value::Client => request.client_address(),
             Value::Hostname => ctx.hostname().to_owned(),
             Value::Variable(name) => ctx.env().get(name).cloned().unwrap_or_default(),
             Value::Group(number) => self.groups.get(*number).cloned().unwrap_or_default(),

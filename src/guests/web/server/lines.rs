@@ -23,11 +23,17 @@ impl Line {
         self.words.first().map_or("", String::as_str)
     }
 
+    /// httpd ignores the case of directives.
+    pub(super) fn is_named(&self, name: &str) -> bool {
+        self.name().eq_ignore_ascii_case(name)
+    }
+
     pub(super) fn place(&self) -> String {
         format!("{}:{}", self.file, self.number)
     }
 }
 
+/// Splits a text into its lines that have words. A quoted word may span lines.
 pub(super) fn read(file: &str, text: &str, quotes: [char; 2]) -> Vec<Line> {
     let mut lines = Vec::new();
     let mut words = Vec::new();
@@ -38,13 +44,15 @@ pub(super) fn read(file: &str, text: &str, quotes: [char; 2]) -> Vec<Line> {
 
     while let Some(letter) = letters.next() {
         match letter {
+            // A backslash before a newline continues the line.
             '\\' => match letters.next_if(|next| matches!(next, '"' | ' ' | '\n')) {
                 Some('\n') => number += 1,
                 escaped => word.get_or_insert_default().push(escaped.unwrap_or(letter)),
             },
             _ if quote == Some(letter) => quote = None,
             _ if word.is_none() && quotes.contains(&letter) => {
-                (word, quote) = (Some(String::new()), Some(letter))
+                word = Some(String::new());
+                quote = Some(letter);
             }
             '#' if word.is_none() => while letters.next_if(|next| *next != '\n').is_some() {},
             _ if letter.is_whitespace() && (quote.is_none() || letters.peek().is_none()) => {
@@ -69,12 +77,18 @@ pub(super) fn read(file: &str, text: &str, quotes: [char; 2]) -> Vec<Line> {
 /// Replaces the names between `open` and `}`. A default may follow a name after `:` or `-`.
 pub(super) fn substitute(text: &str, open: &str, env: &Variables) -> String {
     let mut pieces = text.split(open);
-    let start = pieces.next().unwrap_or_default().to_owned();
-    pieces.fold(start, |done, piece| {
-        let Some((name, rest)) = piece.split_once('}') else { return done + open + piece };
+    let mut done = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        let Some((name, rest)) = piece.split_once('}') else {
+            done += open;
+            done += piece;
+            continue;
+        };
         let (name, default) = name.split_once([':', '-']).unwrap_or((name, ""));
-        done + env.get(name).map_or(default, String::as_str) + rest
-    })
+        done += env.get(name).map_or(default, String::as_str);
+        done += rest;
+    }
+    done
 }
 
 /// The word after one of `names`.

@@ -24,21 +24,29 @@ use podlab_guest_common::calls::Calls;
 use podlab_guest_common::connection::Received;
 use podlab_guest_common::server::{LATENCY, Started, fail, log_request, reset};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId};
+use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext, Reply};
 use podlab_machine::kernel::process::ExitStatus;
 use podlab_machine::kernel::run::Step;
 use podlab_machine::signal::Signal;
 use podlab_machine::{http, ready};
 
+/// What sets one server apart from the others.
 trait Dialect: Debug + Send + Sync {
-    /// The error is all that the program prints.
-    fn read(&self, args: &[&str], ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String>;
+    /// Reads the configuration. The error is all that the program prints.
+    fn read(&self, flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String>;
+
     /// What it prints if the command line only asks to check the configuration.
-    fn check_message(&self, args: &[&str]) -> Option<String>;
+    fn check_message(&self, flags: &Flags<'_>) -> Option<String>;
+
+    /// What it logs once it listens.
     fn ready_message(&self) -> &'static str;
+
     fn bind_error(&self, port: u16) -> String;
+
     fn error_page(&self, status: u16) -> HttpResponse;
-    /// `None` if there was no server to call.
+
+    /// The response after a failed call; `failure` is `None` if there was no server to call.
     fn proxy_error(&self, failure: Option<&Received>) -> HttpResponse {
         self.error_page(match failure {
             Some(Received::TimedOut) => 504,
@@ -46,20 +54,29 @@ trait Dialect: Debug + Send + Sync {
             _ => 503,
         })
     }
+
     fn reloads_on(&self, signal: Signal) -> bool;
 }
 
 #[derive(Clone, Debug)]
 struct WebServer {
     dialect: &'static dyn Dialect,
-    active: Option<(Arc<Settings>, Balancer)>,
+    active: Option<Loaded>,
     /// A configuration whose names are being resolved.
-    loading: Option<(Arc<Settings>, Balancer)>,
+    loading: Option<Loaded>,
     must_load: bool,
     exit_at: Option<SimTime>,
     calls: Calls<Client>,
 }
 
+/// A configuration, with the state that a reload starts afresh.
+#[derive(Clone, Debug)]
+struct Loaded {
+    settings: Arc<Settings>,
+    balancer: Balancer,
+}
+
+/// A request that has yet to be answered.
 #[derive(Clone, Debug)]
 struct Client {
     socket: SocketId,
@@ -79,29 +96,27 @@ fn start(dialect: &'static dyn Dialect) -> Started {
     }))
 }
 
-/// `--name=value` counts as two.
-fn arguments(argv: &[String]) -> Vec<&str> {
-    argv[1..]
-        .iter()
-        .flat_map(|arg| arg.splitn(if arg.starts_with("--") { 2 } else { 1 }, '='))
-        .collect()
-}
-
 impl Guest for WebServer {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
-        let resolving_until = ready!(self.load(ctx).or_else(|message| {
-            self.loading = None;
-            let code = fail(&message, ctx);
-            // After a failed reload the old configuration stays.
-            self.active.as_ref().map(|_| None).ok_or(code)
-        }));
+        let resolving_until = match self.load(ctx) {
+            Ok(until) => until,
+            Err(message) => {
+                self.loading = None;
+                let status = fail(&message, ctx);
+                // After a failed reload the old configuration stays.
+                if self.active.is_none() {
+                    return Step::Exit(status);
+                }
+                None
+            }
+        };
 
         if let Some(loaded) = self.loading.take_if(|_| resolving_until.is_none()) {
-            if let Some(message) = self.dialect.check_message(&arguments(&ctx.argv())) {
+            if let Some(message) = self.dialect.check_message(&Flags::scan(&ctx.argv()[1..])) {
                 ctx.println(&message);
                 return Step::exit(0);
             }
-            ready!(self.activate(&loaded.0, ctx));
+            ready!(self.activate(&loaded.settings, ctx));
             self.active = Some(loaded);
         }
 
@@ -115,19 +130,11 @@ impl Guest for WebServer {
             return Step::exit(0);
         }
 
-        let (next_check, changes) = self
+        let next_check = self
             .active
             .as_mut()
-            .map(|(settings, balancer)| balancer.run_checks(settings, ctx))
-            .unwrap_or_default();
-        changes.iter().for_each(|line| ctx.eprintln(line));
-
-        Step::until(
-            [resolving_until, next_check, self.calls.deadline, self.exit_at]
-                .into_iter()
-                .flatten()
-                .min(),
-        )
+            .and_then(|Loaded { settings, balancer }| balancer.run_checks(settings, ctx));
+        Step::until_earliest(&[resolving_until, next_check, self.calls.deadline, self.exit_at])
     }
 
     fn serve(
@@ -136,18 +143,18 @@ impl Guest for WebServer {
         request: &HttpRequest,
         ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
-        let (settings, balancer) = self.active.as_mut()?;
+        let Loaded { settings, balancer } = self.active.as_mut()?;
         let mut exchange = Exchange::new(request);
         let site = settings
             .sites
             .iter()
-            .find(|site| site.port == request.port && exchange.holds(&site.rule.0, ctx));
+            .find(|site| site.port == request.port && exchange.holds(&site.rule.condition, ctx));
         let is_tcp = site.is_some_and(|site| site.is_tcp);
         if !is_tcp && !http::is_http(request) {
             return Some((http::bad_request(), LATENCY));
         }
 
-        let verdict = site.and_then(|site| exchange.run(&site.rule.1, ctx));
+        let verdict = site.and_then(|site| exchange.run(&site.rule.action, ctx));
         let client = Client {
             socket,
             request: request.clone(),
@@ -161,19 +168,15 @@ impl Guest for WebServer {
             Some(Verdict::Respond(response)) => Ok(response),
             Some(Verdict::Error(status)) => Ok(self.dialect.error_page(status)),
             Some(Verdict::Exit) => {
+                // It exits only after the response has gone out.
                 self.exit_at = Some(ctx.now() + LATENCY * 2);
                 Ok(HttpResponse::text(200, "OK\n"))
             }
             Some(Verdict::Proxy(pools)) => match balancer.choose(pools, settings) {
                 Some((pool, member)) => {
                     let outgoing = HttpRequest { port: member.port, ..exchange.request };
-                    self.calls.start(
-                        &balancer.addresses.target(&member.host),
-                        outgoing,
-                        pool.timeout,
-                        client,
-                        ctx,
-                    );
+                    let server = balancer.addresses.target(&member.host);
+                    self.calls.start(&server, outgoing, pool.timeout, client, ctx);
                     return None;
                 }
                 None => Err(None),
@@ -196,14 +199,13 @@ impl WebServer {
     /// Returns the deadline of the name that is being resolved, if any.
     fn load(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<Option<SimTime>, String> {
         if self.loading.is_none() && std::mem::take(&mut self.must_load) {
-            self.loading = Some((
-                self.dialect.read(&arguments(&ctx.argv()), ctx)?.into(),
-                Balancer::default(),
-            ));
+            let settings = self.dialect.read(&Flags::scan(&ctx.argv()[1..]), ctx)?;
+            self.loading =
+                Some(Loaded { settings: settings.into(), balancer: Balancer::default() });
         }
-        self.loading.as_mut().map_or(Ok(None), |(settings, balancer)| {
-            balancer.addresses.resolve(&settings.hosts, ctx)
-        })
+
+        let Some(Loaded { settings, balancer }) = &mut self.loading else { return Ok(None) };
+        balancer.addresses.resolve(&settings.hosts, ctx)
     }
 
     fn activate(
@@ -214,6 +216,7 @@ impl WebServer {
         let ports: Vec<_> =
             settings.sites.iter().map(|site| (site.port, site.is_loopback)).collect();
         ctx.set_listeners(&ports).map_err(|(port, _)| fail(&self.dialect.bind_error(port), ctx))?;
+
         if !settings.not_modelled.is_empty() {
             let names: Vec<&str> = settings.not_modelled.iter().map(String::as_str).collect();
             ctx.note_not_modelled(&format!(
@@ -231,17 +234,20 @@ impl WebServer {
         result: Result<HttpResponse, Option<Received>>,
         ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
+        // A TCP proxy has no error pages; all it can do is close the connection.
         if client.is_tcp {
-            return result
-                .map_or_else(|_| reset(client.socket, ctx), |response| Some((response, LATENCY)));
+            return match result {
+                Ok(response) => Some((response, LATENCY)),
+                Err(_) => reset(client.socket, ctx),
+            };
         }
+
         let mut response =
             result.unwrap_or_else(|failure| self.dialect.proxy_error(failure.as_ref()));
-        client
-            .response_headers
-            .iter()
-            .for_each(|(name, value)| set_header(&mut response.headers, name, value));
-        if self.active.as_ref().is_some_and(|(settings, _)| settings.logs_requests) {
+        for (name, value) in &client.response_headers {
+            set_header(&mut response.headers, name, value);
+        }
+        if self.active.as_ref().is_some_and(|loaded| loaded.settings.logs_requests) {
             log_request(&client.request, response.status, ctx);
         }
         Some((response, LATENCY))

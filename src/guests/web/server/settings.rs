@@ -28,7 +28,10 @@ pub(super) struct Site {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Rule(pub(super) Condition, pub(super) Action);
+pub(super) struct Rule {
+    pub(super) condition: Condition,
+    pub(super) action: Action,
+}
 
 #[derive(Clone, Debug)]
 pub(super) enum Condition {
@@ -49,6 +52,7 @@ pub(super) const NEVER: Condition = Condition::Any(Vec::new());
 pub(super) enum Action {
     /// In order, until one answers.
     Each(Vec<Rule>),
+    /// Only the first rule that applies, whether it answers or not.
     First(Vec<Rule>),
     Rewrite(Text),
     Root(String),
@@ -68,9 +72,11 @@ pub(super) enum Action {
     Exit,
 }
 
+/// A text with placeholders, which are filled in for each request.
 #[derive(Clone, Debug)]
 pub(super) struct Text(pub(super) Vec<Value>);
 
+/// A part of a [`Text`], or what a [`Condition`] tests.
 #[derive(Clone, Debug)]
 pub(super) enum Value {
     Literal(String),
@@ -88,6 +94,7 @@ pub(super) enum Value {
     Group(usize),
 }
 
+/// Servers that take turns: a backend of HAProxy, a cluster of Envoy.
 #[derive(Clone, Debug)]
 pub(super) struct Pool {
     pub(super) members: Vec<Member>,
@@ -104,6 +111,7 @@ pub(super) struct Member {
     pub(super) check: Option<Check>,
 }
 
+/// An active health check.
 #[derive(Clone, Debug)]
 pub(super) struct Check {
     /// `None` only connects.
@@ -115,19 +123,18 @@ pub(super) struct Check {
 }
 
 impl Settings {
+    /// Notes something that podlab does not model, to tell the user.
     pub(super) fn leave_out(&mut self, directive: &str) {
         self.not_modelled.insert(directive.to_owned());
     }
 
-    /// A pattern that podlab cannot match never does.
+    /// A pattern that podlab cannot compile never matches.
     pub(super) fn regex(&mut self, value: Value, pattern: &str) -> Condition {
-        Regex::new(pattern).map_or_else(
-            |_| {
-                self.leave_out(&format!("the pattern {pattern:.80}"));
-                NEVER
-            },
-            |regex| Condition::Matches(value, regex),
-        )
+        let Ok(regex) = Regex::new(pattern) else {
+            self.leave_out(&format!("the pattern {pattern:.80}"));
+            return NEVER;
+        };
+        Condition::Matches(value, regex)
     }
 
     /// Each `*` is a group that matches any text.
@@ -141,7 +148,10 @@ impl Settings {
 
     /// Applies to paths with the prefix `from`, and replaces it.
     pub(super) fn replace_prefix(&mut self, from: &str, to: &str) -> Rule {
-        Rule(self.glob(Value::Path, &format!("{from}*")), Action::Rewrite(Text::before_rest(to)))
+        Rule::new(
+            self.glob(Value::Path, &format!("{from}*")),
+            Action::Rewrite(Text::before_rest(to)),
+        )
     }
 
     /// For a pool that has no name.
@@ -149,6 +159,12 @@ impl Settings {
         let name = self.pools.len().to_string();
         self.pools.insert(name.clone(), pool);
         Action::Proxy(vec![(name, 1)])
+    }
+}
+
+impl Rule {
+    pub(super) fn new(condition: Condition, action: Action) -> Self {
+        Self { condition, action }
     }
 }
 
@@ -160,7 +176,7 @@ impl Condition {
 
 impl Action {
     pub(super) fn all(actions: impl IntoIterator<Item = Self>) -> Self {
-        Self::Each(actions.into_iter().map(|action| Rule(ALWAYS, action)).collect())
+        Self::Each(actions.into_iter().map(|action| Rule::new(ALWAYS, action)).collect())
     }
 }
 
@@ -182,7 +198,7 @@ impl Text {
         Self(vec![Value::Literal(text.to_owned())])
     }
 
-    /// Followed by the first group.
+    /// `text`, followed by the first group of the last match, which is what came after a prefix.
     pub(super) fn before_rest(text: &str) -> Self {
         Self(vec![Value::Literal(text.to_owned()), Value::Group(1)])
     }
@@ -198,20 +214,10 @@ impl Text {
         let mut values = Vec::new();
         while let Some(first) = rest.chars().next() {
             let after = &rest[first.len_utf8()..];
-            let named = || {
-                let inner = rest.strip_prefix(open)?;
-                let (name, after) = inner.split_at(inner.find([close, first])?);
-                Some((value_of(name)?, after.strip_prefix(close)?))
-            };
-            let numbered = || {
-                Some((
-                    Value::Group(after.get(..1).filter(|_| Some(first) == group)?.parse().ok()?),
-                    &after[1..],
-                ))
-            };
+            let (value, after) = placeholder(rest, open, close, value_of)
+                .or_else(|| group_number(rest, group?))
+                .unwrap_or((Value::Literal(first.into()), after));
 
-            let (value, after) =
-                named().or_else(numbered).unwrap_or((Value::Literal(first.into()), after));
             match (values.last_mut(), value) {
                 (Some(Value::Literal(text)), Value::Literal(more)) => *text += &more,
                 (_, value) => values.push(value),
@@ -220,4 +226,23 @@ impl Text {
         }
         Self(values)
     }
+}
+
+/// The known placeholder at the start of `text`, and what follows it.
+fn placeholder<'t>(
+    text: &'t str,
+    open: &str,
+    close: char,
+    value_of: fn(&str) -> Option<Value>,
+) -> Option<(Value, &'t str)> {
+    let inner = text.strip_prefix(open)?;
+    // The search stops at the next opening, so that a text full of them is read in linear time.
+    let (name, after) = inner.split_at(inner.find([close, open.chars().next()?])?);
+    Some((value_of(name)?, after.strip_prefix(close)?))
+}
+
+/// The reference to a group at the start of `text`, such as `$1`, and what follows it.
+fn group_number(text: &str, mark: char) -> Option<(Value, &str)> {
+    let (digit, after) = text.strip_prefix(mark)?.split_at_checked(1)?;
+    Some((Value::Group(digit.parse().ok()?), after))
 }

@@ -54,14 +54,50 @@ fn rank(line: &Line) -> Option<usize> {
 
 /// The arguments of a line of the block.
 fn option<'l>(line: &'l Line, name: &str) -> &'l [String] {
-    line.block.iter().find(|it| it.name() == name).map_or(&[], |it| &it.words[1..])
+    line.block.iter().find(|inner| inner.name() == name).map_or(&[], |inner| &inner.words[1..])
 }
 
 fn header(words: &[&str], action: fn(String, Text) -> Action) -> Option<Action> {
-    Some(action(
-        words.first()?.trim_start_matches(['+', '-', '?', '>']).to_owned(),
-        text(words.get(1).unwrap_or(&"")),
-    ))
+    let name = words.first()?.trim_start_matches(['+', '-', '?', '>']);
+    Some(action(name.to_owned(), text(words.get(1).unwrap_or(&""))))
+}
+
+/// The lines of the snippet that `line` imports, or else the line itself.
+fn imported<'l>(line: &'l Line, snippets: &'l [Line]) -> &'l [Line] {
+    let snippet = snippets
+        .iter()
+        .find(|snippet| line.words() == ["import", snippet.name().trim_matches(['(', ')'])]);
+    snippet.map_or(std::slice::from_ref(line), |snippet| &snippet.block)
+}
+
+/// Among lines of one directive, longer paths go first, then named matchers, then lines without
+/// one.
+fn precision(line: &Line) -> usize {
+    match line.words.get(1) {
+        Some(path) if path.starts_with('/') => path.len() + 1,
+        Some(name) if name.starts_with('@') => 1,
+        _ => 0,
+    }
+}
+
+/// An argument of `try_files`: the request is rewritten to it if it exists.
+fn try_file(file: &str) -> Rule {
+    let exists = if file.ends_with('/') {
+        Condition::FolderExists(text(file))
+    } else {
+        Condition::FileExists(text(file))
+    };
+    Rule::new(exists, Action::Rewrite(text(file)))
+}
+
+fn file_server(line: &Line, args: &[&str]) -> Action {
+    let indexes = match option(line, "index") {
+        [] => vec!["index.html".into(), "index.txt".into()],
+        named => named.to_vec(),
+    };
+    let is_browsable = !args.is_empty() || line.block.iter().any(|inner| inner.name() == "browse");
+    let files = Action::Files { indexes, unlisted: (!is_browsable).then_some(404) };
+    Action::all(option(line, "root").iter().cloned().map(Action::Root).chain([files]))
 }
 
 impl<'a> Reader<'a> {
@@ -72,17 +108,8 @@ impl<'a> Reader<'a> {
     pub(super) fn block(&mut self, block: &[Line], is_sorted: bool) -> Result<Action, String> {
         // Snippets are imported only by the site itself, so that none can import itself.
         let snippets = std::mem::take(&mut self.snippets);
-        let imported = |line: &Line| {
-            snippets
-                .iter()
-                .find(|it| line.words() == ["import", it.name().trim_matches(['(', ')'])])
-        };
-
         let mut lines = Vec::new();
-        for line in block
-            .iter()
-            .flat_map(|line| imported(line).map_or(std::slice::from_ref(line), |it| &it.block))
-        {
+        for line in block.iter().flat_map(|line| imported(line, snippets)) {
             match line.name() {
                 name if name.starts_with('@') => {
                     let matcher = self.matcher(&line.words()[1..], &line.block);
@@ -96,33 +123,23 @@ impl<'a> Reader<'a> {
         }
 
         if is_sorted {
-            let precision = |word: &String| {
-                if word.starts_with('/') {
-                    word.len() + 1
-                } else {
-                    usize::from(word.starts_with('@'))
-                }
-            };
-            lines.stable_sort_by_key(|line| {
-                (rank(line), Reverse(line.words.get(1).map_or(0, precision)))
-            });
+            lines.stable_sort_by_key(|line| (rank(line), Reverse(precision(line))));
         }
 
-        let groups = lines.chunk_by(|one, other| rank(one) == rank(other)).map(|group| {
-            let rules = group.iter().map(|line| {
-                self.rule(line).map_err(|text| {
+        let mut groups = Vec::new();
+        for group in lines.chunk_by(|one, other| rank(one) == rank(other)) {
+            let mut rules = Vec::new();
+            for line in group {
+                rules.push(self.rule(line).map_err(|text| {
                     format!("parsing caddyfile tokens for '{}': {text}", line.name())
-                })
-            });
-            rules.collect::<Result<_, _>>().map(
-                if is_among(group[0].name(), "handle handle_path rewrite root") {
-                    Action::First
-                } else {
-                    Action::Each
-                },
-            )
-        });
-        groups.collect::<Result<Vec<_>, _>>().map(Action::all)
+                })?);
+            }
+
+            // Of these directives only the first that matches applies.
+            let is_exclusive = is_among(group[0].name(), "handle handle_path rewrite root");
+            groups.push(if is_exclusive { Action::First(rules) } else { Action::Each(rules) });
+        }
+        Ok(Action::all(groups))
     }
 
     fn matcher(&mut self, words: &[&str], block: &[Line]) -> Condition {
@@ -148,14 +165,12 @@ impl<'a> Reader<'a> {
     fn rule(&mut self, line: &Line) -> Result<Rule, String> {
         let words = line.words();
         let (when, args) = match &words[..] {
+            // Their arguments look like a path matcher, but are none.
             ["try_files", ..] | ["root" | "rewrite", _] => (ALWAYS, &words[1..]),
-            [_, name, args @ ..] if name.starts_with('@') => (
-                self.matchers
-                    .get(*name)
-                    .ok_or_else(|| format!("unrecognized matcher name: {name}"))?
-                    .clone(),
-                args,
-            ),
+            [_, name, args @ ..] if name.starts_with('@') => match self.matchers.get(*name) {
+                Some(matcher) => (matcher.clone(), args),
+                None => return Err(format!("unrecognized matcher name: {name}")),
+            },
             [_, path, args @ ..] if path.starts_with('/') || *path == "*" => {
                 (self.settings.glob(Value::Path, path), args)
             }
@@ -164,23 +179,22 @@ impl<'a> Reader<'a> {
 
         let action = match line.name() {
             "handle" | "route" => self.block(&line.block, line.name() == "handle")?,
-            "handle_path" => Action::all([Action::Rewrite(Text::before_rest("")), self.block(&line.block, true)?]),
-            _ => self.action(line, args).ok_or_else(|| {
-                format!(
-                    "{} - Error during parsing: Wrong argument count or unexpected line ending after '{}'",
-                    line.place(),
-                    words[words.len() - 1]
-                )
-            })?,
+            "handle_path" => {
+                let strip_prefix = Action::Rewrite(Text::before_rest(""));
+                Action::all([strip_prefix, self.block(&line.block, true)?])
+            }
+            _ => self.action(line, args).ok_or_else(|| wrong_arguments(line))?,
         };
-        Ok(Rule(when, action))
+        Ok(Rule::new(when, action))
     }
 
     fn action(&mut self, line: &Line, args: &[&str]) -> Option<Action> {
         Some(match (line.name(), args) {
             ("root", [folder]) => Action::Root((*folder).into()),
             ("header", []) => Action::all(
-                line.block.iter().filter_map(|it| header(&it.words(), Action::ResponseHeader)),
+                line.block
+                    .iter()
+                    .filter_map(|inner| header(&inner.words(), Action::ResponseHeader)),
             ),
             ("header", _) => header(args, Action::ResponseHeader)?,
             ("request_header", _) => header(args, Action::RequestHeader)?,
@@ -195,22 +209,10 @@ impl<'a> Reader<'a> {
                 self.settings.leave_out(&format!("uri {other}"));
                 Action::all([])
             }
-            ("try_files", [_, ..]) => {
-                let exists = |file: &str| {
-                    if file.ends_with('/') {
-                        Condition::FolderExists(text(file))
-                    } else {
-                        Condition::FileExists(text(file))
-                    }
-                };
-                Action::First(
-                    args.iter()
-                        .map(|file| Rule(exists(file), Action::Rewrite(text(file))))
-                        .collect(),
-                )
-            }
+            ("try_files", [_, ..]) => Action::First(args.iter().copied().map(try_file).collect()),
             ("error", [.., last]) => Action::Error(last.parse().unwrap_or(500)),
             ("respond", [body, status]) => Action::Respond(status.parse().ok()?, text(body)),
+            // A single argument is the body, unless it looks like a status.
             ("respond", [body]) if body.len() != 3 || body.parse::<u16>().is_err() => {
                 Action::Respond(200, text(body))
             }
@@ -219,21 +221,7 @@ impl<'a> Reader<'a> {
                 text(&option(line, "body").concat()),
             ),
             ("reverse_proxy", _) => self.reverse_proxy(line, args)?,
-            ("file_server", [] | ["browse"]) => {
-                let indexes = Some(option(line, "index").to_vec())
-                    .filter(|it| !it.is_empty())
-                    .unwrap_or_else(|| vec!["index.html".into(), "index.txt".into()]);
-                let unlisted = (args.is_empty()
-                    && line.block.iter().all(|it| it.name() != "browse"))
-                .then_some(404);
-                Action::all(
-                    option(line, "root")
-                        .iter()
-                        .cloned()
-                        .map(Action::Root)
-                        .chain([Action::Files { indexes, unlisted }]),
-                )
-            }
+            ("file_server", [] | ["browse"]) => file_server(line, args),
             _ => return None,
         })
     }
@@ -248,17 +236,6 @@ impl<'a> Reader<'a> {
             rise: 1,
         });
 
-        let members =
-            args.iter().copied().chain(option(line, "to").iter().map(String::as_str)).map(
-                |address| {
-                    let (host, port, ..) = split_url(address).ok()?;
-                    Some(Member {
-                        check: check.clone(),
-                        ..Member::new(if host.is_empty() { "localhost" } else { &host }, port)
-                    })
-                },
-            );
-
         let mut actions =
             vec![Action::RequestHeader("X-Forwarded-For".into(), text("{remote_host}"))];
         for inner in &line.block {
@@ -272,10 +249,22 @@ impl<'a> Reader<'a> {
             }
         }
 
-        actions.push(
-            self.settings
-                .proxy_to(Pool { members: members.collect::<Option<_>>()?, timeout: TIMEOUT }),
-        );
+        let mut members = Vec::new();
+        for address in args.iter().copied().chain(option(line, "to").iter().map(String::as_str)) {
+            let (host, port, ..) = split_url(address).ok()?;
+            let host = if host.is_empty() { "localhost" } else { &host };
+            members.push(Member { check: check.clone(), ..Member::new(host, port) });
+        }
+
+        actions.push(self.settings.proxy_to(Pool { members, timeout: TIMEOUT }));
         Some(Action::all(actions))
     }
+}
+
+fn wrong_arguments(line: &Line) -> String {
+    let last = line.words.last().map_or("", String::as_str);
+    format!(
+        "{} - Error during parsing: Wrong argument count or unexpected line ending after '{last}'",
+        line.place()
+    )
 }

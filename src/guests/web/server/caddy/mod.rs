@@ -5,15 +5,19 @@ mod directives;
 
 use self::directives::Reader;
 use super::Dialect;
-use super::lines::{self, DEPTH_MAX, Line, after};
+use super::lines::{self, DEPTH_MAX, Line};
 use super::settings::{ALWAYS, Condition, Rule, Settings, Site, Value};
 use crate::addresses::is_loopback;
 use podlab_engine::Sort;
 use podlab_guest_common::connection::Received;
 use podlab_guest_common::server::Started;
 use podlab_machine::cri::HttpResponse;
+use podlab_machine::flags::Flags;
 use podlab_machine::guest::GuestContext;
 use podlab_machine::signal::Signal;
+
+const USAGE: &str =
+    "podlab models of caddy only run, validate, reload, stop, file-server and reverse-proxy";
 
 #[derive(Debug)]
 struct Caddy;
@@ -23,35 +27,28 @@ pub fn start() -> Started {
 }
 
 impl Dialect for Caddy {
-    fn read(&self, args: &[&str], ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String> {
-        let option = |name, default| after(args, &[name]).unwrap_or(default);
-        let file = after(args, &["--config", "-c"]).unwrap_or("Caddyfile");
-        let text = match args.first().copied() {
-            _ if file.ends_with(".json") => {
-                return Err("podlab reads only a Caddyfile, not JSON".into());
-            }
+    fn read(&self, flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String> {
+        let file = flags.first(&["--config", "-c"]).unwrap_or("Caddyfile");
+        if file.ends_with(".json") {
+            return Err("podlab reads only a Caddyfile, not JSON".into());
+        }
+
+        // The commands that need no file are turned into the Caddyfile that does the same.
+        let text = match flags.subcommand() {
             Some("run" | "validate") => ctx.read_text(file).map_err(|error| {
-                format!(
-                    "Error: reading config file: open {file}: {}",
-                    error.to_string().to_lowercase()
-                )
+                format!("Error: reading config file: open {file}: {}", error.go_message())
             })?,
             Some("file-server") => {
-                let browse = if args.contains(&"--browse") { "browse" } else { "" };
-                format!(
-                    "{}\nroot * {}\nfile_server {browse}",
-                    option("--listen", ":80"),
-                    option("--root", ".")
-                )
+                let address = flags.first(&["--listen"]).unwrap_or(":80");
+                let root = flags.first(&["--root"]).unwrap_or(".");
+                let browse = if flags.has("--browse") { "browse" } else { "" };
+                format!("{address}\nroot * {root}\nfile_server {browse}")
             }
             Some("reverse-proxy") => {
-                format!("{}\nreverse_proxy {}", option("--from", "localhost"), option("--to", ""))
+                let from = flags.first(&["--from"]).unwrap_or("localhost");
+                format!("{from}\nreverse_proxy {}", flags.first(&["--to"]).unwrap_or(""))
             }
-            _ => {
-                return Err(
-                    "podlab models of caddy only run, validate, reload, stop, file-server and reverse-proxy".into()
-                );
-            }
+            _ => return Err(USAGE.into()),
         };
 
         let lines = lines::read(file, &lines::substitute(&text, "{$", &ctx.env()), ['"', '`']);
@@ -60,8 +57,8 @@ impl Dialect for Caddy {
             .map_err(|text| format!("Error: adapting config using caddyfile: {text}"))
     }
 
-    fn check_message(&self, args: &[&str]) -> Option<String> {
-        args.starts_with(&["validate"]).then(|| "Valid configuration".into())
+    fn check_message(&self, flags: &Flags<'_>) -> Option<String> {
+        (flags.subcommand() == Some("validate")).then(|| "Valid configuration".into())
     }
 
     fn ready_message(&self) -> &'static str {
@@ -87,6 +84,7 @@ impl Dialect for Caddy {
     }
 }
 
+/// Moves the lines between braces into the block of the line that opens them.
 fn nest(lines: Vec<Line>) -> Result<Vec<Line>, String> {
     let unclosed = lines.last().map(|last| {
         format!(
@@ -117,17 +115,20 @@ fn nest(lines: Vec<Line>) -> Result<Vec<Line>, String> {
         open.last_mut().map_or(&mut top, |parent| &mut parent.block).push(line);
     }
 
-    unclosed.filter(|_| !open.is_empty()).map_or(Ok(top), Err)
+    match unclosed {
+        Some(error) if !open.is_empty() => Err(error),
+        _ => Ok(top),
+    }
 }
 
 fn parse(blocks: Vec<Line>) -> Result<Settings, String> {
     // The block without a name holds the global options.
     let (snippets, mut sites): (Vec<_>, Vec<_>) = blocks
         .into_iter()
-        .filter(|it| !it.words.is_empty())
-        .partition(|it| it.name().starts_with('('));
+        .filter(|block| !block.words.is_empty())
+        .partition(|block| block.name().starts_with('('));
     let mut settings = Settings::default();
-    if sites.extract_if(.., |it| it.name() == "import").count() > 0 {
+    if sites.extract_if(.., |site| site.name() == "import").count() > 0 {
         settings.leave_out("import");
     }
 
@@ -142,20 +143,10 @@ fn parse(blocks: Vec<Line>) -> Result<Settings, String> {
             .block
             .iter()
             .any(|line| matches!(line.words()[..], ["bind", address] if is_loopback(address)));
-        for address in
-            site.words.iter().flat_map(|word| word.split(',')).filter(|it| !it.is_empty())
-        {
-            let (scheme, place) = address
-                .trim_end_matches('/')
-                .split_once(":/")
-                .map_or(("", address), |(scheme, place)| (scheme, place.trim_matches('/')));
-            let (host, port) = if address == "http://" {
-                ("", "80")
-            } else {
-                place
-                    .split_once(':')
-                    .unwrap_or((place, if scheme == "http" { "80" } else { "443" }))
-            };
+
+        let addresses = site.words.iter().flat_map(|word| word.split(','));
+        for address in addresses.filter(|address| !address.is_empty()) {
+            let Address { scheme, host, port } = Address::split(address);
             let port = port.parse().map_err(|_| format!("parsing key: invalid port '{port}'"))?;
             if scheme != "http" && port != 80 && !host.is_empty() {
                 settings.leave_out(&format!("HTTPS for {host}"));
@@ -166,12 +157,38 @@ fn parse(blocks: Vec<Line>) -> Result<Settings, String> {
                 port,
                 is_loopback,
                 is_tcp: false,
-                rule: Rule(when, action.clone()),
+                rule: Rule::new(when, action.clone()),
             });
         }
     }
 
     // Sites with a host name come before those that take any.
-    settings.sites.stable_sort_by_key(|site| !matches!(site.rule.0, Condition::Matches(..)));
+    settings
+        .sites
+        .stable_sort_by_key(|site| !matches!(site.rule.condition, Condition::Matches(..)));
     Ok(settings)
+}
+
+/// The address of a site. Scheme and host may be empty.
+struct Address<'a> {
+    scheme: &'a str,
+    host: &'a str,
+    port: &'a str,
+}
+
+impl<'a> Address<'a> {
+    fn split(address: &'a str) -> Self {
+        if address == "http://" {
+            return Self { scheme: "", host: "", port: "80" };
+        }
+
+        let (scheme, place) = match address.trim_end_matches('/').split_once(":/") {
+            Some((scheme, place)) => (scheme, place.trim_matches('/')),
+            None => ("", address),
+        };
+        // Caddy serves HTTPS unless it is told otherwise.
+        let usual_port = if scheme == "http" { "80" } else { "443" };
+        let (host, port) = place.split_once(':').unwrap_or((place, usual_port));
+        Self { scheme, host, port }
+    }
 }

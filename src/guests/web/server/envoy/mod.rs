@@ -7,13 +7,14 @@ use std::net::IpAddr;
 use serde_json::Value as Json;
 
 use super::Dialect;
-use super::lines::{after, is_among};
+use super::lines::is_among;
 use super::settings::{ALWAYS, Action, Check, Member, Pool, Rule, Settings, Site, Text, Value};
 use crate::addresses::is_loopback;
 use podlab_engine::SimDuration;
 use podlab_guest_common::connection::Received;
 use podlab_guest_common::server::Started;
 use podlab_machine::cri::HttpResponse;
+use podlab_machine::flags::Flags;
 use podlab_machine::guest::GuestContext;
 use podlab_machine::image::spec::parse_duration;
 use podlab_machine::signal::Signal;
@@ -28,42 +29,37 @@ pub fn start() -> Started {
     super::start(&Envoy)
 }
 
-fn config_path<'a>(args: &[&'a str]) -> &'a str {
-    after(args, &["-c", "--config-path"]).unwrap_or_default()
+fn config_path<'a>(flags: &Flags<'a>) -> &'a str {
+    flags.first(&["-c", "--config-path"]).unwrap_or("")
+}
+
+fn read_bootstrap(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String> {
+    let file = config_path(flags);
+    let text = if file.is_empty() {
+        let missing = "At least one of --config-path or --config-yaml or Options::configProto() should be non-empty";
+        flags.first(&["--config-yaml"]).ok_or(missing)?.to_owned()
+    } else {
+        ctx.read_text(file).map_err(|_| format!("Invalid path: {file}"))?
+    };
+
+    let documents = podlab_model::yaml::read(file, &text).map_err(|error| error.to_string())?;
+    match documents.first() {
+        Some(document) if document.value.is_object() => parse(&document.value),
+        _ => Err("Unable to convert YAML as JSON".into()),
+    }
 }
 
 impl Dialect for Envoy {
-    fn read(&self, args: &[&str], ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String> {
-        let file = config_path(args);
-        let text = match (file, after(args, &["--config-yaml"])) {
-            ("", Some(inline)) => Ok(inline.to_owned()),
-            ("", None) => {
-                Err("At least one of --config-path or --config-yaml or Options::configProto() should be non-empty"
-                    .to_owned())
-            }
-            _ => ctx.read_text(file).map_err(|_| format!("Invalid path: {file}")),
-        };
-
-        let documents = text.and_then(|text| {
-            podlab_model::yaml::read(file, &text).map_err(|error| error.to_string())
-        });
-        let settings = documents.and_then(|all| {
-            parse(
-                &all.first()
-                    .filter(|it| it.value.is_object())
-                    .ok_or("Unable to convert YAML as JSON")?
-                    .value,
-            )
-        });
-
-        settings.map_err(|text| {
+    fn read(&self, flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String> {
+        let file = config_path(flags);
+        read_bootstrap(flags, ctx).map_err(|text| {
             format!("[critical][main] error initializing configuration '{file}': {text}\n[info][main] exiting")
         })
     }
 
-    fn check_message(&self, args: &[&str]) -> Option<String> {
-        (after(args, &["--mode"]) == Some("validate"))
-            .then(|| format!("configuration '{}' OK", config_path(args)))
+    fn check_message(&self, flags: &Flags<'_>) -> Option<String> {
+        let is_check = flags.first(&["--mode"]) == Some("validate");
+        is_check.then(|| format!("configuration '{}' OK", config_path(flags)))
     }
 
     fn ready_message(&self) -> &'static str {
@@ -109,6 +105,7 @@ fn list(value: &Json) -> &[Json] {
     }
 }
 
+/// An absent field is the empty string, as in protobuf.
 fn string(value: &Json) -> &str {
     value.as_str().unwrap_or_default()
 }
@@ -119,12 +116,11 @@ fn number<T: TryFrom<u64>>(value: &Json) -> Option<T> {
 
 /// podlab does not have Envoy's schema, so a field that it does not know is reported, not refused.
 fn note_other_fields(object: &Json, known: &str, settings: &mut Settings) {
-    object
-        .as_object()
-        .into_iter()
-        .flatten()
-        .filter(|(name, _)| !is_among(name, known))
-        .for_each(|(name, _)| settings.leave_out(name));
+    for (name, _) in object.as_object().into_iter().flatten() {
+        if !is_among(name, known) {
+            settings.leave_out(name);
+        }
+    }
 }
 
 fn socket_address(owner: &Json) -> Result<(&str, u16), String> {
@@ -138,7 +134,7 @@ fn socket_address(owner: &Json) -> Result<(&str, u16), String> {
 fn site(owner: &Json, is_tcp: bool, action: Action) -> Result<Site, String> {
     let (address, port) = socket_address(owner)?;
     address.parse::<IpAddr>().map_err(|_| format!("malformed IP address: {address}"))?;
-    Ok(Site { port, is_loopback: is_loopback(address), is_tcp, rule: Rule(ALWAYS, action) })
+    Ok(Site { port, is_loopback: is_loopback(address), is_tcp, rule: Rule::new(ALWAYS, action) })
 }
 
 fn parse(bootstrap: &Json) -> Result<Settings, String> {
@@ -152,6 +148,7 @@ fn parse(bootstrap: &Json) -> Result<Settings, String> {
     note_other_fields(resources, "listeners clusters", &mut settings);
 
     for (index, cluster) in list(&resources["clusters"]).iter().enumerate() {
+        // `hosts` belongs to the API v2, and is still common in old examples.
         if !cluster["hosts"].is_null() {
             let reason = format!(
                 "INVALID_ARGUMENT:(static_resources.clusters[{index}]) hosts: Cannot find field."
@@ -199,6 +196,7 @@ fn pool(cluster: &Json) -> Result<Pool, String> {
                     "malformed IP address: {host}. Consider setting resolver_name or setting cluster type to 'STRICT_DNS' or 'LOGICAL_DNS'"
                 ));
             }
+
             let weight = number(&entry["load_balancing_weight"]).unwrap_or(1);
             let is_backup = number(&group["priority"]) > Some(0u32);
             members.push(Member {
@@ -219,6 +217,8 @@ fn read_listener(listener: &Json, settings: &mut Settings) -> Result<Site, Strin
         format!("error adding listener '{address}:{port}': no filter chains specified")
     })?;
     note_other_fields(chain, "name filters", settings);
+
+    // The last filter of a chain is the one that handles the connection.
     let config =
         list(&chain["filters"]).last().map_or(&Json::Null, |filter| &filter["typed_config"]);
     note_other_fields(
@@ -229,30 +229,36 @@ fn read_listener(listener: &Json, settings: &mut Settings) -> Result<Site, Strin
     if !string(&config["@type"]).ends_with("HttpConnectionManager") {
         return site(listener, true, Action::Proxy(route::clusters(config)));
     }
+
     settings.logs_requests |= !config["access_log"].is_null();
-    let filters = list(&config["http_filters"]).iter().map(|filter| string(&filter["name"]));
-    filters.filter(|name| !name.ends_with("router")).for_each(|name| settings.leave_out(name));
+    for filter in list(&config["http_filters"]) {
+        let name = string(&filter["name"]);
+        if !name.ends_with("router") {
+            settings.leave_out(name);
+        }
+    }
     site(listener, false, route::read(&config["route_config"], settings)?)
 }
 
-fn admin(settings: &mut Settings) -> Action {
-    let page = |text: &str| Action::Respond(200, Text::literal(text));
+fn page(status: u16, text: &str) -> Action {
+    Action::Respond(status, Text::literal(text))
+}
+
+/// The pages that change something take only a POST.
+fn posted(action: Action, settings: &mut Settings) -> Action {
     let is_post = settings.glob(Value::Method, "POST");
-    let posted = |action| {
-        Action::First(vec![Rule(is_post.clone(), action), Rule(ALWAYS, Action::Error(405))])
-    };
+    Action::First(vec![Rule::new(is_post, action), Rule::new(ALWAYS, Action::Error(405))])
+}
+
+fn admin(settings: &mut Settings) -> Action {
     let pages = [
-        ("/ready", page("LIVE\n")),
-        ("/server_info", page("{\"state\":\"LIVE\"}\n")),
-        ("/drain_listeners", posted(page("OK\n"))),
-        ("/quitquitquit", posted(Action::Exit)),
-        (
-            "*",
-            Action::Respond(
-                404,
-                Text::literal("podlab models only /ready, /server_info and /quitquitquit\n"),
-            ),
-        ),
+        ("/ready", page(200, "LIVE\n")),
+        ("/server_info", page(200, "{\"state\":\"LIVE\"}\n")),
+        ("/drain_listeners", posted(page(200, "OK\n"), settings)),
+        ("/quitquitquit", posted(Action::Exit, settings)),
+        ("*", page(404, "podlab models only /ready, /server_info and /quitquitquit\n")),
     ];
-    Action::First(pages.map(|(path, action)| Rule(settings.glob(Value::Path, path), action)).into())
+    Action::First(
+        pages.map(|(path, action)| Rule::new(settings.glob(Value::Path, path), action)).into(),
+    )
 }

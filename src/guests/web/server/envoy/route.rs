@@ -20,19 +20,20 @@ pub(super) fn read(config: &Json, settings: &mut Settings) -> Result<Action, Str
             "name domains routes request_headers_to_add response_headers_to_add",
             settings,
         );
-        let routes = list(&host["routes"]).iter().map(|it| {
-            Ok(Rule(
-                condition(&it["match"], settings)?,
-                Action::all([headers(it), action(it, settings)?]),
-            ))
-        });
-        let action =
-            Action::all([headers(host), Action::First(routes.collect::<Result<_, String>>()?)]);
+
+        let mut routes = Vec::new();
+        for route in list(&host["routes"]) {
+            let when = condition(&route["match"], settings)?;
+            routes.push(Rule::new(when, Action::all([headers(route), action(route, settings)?])));
+        }
+        let action = Action::all([headers(host), Action::First(routes)]);
         hosts.extend(list(&host["domains"]).iter().map(|domain| (string(domain), action.clone())));
     }
+
+    // An exact domain wins over a wildcard, and a longer wildcard over a shorter one.
     hosts.stable_sort_by_key(|(domain, _)| (domain.contains('*'), Reverse(domain.len())));
     let rules = hosts.into_iter().map(|(domain, action)| {
-        Rule(settings.glob(Value::Host, domain.split(':').next().unwrap_or(domain)), action)
+        Rule::new(settings.glob(Value::Host, domain.split(':').next().unwrap_or(domain)), action)
     });
     Ok(Action::all([headers(config), Action::First(rules.collect()), Action::Error(404)]))
 }
@@ -55,18 +56,20 @@ fn header(name: &str) -> Value {
 }
 
 fn headers(owner: &Json) -> Action {
-    let added = |field: &str, action: fn(String, Text) -> Action| {
-        Action::all(list(&owner[field]).iter().map(|it| {
-            action(string(&it["header"]["key"]).to_owned(), text(&it["header"]["value"]))
-        }))
-    };
     Action::all([
-        added("request_headers_to_add", Action::RequestHeader),
-        added("response_headers_to_add", Action::ResponseHeader),
+        added(&owner["request_headers_to_add"], Action::RequestHeader),
+        added(&owner["response_headers_to_add"], Action::ResponseHeader),
     ])
 }
 
-/// The first group is what follows a prefix.
+fn added(entries: &Json, action: fn(String, Text) -> Action) -> Action {
+    let headers = list(entries).iter().map(|entry| &entry["header"]);
+    Action::all(
+        headers.map(|header| action(string(&header["key"]).to_owned(), text(&header["value"]))),
+    )
+}
+
+/// A matcher of a path or header as a regular expression. The first group is what follows a prefix.
 fn pattern(matcher: &Json) -> Option<String> {
     matcher.as_object()?.iter().find_map(|(field, value)| {
         let plain = regex::escape(string(value));
@@ -88,21 +91,32 @@ fn condition(matcher: &Json, settings: &mut Settings) -> Result<Condition, Strin
     let path = pattern(matcher).ok_or(
         "Proto constraint validation failed (field: \"path_specifier\", reason: is required)",
     )?;
-    let by_header = |it: &Json| {
-        settings
-            .regex(header(string(&it["name"])), pattern(it).as_deref().unwrap_or("."))
-            .negated_if(it["invert_match"] == true)
-    };
-    let mut all: Vec<Condition> = list(&matcher["headers"]).iter().map(by_header).collect();
+
+    let mut all = Vec::new();
+    for by_header in list(&matcher["headers"]) {
+        // Without a pattern the header only has to be there.
+        let pattern = pattern(by_header).unwrap_or_else(|| ".".to_owned());
+        let condition = settings.regex(header(string(&by_header["name"])), &pattern);
+        all.push(condition.negated_if(by_header["invert_match"] == true));
+    }
+
+    // The path comes last, so that its group is the one that `prefix_rewrite` sees.
     all.push(settings.regex(Value::Path, &path));
     Ok(Condition::All(all))
 }
 
 pub(super) fn clusters(target: &Json) -> Vec<(String, u32)> {
-    let weighted = list(&target["weighted_clusters"]["clusters"])
-        .iter()
-        .map(|it| (string(&it["name"]).to_owned(), number(&it["weight"]).unwrap_or(0)));
-    weighted.chain(target["cluster"].as_str().map(|name| (name.to_owned(), 1))).collect()
+    let mut clusters = Vec::new();
+    for cluster in list(&target["weighted_clusters"]["clusters"]) {
+        let weight = number(&cluster["weight"]).unwrap_or(0);
+        clusters.push((string(&cluster["name"]).to_owned(), weight));
+    }
+    clusters.extend(target["cluster"].as_str().map(|name| (name.to_owned(), 1)));
+    clusters
+}
+
+fn literal_or(field: &Json, otherwise: Value) -> Value {
+    field.as_str().map_or(otherwise, |text| Value::Literal(text.to_owned()))
 }
 
 fn action(route: &Json, settings: &mut Settings) -> Result<Action, String> {
@@ -115,20 +129,13 @@ fn action(route: &Json, settings: &mut Settings) -> Result<Action, String> {
 
     if let Some(redirect) = route.get("redirect") {
         note_other_fields(redirect, "https_redirect host_redirect path_redirect", settings);
-        let scheme = Value::Literal(
-            if redirect["https_redirect"] == true { "https://" } else { "http://" }.into(),
-        );
-        let part = |field: &str, own| {
-            redirect[field].as_str().map_or(own, |text| Value::Literal(text.to_owned()))
-        };
-        return Ok(Action::Redirect(
-            301,
-            Text(vec![
-                scheme,
-                part("host_redirect", header("host")),
-                part("path_redirect", Value::Target),
-            ]),
-        ));
+        let scheme = if redirect["https_redirect"] == true { "https://" } else { "http://" };
+        let location = vec![
+            Value::Literal(scheme.into()),
+            literal_or(&redirect["host_redirect"], header("host")),
+            literal_or(&redirect["path_redirect"], Value::Target),
+        ];
+        return Ok(Action::Redirect(301, Text(location)));
     }
 
     let target = route
@@ -145,6 +152,8 @@ fn action(route: &Json, settings: &mut Settings) -> Result<Action, String> {
         let kind = if target["cluster"].is_null() { "weighted cluster" } else { "cluster" };
         let pool =
             settings.pools.get(name).ok_or_else(|| format!("route: unknown {kind} '{name}'"))?;
+
+        // Here a timeout belongs to a pool, so a route with its own gets a copy of the pool.
         if let Some(timeout) = parse_duration(string(&target["timeout"])) {
             let own = Pool {
                 timeout: if timeout == SimDuration::ZERO { LONG_TIMEOUT } else { timeout },

@@ -4,6 +4,7 @@ use podlab_engine::SortedMap;
 
 use super::super::settings::{ALWAYS, Condition, NEVER, Settings, Text, Value};
 
+/// The named ACLs of a section. A name that is declared twice holds if either does.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Acls(SortedMap<String, Vec<Condition>>);
 
@@ -25,6 +26,7 @@ pub(super) fn text(format: &str) -> Text {
     Text::parse(&format.replace("\\n", "\n"), ("%[", ']'), Some('\\'), sample)
 }
 
+/// A test such as `path_beg -i /api /v2`, which holds if any of its patterns matches.
 fn test(words: &[&str], settings: &mut Settings) -> Condition {
     let Some((fetch, mut patterns)) = words.split_first() else { return NEVER };
     let (name, argument) = fetch.split_at(fetch.find('(').unwrap_or(fetch.len()));
@@ -33,14 +35,21 @@ fn test(words: &[&str], settings: &mut Settings) -> Condition {
     let mut flags = "";
     loop {
         match patterns {
-            ["-i", rest @ ..] => (flags, patterns) = ("(?i)", rest),
-            ["-m", named, rest @ ..] => (method, patterns) = (named, rest),
+            ["-i", rest @ ..] => {
+                flags = "(?i)";
+                patterns = rest;
+            }
+            ["-m", named, rest @ ..] => {
+                method = named;
+                patterns = rest;
+            }
             _ => break,
         }
     }
 
     let any = patterns.iter().map(|pattern| regex::escape(pattern)).collect::<Vec<_>>().join("|");
     let pattern = match method {
+        // Ranges of addresses and files of patterns are not modelled.
         _ if name == "src" && any.contains('/') || patterns.contains(&"-f") => None,
         "str" => Some(format!("^({any})$")),
         "beg" => Some(format!("^({any})")),

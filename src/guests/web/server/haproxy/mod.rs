@@ -10,6 +10,7 @@ use super::lines::{self, Line, is_among};
 use super::settings::{ALWAYS, Action, Rule, Settings, Site};
 use podlab_guest_common::server::Started;
 use podlab_machine::cri::HttpResponse;
+use podlab_machine::flags::Flags;
 use podlab_machine::guest::GuestContext;
 use podlab_machine::http::reason_phrase;
 use podlab_machine::signal::Signal;
@@ -25,22 +26,18 @@ pub fn start() -> Started {
 }
 
 impl Dialect for Haproxy {
-    fn read(&self, args: &[&str], ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String> {
+    fn read(&self, flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String> {
         let pid = ctx.pid();
-        let alert = |text: &str| {
-            text.lines()
-                .map(|line| format!("[ALERT]    ({pid}) : {line}"))
-                .collect::<Vec<_>>()
-                .join("\n")
-        };
-        let mut settings =
-            read_files(args, ctx).and_then(|lines| parse(&lines)).map_err(|text| alert(&text))?;
-        settings.hosts.iter_mut().for_each(|(_, error)| *error = alert(error));
+        let settings = read_files(flags, ctx).and_then(|lines| parse(&lines));
+        let mut settings = settings.map_err(|text| alert(pid, &text))?;
+        for (_, error) in &mut settings.hosts {
+            *error = alert(pid, error);
+        }
         Ok(settings)
     }
 
-    fn check_message(&self, args: &[&str]) -> Option<String> {
-        args.contains(&"-c").then(|| "Configuration file is valid".into())
+    fn check_message(&self, flags: &Flags<'_>) -> Option<String> {
+        flags.has("-c").then(|| "Configuration file is valid".into())
     }
 
     fn ready_message(&self) -> &'static str {
@@ -74,6 +71,11 @@ impl Dialect for Haproxy {
     }
 }
 
+fn alert(pid: u32, text: &str) -> String {
+    let lines = text.lines().map(|line| format!("[ALERT]    ({pid}) : {line}"));
+    lines.collect::<Vec<_>>().join("\n")
+}
+
 fn fatal(text: &str) -> String {
     format!("config : {text}\nconfig : Fatal errors found in configuration.")
 }
@@ -86,21 +88,24 @@ fn parsing_error(line: &Line, text: &str) -> String {
     ))
 }
 
-fn read_files(args: &[&str], ctx: &mut GuestContext<'_, '_>) -> Result<Vec<Line>, String> {
+fn read_files(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Result<Vec<Line>, String> {
     let mut all = Vec::new();
-    for path in args.windows(2).filter(|pair| pair[0] == "-f").map(|pair| pair[1]) {
-        let in_folder = ctx.list(path).map(|names| {
-            names
-                .iter()
-                .filter(|name| name.ends_with(".cfg"))
-                .map(|name| format!("{path}/{name}"))
-                .collect()
-        });
+    for path in flags.values(&["-f"]) {
+        // A folder stands for its `.cfg` files.
+        let files = match ctx.list(path) {
+            Ok(names) => {
+                let names = names.iter().filter(|name| name.ends_with(".cfg"));
+                names.map(|name| format!("{path}/{name}")).collect()
+            }
+            Err(_) => vec![path.to_owned()],
+        };
 
-        for file in in_folder.unwrap_or_else(|_| vec![path.to_owned()]) {
+        for file in files {
             let text = ctx.read_text(&file).map_err(|error| {
                 format!("config : Cannot open configuration file/directory {file} : {error}")
             })?;
+
+            // HAProxy refuses a file without a final newline, as a ConfigMap with `|-` has it.
             if let Some(last) = text.rsplit('\n').next().filter(|last| !last.is_empty()) {
                 let line = Line { file, number: text.lines().count(), ..Line::default() };
                 return Err(parsing_error(
@@ -112,11 +117,8 @@ fn read_files(args: &[&str], ctx: &mut GuestContext<'_, '_>) -> Result<Vec<Line>
                 ));
             }
 
-            all.extend(lines::read(
-                &file,
-                &lines::substitute(&text, "${", &ctx.env()),
-                ['"', '\''],
-            ));
+            let text = lines::substitute(&text, "${", &ctx.env());
+            all.extend(lines::read(&file, &text, ['"', '\'']));
         }
     }
     Ok(all)
@@ -132,7 +134,10 @@ fn parse(lines: &[Line]) -> Result<Settings, String> {
         let words = line.words();
         settings.logs_requests |= matches!(words[..], ["log", "stdout" | "stderr", ..]);
         match words[..] {
-            ["defaults", ..] => (section, defaults) = ("defaults", Proxy::default()),
+            ["defaults", ..] => {
+                section = "defaults";
+                defaults = Proxy::default();
+            }
             [kind @ ("frontend" | "backend" | "listen"), name, ..] => {
                 section = kind;
                 proxies.push((kind, defaults.named(name)));
@@ -146,10 +151,10 @@ fn parse(lines: &[Line]) -> Result<Settings, String> {
                 ));
             }
             _ => {
-                let proxy = proxies
-                    .last_mut()
-                    .filter(|_| section != "defaults")
-                    .map_or(&mut defaults, |(_, proxy)| proxy);
+                let proxy = match proxies.last_mut() {
+                    Some((_, proxy)) if section != "defaults" => proxy,
+                    _ => &mut defaults,
+                };
                 proxy
                     .read(line, section, &mut settings)
                     .map_err(|text| parsing_error(line, &format!(" : {text}")))?;
@@ -158,8 +163,10 @@ fn parse(lines: &[Line]) -> Result<Settings, String> {
     }
 
     for (kind, proxy) in &proxies {
-        settings.pools.extend((*kind != "frontend").then(|| (proxy.name.clone(), proxy.pool())));
-        let rule = Rule(ALWAYS, Action::Each(frontend_rules(proxy, kind, &proxies)?));
+        if *kind != "frontend" {
+            settings.pools.insert(proxy.name.clone(), proxy.pool());
+        }
+        let rule = Rule::new(ALWAYS, Action::Each(frontend_rules(proxy, kind, &proxies)?));
         settings.sites.extend(proxy.binds.iter().map(|&(port, is_loopback)| Site {
             port,
             is_loopback,
@@ -177,6 +184,7 @@ fn parse(lines: &[Line]) -> Result<Settings, String> {
     Ok(settings)
 }
 
+/// The proxy's own rules, then each `use_backend`, then `default_backend`.
 fn frontend_rules(proxy: &Proxy, kind: &str, all: &[(&str, Proxy)]) -> Result<Vec<Rule>, String> {
     let mut rules = proxy.rules.clone();
     let switches = proxy.switches.iter().map(|(when, name)| ("use_backend", when.clone(), name));
@@ -187,7 +195,7 @@ fn frontend_rules(proxy: &Proxy, kind: &str, all: &[(&str, Proxy)]) -> Result<Ve
         let (_, backend) = found.ok_or_else(|| {
             fatal(&format!("Proxy '{}': unable to find required {keyword}: '{name}'.", proxy.name))
         })?;
-        rules.push(Rule(
+        rules.push(Rule::new(
             when,
             Action::all([
                 Action::Each(backend.rules.clone()),
@@ -195,9 +203,9 @@ fn frontend_rules(proxy: &Proxy, kind: &str, all: &[(&str, Proxy)]) -> Result<Ve
             ]),
         ));
     }
-    rules.push(Rule(
-        ALWAYS,
-        Action::Proxy((kind == "listen").then(|| (proxy.name.clone(), 1)).into_iter().collect()),
-    ));
+
+    // What is left goes to the servers of a `listen` section. A frontend has none, and says 503.
+    let own = if kind == "listen" { vec![(proxy.name.clone(), 1)] } else { Vec::new() };
+    rules.push(Rule::new(ALWAYS, Action::Proxy(own)));
     Ok(rules)
 }

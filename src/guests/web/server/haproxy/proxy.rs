@@ -22,8 +22,10 @@ const CHECK: Check = Check { path: None, interval: SimDuration::from_secs(2), fa
 pub(super) struct Proxy {
     pub(super) name: String,
     pub(super) is_http: bool,
+    /// Each port, and whether it is bound to loopback only.
     pub(super) binds: Vec<(u16, bool)>,
     pub(super) rules: Vec<Rule>,
+    /// `use_backend`
     pub(super) switches: Vec<(Condition, String)>,
     pub(super) default_backend: Option<String>,
     acls: Acls,
@@ -47,15 +49,14 @@ impl Proxy {
     }
 
     pub(super) fn pool(&self) -> Pool {
+        // `option httpchk` may come after the servers that it applies to.
         let mut members = self.members.clone();
-        members
-            .iter_mut()
-            .flat_map(|member| &mut member.check)
-            .for_each(|check| check.path.clone_from(&self.check_path));
-        Pool {
-            members,
-            timeout: self.timeout.filter(|it| *it > SimDuration::ZERO).unwrap_or(TIMEOUT),
+        for check in members.iter_mut().filter_map(|member| member.check.as_mut()) {
+            check.path.clone_from(&self.check_path);
         }
+
+        let timeout = self.timeout.filter(|timeout| *timeout > SimDuration::ZERO);
+        Pool { members, timeout: timeout.unwrap_or(TIMEOUT) }
     }
 
     pub(super) fn read(
@@ -83,12 +84,10 @@ impl Proxy {
             ["bind", addresses, ..] => {
                 for address in addresses.split(',') {
                     let port = address.rsplit_once(':').and_then(|(_, port)| port.parse().ok());
-                    self.binds.push((
-                        port.ok_or_else(|| {
-                            format!("'bind' : missing port specification in '{address}'")
-                        })?,
-                        is_loopback(address),
-                    ));
+                    let port = port.ok_or_else(|| {
+                        format!("'bind' : missing port specification in '{address}'")
+                    })?;
+                    self.binds.push((port, is_loopback(address)));
                 }
             }
             ["acl", name, ref test @ ..] => self.acls.declare(name, test, settings),
@@ -103,28 +102,23 @@ impl Proxy {
             }
             ["timeout", "server", time] => self.timeout = duration(time),
             ["option", "httpchk", ..] | ["http-check", "send", ..] => {
-                self.check_path = Some(
-                    words
-                        .iter()
-                        .copied()
-                        .find(|word| word.starts_with('/'))
-                        .unwrap_or("/")
-                        .to_owned(),
-                )
+                let path = words.iter().copied().find(|word| word.starts_with('/'));
+                self.check_path = Some(path.unwrap_or("/").to_owned());
             }
-            ["option", "forwardfor", ..] => self.rules.push(Rule(
+            ["option", "forwardfor", ..] => self.rules.push(Rule::new(
                 ALWAYS,
                 Action::RequestHeader("X-Forwarded-For".into(), Text(vec![Value::Client])),
             )),
             ["monitor-uri", path] => {
+                // It is answered before all other rules, wherever it stands.
                 let page =
                     Text::literal("<html><body><h1>200 OK</h1>\nService ready.\n</body></html>\n");
                 self.rules.insert(
                     0,
-                    Rule(settings.glob(Value::Target, path), Action::Respond(200, page)),
+                    Rule::new(settings.glob(Value::Target, path), Action::Respond(200, page)),
                 );
             }
-            ["stats", "uri", path] => self.rules.push(Rule(
+            ["stats", "uri", path] => self.rules.push(Rule::new(
                 settings.glob(Value::Target, &format!("{path}*")),
                 Action::Respond(
                     200,
@@ -133,7 +127,7 @@ impl Proxy {
             )),
             ["http-request" | "http-response" | "redirect", verb, ..] => {
                 match action(words, settings) {
-                    Some(action) => self.rules.push(Rule(when, action)),
+                    Some(action) => self.rules.push(Rule::new(when, action)),
                     None => settings.leave_out(&format!("{} {verb}", line.name())),
                 }
             }
@@ -146,13 +140,12 @@ impl Proxy {
     }
 
     fn add_server(&mut self, name: &str, address: &str, line: &Line, settings: &mut Settings) {
+        // The server's own options come first, so they win over `default-server`.
         let options: Vec<&str> =
             line.words[3..].iter().chain(&self.server_defaults).map(String::as_str).collect();
-        let number = |name, default| {
-            after(&options, &[name]).and_then(|text| text.parse().ok()).unwrap_or(default)
-        };
 
         let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
+        // Without `resolvers` or `init-addr none`, a name that does not resolve stops the start.
         if !options.contains(&"resolvers")
             && after(&options, &["init-addr"]).is_none_or(|methods| !methods.contains("none"))
         {
@@ -169,25 +162,32 @@ impl Proxy {
         let interval = after(&options, &["inter"]).and_then(duration).unwrap_or(CHECK.interval);
         self.members.push(Member {
             name: name.to_owned(),
-            weight: if options.contains(&"disabled") { 0 } else { number("weight", 1) },
+            weight: if options.contains(&"disabled") {
+                0
+            } else {
+                number(&options, "weight").unwrap_or(1)
+            },
             is_backup: options.contains(&"backup"),
             check: options.contains(&"check").then(|| Check {
                 path: None,
                 interval,
-                fall: number("fall", CHECK.fall),
-                rise: number("rise", CHECK.rise),
+                fall: number(&options, "fall").unwrap_or(CHECK.fall),
+                rise: number(&options, "rise").unwrap_or(CHECK.rise),
             }),
             ..Member::new(host, port.parse().unwrap_or(80))
         });
     }
 }
 
+fn number(options: &[&str], name: &str) -> Option<u32> {
+    after(options, &[name])?.parse().ok()
+}
+
+/// What an `http-request`, `http-response` or `redirect` line does; `None` if it is not modelled.
 fn action(words: &[&str], settings: &mut Settings) -> Option<Action> {
-    let status = |default| {
-        after(words, &["status", "deny_status", "code"])
-            .and_then(|text| text.parse().ok())
-            .unwrap_or(default)
-    };
+    let status =
+        after(words, &["status", "deny_status", "code"]).and_then(|text| text.parse().ok());
+    let redirect_status = status.unwrap_or(302);
 
     Some(match *words.strip_prefix(&["http-request"]).unwrap_or(words) {
         ["http-response", "set-header" | "add-header", name, value] => {
@@ -199,21 +199,21 @@ fn action(words: &[&str], settings: &mut Settings) -> Option<Action> {
         }
         ["del-header", name] => Action::RequestHeader(name.into(), text("")),
         ["set-path", path] if !path.contains(',') => Action::Rewrite(text(path)),
-        ["replace-path", pattern, path] => Action::Each(vec![Rule(
+        ["replace-path", pattern, path] => Action::Each(vec![Rule::new(
             settings.regex(Value::Path, pattern),
             Action::Rewrite(text(path)),
         )]),
-        ["deny", ..] => Action::Error(status(403)),
-        ["return", ..] => Action::Respond(
-            status(200),
-            text(after(words, &["string", "lf-string"]).unwrap_or_default()),
-        ),
-        ["redirect", "location", target, ..] => Action::Redirect(status(302), text(target)),
+        ["deny", ..] => Action::Error(status.unwrap_or(403)),
+        ["return", ..] => {
+            let body = after(words, &["string", "lf-string"]).unwrap_or("");
+            Action::Respond(status.unwrap_or(200), text(body))
+        }
+        ["redirect", "location", target, ..] => Action::Redirect(redirect_status, text(target)),
         ["redirect", "prefix", prefix, ..] => {
-            Action::Redirect(status(302), text(&format!("{prefix}%[url]")))
+            Action::Redirect(redirect_status, text(&format!("{prefix}%[url]")))
         }
         ["redirect", "scheme", scheme, ..] => {
-            Action::Redirect(status(302), text(&format!("{scheme}://%[hdr(host)]%[url]")))
+            Action::Redirect(redirect_status, text(&format!("{scheme}://%[hdr(host)]%[url]")))
         }
         _ => return None,
     })

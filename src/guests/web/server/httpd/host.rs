@@ -41,6 +41,7 @@ impl<'l> Host<'l> {
         }
     }
 
+    /// The start of a virtual host. As in httpd, it does not inherit the rewrite rules.
     pub(super) fn inherited(&self) -> Self {
         Self { names: Vec::new(), rewrites: Vec::new(), ..self.clone() }
     }
@@ -62,22 +63,20 @@ impl<'l> Host<'l> {
     ) -> Result<(), String> {
         let name = line.name().to_lowercase();
         let words = line.words();
-        let mut add_early = |action| {
-            self.early.push(Rule(
-                location.map_or(ALWAYS, |path| settings.glob(Value::Path, &format!("{path}*"))),
-                action,
-            ))
-        };
+        let args = words[1..].strip_prefix(&["always"]).unwrap_or(&words[1..]);
 
-        match (name.as_str(), words[1..].strip_prefix(&["always"]).unwrap_or(&words[1..]), location)
-        {
-            ("header", ["set" | "add" | "append" | "unset", name, value @ ..], _) => add_early(
-                Action::ResponseHeader((*name).into(), Text::literal(value.first().unwrap_or(&""))),
-            ),
-            ("requestheader", ["set" | "add", name, value, ..], _) => {
-                add_early(Action::RequestHeader((*name).into(), Text::literal(value)))
+        match (name.as_str(), args, location) {
+            ("header", ["set" | "add" | "append" | "unset", name, value @ ..], _) => {
+                let value = Text::literal(value.first().unwrap_or(&""));
+                self.add_early(location, Action::ResponseHeader((*name).into(), value), settings);
             }
-            ("require", ["all", "denied"], Some(_)) => add_early(Action::Error(403)),
+            ("requestheader", ["set" | "add", name, value, ..], _) => {
+                let action = Action::RequestHeader((*name).into(), Text::literal(value));
+                self.add_early(location, action, settings);
+            }
+            ("require", ["all", "denied"], Some(_)) => {
+                self.add_early(location, Action::Error(403), settings)
+            }
             ("servername" | "serveralias", names, _) => {
                 self.names.extend(names.iter().filter_map(|name| name.split(':').next()))
             }
@@ -85,6 +84,7 @@ impl<'l> Host<'l> {
             ("directoryindex", _, _) => self.indexes = line.words[1..].to_vec(),
             ("fallbackresource", [path], _) => self.fallback = Some(path),
             ("customlog" | "transferlog", [file, ..], _) => {
+                // Only a log that goes to the container's output can be seen.
                 settings.logs_requests |= begins_with_any(file, "/proc/ /dev/std |")
             }
             ("alias", [prefix, folder], _) => self.aliases.push((prefix, folder)),
@@ -104,11 +104,11 @@ impl<'l> Host<'l> {
                     status.concat().parse().unwrap_or(302)
                 };
                 self.redirects.push(match name.as_str() {
-                    "redirect" => Rule(
+                    "redirect" => Rule::new(
                         settings.glob(Value::Target, &format!("{from}*")),
                         Action::Redirect(status, Text::before_rest(to)),
                     ),
-                    _ => Rule(
+                    _ => Rule::new(
                         settings.regex(Value::Path, from),
                         Action::Redirect(status, rewrite::text(to)),
                     ),
@@ -123,6 +123,7 @@ impl<'l> Host<'l> {
                 self.sections.stable_sort_by_key(|(path, _)| path.len());
                 line.block.iter().try_for_each(|inner| self.directive(inner, None, settings))?;
             }
+            // These are read where they are needed.
             ("require", ["all", _], _)
             | (
                 "options" | "balancermember" | "rewriteengine" | "rewritecond" | "rewriterule",
@@ -135,18 +136,28 @@ impl<'l> Host<'l> {
         Ok(())
     }
 
+    fn add_early(&mut self, location: Option<&str>, action: Action, settings: &mut Settings) {
+        let when = location.map_or(ALWAYS, |path| settings.glob(Value::Path, &format!("{path}*")));
+        self.early.push(Rule::new(when, action));
+    }
+
+    /// All that the host does with a request. The order is fixed, whatever that of the file.
     pub(super) fn action(&self, settings: &mut Settings) -> Action {
         let proxies = self
             .proxies
             .iter()
             .map(|(prefix, url)| {
-                Rule(settings.glob(Value::Path, &format!("{prefix}*")), self.proxy(url, settings))
+                Rule::new(
+                    settings.glob(Value::Path, &format!("{prefix}*")),
+                    self.proxy(url, settings),
+                )
             })
             .collect();
         let aliases = self.aliases.iter().map(|(prefix, folder)| {
-            let Rule(when, strip) = settings.replace_prefix(prefix, "");
-            Rule(when, Action::all([strip, self.files(folder, settings)]))
+            let Rule { condition: when, action: strip } = settings.replace_prefix(prefix, "");
+            Rule::new(when, Action::all([strip, self.files(folder, settings)]))
         });
+
         Action::all([
             Action::Root(self.root.clone()),
             Action::Each(self.early.clone()),
@@ -197,28 +208,25 @@ impl<'l> Host<'l> {
 
     fn files(&self, folder: &str, settings: &mut Settings) -> Action {
         let lines = self.lines_for(folder);
-        let last = |name| {
-            lines
-                .iter()
-                .rfind(|line| line.name().eq_ignore_ascii_case(name))
-                .map(Line::words)
-                .unwrap_or_default()
-        };
-        if last("require").contains(&"denied") {
+        if last(&lines, "require").contains(&"denied") {
             return Action::Error(403);
         }
 
-        let is_listed =
-            last("options").iter().any(|option| ["Indexes", "+Indexes", "All"].contains(option));
+        let is_listed = last(&lines, "options")
+            .iter()
+            .any(|option| ["Indexes", "+Indexes", "All"].contains(option));
         let exists = Condition::Any(
             [Condition::FileExists, Condition::FolderExists]
                 .map(|test| test(Text(vec![Value::Path])))
                 .into(),
         );
+
+        // `FallbackResource` takes what no rule has rewritten and no file answers.
         let mut rewrites = rewrite::rules(&lines, true, settings);
         rewrites.extend(
-            self.fallback
-                .map(|path| Rule(exists.negated_if(true), Action::Rewrite(Text::literal(path)))),
+            self.fallback.map(|path| {
+                Rule::new(exists.negated_if(true), Action::Rewrite(Text::literal(path)))
+            }),
         );
 
         Action::all([
@@ -227,4 +235,10 @@ impl<'l> Host<'l> {
             Action::Files { indexes: self.indexes.clone(), unlisted: (!is_listed).then_some(403) },
         ])
     }
+}
+
+/// The words of the last line with this directive, which is the one that counts.
+fn last<'l>(lines: &'l [Line], name: &str) -> Vec<&'l str> {
+    let line = lines.iter().rfind(|line| line.is_named(name));
+    line.map_or_else(Vec::new, Line::words)
 }

@@ -7,11 +7,12 @@ mod syntax;
 use self::host::Host;
 use self::syntax::{Reader, syntax_error};
 use super::Dialect;
-use super::lines::{Line, after};
+use super::lines::Line;
 use super::settings::{ALWAYS, Rule, Settings, Site, Value};
 use crate::addresses::is_loopback;
 use podlab_guest_common::server::Started;
 use podlab_machine::cri::HttpResponse;
+use podlab_machine::flags::Flags;
 use podlab_machine::fs::path;
 use podlab_machine::guest::GuestContext;
 use podlab_machine::http::reason_phrase;
@@ -28,13 +29,13 @@ pub fn start() -> Started {
 }
 
 impl Dialect for Httpd {
-    fn read(&self, args: &[&str], ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String> {
+    fn read(&self, flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Result<Settings, String> {
         let mut reader = Reader::default();
-        let file = path::absolute(SERVER_ROOT, after(args, &["-f"]).unwrap_or("conf/httpd.conf"));
+        let file = path::absolute(SERVER_ROOT, flags.first(&["-f"]).unwrap_or("conf/httpd.conf"));
         let lines = reader.file(&file, 0, ctx).map_err(|text| format!("httpd: {text}"))?;
         reader.check(&lines, ctx)?;
         let settings = parse(&lines)?;
-        if self.check_message(args).is_some() {
+        if self.check_message(flags).is_some() {
             return Ok(settings);
         }
 
@@ -45,21 +46,12 @@ impl Dialect for Httpd {
             );
         }
 
-        let named = lines
-            .iter()
-            .rfind(|line| line.name().eq_ignore_ascii_case("pidfile"))
-            .and_then(|line| line.words.get(1));
-        let file = path::absolute(SERVER_ROOT, named.map_or("logs/httpd.pid", String::as_str));
-        let written = ctx.replace_file(
-            &file,
-            &format!("{file}.tmp"),
-            format!("{}\n", ctx.pid()).into_bytes(),
-        );
-        written.map(|()| settings).map_err(|error| format!("[core:error] {error}: AH00099: could not create {file}\n[core:error] AH00100: httpd: could not log pid to file {file}"))
+        write_pid_file(&lines, ctx)?;
+        Ok(settings)
     }
 
-    fn check_message(&self, args: &[&str]) -> Option<String> {
-        args.contains(&"-t").then(|| "Syntax OK".into())
+    fn check_message(&self, flags: &Flags<'_>) -> Option<String> {
+        flags.has("-t").then(|| "Syntax OK".into())
     }
 
     fn ready_message(&self) -> &'static str {
@@ -93,37 +85,57 @@ impl Dialect for Httpd {
     }
 }
 
+/// This is where httpd fails with a read-only root or as another user than root.
+fn write_pid_file(lines: &[Line], ctx: &mut GuestContext<'_, '_>) -> Result<(), String> {
+    let named =
+        lines.iter().rfind(|line| line.is_named("pidfile")).and_then(|line| line.words.get(1));
+    let file = path::absolute(SERVER_ROOT, named.map_or("logs/httpd.pid", String::as_str));
+
+    let text = format!("{}\n", ctx.pid());
+    ctx.replace_file(&file, &format!("{file}.tmp"), text.into_bytes()).map_err(|error| {
+        format!(
+            "[core:error] {error}: AH00099: could not create {file}\n[core:error] AH00100: httpd: could not log pid to file {file}"
+        )
+    })
+}
+
+/// Whether a `<VirtualHost>` has an address with this port, with `*` or without a port.
+fn serves_port(section: &Line, port: u16) -> bool {
+    section.words[1..].iter().any(|address| {
+        address.rsplit_once(':').is_none_or(|(_, own)| own == "*" || own.parse() == Ok(port))
+    })
+}
+
 fn parse(lines: &[Line]) -> Result<Settings, String> {
     let mut settings = Settings::default();
     let mut main = Host::new();
     main.read(lines, &mut settings)?;
 
-    let named = |name| lines.iter().filter(move |line| line.name().eq_ignore_ascii_case(name));
-    for listen in named("listen") {
+    for listen in lines.iter().filter(|line| line.is_named("listen")) {
         let address = listen.words.get(1).map_or("", String::as_str);
         let port = address
             .rsplit(':')
             .next()
             .and_then(|port| port.parse().ok())
             .ok_or_else(|| syntax_error(listen, "Port must be specified"))?;
-        let is_here = |word: &String| {
-            word.rsplit_once(':').is_none_or(|(_, own)| own == "*" || own.parse() == Ok(port))
-        };
 
         let mut rules = Vec::new();
-        for section in named("<virtualhost").filter(|line| line.words[1..].iter().any(is_here)) {
+        let sections = lines.iter().filter(|line| line.is_named("<virtualhost"));
+        for section in sections.filter(|section| serves_port(section, port)) {
             let mut host = main.inherited();
             host.read(&section.block, &mut settings)?;
-            rules.push(Rule(
+            rules.push(Rule::new(
                 settings.any_glob(&Value::Host, &host.names),
                 host.action(&mut settings),
             ));
         }
+
         // The first virtual host also takes the names that none has.
-        rules.push(Rule(
-            ALWAYS,
-            rules.first().map_or_else(|| main.action(&mut settings), |first| first.1.clone()),
-        ));
+        let fallback = match rules.first() {
+            Some(first) => first.action.clone(),
+            None => main.action(&mut settings),
+        };
+        rules.push(Rule::new(ALWAYS, fallback));
 
         settings.sites.extend(rules.into_iter().map(|rule| Site {
             port,

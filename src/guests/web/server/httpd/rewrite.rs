@@ -31,16 +31,13 @@ pub(super) fn rules(lines: &[Line], is_in_directory: bool, settings: &mut Settin
     let mut is_on = false;
 
     for line in lines {
-        let flags: Vec<&str> = line
-            .words
-            .get(3)
-            .map_or("", String::as_str)
-            .trim_matches(['[', ']'])
-            .split(',')
-            .collect();
+        let flags = line.words.get(3).map_or("", String::as_str);
+        let flags: Vec<&str> = flags.trim_matches(['[', ']']).split(',').collect();
+
         match (line.name().to_lowercase().as_str(), &line.words()[1..]) {
             ("rewriteengine", [switch]) => is_on = switch.eq_ignore_ascii_case("on"),
             ("rewritecond", [subject, pattern, ..]) => {
+                // All conditions before a rule must hold, but `[OR]` joins one with the next.
                 alternatives.push(condition(subject, pattern, &flags, settings));
                 if !flags.contains(&"OR") {
                     conditions.push(Condition::Any(std::mem::take(&mut alternatives)));
@@ -51,12 +48,12 @@ pub(super) fn rules(lines: &[Line], is_in_directory: bool, settings: &mut Settin
                 settings.leave_out("RewriteRule with [P]");
             }
             ("rewriterule", [pattern, target, ..]) => {
-                let pattern = pattern
-                    .strip_prefix('^')
-                    .filter(|_| is_in_directory)
-                    .map_or((*pattern).to_owned(), |rest| format!("^/{rest}"));
+                let pattern = match pattern.strip_prefix('^') {
+                    Some(rest) if is_in_directory => format!("^/{rest}"),
+                    _ => (*pattern).to_owned(),
+                };
                 conditions.push(condition("%{REQUEST_URI}", &pattern, &flags, settings));
-                rules.push(Rule(
+                rules.push(Rule::new(
                     Condition::All(std::mem::take(&mut conditions)),
                     action(target, &flags),
                 ));

@@ -63,18 +63,18 @@ impl Reader {
             .read_text(file)
             .map_err(|error| format!("Could not open configuration file {file}: {error}"))?;
         self.files_read += 1;
+
+        // A name of `Define` wins over a variable of the environment.
         let mut env = ctx.env().to_map();
         for line in lines::read(file, &text, ['"', '\'']) {
             if let ["Define", name, value] = line.words()[..] {
                 env.insert(name.to_owned(), value.to_owned());
             }
         }
-        let env = Variables::Own(env);
-        self.expand(
-            nest(lines::read(file, &lines::substitute(&text, "${", &env), ['"', '\'']))?,
-            depth,
-            ctx,
-        )
+
+        let text = lines::substitute(&text, "${", &Variables::Own(env));
+        let lines = nest(lines::read(file, &text, ['"', '\'']))?;
+        self.expand(lines, depth, ctx)
     }
 
     /// Carries out the directives that decide what is read.
@@ -102,8 +102,8 @@ impl Reader {
                     let pattern = path::absolute(SERVER_ROOT, first);
                     let mut files = ctx
                         .view()
-                        .map(|view| expand_path(&view, "/", &pattern))
-                        .unwrap_or_default();
+                        .map_or_else(|_| Vec::new(), |view| expand_path(&view, "/", &pattern));
+                    // Only `IncludeOptional` may find nothing; `Include` goes on to the error.
                     if files.is_empty() && (name == "include" || ctx.read(&pattern).is_ok()) {
                         files.push(pattern);
                     }
@@ -130,7 +130,7 @@ impl Reader {
         }
         self.check_names(lines)?;
 
-        for line in lines.iter().filter(|line| line.name().eq_ignore_ascii_case("documentroot")) {
+        for line in lines.iter().filter(|line| line.is_named("documentroot")) {
             let [_, folder] = line.words()[..] else {
                 return Err(syntax_error(
                     line,
@@ -151,11 +151,11 @@ impl Reader {
     fn check_names(&self, lines: &[Line]) -> Result<(), String> {
         for line in lines {
             let name = line.name().to_lowercase();
-            let module = MODULES.iter().find(|(_, list)| begins_with_any(&name, list));
-            if !module.map_or(
-                begins_with_any(&name, TUNING) || begins_with_any(&name, OTHERS),
-                |(module, _)| self.modules.contains(*module),
-            ) {
+            let is_known = match MODULES.iter().find(|(_, list)| begins_with_any(&name, list)) {
+                Some((module, _)) => self.modules.contains(*module),
+                None => begins_with_any(&name, TUNING) || begins_with_any(&name, OTHERS),
+            };
+            if !is_known {
                 let advice = "perhaps misspelled or defined by a module not included in the server configuration";
                 return Err(syntax_error(
                     line,
@@ -168,7 +168,7 @@ impl Reader {
     }
 }
 
-/// A section keeps its `<` and loses its `>`.
+/// Moves the lines of each section into its block. Its first line keeps the `<` and loses the `>`.
 fn nest(lines: Vec<Line>) -> Result<Vec<Line>, String> {
     let mut top = Vec::new();
     let mut open = Vec::<Line>::new();
@@ -186,17 +186,21 @@ fn nest(lines: Vec<Line>) -> Result<Vec<Line>, String> {
             }
             line = section;
         } else if line.name().starts_with('<') && open.len() < DEPTH_MAX {
-            let last = line.words.pop().unwrap_or_default();
-            line.words.extend(
-                Some(last.trim_end_matches('>').to_owned()).filter(|word| !word.is_empty()),
-            );
+            let last = line.words.pop().expect("its name is a word");
+            let last = last.trim_end_matches('>');
+            if !last.is_empty() {
+                line.words.push(last.to_owned());
+            }
             open.push(line);
             continue;
         }
         open.last_mut().map_or(&mut top, |parent| &mut parent.block).push(line);
     }
 
-    open.last().map_or(Ok(top), |line| {
-        Err(format!("{}: {}: {}> was not closed.", place(line), line.place(), line.name()))
-    })
+    match open.last() {
+        Some(line) => {
+            Err(format!("{}: {}: {}> was not closed.", place(line), line.place(), line.name()))
+        }
+        None => Ok(top),
+    }
 }
