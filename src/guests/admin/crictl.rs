@@ -1,5 +1,7 @@
 //! `crictl`: inspects the container runtime of a node. Formats: `cmd/crictl` of cri-tools.
 
+use std::cmp::Reverse;
+
 use regex::Regex;
 
 use podlab_engine::{SimTime, Sort};
@@ -13,8 +15,24 @@ const SHORT_ID_LENGTH: usize = 13;
 const COLUMN_WIDTH_MIN: usize = 20;
 const COLUMN_PADDING: usize = 3;
 
+/// Why a subcommand has failed. `crictl` logs it as fatal.
+#[derive(Debug, thiserror::Error)]
+enum Error {
+    #[error("podlab's crictl has ps, pods, images, logs and stop, not {0:?}")]
+    NotModelled(String),
+    #[error(transparent)]
+    Pattern(#[from] regex::Error),
+    #[error("ID cannot be empty")]
+    NoId,
+    #[error(
+        "rpc error: code = NotFound desc = an error occurred when try to find container \"{0}\": not found"
+    )]
+    NotFound(String),
+}
+
 /// `crictl ps|pods|images|logs|stop`
 pub fn crictl(context: &mut Context<'_, '_>) -> i32 {
+    // Only a `hostPID` Pod or a login sees the other Pods. Elsewhere there is no socket.
     if !context.kernel.sandbox.config.host_pid {
         let socket = "unix:///run/containerd/containerd.sock";
         let text = format!(
@@ -34,13 +52,14 @@ pub fn crictl(context: &mut Context<'_, '_>) -> i32 {
         "images" | "image" | "img" => images(context, &arguments),
         "logs" => logs(context, &arguments),
         "stop" => stop(context, &arguments),
-        other => Err(format!("podlab's crictl has ps, pods, images, logs and stop, not {other:?}")),
+        other => Err(Error::NotModelled(other.to_owned())),
     };
 
     match result {
         Ok(()) => 0,
-        Err(text) => {
-            context.err.extend_from_slice(format!("level=fatal msg={text:?}\n").as_bytes());
+        Err(error) => {
+            let line = format!("level=fatal msg={:?}\n", error.to_string());
+            context.err.extend_from_slice(line.as_bytes());
             1
         }
     }
@@ -58,23 +77,20 @@ fn short_id(id: &str) -> String {
 
 /// Aligns columns like Go's tabwriter.
 fn print_table(context: &mut Context<'_, '_>, rows: &[Vec<String>]) {
-    let widths: Vec<usize> = (0..rows.first().map_or(0, Vec::len))
-        .map(|at| {
-            rows.iter()
-                .map(|row| row[at].len() + COLUMN_PADDING)
-                .max()
-                .unwrap_or(0)
-                .max(COLUMN_WIDTH_MIN)
-        })
-        .collect();
-    let cell = |(at, cell): (usize, &String), last: usize| match at == last {
-        true => format!("{cell}\n"),
-        false => format!("{cell:<width$}", width = widths[at]),
-    };
-    let text: String = rows
-        .iter()
-        .flat_map(|row| row.iter().enumerate().map(|it| cell(it, row.len() - 1)))
-        .collect();
+    let mut widths = vec![COLUMN_WIDTH_MIN; rows.first().map_or(0, Vec::len)];
+    for row in rows {
+        for (width, cell) in widths.iter_mut().zip(row) {
+            *width = (*width).max(cell.len() + COLUMN_PADDING);
+        }
+    }
+
+    let mut text = String::new();
+    for (last, cells) in rows.iter().filter_map(|row| row.split_last()) {
+        for (cell, width) in cells.iter().zip(&widths) {
+            text += &format!("{cell:<width$}");
+        }
+        text += &format!("{last}\n");
+    }
     context.print(&text);
 }
 
@@ -82,13 +98,9 @@ fn header_row(names: &[&str]) -> Vec<String> {
     names.iter().map(|name| (*name).to_owned()).collect()
 }
 
-fn ps(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String> {
+fn ps(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), Error> {
     let shows_all = arguments.letters.contains('a');
-    let name = arguments
-        .value('n')
-        .map(|name| Regex::new(&name))
-        .transpose()
-        .map_err(|error| error.to_string())?;
+    let name = arguments.value('n').as_deref().map(Regex::new).transpose()?;
     let mut found: Vec<(&Sandbox, &Container)> = sandboxes(context)
         .flat_map(|sandbox| sandbox.containers.values().map(move |container| (sandbox, container)))
         .filter(|(_, container)| shows_all || container.state == ContainerState::Running)
@@ -96,9 +108,7 @@ fn ps(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String
             name.as_ref().is_none_or(|name| name.is_match(&container.config.name))
         })
         .collect();
-    found.stable_sort_by_key(|(_, container)| {
-        std::cmp::Reverse((container.created_at, container.id))
-    });
+    found.stable_sort_by_key(|(_, container)| Reverse((container.created_at, container.id)));
 
     if arguments.letters.contains('q') {
         let ids: String =
@@ -137,9 +147,9 @@ fn ps(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String
     Ok(())
 }
 
-fn pods(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String> {
+fn pods(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), Error> {
     let mut found: Vec<&Sandbox> = sandboxes(context).collect();
-    found.stable_sort_by_key(|sandbox| std::cmp::Reverse((sandbox.created_at, sandbox.id)));
+    found.stable_sort_by_key(|sandbox| Reverse((sandbox.created_at, sandbox.id)));
 
     if arguments.letters.contains('q') {
         let ids: String = found.iter().map(|sandbox| format!("{}\n", sandbox.id)).collect();
@@ -173,38 +183,40 @@ fn pods(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), Stri
     Ok(())
 }
 
-fn images(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String> {
-    let mut rows = vec![header_row(&["IMAGE", "TAG", "IMAGE ID", "SIZE"])];
-    rows.extend(context.kernel.shared.images.iter().map(|image| {
-        let tag = image.reference.tag.clone().unwrap_or_else(|| "<none>".to_owned());
-        vec![image.reference.name(), tag, short_id(&image.info.id), format_size(image.info.size)]
-    }));
+fn images(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), Error> {
+    let images = &context.kernel.shared.images;
     if arguments.letters.contains('q') {
-        let ids: String = context
-            .kernel
-            .shared
-            .images
-            .iter()
-            .map(|image| format!("{}\n", image.info.id))
-            .collect();
+        let ids: String = images.iter().map(|image| format!("{}\n", image.info.id)).collect();
         context.print(&ids);
-    } else {
-        print_table(context, &rows);
+        return Ok(());
     }
+
+    let mut rows = vec![header_row(&["IMAGE", "TAG", "IMAGE ID", "SIZE"])];
+    for image in images {
+        let tag = image.reference.tag.as_deref().unwrap_or("<none>").to_owned();
+        rows.push(vec![
+            image.reference.name(),
+            tag,
+            short_id(&image.info.id),
+            format_size(image.info.size),
+        ]);
+    }
+
+    print_table(context, &rows);
     Ok(())
 }
 
 /// Finds a container by ID prefix.
-fn find_container<'c>(context: &'c Context<'_, '_>, id: &str) -> Result<&'c Container, String> {
+fn find_container<'c>(context: &'c Context<'_, '_>, id: &str) -> Result<&'c Container, Error> {
     let mut all = sandboxes(context).flat_map(|sandbox| sandbox.containers.values());
-    all.find(|container| container.id.to_string().starts_with(id)).ok_or_else(|| {
-        format!("rpc error: code = NotFound desc = an error occurred when try to find container \"{id}\": not found")
-    })
+    let found = all.find(|container| container.id.to_string().starts_with(id));
+    found.ok_or_else(|| Error::NotFound(id.to_owned()))
 }
 
-fn logs(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String> {
-    let container =
-        find_container(context, arguments.operands.first().ok_or("ID cannot be empty")?)?;
+fn logs(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), Error> {
+    let container = find_container(context, arguments.operands.first().ok_or(Error::NoId)?)?;
+
+    // The shared parser files `--tail` under `n`.
     let last = arguments.number('n').unwrap_or(usize::MAX);
     let lines: Vec<String> =
         container.log.lines().rev().take(last).map(|line| format!("{}\n", line.text)).collect();
@@ -214,24 +226,17 @@ fn logs(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), Stri
 }
 
 /// Without a timeout the runtime does not wait: the container is killed.
-fn stop(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String> {
+fn stop(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), Error> {
     if arguments.operands.is_empty() {
-        return Err("ID cannot be empty".to_owned());
+        return Err(Error::NoId);
     }
     arguments.operands.iter().try_for_each(|id| stop_container(context, id))
 }
 
-fn stop_container(context: &mut Context<'_, '_>, id: &str) -> Result<(), String> {
-    let container = find_container(context, id)?;
-    let id = container.id;
-    let init = container.init;
-    let cause = context
-        .kernel
-        .sandbox
-        .processes
-        .get(&context.host)
-        .map_or_else(Default::default, |caller| caller.cause);
+fn stop_container(context: &mut Context<'_, '_>, id: &str) -> Result<(), Error> {
+    let Container { id, init, .. } = *find_container(context, id)?;
     if let Some(init) = init {
+        let cause = context.kernel.cause_of(context.host);
         context.kernel.signal_any(init, Signal::Kill, SignalSender::Runtime, cause);
     }
     context.print_line(&id.to_string());
@@ -243,16 +248,17 @@ fn format_age(since: SimTime, now: SimTime) -> String {
     let seconds = now.since(since).as_secs();
     let minutes = seconds / 60;
     let hours = (seconds + 1_800) / 3_600;
-    let text = match () {
-        () if seconds < 1 => "Less than a second".to_owned(),
-        () if seconds == 1 => "1 second".to_owned(),
-        () if seconds < 60 => format!("{seconds} seconds"),
-        () if minutes == 1 => "About a minute".to_owned(),
-        () if minutes < 60 => format!("{minutes} minutes"),
-        () if hours == 1 => "About an hour".to_owned(),
-        () if hours < 48 => format!("{hours} hours"),
-        () if hours < 24 * 14 => format!("{} days", hours / 24),
-        () => format!("{} weeks", hours / 24 / 7),
+
+    let text = match (seconds, minutes, hours) {
+        (0, ..) => "Less than a second".to_owned(),
+        (1, ..) => "1 second".to_owned(),
+        (..60, ..) => format!("{seconds} seconds"),
+        (_, 1, _) => "About a minute".to_owned(),
+        (_, ..60, _) => format!("{minutes} minutes"),
+        (.., 1) => "About an hour".to_owned(),
+        (_, _, ..48) => format!("{hours} hours"),
+        _ if hours < 24 * 14 => format!("{} days", hours / 24),
+        _ => format!("{} weeks", hours / 24 / 7),
     };
     text + " ago"
 }
@@ -265,6 +271,7 @@ fn format_size(bytes: u64) -> String {
         unit += 1;
         size *= 1_000;
     }
+
     let name = ["B", "kB", "MB", "GB", "TB"][unit];
     let digits = match bytes / size {
         100.. => 0,

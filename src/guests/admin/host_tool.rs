@@ -15,15 +15,14 @@ pub(crate) struct HostTool {
 
 impl HostTool {
     pub(crate) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
-        if !context.kernel.sandbox.config.host_pid
-            || !context.view().is_ok_and(|view| view.user == 0)
-        {
-            return Err((
-                1,
-                "podlab runs this tool only as root on a machine: use ssh or kubectl debug node"
-                    .into(),
-            ));
+        let is_root = context.kernel.sandbox.config.host_pid
+            && context.view().is_ok_and(|view| view.user == 0);
+        if !is_root {
+            let advice =
+                "podlab runs this tool only as root on a machine: use ssh or kubectl debug node";
+            return Err((1, advice.into()));
         }
+
         let tool = context.name().to_owned();
         let args = context.argv[1..].to_vec();
         Ok(Self {
@@ -41,6 +40,7 @@ impl Guest for HostTool {
         let request = *self
             .pending
             .get_or_insert_with(|| kernel.send_request(host, Outgoing::Host(self.call.clone())));
+
         let reply = match kernel.take_response(request) {
             None => return Step::Wait(WaitReason::Response(request), None),
             Some(OutgoingResult::Http(response)) => serde_json::from_slice(&response.body).ok(),
@@ -49,10 +49,14 @@ impl Guest for HostTool {
         let reply = reply.unwrap_or_else(|| {
             HostReply::failed(1, "podlab: this machine is not part of a cluster")
         });
+
         out.print(&reply.stdout);
         out.eprint(&reply.stderr);
+
+        // A tool that takes time, such as `kubeadm upgrade`, is called again for each stage.
         let Some(stage) = reply.next_stage else { return Step::exit(reply.exit_code) };
-        (self.call.stage, self.pending) = (stage, None);
+        self.call.stage = stage;
+        self.pending = None;
         Step::Again
     }
 }

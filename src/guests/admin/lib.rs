@@ -9,23 +9,31 @@ mod openssl;
 use self::etcdctl::Etcdctl;
 use self::host_tool::HostTool;
 use podlab_machine::guest::Installed::Nodes;
-use podlab_machine::guest::{Command, boxed, boxed_or_message};
+use podlab_machine::guest::{Command, CommandError, Context, Guest, boxed, boxed_or_message};
 
 /// The tools of this crate, for the registry.
 pub const COMMANDS: &[Command] = &[
-    Command::guest("apt", Nodes, |it| boxed(HostTool::new(it))),
-    Command::guest("apt-cache", Nodes, |it| boxed(HostTool::new(it))),
-    Command::guest("apt-get", Nodes, |it| boxed(HostTool::new(it))),
-    Command::guest("apt-mark", Nodes, |it| boxed(HostTool::new(it))),
+    Command::guest("apt", Nodes, host_tool),
+    Command::guest("apt-cache", Nodes, host_tool),
+    Command::guest("apt-get", Nodes, host_tool),
+    Command::guest("apt-mark", Nodes, host_tool),
     Command::immediate("crictl", Nodes, crictl::crictl),
-    Command::guest("etcdctl", Nodes, |it| boxed_or_message(Etcdctl::new(it))),
-    Command::guest("etcdutl", Nodes, |it| boxed_or_message(Etcdctl::new(it))),
-    Command::guest("iptables", Nodes, |it| boxed(HostTool::new(it))),
-    Command::guest("iptables-save", Nodes, |it| boxed(HostTool::new(it))),
-    Command::guest("ipvsadm", Nodes, |it| boxed(HostTool::new(it))),
-    Command::guest("journalctl", Nodes, |it| boxed(HostTool::new(it))),
-    Command::guest("kubeadm", Nodes, |it| boxed(HostTool::new(it))),
-    Command::guest("kubelet", Nodes, |it| boxed(HostTool::new(it))),
+    Command::guest("etcdctl", Nodes, etcdctl),
+    Command::guest("etcdutl", Nodes, etcdctl),
+    Command::guest("iptables", Nodes, host_tool),
+    Command::guest("iptables-save", Nodes, host_tool),
+    Command::guest("ipvsadm", Nodes, host_tool),
+    Command::guest("journalctl", Nodes, host_tool),
+    Command::guest("kubeadm", Nodes, host_tool),
+    Command::guest("kubelet", Nodes, host_tool),
     Command::immediate("openssl", Nodes, openssl::openssl),
-    Command::guest("systemctl", Nodes, |it| boxed(HostTool::new(it))),
+    Command::guest("systemctl", Nodes, host_tool),
 ];
+
+fn host_tool(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
+    boxed(HostTool::new(context))
+}
+
+fn etcdctl(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
+    boxed_or_message(Etcdctl::new(context))
+}

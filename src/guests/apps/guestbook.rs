@@ -30,9 +30,9 @@ impl Guest for Guestbook {
         let path = split_target(&request.path).0;
         if path != "/guestbook.php" {
             let page = ctx.read(&format!(".{}", if path == "/" { "/index.html" } else { path }));
-            let status = if page.is_ok() { 200 } else { 404 };
+            let (status, body) = page.map_or((404, Default::default()), |bytes| (200, bytes));
             log_request(request, status, ctx);
-            return reply(status, &*page.unwrap_or_default());
+            return reply(status, &*body);
         }
 
         log_request(request, 200, ctx);
@@ -46,6 +46,7 @@ impl Guest for Guestbook {
         };
         resp::write_command(command, &mut bytes);
 
+        // The tutorial's `GET_HOSTS_FROM=env` is for clusters without DNS.
         let server = match env.get("GET_HOSTS_FROM").map(String::as_str) {
             Some("env") => env
                 .get(&format!("REDIS_{}_SERVICE_HOST", role.to_uppercase()))
@@ -53,35 +54,30 @@ impl Guest for Guestbook {
                 .unwrap_or_default(),
             _ => format!("redis-{role}"),
         };
-        self.calls.start(
-            &server,
-            HttpRequest::with_protocol(PORT, PROTOCOL, bytes),
-            TIMEOUT,
-            (socket, server.clone()),
-            ctx,
-        );
+        let command = HttpRequest::with_protocol(PORT, PROTOCOL, bytes);
+        self.calls.start(&server, command, TIMEOUT, (socket, server.clone()), ctx);
         None
     }
 
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         while let Some(((socket, server), result)) = self.calls.next_done(ctx) {
-            let fatal = |text: &str| {
-                format!("<b>Fatal error</b>:  Uncaught exception: {text} [tcp://{server}:{PORT}]\n")
-            };
             let body = match result.map(|response| resp::Reader::new(&response.body).reply()) {
                 Ok(Some(resp::Reply::ReceivedStatus(_))) => r#"{"message": "Updated"}"#.to_owned(),
                 Ok(Some(resp::Reply::Text(text))) => {
-                    format!(
-                        r#"{{"data": {}}}"#,
-                        serde_json::Value::from(String::from_utf8_lossy(&text))
-                    )
+                    let text = serde_json::Value::from(String::from_utf8_lossy(&text));
+                    format!(r#"{{"data": {text}}}"#)
                 }
-                Ok(Some(resp::Reply::Error(text))) => fatal(&text),
+                Ok(Some(resp::Reply::Error(text))) => fatal_error(&text, &server),
                 Ok(_) => r#"{"data": ""}"#.to_owned(),
-                Err(failure) => fatal(failure.error_message()),
+                Err(failure) => fatal_error(failure.error_message(), &server),
             };
             ctx.kernel.respond(socket, HttpResponse::text(200, body), LATENCY);
         }
         Step::until(self.calls.deadline)
     }
+}
+
+/// How PHP shows an exception of the client library.
+fn fatal_error(text: &str, server: &str) -> String {
+    format!("<b>Fatal error</b>:  Uncaught exception: {text} [tcp://{server}:{PORT}]\n")
 }

@@ -21,7 +21,7 @@ pub use self::zookeeper::start as start_zookeeper;
 
 /// The tools of this crate, for the registry.
 pub const COMMANDS: &[Command] =
-    &[Command::guest("zkCli.sh", OnRequest, |it| Ok(Box::new(ZkCli::new(it))))];
+    &[Command::guest("zkCli.sh", OnRequest, |context| Ok(Box::new(ZkCli::new(context))))];
 
 pub fn start_guestbook() -> Started {
     Ok(Box::<guestbook::Guestbook>::default())

@@ -18,7 +18,7 @@ use podlab_model::{Selector, patch, time};
 const GROUP: &str = "wardle.example.com";
 const API_VERSION: &str = "wardle.example.com/v1alpha1";
 
-/// A status code with its body.
+/// A status code with its body. As an error, the body is a Status.
 type Answer = (u16, Value);
 
 #[derive(Clone, Debug, Default)]
@@ -52,23 +52,18 @@ impl Guest for SampleApiServer {
             },
             _ => return not_found(),
         };
-        Some((
-            HttpResponse::text(code, format!("{body}\n"))
-                .with_header("Content-Type", "application/json"),
-            LATENCY,
-        ))
+
+        let response = HttpResponse::text(code, format!("{body}\n"));
+        Some((response.with_header("Content-Type", "application/json"), LATENCY))
     }
 }
 
 impl SampleApiServer {
     fn handle(&mut self, key: Key, request: &HttpRequest, now: SimTime) -> Result<Answer, Answer> {
-        let body = || serde_json::from_slice::<Value>(&request.body).map_err(bad_request);
-        let stored = self
-            .objects
-            .get(&key)
-            .cloned()
-            .ok_or_else(|| key.failure(404, "NotFound", "not found"));
-        let is_merge = request.header("content-type").is_some_and(|it| it.contains("merge-patch"));
+        let stored = self.objects.get(&key).cloned();
+        let stored = stored.ok_or_else(|| key.failure(404, "NotFound", "not found"));
+        let is_merge =
+            request.header("content-type").is_some_and(|kind| kind.contains("merge-patch"));
         let is_plain = ["watch", "dryRun"]
             .iter()
             .all(|name| matches!(&*parameter(request, name), "" | "false"));
@@ -85,11 +80,11 @@ impl SampleApiServer {
                 self.objects.remove(&key);
                 Ok((200, stored?))
             }
-            ("POST", true) => self.create(key, body()?, now),
-            ("PUT", false) => self.store(key, body()?, &stored?["metadata"]),
+            ("POST", true) => self.create(key, body(request)?, now),
+            ("PUT", false) => self.store(key, body(request)?, &stored?["metadata"]),
             ("PATCH", false) if is_merge => {
                 let old = stored?;
-                self.store(key, patch::apply_merge(&old, &body()?), &old["metadata"])
+                self.store(key, patch::apply_merge(&old, &body(request)?), &old["metadata"])
             }
             _ => Err(failure(
                 405,
@@ -104,29 +99,34 @@ impl SampleApiServer {
         let labels = Selector::parse(&parameter(request, "labelSelector")).map_err(bad_request)?;
         let fields =
             FieldSelector::parse(&parameter(request, "fieldSelector")).map_err(bad_request)?;
-        let is_selected = |key: &Key, object: &Value| {
+
+        let mut selected = Vec::new();
+        let mut items = Vec::new();
+        for (key, object) in &self.objects {
             let meta = &object["metadata"];
-            key.kind == scope.kind
-                && (scope.namespace.is_empty() || scope.namespace == key.namespace)
-                && labels
-                    .matches(&serde_json::from_value(meta["labels"].clone()).unwrap_or_default())
+            let is_in_scope = key.kind == scope.kind
+                && (scope.namespace.is_empty() || scope.namespace == key.namespace);
+            // `labels` is `null` in an object without any.
+            let own_labels = serde_json::from_value(meta["labels"].clone()).unwrap_or_default();
+            if is_in_scope
+                && labels.matches(&own_labels)
                 && fields
                     .matches(|field| Some(meta[field.strip_prefix("metadata.")?].as_str()?.into()))
-        };
+            {
+                selected.push(key.clone());
+                items.push(object);
+            }
+        }
 
-        let items: Vec<_> = self
-            .objects
-            .iter()
-            .filter(|(key, it)| is_selected(key, it))
-            .map(|(_, it)| it)
-            .collect();
         let kind = format!("{}List", scope.kind);
         let meta = json!({"resourceVersion": self.revision.to_string()});
         let list =
             json!({"apiVersion": API_VERSION, "kind": kind, "metadata": meta, "items": items});
 
         if &*request.method == "DELETE" {
-            self.objects.retain(|key, object| !is_selected(key, object));
+            for key in &selected {
+                self.objects.remove(key);
+            }
         }
         Ok((200, list))
     }
@@ -142,8 +142,11 @@ impl SampleApiServer {
         if self.objects.contains_key(&key) {
             return Err(key.failure(409, "AlreadyExists", "already exists"));
         }
-        let meta = json!({"uid": Seed(now.as_micros()).stream(&key.name).uuid(), "creationTimestamp": time::time(now)});
-        Ok((201, self.store(key, object, &meta)?.1))
+
+        let uid = Seed(now.as_micros()).stream(&key.name).uuid();
+        let meta = json!({"uid": uid, "creationTimestamp": time::time(now)});
+        let (_, stored) = self.store(key, object, &meta)?;
+        Ok((201, stored))
     }
 
     fn store(&mut self, key: Key, object: Value, old_meta: &Value) -> Result<Answer, Answer> {
@@ -152,10 +155,20 @@ impl SampleApiServer {
         if meta.resource_version.is_some_and(|version| old_meta["resourceVersion"] != version) {
             return Err(key.failure(409, "Conflict", "has been modified"));
         }
+
+        // These fields are the server's, whatever the client has sent.
         self.revision += 1;
-        let own = json!({"apiVersion": API_VERSION, "kind": key.kind, "metadata": {
-            "name": key.name, "namespace": Some(&key.namespace).filter(|it| !it.is_empty()), "uid": old_meta["uid"],
-            "creationTimestamp": old_meta["creationTimestamp"], "resourceVersion": self.revision.to_string()}});
+        let own = json!({
+            "apiVersion": API_VERSION,
+            "kind": key.kind,
+            "metadata": {
+                "name": key.name,
+                "namespace": (!key.namespace.is_empty()).then_some(&key.namespace),
+                "uid": old_meta["uid"],
+                "creationTimestamp": old_meta["creationTimestamp"],
+                "resourceVersion": self.revision.to_string(),
+            },
+        });
         let object = patch::apply_merge(&object, &own);
         self.objects.insert(key, object.clone());
         Ok((200, object))
@@ -176,26 +189,44 @@ impl Key {
     }
 
     fn failure(&self, code: u16, reason: &str, what: &str) -> Answer {
-        failure(
-            code,
-            reason,
-            &format!("{}s.{GROUP} {:?} {what}", self.kind.to_lowercase(), self.name),
-        )
+        let message = format!("{}s.{GROUP} {:?} {what}", self.kind.to_lowercase(), self.name);
+        failure(code, reason, &message)
     }
+}
+
+fn body(request: &HttpRequest) -> Result<Value, Answer> {
+    serde_json::from_slice(&request.body).map_err(bad_request)
 }
 
 fn discovery() -> Value {
     let resources = [("Fischer", false), ("Flunder", true)].map(|(kind, is_namespaced)| {
         let singular = kind.to_lowercase();
-        json!({"name": format!("{singular}s"), "singularName": singular, "namespaced": is_namespaced, "kind": kind,
-            "verbs": ["create", "delete", "deletecollection", "get", "list", "patch", "update"]})
+        json!({
+            "name": format!("{singular}s"),
+            "singularName": singular,
+            "namespaced": is_namespaced,
+            "kind": kind,
+            "verbs": ["create", "delete", "deletecollection", "get", "list", "patch", "update"],
+        })
     });
-    json!({"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": API_VERSION, "resources": resources})
+    json!({
+        "kind": "APIResourceList",
+        "apiVersion": "v1",
+        "groupVersion": API_VERSION,
+        "resources": resources,
+    })
 }
 
 fn failure(code: u16, reason: &str, message: &str) -> Answer {
-    let status = json!({"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Failure",
-        "message": message, "reason": reason, "code": code});
+    let status = json!({
+        "kind": "Status",
+        "apiVersion": "v1",
+        "metadata": {},
+        "status": "Failure",
+        "message": message,
+        "reason": reason,
+        "code": code,
+    });
     (code, status)
 }
 

@@ -11,6 +11,7 @@ use podlab_guest_sql::mysql::protocol::{
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId};
 use podlab_machine::guest::{Guest, GuestContext, Reply};
 use podlab_machine::http::parameter;
+use podlab_machine::kernel::environment::Variables;
 use podlab_machine::kernel::run::Step;
 
 /// PHP's `default_socket_timeout`.
@@ -36,17 +37,15 @@ impl Guest for Wordpress {
     ) -> Reply {
         let env = ctx.env();
         let is_old = is_old_image(ctx);
-        let setting = |name: &str, default: &str| {
-            env.get(&format!("WORDPRESS_DB_{name}")).map_or(default, String::as_str).to_owned()
-        };
-        let user = setting("USER", if is_old { "root" } else { "example username" });
+        let user = setting(&env, "USER", if is_old { "root" } else { "example username" });
         let session = ClientSession {
             user,
-            password: setting("PASSWORD", ""),
-            database: setting("NAME", "wordpress"),
+            password: setting(&env, "PASSWORD", ""),
+            database: setting(&env, "NAME", "wordpress"),
             transaction: None,
         };
 
+        // Each page makes one query, and its result or error decides what the page shows.
         let sql = if !request.path.starts_with(INSTALLER) {
             "SELECT option_value FROM wp_options WHERE option_name = 'blogname'".to_owned()
         } else if is_installing(request) {
@@ -60,7 +59,7 @@ impl Guest for Wordpress {
             "SELECT 1 FROM wp_options".to_owned()
         };
 
-        let address = setting("HOST", "mysql");
+        let address = setting(&env, "HOST", "mysql");
         let (server, port) = address.split_once(':').unwrap_or((&address, ""));
         let query = HttpRequest::with_protocol(
             port.parse().unwrap_or(PORT),
@@ -73,16 +72,18 @@ impl Guest for Wordpress {
 
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         while let Some(((socket, request), result)) = self.calls.next_done(ctx) {
-            let response = render(
-                &request,
-                decode(&result.map(|it| it.body).unwrap_or_default()),
-                is_old_image(ctx),
-            );
+            // A failed connection gives no bytes, which decode to an error of the client.
+            let bytes = result.map(|response| response.body).unwrap_or_default();
+            let response = render(&request, decode(&bytes), is_old_image(ctx));
             log_request(&request, response.status, ctx);
             ctx.kernel.respond(socket, response, LATENCY);
         }
         Step::until(self.calls.deadline)
     }
+}
+
+fn setting(env: &Variables, name: &str, default: &str) -> String {
+    env.get(&format!("WORDPRESS_DB_{name}")).map_or(default, String::as_str).to_owned()
 }
 
 /// Before 5.7 the image connected as root and created its database.
@@ -95,11 +96,8 @@ fn is_installing(request: &HttpRequest) -> bool {
 }
 
 fn render(request: &HttpRequest, response: Response, creates_database: bool) -> HttpResponse {
-    let installer = |heading, rest| page(200, "WordPress &rsaquo; Installation", heading, rest);
-    match (
-        request.path.starts_with(INSTALLER),
-        response.map(|(_, answer)| answer).map_err(|error| error.code),
-    ) {
+    let result = response.map(|(_, answer)| answer).map_err(|error| error.code);
+    match (request.path.starts_with(INSTALLER), result) {
         (true, Ok(Answer::Rows(_)) | Err(TABLE_EXISTS)) => installer("Already Installed", ""),
         (true, Ok(_)) if is_installing(request) => {
             installer("Success!", r#"<a href="/">Visit Site</a>"#)
@@ -115,6 +113,10 @@ fn render(request: &HttpRequest, response: Response, creates_database: bool) -> 
         }
         _ => page(500, "Database Error", "Error establishing a database connection", ""),
     }
+}
+
+fn installer(heading: &str, rest: &str) -> HttpResponse {
+    page(200, "WordPress &rsaquo; Installation", heading, rest)
 }
 
 fn page(status: u16, title: &str, heading: &str, rest: &str) -> HttpResponse {

@@ -11,8 +11,9 @@ mod snapshot;
 use self::options::{Format, Options, Subcommand};
 use podlab_engine::SimTime;
 use podlab_guest_common::connection::{Connection, Received};
+use podlab_guest_common::json::to_json;
 use podlab_machine::data::etcd::{Call, EtcdRequest, EtcdResponse, PORT, PROTOCOL, Snapshot};
-use podlab_machine::fs::{Errno, path};
+use podlab_machine::fs::{Errno, View, path};
 use podlab_machine::guest::{
     CommandError, Context, Guest, GuestContext, Output, format_time, unix_millis,
 };
@@ -20,6 +21,10 @@ use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::{HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::ready;
+
+/// The exit codes of etcdctl for wrong arguments, and for a snapshot that cannot be written.
+const EXIT_BAD_ARGUMENTS: i32 = 128;
+const EXIT_NOT_SAVED: i32 = 5;
 
 /// A running `etcdctl`.
 #[derive(Clone, Debug)]
@@ -36,7 +41,13 @@ struct MemberCall {
     endpoint: String,
     connection: Connection,
     call: Call,
-    response: Option<(Result<EtcdResponse, CallError>, SimTime)>,
+    response: Option<Response>,
+}
+
+#[derive(Clone, Debug)]
+struct Response {
+    result: Result<EtcdResponse, CallError>,
+    at: SimTime,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,8 +57,51 @@ enum CallError {
     DeadlineExceeded,
 }
 
+fn usage_error(text: impl Into<String>) -> CommandError {
+    (1, text.into())
+}
+
+fn bad_arguments(text: &str) -> CommandError {
+    (EXIT_BAD_ARGUMENTS, format!("Error: {text}"))
+}
+
+fn without_scheme(endpoint: &str) -> &str {
+    endpoint.rsplit_once("://").map_or(endpoint, |(_, address)| address)
+}
+
+impl MemberCall {
+    fn result(&self) -> Option<&Result<EtcdResponse, CallError>> {
+        self.response.as_ref().map(|response| &response.result)
+    }
+
+    fn decode(
+        &self,
+        received: &Received,
+        has_certificate: bool,
+    ) -> Result<EtcdResponse, CallError> {
+        match received {
+            // What is no etcd never gives the client an answer that it can use.
+            Received::Bytes(bytes) => {
+                serde_json::from_slice(bytes).map_err(|_| CallError::DeadlineExceeded)
+            }
+            Received::TimedOut => Err(CallError::DeadlineExceeded),
+            Received::Closed if !has_certificate => {
+                let why = "error reading server preface: remote error: tls: certificate required";
+                Err(CallError::Unavailable(why.into()))
+            }
+            other => {
+                let address = without_scheme(&self.endpoint);
+                let why = other.go_message();
+                Err(CallError::Unavailable(format!(
+                    "transport: Error while dialing: dial tcp {address}: connect: {why}"
+                )))
+            }
+        }
+    }
+}
+
 fn connection_to(endpoint: &str) -> Connection {
-    let address = endpoint.split("://").last().unwrap_or(endpoint).trim_end_matches('/');
+    let address = without_scheme(endpoint).trim_end_matches('/');
     let (name, port) = address.rsplit_once(':').unwrap_or((address, ""));
     Connection::new(name, port.parse().unwrap_or(PORT), PROTOCOL)
 }
@@ -83,21 +137,18 @@ impl Etcdctl {
 
         let request =
             EtcdRequest { has_certificate: self.options.has_certificate, call: call.clone() };
-        self.calls = endpoints
-            .iter()
-            .take(count)
-            .map(|endpoint| {
-                let mut connection = connection_to(endpoint);
-                connection.timeout = self.options.timeout;
-                connection.send(serde_json::to_vec(&request).unwrap_or_default(), host, kernel);
-                MemberCall {
-                    endpoint: endpoint.clone(),
-                    connection,
-                    call: call.clone(),
-                    response: None,
-                }
-            })
-            .collect();
+        self.calls.clear();
+        for endpoint in endpoints.iter().take(count) {
+            let mut connection = connection_to(endpoint);
+            connection.timeout = self.options.timeout;
+            connection.send(to_json(&request), host, kernel);
+            self.calls.push(MemberCall {
+                endpoint: endpoint.clone(),
+                connection,
+                call: call.clone(),
+                response: None,
+            });
+        }
     }
 
     /// Waits until every member has responded or the timeout expires.
@@ -110,26 +161,9 @@ impl Etcdctl {
             self.calls.iter_mut().filter(|member_call| member_call.response.is_none())
         {
             match member_call.connection.receive(host, kernel) {
-                Ok(response) => {
-                    let result = match &response {
-                        Received::Bytes(bytes) => {
-                            serde_json::from_slice(bytes).map_err(|_| CallError::DeadlineExceeded)
-                        }
-                        Received::TimedOut => Err(CallError::DeadlineExceeded),
-                        Received::Closed if !has_certificate => Err(CallError::Unavailable(
-                            "error reading server preface: remote error: tls: certificate required"
-                                .into(),
-                        )),
-                        other => {
-                            let address =
-                                member_call.endpoint.split("://").last().unwrap_or_default();
-                            let why = other.error_message().to_lowercase();
-                            Err(CallError::Unavailable(format!(
-                                "transport: Error while dialing: dial tcp {address}: connect: {why}"
-                            )))
-                        }
-                    };
-                    member_call.response = Some((result, kernel.now));
+                Ok(received) => {
+                    let result = member_call.decode(&received, has_certificate);
+                    member_call.response = Some(Response { result, at: kernel.now });
                 }
                 Err(step) => wait = Some(step),
             }
@@ -140,9 +174,10 @@ impl Etcdctl {
         }
 
         // The real client retries unavailable endpoints until the deadline.
-        let is_retrying = self.calls.iter().any(|member_call| {
-            matches!(&member_call.response, Some((Err(CallError::Unavailable(_)), _)))
-        });
+        let is_retrying = self
+            .calls
+            .iter()
+            .any(|call| matches!(call.result(), Some(Err(CallError::Unavailable(_)))));
         if is_retrying && kernel.now < deadline {
             Err(Step::Wait(WaitReason::Time, Some(deadline)))
         } else {
@@ -150,22 +185,23 @@ impl Etcdctl {
         }
     }
 
+    /// Prints all responses, and returns the exit code.
     fn finish(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut Output) -> i32 {
         let mut calls = std::mem::take(&mut self.calls);
         if matches!(self.call(), Call::MoveLeader(_)) {
             // Followers do nothing.
-            calls.retain(|call| !matches!(call.response, Some((Ok(EtcdResponse::Done), _))));
+            calls.retain(|call| !matches!(call.result(), Some(Ok(EtcdResponse::Done))));
             if calls.is_empty() {
                 out.eprintln(&format!(
                     "Error: no leader endpoint given at [{}]",
                     self.options.endpoints.join(" ")
                 ));
-                return 128;
+                return EXIT_BAD_ARGUMENTS;
             }
         }
 
         for member_call in &calls {
-            if let Some((Err(error), _)) = &member_call.response {
+            if let Some(Err(error)) = member_call.result() {
                 out.eprintln(&retry_warning(member_call, error, kernel.now));
             }
         }
@@ -177,7 +213,7 @@ impl Etcdctl {
         let mut statuses = Vec::new();
         let mut code = 0;
         for MemberCall { endpoint, call, response, .. } in &calls {
-            let Some((result, at)) = response else { continue };
+            let Some(Response { result, at }) = response else { continue };
             match result {
                 Ok(EtcdResponse::Status(status)) => {
                     statuses.push((endpoint.clone(), status.clone()))
@@ -199,32 +235,17 @@ impl Etcdctl {
                         }
                         _ => printer::format_response(call, reply, &self.options),
                     };
-                    out.stdout.extend_from_slice(text.as_bytes());
+                    out.print(&text);
                 }
                 Err(_) => {
                     code = 1;
-                    out.eprintln(&match call {
-                            Call::Status => {
-                                format!(
-                                    "Failed to get the status of endpoint {endpoint} (context deadline exceeded)"
-                                )
-                            }
-                            Call::Defragment => {
-                                format!(
-                                    "Failed to defragment etcd member[{endpoint}] (context deadline exceeded)"
-                                )
-                            }
-                            _ => "Error: context deadline exceeded".into(),
-                        },
-                    );
+                    out.eprintln(&timeout_message(call, endpoint));
                 }
             }
         }
 
         if self.call() == Call::Status {
-            out.stdout.extend_from_slice(
-                printer::format_statuses(&statuses, self.options.format).as_bytes(),
-            );
+            out.print(&printer::format_statuses(&statuses, self.options.format));
         }
         code
     }
@@ -233,7 +254,7 @@ impl Etcdctl {
         let mut rows = Vec::new();
         let mut is_healthy = true;
         for MemberCall { endpoint, response, .. } in calls {
-            let Some((result, at)) = response else { continue };
+            let Some(Response { result, at }) = response else { continue };
             let took = printer::format_duration(at.since(self.started_at).as_micros());
             let error = match result {
                 Ok(EtcdResponse::Failed(_, text)) => Some(text.clone()),
@@ -252,12 +273,9 @@ impl Etcdctl {
                 continue;
             }
             match error {
-                None => {
-                    let text = format!(
-                        "{endpoint} is healthy: successfully committed proposal: took = {took}\n"
-                    );
-                    out.stdout.extend_from_slice(text.as_bytes());
-                }
+                None => out.print(&format!(
+                    "{endpoint} is healthy: successfully committed proposal: took = {took}\n"
+                )),
                 Some(error) => out.eprintln(&format!(
                     "{endpoint} is unhealthy: failed to commit proposal: {error}"
                 )),
@@ -265,9 +283,7 @@ impl Etcdctl {
         }
 
         if self.options.format == Format::Table {
-            out.stdout.extend_from_slice(
-                printer::table(&["endpoint", "health", "took", "error"], &rows).as_bytes(),
-            );
+            out.print(&printer::table(&["endpoint", "health", "took", "error"], &rows));
         }
         if !is_healthy {
             out.eprintln("Error: unhealthy cluster");
@@ -286,7 +302,7 @@ impl Etcdctl {
     ) -> i32 {
         let Subcommand::SnapshotSave(file) = &self.options.subcommand else { return 0 };
 
-        let text = serde_json::to_vec(snapshot).unwrap_or_default();
+        let text = to_json(snapshot);
         let rest = snapshot.size.saturating_sub(text.len() as u64);
         let written = with_view(host, kernel, file, |view, full| {
             view.truncate(full)?;
@@ -295,18 +311,15 @@ impl Etcdctl {
         });
         if let Err(error) = written {
             out.eprintln(&format!("Error: could not open {file}.part (open {file}.part: {error})"));
-            return 5;
+            return EXIT_NOT_SAVED;
         }
 
         let time = format_time(unix_millis(kernel.now), "%Y-%m-%dT%H:%M:%S.%3fZ");
         let size = printer::human_size(snapshot.size);
         out.eprintln(&format!(
                 "{{\"level\":\"info\",\"ts\":\"{time}\",\"caller\":\"snapshot/v3_snapshot.go:96\",\"msg\":\"fetched snapshot\",\"endpoint\":\"{endpoint}\",\"size\":\"{size}\"}}"
-            ),
-        );
-        out.stdout.extend_from_slice(
-            format!("Snapshot saved at {file}\nServer version 3.6.0\n").as_bytes(),
-        );
+        ));
+        out.print(&format!("Snapshot saved at {file}\nServer version 3.6.0\n"));
         0
     }
 
@@ -333,7 +346,7 @@ impl Guest for Etcdctl {
 
         if let Some(result) = self.run_offline(host, kernel) {
             match &result {
-                Ok(text) => out.stdout.extend_from_slice(text.as_bytes()),
+                Ok(text) => out.print(text),
                 Err(text) => out.eprintln(&format!("Error: {text}")),
             }
             return Step::exit(i32::from(result.is_err()));
@@ -351,9 +364,7 @@ impl Guest for Etcdctl {
         if self.options.all_members {
             self.options.all_members = false;
             if let Some(Ok(EtcdResponse::Members(members))) =
-                self.calls.iter().find_map(|member_call| {
-                    member_call.response.as_ref().map(|response| response.0.clone())
-                })
+                self.calls.iter().find_map(MemberCall::result)
             {
                 let endpoints: Vec<String> = members
                     .iter()
@@ -370,11 +381,24 @@ impl Guest for Etcdctl {
     }
 }
 
+fn timeout_message(call: &Call, endpoint: &str) -> String {
+    match call {
+        Call::Status => {
+            format!("Failed to get the status of endpoint {endpoint} (context deadline exceeded)")
+        }
+        Call::Defragment => {
+            format!("Failed to defragment etcd member[{endpoint}] (context deadline exceeded)")
+        }
+        _ => "Error: context deadline exceeded".into(),
+    }
+}
+
+/// Calls `work` with the files of the process and the absolute path of `file`.
 fn with_view<T>(
     host: HostPid,
     kernel: &mut Kernel<'_>,
     file: &str,
-    work: impl FnOnce(&mut podlab_machine::fs::View<'_>, &str) -> Result<T, Errno>,
+    work: impl FnOnce(&mut View<'_>, &str) -> Result<T, Errno>,
 ) -> Result<T, Errno> {
     let process = kernel.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
     let container = process.container.ok_or(Errno::NotFound)?;
@@ -386,7 +410,7 @@ fn with_view<T>(
 /// The client library's log line for an exceeded deadline.
 fn retry_warning(member_call: &MemberCall, error: &CallError, now: SimTime) -> String {
     let time = format_time(unix_millis(now), "%Y-%m-%dT%H:%M:%S.%3fZ");
-    let address = member_call.endpoint.split("://").last().unwrap_or_default();
+    let address = without_scheme(&member_call.endpoint);
     let method = match member_call.call {
         Call::Range { .. } | Call::Health => "KV/Range",
         Call::AddMember { .. } => "Cluster/MemberAdd",

@@ -1,11 +1,13 @@
 //! The command line of `etcdctl`.
 
-use super::membership;
 use super::snapshot::RestoreOptions;
+use super::{bad_arguments, membership, usage_error};
 use podlab_engine::SimDuration;
 use podlab_machine::data::etcd::Call;
+use podlab_machine::flags::{Flags, Syntax};
 use podlab_machine::guest::{CommandError, Context};
 use podlab_machine::image::spec::parse_duration;
+use podlab_machine::kernel::environment::Variables;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Subcommand {
@@ -54,55 +56,50 @@ keepalive-time keepalive-timeout discovery-srv discovery-srv-name data-dir peer-
 const NOT_MODELLED: &str =
     "put del txn watch lease lock elect user role auth check make-mirror downgrade completion";
 
-fn usage_error(text: impl Into<String>) -> CommandError {
-    (1, text.into())
+const SYNTAX: Syntax =
+    Syntax { switches: BOOLEAN_FLAGS, with_value: VALUE_FLAGS, short: &[("-w", "--write-out")] };
+
+/// The flags of a command line. One that is missing is taken from its `ETCDCTL_` variable.
+pub(super) struct Settings<'a> {
+    flags: Flags<'a>,
+    env: &'a Variables,
+}
+
+impl Settings<'_> {
+    pub(super) fn text(&self, name: &str) -> Option<String> {
+        let variable = format!("ETCDCTL_{}", name.to_uppercase().replace('-', "_"));
+        let given = self.flags.last(&format!("--{name}"));
+        let value = given.or_else(|| self.env.get(&variable).map(String::as_str))?;
+        (!value.is_empty()).then(|| value.to_owned())
+    }
+
+    pub(super) fn is_on(&self, name: &str) -> bool {
+        self.text(name).is_some_and(|value| value != "false")
+    }
+
+    fn number(&self, name: &str) -> u64 {
+        self.text(name).and_then(|value| value.parse().ok()).unwrap_or(0)
+    }
+
+    /// The call of `get`.
+    fn range(&self, key: &str) -> Call {
+        Call::Range {
+            key: key.to_owned(),
+            is_prefix: self.is_on("prefix"),
+            limit: usize::try_from(self.number("limit")).unwrap_or(0),
+            revision: self.number("rev"),
+            is_serializable: self.text("consistency").as_deref() == Some("s"),
+        }
+    }
 }
 
 impl Options {
     pub(super) fn parse(context: &Context<'_, '_>) -> Result<Self, CommandError> {
-        let mut flags = Vec::new();
-        let mut operands = Vec::new();
-        let mut rest = context.argv[1..].iter();
-        while let Some(arg) = rest.next() {
-            let Some(flag) =
-                arg.strip_prefix("--").or_else(|| (arg == "-w").then_some("write-out"))
-            else {
-                operands.push(arg.as_str());
-                continue;
-            };
+        let flags = Flags::parse(&context.argv[1..], &SYNTAX)
+            .map_err(|error| usage_error(format!("Error: {error}")))?;
+        let settings = Settings { flags, env: &context.env };
 
-            let (name, value) = flag
-                .split_once('=')
-                .map_or((flag, None), |(name, value)| (name, Some(value.to_owned())));
-            let value = match value {
-                Some(value) => value,
-                None if BOOLEAN_FLAGS.split_whitespace().any(|candidate| candidate == name) => {
-                    "true".into()
-                }
-                None if VALUE_FLAGS.split_whitespace().any(|candidate| candidate == name) => {
-                    rest.next().cloned().ok_or_else(|| {
-                        usage_error(format!("Error: flag needs an argument: --{name}"))
-                    })?
-                }
-                None => return Err(usage_error(format!("Error: unknown flag: --{name}"))),
-            };
-            flags.push((name, value));
-        }
-
-        // The last occurrence of a flag wins; without one, its `ETCDCTL_` variable applies.
-        let flag = |name: &str| {
-            let given = flags
-                .iter()
-                .rev()
-                .find(|(candidate, _)| *candidate == name)
-                .map(|(_, value)| value.clone());
-            let variable = format!("ETCDCTL_{}", name.to_uppercase().replace('-', "_"));
-            given.or_else(|| context.env.get(&variable).cloned()).filter(|value| !value.is_empty())
-        };
-        let is_on = |name: &str| flag(name).is_some_and(|value| value != "false");
-        let number = |name: &str| flag(name).and_then(|value| value.parse().ok()).unwrap_or(0);
-
-        let format = match flag("write-out").as_deref() {
+        let format = match settings.text("write-out").as_deref() {
             None | Some("simple") => Format::Simple,
             Some("table") => Format::Table,
             Some("json") => Format::Json,
@@ -114,50 +111,33 @@ impl Options {
             }
         };
 
-        let range = |key: &str| Call::Range {
-            key: key.to_owned(),
-            is_prefix: is_on("prefix"),
-            limit: usize::try_from(number("limit")).unwrap_or(0),
-            revision: number("rev"),
-            is_serializable: flag("consistency").as_deref() == Some("s"),
-        };
-
-        let endpoints = flag("endpoints").unwrap_or_else(|| "127.0.0.1:2379".into());
-        let subcommand = match &operands[..] {
-            ["snapshot", "restore", files @ ..] if context.name() == "etcdutl" => {
-                Subcommand::SnapshotRestore(RestoreOptions::parse(files, flag)?)
-            }
-            ["member", "add", names @ ..] => {
-                Subcommand::Request(membership::add(names, flag("peer-urls"), is_on("learner"))?)
-            }
-            _ => parse_subcommand(&operands, range, context.name())?,
-        };
+        let endpoints = settings.text("endpoints").unwrap_or_else(|| "127.0.0.1:2379".into());
+        let timeout = settings.text("command-timeout").and_then(|text| parse_duration(&text));
 
         Ok(Self {
-            subcommand,
+            subcommand: parse_subcommand(&settings, context.name())?,
             endpoints: endpoints.split(',').map(str::to_owned).collect(),
-            all_members: is_on("cluster"),
-            has_certificate: flag("cert").is_some() && flag("key").is_some(),
+            all_members: settings.is_on("cluster"),
+            has_certificate: settings.text("cert").is_some() && settings.text("key").is_some(),
             format,
-            timeout: flag("command-timeout")
-                .and_then(|text| parse_duration(&text))
-                .unwrap_or(SimDuration::from_secs(5)),
-            only_keys: is_on("keys-only"),
-            only_values: is_on("print-value-only"),
-            only_count: is_on("count-only"),
+            timeout: timeout.unwrap_or(SimDuration::from_secs(5)),
+            only_keys: settings.is_on("keys-only"),
+            only_values: settings.is_on("print-value-only"),
+            only_count: settings.is_on("count-only"),
         })
     }
 }
 
-fn parse_subcommand(
-    operands: &[&str],
-    range: impl Fn(&str) -> Call,
-    tool: &str,
-) -> Result<Subcommand, CommandError> {
+fn parse_subcommand(settings: &Settings<'_>, tool: &str) -> Result<Subcommand, CommandError> {
+    let operands = settings.flags.operands.as_slice();
     Ok(match operands {
         ["endpoint", "health"] => Subcommand::Health,
         ["endpoint", "status"] => Subcommand::Request(Call::Status),
         ["member", "list"] => Subcommand::Request(Call::Members),
+        ["member", "add", names @ ..] => {
+            let is_learner = settings.is_on("learner");
+            Subcommand::Request(membership::add(names, settings.text("peer-urls"), is_learner)?)
+        }
         ["member", "remove", ids @ ..] => {
             Subcommand::Request(Call::RemoveMember(membership::id(ids)?))
         }
@@ -166,16 +146,15 @@ fn parse_subcommand(
         }
         ["move-leader", id] => Subcommand::Request(Call::MoveLeader(membership::id(&[id])?)),
         ["move-leader", ..] => {
-            return Err((128, "Error: move-leader command needs 1 argument".into()));
+            return Err(bad_arguments("move-leader command needs 1 argument"));
         }
         ["alarm", "list"] => Subcommand::Request(Call::Alarms),
         ["alarm", "disarm"] => Subcommand::Request(Call::Disarm),
         ["defrag"] => Subcommand::Request(Call::Defragment),
-        ["get", key] => Subcommand::Request(range(key)),
+        ["get", key] => Subcommand::Request(settings.range(key)),
         ["get"] => {
-            return Err((
-                128,
-                "Error: get command needs one argument as key and an optional argument as range_end".into(),
+            return Err(bad_arguments(
+                "get command needs one argument as key and an optional argument as range_end",
             ));
         }
         ["compact" | "compaction", revision] => {
@@ -186,11 +165,14 @@ fn parse_subcommand(
             })?))
         }
         ["compact" | "compaction"] => {
-            return Err((128, "Error: compaction command needs 1 argument".into()));
+            return Err(bad_arguments("compaction command needs 1 argument"));
         }
         ["snapshot", "save", file] => Subcommand::SnapshotSave((*file).to_owned()),
         ["snapshot", "save"] => {
-            return Err((128, "Error: snapshot save expects one argument".into()));
+            return Err(bad_arguments("snapshot save expects one argument"));
+        }
+        ["snapshot", "restore", files @ ..] if tool == "etcdutl" => {
+            Subcommand::SnapshotRestore(RestoreOptions::parse(files, settings)?)
         }
         ["snapshot", "status", file] if tool == "etcdutl" => {
             Subcommand::SnapshotStatus((*file).to_owned())
@@ -200,6 +182,7 @@ fn parse_subcommand(
                 "podlab: from etcd 3.6 on it is etcdutl that looks at snapshots: etcdutl snapshot {verb}"
             )));
         }
+        // With the exit code 0 the text goes to standard output.
         ["version"] => return Err((0, format!("{tool} version: {VERSION}\nAPI version: 3.6"))),
         [] => {
             return Err(usage_error(format!(

@@ -1,10 +1,14 @@
 //! Formats etcd responses as `etcdctl` prints them. Source: recordings of a real one; for the
 //! columns of 3.6 its `printer.go`.
 
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
 use super::options::{Format, Options};
-use podlab_machine::data::etcd::{Call, Entry, EtcdResponse, Member, MemberStatus, Snapshot};
+use podlab_machine::data::etcd::{
+    Call, Entry, EtcdResponse, Member, MemberStatus, PEER_PORT, PORT, Snapshot,
+};
 
 /// Bytes as `go-humanize` writes them.
 pub(super) fn human_size(bytes: u64) -> String {
@@ -12,7 +16,8 @@ pub(super) fn human_size(bytes: u64) -> String {
     let mut size = bytes as f64;
     let mut unit = 0;
     while size >= 1_000.0 && unit + 1 < units.len() {
-        (size, unit) = (size / 1_000.0, unit + 1);
+        size /= 1_000.0;
+        unit += 1;
     }
 
     let size = libm::floor(size * 10.0 + 0.5) / 10.0;
@@ -25,41 +30,44 @@ pub(super) fn human_size(bytes: u64) -> String {
 
 /// Formats like Go's `time.Duration`.
 pub(super) fn format_duration(micros: u64) -> String {
-    let trimmed = |whole: u64, rest: u64, places: usize| {
-        let rest = format!("{rest:0places$}");
-        let rest = rest.trim_end_matches('0');
-        if rest.is_empty() { whole.to_string() } else { format!("{whole}.{rest}") }
-    };
     match micros {
         0..1_000 => format!("{micros}µs"),
-        1_000..1_000_000 => trimmed(micros / 1_000, micros % 1_000, 3) + "ms",
-        _ => trimmed(micros / 1_000_000, micros % 1_000_000, 6) + "s",
+        1_000..1_000_000 => decimal(micros / 1_000, micros % 1_000, 3) + "ms",
+        _ => decimal(micros / 1_000_000, micros % 1_000_000, 6) + "s",
     }
+}
+
+/// A number whose fraction has `places` digits, without trailing zeros.
+fn decimal(whole: u64, fraction: u64, places: usize) -> String {
+    let fraction = format!("{fraction:0places$}");
+    let fraction = fraction.trim_end_matches('0');
+    if fraction.is_empty() { whole.to_string() } else { format!("{whole}.{fraction}") }
 }
 
 /// A framed table with centred headers and right-aligned cells.
 pub(super) fn table(header: &[&str], rows: &[Vec<String>]) -> String {
-    let widest = |at: usize| rows.iter().map(|row| row[at].chars().count()).max().unwrap_or(0);
-    let widths: Vec<usize> =
-        header.iter().enumerate().map(|(at, name)| name.len().max(widest(at))).collect();
+    let mut widths: Vec<usize> = header.iter().map(|name| name.len()).collect();
+    for row in rows {
+        for (width, cell) in widths.iter_mut().zip(row) {
+            *width = (*width).max(cell.chars().count());
+        }
+    }
 
-    let rule: String =
-        widths.iter().map(|width| format!("+{}", "-".repeat(width + 2))).collect::<String>()
-            + "+\n";
-    let names = header.iter().zip(&widths).map(|(name, width)| {
-        let free = width - name.len();
-        format!("| {}{}{} ", " ".repeat(free / 2), name.to_uppercase(), " ".repeat(free - free / 2))
-    });
-    let line = |row: &Vec<String>| {
-        row.iter()
-            .zip(&widths)
-            .map(|(cell, width)| format!("| {cell:>width$} "))
-            .collect::<String>()
-            + "|\n"
-    };
+    let mut rule = String::new();
+    let mut names = String::new();
+    for (name, width) in header.iter().zip(&widths) {
+        rule += &format!("+{}", "-".repeat(width + 2));
+        names += &format!("| {:^width$} ", name.to_uppercase());
+    }
 
-    let names = names.collect::<String>() + "|\n";
-    format!("{rule}{names}{rule}{}{rule}", rows.iter().map(line).collect::<String>())
+    let mut body = String::new();
+    for row in rows {
+        for (cell, width) in row.iter().zip(&widths) {
+            body += &format!("| {cell:>width$} ");
+        }
+        body += "|\n";
+    }
+    format!("{rule}+\n{names}|\n{rule}+\n{body}{rule}+\n")
 }
 
 fn format_rows(header: &[&str], rows: &[Vec<String>], format: Format) -> String {
@@ -72,13 +80,8 @@ fn format_rows(header: &[&str], rows: &[Vec<String>], format: Format) -> String 
 /// `endpoint status`
 pub(super) fn format_statuses(found: &[(String, MemberStatus)], format: Format) -> String {
     if format == Format::Json {
-        let one = |(endpoint, item): &(String, MemberStatus)| {
-            json!({"Endpoint": endpoint, "Status": {
-                "header": {"member_id": item.id, "revision": item.revision, "raft_term": item.term},
-                "version": item.version, "dbSize": item.size.0, "leader": item.leader, "raftIndex": item.index.0, "raftTerm": item.term,
-                "raftAppliedIndex": item.index.1, "dbSizeInUse": item.size.1, "dbSizeQuota": item.quota}})
-        };
-        return format!("{}\n", Value::from(found.iter().map(one).collect::<Vec<_>>()));
+        let all = found.iter().map(|(endpoint, status)| status_json(endpoint, status));
+        return format!("{}\n", all.collect::<Value>());
     }
 
     let header = [
@@ -100,35 +103,59 @@ pub(super) fn format_statuses(found: &[(String, MemberStatus)], format: Format) 
         "downgrade enabled",
     ];
 
-    let row = |(endpoint, item): &(String, MemberStatus)| {
-        let (size, used) = item.size;
-        let free = 100 - (used * 100).checked_div(size).unwrap_or(100).min(100);
-        let minor = item.version.rsplit_once('.').map_or("", |(minor, _)| minor);
-        vec![
-            endpoint.clone(),
-            format!("{:x}", item.id),
-            item.version.clone(),
-            format!("{minor}.0"),
-            human_size(size),
-            human_size(used),
-            format!("{free}%"),
-            human_size(item.quota),
-            (item.leader == item.id).to_string(),
-            item.is_learner.to_string(),
-            item.term.to_string(),
-            item.index.0.to_string(),
-            item.index.1.to_string(),
-            item.errors.join(", "),
-            String::new(),
-            "false".into(),
-        ]
-    };
-    format_rows(&header, &found.iter().map(row).collect::<Vec<_>>(), format)
+    let rows: Vec<_> =
+        found.iter().map(|(endpoint, status)| status_row(endpoint, status)).collect();
+    format_rows(&header, &rows, format)
 }
 
-pub(super) fn format_response(call: &Call, said: &EtcdResponse, options: &Options) -> String {
-    match said {
-        EtcdResponse::Members(members) => self::members(members, options.format),
+fn status_json(endpoint: &str, status: &MemberStatus) -> Value {
+    let (size, used) = status.size;
+    let (committed, applied) = status.index;
+    json!({
+        "Endpoint": endpoint,
+        "Status": {
+            "header": {"member_id": status.id, "revision": status.revision, "raft_term": status.term},
+            "version": status.version,
+            "dbSize": size,
+            "leader": status.leader,
+            "raftIndex": committed,
+            "raftTerm": status.term,
+            "raftAppliedIndex": applied,
+            "dbSizeInUse": used,
+            "dbSizeQuota": status.quota,
+        },
+    })
+}
+
+fn status_row(endpoint: &str, status: &MemberStatus) -> Vec<String> {
+    let (size, used) = status.size;
+    let (committed, applied) = status.index;
+    let free = 100 - (used * 100).checked_div(size).unwrap_or(100).min(100);
+    let minor = status.version.rsplit_once('.').map_or("", |(minor, _)| minor);
+
+    vec![
+        endpoint.to_owned(),
+        format!("{:x}", status.id),
+        status.version.clone(),
+        format!("{minor}.0"),
+        human_size(size),
+        human_size(used),
+        format!("{free}%"),
+        human_size(status.quota),
+        (status.leader == status.id).to_string(),
+        status.is_learner.to_string(),
+        status.term.to_string(),
+        committed.to_string(),
+        applied.to_string(),
+        status.errors.join(", "),
+        String::new(),
+        "false".into(),
+    ]
+}
+
+pub(super) fn format_response(call: &Call, response: &EtcdResponse, options: &Options) -> String {
+    match response {
+        EtcdResponse::Members(members) => format_members(members, options.format),
         EtcdResponse::MemberChanged { id, cluster, members } => {
             super::membership::format_change(call, *id, *cluster, members)
         }
@@ -144,72 +171,86 @@ pub(super) fn format_response(call: &Call, said: &EtcdResponse, options: &Option
     }
 }
 
-fn members(members: &[Member], format: Format) -> String {
-    let peers = |item: &Member| format!("https://{}:2380", item.address);
-    let clients = |item: &Member| format!("https://{}:2379", item.address);
-
+fn format_members(members: &[Member], format: Format) -> String {
     if format == Format::Json {
-        let one = |item: &Member| json!({"ID": item.id, "name": item.name, "peerURLs": [peers(item)], "clientURLs": [clients(item)]});
-        return format!("{}\n", json!({"members": members.iter().map(one).collect::<Vec<_>>()}));
+        let all: Value = members.iter().map(member_json).collect();
+        return format!("{}\n", json!({"members": all}));
     }
 
     let header = ["ID", "Status", "Name", "Peer Addrs", "Client Addrs", "Is Learner"];
-    let row = |item: &Member| {
-        let id = format!("{:x}", item.id);
-        // A member that was added but has not started has no name yet.
-        let (status, clients) = if item.name.is_empty() {
-            ("unstarted", String::new())
-        } else {
-            ("started", clients(item))
-        };
-        vec![
-            id,
-            status.into(),
-            item.name.clone(),
-            peers(item),
-            clients,
-            item.is_learner.to_string(),
-        ]
-    };
-    format_rows(&header, &members.iter().map(row).collect::<Vec<_>>(), format)
+    format_rows(&header, &members.iter().map(member_row).collect::<Vec<_>>(), format)
+}
+
+fn url(member: &Member, port: u16) -> String {
+    format!("https://{}:{port}", member.address)
+}
+
+fn member_json(member: &Member) -> Value {
+    json!({
+        "ID": member.id,
+        "name": member.name,
+        "peerURLs": [url(member, PEER_PORT)],
+        "clientURLs": [url(member, PORT)],
+    })
+}
+
+fn member_row(member: &Member) -> Vec<String> {
+    // A member that was added but has not started has no name yet.
+    let is_started = !member.name.is_empty();
+    vec![
+        format!("{:x}", member.id),
+        if is_started { "started" } else { "unstarted" }.into(),
+        member.name.clone(),
+        url(member, PEER_PORT),
+        if is_started { url(member, PORT) } else { String::new() },
+        member.is_learner.to_string(),
+    ]
 }
 
 fn format_entries(entries: &[Entry], count: usize, revision: u64, options: &Options) -> String {
-    use base64::Engine;
-    let encoded = |text: &str| base64::engine::general_purpose::STANDARD.encode(text);
+    let shown = if options.only_count { &[] } else { entries };
     match options.format {
         Format::Json => {
-            let one = |item: &Entry| {
-                json!({"key": encoded(&item.key), "create_revision": item.revisions.0, "mod_revision": item.revisions.1,
-                    "version": item.version, "value": encoded(&item.value)})
-            };
-            let all: Vec<Value> =
-                if options.only_count { Vec::new() } else { entries.iter().map(one).collect() };
+            let all: Value = shown.iter().map(entry_json).collect();
             format!("{}\n", json!({"header": {"revision": revision}, "kvs": all, "count": count}))
         }
         Format::Fields => {
-            let one = |item: &Entry| {
-                format!(
-                    "\"Key\" : {:?}\n\"CreateRevision\" : {}\n\"ModRevision\" : {}\n\"Version\" : {}\n\"Value\" : {:?}\n\"Lease\" : 0\n",
-                    item.key, item.revisions.0, item.revisions.1, item.version, item.value
-                )
-            };
-            let all: String =
-                if options.only_count { String::new() } else { entries.iter().map(one).collect() };
-            format!(
-                "\"Revision\" : {revision}\n{all}\"More\" : {}\n\"Count\" : {count}\n",
-                count > entries.len()
-            )
+            let all: String = shown.iter().map(entry_fields).collect();
+            let has_more = count > entries.len();
+            format!("\"Revision\" : {revision}\n{all}\"More\" : {has_more}\n\"Count\" : {count}\n")
         }
-        _ if options.only_count => String::new(),
-        _ => {
-            let one = |item: &Entry| match (options.only_keys, options.only_values) {
-                (true, _) => format!("{}\n\n", item.key),
-                (_, true) => format!("{}\n", item.value),
-                _ => format!("{}\n{}\n", item.key, item.value),
-            };
-            entries.iter().map(one).collect()
+        Format::Simple | Format::Table => {
+            shown.iter().map(|entry| entry_lines(entry, options)).collect()
         }
+    }
+}
+
+fn entry_json(entry: &Entry) -> Value {
+    let (created, modified) = entry.revisions;
+    json!({
+        "key": STANDARD.encode(&entry.key),
+        "create_revision": created,
+        "mod_revision": modified,
+        "version": entry.version,
+        "value": STANDARD.encode(&entry.value),
+    })
+}
+
+fn entry_fields(entry: &Entry) -> String {
+    let Entry { key, value, revisions: (created, modified), version } = entry;
+    format!(
+        "\"Key\" : {key:?}\n\"CreateRevision\" : {created}\n\"ModRevision\" : {modified}\n\"Version\" : {version}\n\"Value\" : {value:?}\n\"Lease\" : 0\n"
+    )
+}
+
+fn entry_lines(entry: &Entry, options: &Options) -> String {
+    if options.only_keys {
+        // The value is left out, but its line stays.
+        format!("{}\n\n", entry.key)
+    } else if options.only_values {
+        format!("{}\n", entry.value)
+    } else {
+        format!("{}\n{}\n", entry.key, entry.value)
     }
 }
 

@@ -1,14 +1,17 @@
 //! `etcdutl snapshot`: reads a snapshot file, and makes a data directory of it.
 
 use super::membership::peer_address;
-use super::with_view;
+use super::options::Settings;
+use super::{bad_arguments, usage_error, with_view};
 use podlab_engine::Sort;
+use podlab_guest_common::json::to_json;
 use podlab_machine::data::etcd::{DATABASE_FILE, Database, Restore, Snapshot};
 use podlab_machine::fs::{Errno, View};
 use podlab_machine::guest::{CommandError, format_time, unix_millis};
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::process::HostPid;
 
+/// The arguments of `etcdutl snapshot restore`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct RestoreOptions {
     file: String,
@@ -18,43 +21,37 @@ pub(super) struct RestoreOptions {
 }
 
 impl RestoreOptions {
-    pub(super) fn parse(
-        files: &[&str],
-        flag: impl Fn(&str) -> Option<String>,
-    ) -> Result<Self, CommandError> {
+    pub(super) fn parse(files: &[&str], settings: &Settings<'_>) -> Result<Self, CommandError> {
         let [file] = files else {
-            return Err((128, "Error: snapshot restore requires exactly one argument".into()));
+            return Err(bad_arguments("snapshot restore requires exactly one argument"));
         };
 
-        let bump = flag("bump-revision")
-            .map_or(Some(0), |text| text.parse().ok())
-            .filter(|bump| *bump <= Restore::BUMP_MAX);
-        let bump = bump.ok_or_else(|| {
-            (1, format!("podlab: --bump-revision takes a number up to {}", Restore::BUMP_MAX))
-        })?;
-        if (bump > 0) != flag("mark-compacted").is_some_and(|value| value != "false") {
-            return Err((128, "Error: --mark-compacted required if --revision-bump > 0".into()));
+        let bump = settings.text("bump-revision").map_or(Ok(0), |text| text.parse());
+        let Ok(bump @ ..=Restore::BUMP_MAX) = bump else {
+            let max = Restore::BUMP_MAX;
+            return Err(usage_error(format!("podlab: --bump-revision takes a number up to {max}")));
+        };
+        if (bump > 0) != settings.is_on("mark-compacted") {
+            return Err(bad_arguments("--mark-compacted required if --revision-bump > 0"));
         }
 
-        let name = flag("name").unwrap_or_else(|| "default".into());
-        let cluster =
-            flag("initial-cluster").unwrap_or_else(|| "default=http://localhost:2380".into());
+        let name = settings.text("name").unwrap_or_else(|| "default".into());
+        let cluster = settings.text("initial-cluster");
+        let cluster = cluster.as_deref().unwrap_or("default=http://localhost:2380");
         let members =
-            || cluster.split(',').map(|member| member.split_once('=').unwrap_or(("", member)));
-        if members().all(|(member, _)| member != name) {
-            return Err((
-                1,
-                format!(
-                    "Error: couldn't find local name {name:?} in the initial cluster configuration"
-                ),
-            ));
+            cluster.split(',').map(|member| member.split_once('=').unwrap_or(("", member)));
+        if members.clone().all(|(member, _)| member != name) {
+            return Err(usage_error(format!(
+                "Error: couldn't find local name {name:?} in the initial cluster configuration"
+            )));
         }
 
-        let mut peers =
-            members().map(|(_, url)| peer_address(url)).collect::<Result<Vec<_>, _>>()?;
+        // Members that restore separately must arrive at the same list, whatever its order.
+        let mut peers = members.map(|(_, url)| peer_address(url)).collect::<Result<Vec<_>, _>>()?;
         peers.stable_sort();
         peers.dedup();
-        let data_dir = flag("data-dir").unwrap_or_else(|| format!("{name}.etcd"));
+
+        let data_dir = settings.text("data-dir").unwrap_or_else(|| format!("{name}.etcd"));
         Ok(Self { file: (*file).to_owned(), data_dir, peers, bump: (bump > 0).then_some(bump) })
     }
 
@@ -72,12 +69,10 @@ impl RestoreOptions {
             peers: self.peers.clone(),
             bump: self.bump,
         };
-        let bytes =
-            serde_json::to_vec(&Database::Restored(restore)).expect("plain data is valid JSON");
-        with_view(host, kernel, &format!("{data_dir}/{DATABASE_FILE}"), |view, full| {
-            create(view, full, &bytes)
-        })
-        .map_err(|error| format!("mkdir {data_dir}: {}", error.to_string().to_lowercase()))?;
+        let bytes = to_json(&Database::Restored(restore));
+        let database = format!("{data_dir}/{DATABASE_FILE}");
+        with_view(host, kernel, &database, |view, full| create(view, full, &bytes))
+            .map_err(|error| format!("mkdir {data_dir}: {}", error.go_message()))?;
 
         let time = format_time(unix_millis(kernel.now), "%Y-%m-%dT%H:%M:%SZ");
         Ok(format!(
@@ -94,8 +89,7 @@ pub(super) fn read(
     kernel: &mut Kernel<'_>,
 ) -> Result<Snapshot, String> {
     let bytes = with_view(host, kernel, file, |view, full| view.read(full));
-    let bytes = bytes
-        .map_err(|error| format!("{operation} {file}: {}", error.to_string().to_lowercase()))?;
+    let bytes = bytes.map_err(|error| format!("{operation} {file}: {}", error.go_message()))?;
 
     // The file is the snapshot's metadata, padded with zeros.
     let text = bytes.split(|byte| *byte == 0).next().unwrap_or_default();
@@ -103,6 +97,7 @@ pub(super) fn read(
         .map_err(|_| "snapshot file integrity check failed. invalid database".into())
 }
 
+/// Writes a file, and makes the folders above it.
 fn create(view: &mut View<'_>, file: &str, bytes: &[u8]) -> Result<(), Errno> {
     for (end, _) in file.match_indices('/').skip(1) {
         if view.find(&file[..end]).is_err() {

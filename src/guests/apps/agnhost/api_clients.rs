@@ -6,11 +6,12 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use super::{CLIENT_TIMEOUT, Flags, es256, open_error};
+use super::{CLIENT_TIMEOUT, es256, open_error};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::calls::Calls;
 use podlab_guest_common::server::{Started, fail, not_modelled};
-use podlab_machine::cri::HttpRequest;
+use podlab_machine::cri::{HttpRequest, HttpResponse};
+use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext};
 use podlab_machine::http::reason_phrase;
 use podlab_machine::kernel::process::ExitStatus;
@@ -28,7 +29,10 @@ fn read_token(file: &str, ctx: &mut GuestContext<'_, '_>) -> Result<String, Exit
 
 /// Sends requests with the token of the Pod.
 #[derive(Clone, Debug, Default)]
-struct Client(Calls<String>);
+struct Client {
+    /// Each with its URL.
+    calls: Calls<String>,
+}
 
 impl Client {
     fn get(&mut self, url: String, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
@@ -37,29 +41,27 @@ impl Client {
         let with_port =
             authority.split_once(':').and_then(|(host, port)| Some((host, port.parse().ok()?)));
         let (host, port) = with_port.unwrap_or((authority, 443));
-        let headers =
-            vec![("Authorization".to_owned(), format!("Bearer {}", read_token(TOKEN_FILE, ctx)?))];
+
+        // The token is read for every request, because the kubelet rotates it.
+        let token = read_token(TOKEN_FILE, ctx)?;
+        let headers = vec![("Authorization".to_owned(), format!("Bearer {token}"))];
         let request =
             HttpRequest { headers, tls: Some(host.into()), ..HttpRequest::get(port, path) };
-        self.0.start(host, request, CLIENT_TIMEOUT, url.clone(), ctx);
+        self.calls.start(host, request, CLIENT_TIMEOUT, url.clone(), ctx);
         Ok(())
     }
 
     /// A body that is not JSON gives `null`.
     fn next_response(&mut self, ctx: &mut GuestContext<'_, '_>) -> Option<Result<Value, String>> {
-        Some(match self.0.next_done(ctx)? {
+        Some(match self.calls.next_done(ctx)? {
             (_, Ok(response)) if response.status == 200 => {
                 Ok(serde_json::from_slice(&response.body).unwrap_or_default())
             }
-            (_, Ok(it)) => Err(format!(
-                "{} {}: {}",
-                it.status,
-                reason_phrase(it.status),
-                String::from_utf8_lossy(&it.body)
-            )),
-            (url, Err(failure)) => {
-                Err(format!("Get {url:?}: {}", failure.error_message().to_lowercase()))
+            (_, Ok(HttpResponse { status, body, .. })) => {
+                let body = String::from_utf8_lossy(&body);
+                Err(format!("{status} {}: {body}", reason_phrase(status)))
             }
+            (url, Err(failure)) => Err(format!("Get {url:?}: {}", failure.go_message())),
         })
     }
 }
@@ -72,11 +74,14 @@ struct InClusterClient {
     due: SimTime,
 }
 
-pub(super) fn start_in_cluster_client(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
+pub(super) fn start_in_cluster_client(
+    flags: &Flags<'_>,
+    ctx: &mut GuestContext<'_, '_>,
+) -> Started {
     ctx.eprintln("started");
     read_token(TOKEN_FILE, ctx)?;
     let interval =
-        SimDuration::from_secs(flags.number::<u32>("poll-interval").unwrap_or(30).max(1).into());
+        SimDuration::from_secs(flags.number::<u32>("--poll-interval").unwrap_or(30).max(1).into());
     Ok(Box::new(InClusterClient { client: Client::default(), interval, due: ctx.now() + interval }))
 }
 
@@ -90,15 +95,17 @@ impl Guest for InClusterClient {
                 "calling /healthz\nauthz_header={}",
                 URL_SAFE_NO_PAD.encode(hash)
             ));
+
             let host = ctx.env().get("KUBERNETES_SERVICE_HOST").cloned().unwrap_or_default();
             ready!(self.client.get(format!("https://{host}/healthz"), ctx));
         }
+
         while let Some(response) = self.client.next_response(ctx) {
             if let Err(error) = response {
                 ctx.eprintln(&format!("status=failed\nerror checking /healthz: {error}"));
             }
         }
-        Step::until(self.client.0.deadline.into_iter().chain([self.due]).min())
+        Step::until_earliest(&[self.client.calls.deadline, Some(self.due)])
     }
 }
 
@@ -113,15 +120,17 @@ struct IssuerDiscovery {
     awaits_keys: bool,
 }
 
-pub(super) fn start_issuer_discovery(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
-    let token = read_token(flags.text("token-path").unwrap_or_default(), ctx)?;
+pub(super) fn start_issuer_discovery(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
+    let token = read_token(flags.text("--token-path").unwrap_or_default(), ctx)?;
     ctx.eprintln("OK: Got token\nvalidating with in-cluster discovery");
+
     let claims = jwt::unverified_claims(&token).ok_or_else(|| fail("oidc: malformed jwt", ctx))?;
     let issuer = claims["iss"].as_str().unwrap_or_default().to_owned();
     ctx.eprintln(&format!("OK: got issuer {issuer}"));
+
     let mut client = Client::default();
     client.get(format!("{issuer}/.well-known/openid-configuration"), ctx)?;
-    let audience = flags.text("audience").unwrap_or_default().to_owned();
+    let audience = flags.text("--audience").unwrap_or_default().to_owned();
     Ok(Box::new(IssuerDiscovery { client, token, claims, issuer, audience, awaits_keys: false }))
 }
 
@@ -129,17 +138,18 @@ impl Guest for IssuerDiscovery {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         while let Some(response) = self.client.next_response(ctx) {
             let document = ready!(response.map_err(|error| fail(&error, ctx)));
-            if std::mem::replace(&mut self.awaits_keys, true) {
-                return Step::Exit(
-                    self.verify(document["keys"].as_array().map_or(&[], Vec::as_slice), ctx),
-                );
+
+            // The first answer is the discovery document, and the second the keys that it names.
+            if self.awaits_keys {
+                let keys = document["keys"].as_array().map_or(&[][..], Vec::as_slice);
+                return Step::Exit(self.verify(keys, ctx));
             }
+            self.awaits_keys = true;
             ctx.eprintln(&format!("OK: Constructed OIDC provider for issuer {}", self.issuer));
-            ready!(
-                self.client.get(document["jwks_uri"].as_str().unwrap_or_default().to_owned(), ctx)
-            );
+            let url = document["jwks_uri"].as_str().unwrap_or_default();
+            ready!(self.client.get(url.to_owned(), ctx));
         }
-        Step::until(self.client.0.deadline)
+        Step::until(self.client.calls.deadline)
     }
 }
 
@@ -149,6 +159,7 @@ impl IssuerDiscovery {
         let Some(key) = keys.first() else {
             return not_modelled("the issuer has a public key only in `podlab serve`.", ctx);
         };
+
         let audiences = &self.claims["aud"];
         if !audiences.as_array().is_some_and(|all| all.iter().any(|one| *one == self.audience)) {
             return fail(
@@ -162,6 +173,7 @@ impl IssuerDiscovery {
         if es256::verify(&self.token, key) != Some(true) {
             return fail("failed to verify signature: failed to verify id token signature", ctx);
         }
+
         ctx.eprintln("OK: Validated signature on JWT\nOK: Got valid claims from token!");
         ExitStatus::Code(0)
     }

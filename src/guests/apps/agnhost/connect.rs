@@ -1,48 +1,57 @@
 //! `agnhost connect`: tries a connection and names the way in which it failed.
 
-use super::{Flags, dial_error};
+use super::dial_error;
 use podlab_guest_common::connection::{Connection, Received};
 use podlab_guest_common::server::{Started, fail, not_modelled};
 use podlab_machine::cri::{HttpRequest, RAW_TCP, UDP};
+use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext};
 use podlab_machine::image::spec::parse_duration;
 use podlab_machine::kernel::run::Step;
 
 #[derive(Clone, Debug)]
-struct Connect(Connection);
+struct Connect {
+    connection: Connection,
+}
 
-pub(super) fn start(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
-    let target =
-        flags.0.iter().filter(|arg| !arg.starts_with('-')).find_map(|arg| arg.rsplit_once(':'));
+pub(super) fn start(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
+    let target = flags.operands.iter().find_map(|arg| arg.rsplit_once(':'));
     let Some((server, Ok(port))) = target.map(|(server, port)| (server, port.parse())) else {
         return Err(fail("Error: accepts 1 arg(s), received 0", ctx));
     };
-    let request = match flags.text("protocol").unwrap_or("tcp") {
+
+    // TCP only connects. UDP has no handshake, so it has to send something and wait.
+    let request = match flags.text("--protocol").unwrap_or("tcp") {
         "tcp" => None,
         "udp" => Some(HttpRequest::with_protocol(
             port,
             UDP,
-            flags.text("udp-data").unwrap_or("hostname").into(),
+            flags.text("--udp-data").unwrap_or("hostname").into(),
         )),
         other => return Err(not_modelled(&format!("the protocol {other} is not modelled."), ctx)),
     };
+
     let mut connection = Connection::new(server, port, RAW_TCP);
     connection.timeout =
-        flags.text("timeout").and_then(parse_duration).unwrap_or(connection.timeout);
+        flags.text("--timeout").and_then(parse_duration).unwrap_or(connection.timeout);
     connection.send_request(request, ctx.host, ctx.kernel);
-    Ok(Box::new(Connect(connection)))
+    Ok(Box::new(Connect { connection }))
 }
 
 impl Guest for Connect {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
-        let message = match self.0.receive_response(ctx.host, ctx.kernel) {
-            Err(Step::Wait(_, until)) => return Step::until(until),
-            Err(step) => unreachable!("a connection only waits, but it asked for {step:?}"),
+        let connection = &mut self.connection;
+        let message = match connection.poll(ctx.host, ctx.kernel) {
+            Err(waiting) => return Step::until(Some(waiting.deadline)),
             Ok(Ok(_)) => return Step::exit(0),
             Ok(Err(Received::Refused)) => "REFUSED".to_owned(),
             Ok(Err(Received::TimedOut)) => "TIMEOUT".to_owned(),
-            Ok(Err(Received::UnknownHost)) => format!("DNS: lookup {}: no such host", self.0.name),
-            Ok(Err(other)) => format!("OTHER: {}", dial_error(&self.0.name, self.0.port, &other)),
+            Ok(Err(Received::UnknownHost)) => {
+                format!("DNS: lookup {}: no such host", connection.name)
+            }
+            Ok(Err(other)) => {
+                format!("OTHER: {}", dial_error(&connection.name, connection.port, &other))
+            }
         };
         Step::Exit(fail(&message, ctx))
     }

@@ -1,6 +1,6 @@
 //! `agnhost crd-conversion-webhook`: converts between `hostPort` in v1 and `host` and `port` in v2.
 
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
 use super::json_reply;
 use podlab_guest_common::server::{not_found, reply};
@@ -27,6 +27,7 @@ impl Guest for ConversionWebhook {
             _ => return not_found(),
         }
 
+        // A body that is no JSON counts as `null`, and is refused below.
         let review: Value = serde_json::from_slice(&request.body).unwrap_or_default();
         let request = &review["request"];
         let (Some(objects), Some(version)) =
@@ -35,16 +36,15 @@ impl Guest for ConversionWebhook {
             return reply(400, "failed to deserialize body\n");
         };
 
-        let response = match objects
-            .iter()
-            .map(|object| convert(object, version))
-            .collect::<Result<Vec<_>, _>>()
-        {
+        let converted: Result<Vec<_>, _> =
+            objects.iter().map(|object| convert(object, version)).collect();
+        let uid = &request["uid"];
+        let response = match converted {
             Ok(objects) => {
-                json!({"uid": request["uid"], "convertedObjects": objects, "result": {"status": "Success"}})
+                json!({"uid": uid, "convertedObjects": objects, "result": {"status": "Success"}})
             }
             Err(message) => {
-                json!({"uid": request["uid"], "result": {"status": "Failure", "message": message}})
+                json!({"uid": uid, "result": {"status": "Failure", "message": message}})
             }
         };
         json_reply(
@@ -55,22 +55,20 @@ impl Guest for ConversionWebhook {
 
 fn convert(object: &Value, to: &str) -> Result<Value, String> {
     let mut fields = object.as_object().cloned().unwrap_or_default();
-    let mut take =
-        |name: &str| fields.remove(name).and_then(|value| value.as_str().map(str::to_owned));
     let added = match (object["apiVersion"].as_str().unwrap_or_default(), to) {
         (from, to) if from == to => {
             return Err(format!(
                 "conversion from a version to itself should not call the webhook: {to}"
             ));
         }
-        (V1, V2) => match take("hostPort") {
+        (V1, V2) => match take(&mut fields, "hostPort") {
             Some(both) => match both.split(':').collect::<Vec<_>>()[..] {
                 [host, port] => vec![("host", host.to_owned()), ("port", port.to_owned())],
                 _ => return Err(format!("invalid hostPort value `{both}`")),
             },
             None => Vec::new(),
         },
-        (V2, V1) => match (take("host"), take("port")) {
+        (V2, V1) => match (take(&mut fields, "host"), take(&mut fields, "port")) {
             (None, None) => Vec::new(),
             (host, port) => vec![(
                 "hostPort",
@@ -85,4 +83,9 @@ fn convert(object: &Value, to: &str) -> Result<Value, String> {
     fields.extend(added.into_iter().map(|(name, value)| (name.to_owned(), value.into())));
     fields.insert("apiVersion".into(), to.into());
     Ok(fields.into())
+}
+
+/// Removes a field, and returns it if it is a string.
+fn take(fields: &mut Map<String, Value>, name: &str) -> Option<String> {
+    fields.remove(name)?.as_str().map(str::to_owned)
 }

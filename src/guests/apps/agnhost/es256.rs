@@ -25,12 +25,6 @@ type Point = Option<(BigUint, BigUint)>;
 pub(super) fn verify(token: &str, key: &Value) -> Option<bool> {
     let [prime, order, x, y] =
         CURVE.map(|hex| BigUint::parse_bytes(hex, 16).expect("the constants are hexadecimal"));
-    let decode = |text: &str, length| {
-        URL_SAFE_NO_PAD.decode(text).ok().filter(|bytes| bytes.len() == length)
-    };
-    let coordinate = |name: &str| {
-        Some(BigUint::from_bytes_be(&decode(key[name].as_str()?, NUMBER_BYTES)?) % &prime)
-    };
 
     let (text, signature) = token.rsplit_once('.')?;
     let signature = decode(signature, 2 * NUMBER_BYTES)?;
@@ -39,7 +33,10 @@ pub(super) fn verify(token: &str, key: &Value) -> Option<bool> {
 
     let terms = [
         (BigUint::from_bytes_be(&Sha256::digest(text)) * &inverse % &order, Some((x, y))),
-        (&r * &inverse % &order, Some((coordinate("x")?, coordinate("y")?))),
+        (
+            &r * &inverse % &order,
+            Some((coordinate(&key["x"])? % &prime, coordinate(&key["y"])? % &prime)),
+        ),
     ];
 
     // Both products are summed in one pass of double-and-add.
@@ -50,13 +47,25 @@ pub(super) fn verify(token: &str, key: &Value) -> Option<bool> {
             sum = add(&sum, point, &prime);
         }
     }
-    Some(sum?.0 % order == r)
+    let (x, _) = sum?;
+    Some(x % order == r)
 }
 
+fn decode(text: &str, length: usize) -> Option<Vec<u8>> {
+    URL_SAFE_NO_PAD.decode(text).ok().filter(|bytes| bytes.len() == length)
+}
+
+fn coordinate(field: &Value) -> Option<BigUint> {
+    Some(BigUint::from_bytes_be(&decode(field.as_str()?, NUMBER_BYTES)?))
+}
+
+/// The sum of two points. The numbers have no sign, so the prime is added before each subtraction.
 fn add(one: &Point, other: &Point, prime: &BigUint) -> Point {
     let (Some((x1, y1)), Some((x2, y2))) = (one, other) else {
         return one.as_ref().or(other.as_ref()).cloned();
     };
+
+    // A point is doubled along its tangent, whose slope is (3x² − 3) / 2y on this curve.
     let (rise, run) = if one == other {
         ((x1 * x1 + prime - 1_u32) * 3_u32, y1 * 2_u32)
     } else {

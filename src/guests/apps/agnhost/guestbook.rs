@@ -5,11 +5,12 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use super::{CLIENT_TIMEOUT, Flags, json_reply};
+use super::{CLIENT_TIMEOUT, json_reply};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::calls::Calls;
 use podlab_guest_common::server::{LATENCY, fail, not_found, reply};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId};
+use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext, Reply};
 use podlab_machine::http::{parameter, split_target};
 use podlab_machine::kernel::run::Step;
@@ -29,6 +30,7 @@ pub(super) struct Guestbook {
     calls: Calls<Purpose>,
 }
 
+/// What to do with the answer of another server.
 #[derive(Clone, Debug)]
 enum Purpose {
     Register,
@@ -37,10 +39,10 @@ enum Purpose {
 }
 
 impl Guestbook {
-    pub(super) fn new(flags: Flags<'_>, now: SimTime) -> Self {
-        let primary = flags.text("replicaof");
+    pub(super) fn new(flags: &Flags<'_>, now: SimTime) -> Self {
+        let primary = flags.text("--replicaof");
         Self {
-            backend_port: flags.number("backend-port").unwrap_or(6379),
+            backend_port: flags.number("--backend-port").unwrap_or(6379),
             primary: primary.unwrap_or_default().to_owned(),
             register_at: primary.map(|_| now),
             ..Self::default()
@@ -54,13 +56,8 @@ impl Guestbook {
         purpose: Purpose,
         ctx: &mut GuestContext<'_, '_>,
     ) {
-        self.calls.start(
-            server,
-            HttpRequest::get(self.backend_port, target),
-            CLIENT_TIMEOUT,
-            purpose,
-            ctx,
-        );
+        let request = HttpRequest::get(self.backend_port, target);
+        self.calls.start(server, request, CLIENT_TIMEOUT, purpose, ctx);
     }
 
     /// Passes a write on to one replica; after the last, the client gets its response.
@@ -71,19 +68,12 @@ impl Guestbook {
         replica: usize,
         ctx: &mut GuestContext<'_, '_>,
     ) {
-        match self.replicas.get(replica).cloned() {
-            Some(server) => self.call(
-                &server,
-                target,
-                Purpose::Replicate { socket, target: Arc::clone(target), replica },
-                ctx,
-            ),
-            None => ctx.kernel.respond(
-                socket,
-                HttpResponse::text(200, json!({"message": "Updated"}).to_string()),
-                LATENCY,
-            ),
-        }
+        let Some(server) = self.replicas.get(replica).cloned() else {
+            let response = HttpResponse::text(200, json!({"message": "Updated"}).to_string());
+            return ctx.kernel.respond(socket, response, LATENCY);
+        };
+        let purpose = Purpose::Replicate { socket, target: Arc::clone(target), replica };
+        self.call(&server, target, purpose, ctx);
     }
 }
 
@@ -142,18 +132,15 @@ impl Guest for Guestbook {
             if ctx.now().since(ctx.started_at()) >= REGISTER_TIMEOUT {
                 return Step::Exit(fail("Timed out while registering to primary.", ctx));
             }
-            let own = ctx.kernel.sandbox.config.ip.map(|ip| ip.to_string()).unwrap_or_default();
-            self.call(
-                &self.primary.clone(),
-                &format!("/register?host={own}"),
-                Purpose::Register,
-                ctx,
-            );
+            let own = ctx.kernel.sandbox.config.ip.map_or_else(String::new, |ip| ip.to_string());
+            let target = format!("/register?host={own}");
+            self.call(&self.primary.clone(), &target, Purpose::Register, ctx);
         }
 
         while let Some(done) = self.calls.next_done(ctx) {
             match done {
                 (Purpose::Register, Ok(response)) => {
+                    // The primary answers with all that it has, and sends later writes one by one.
                     let store = serde_json::from_slice(&response.body)
                         .and_then(|body: Value| serde_json::from_value(body["data"].clone()));
                     self.store = ready!(store.map_err(|error| {
@@ -169,13 +156,12 @@ impl Guest for Guestbook {
                     self.replicate(socket, &target, replica + 1, ctx)
                 }
                 (Purpose::Forward(socket) | Purpose::Replicate { socket, .. }, Err(failure)) => {
-                    let message =
-                        format!("encountered error: {}\n", failure.error_message().to_lowercase());
+                    let message = format!("encountered error: {}\n", failure.go_message());
                     ctx.kernel.respond(socket, HttpResponse::text(417, message), LATENCY);
                 }
             }
         }
 
-        Step::until(self.register_at.into_iter().chain(self.calls.deadline).min())
+        Step::until_earliest(&[self.register_at, self.calls.deadline])
     }
 }

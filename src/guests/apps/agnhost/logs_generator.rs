@@ -1,8 +1,8 @@
 //! `agnhost logs-generator`: a number of lines, spread evenly over a duration.
 
-use super::Flags;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::server::{Started, fail};
+use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext, format_time};
 use podlab_machine::image::spec::parse_duration;
 use podlab_machine::kernel::run::Step;
@@ -18,13 +18,14 @@ struct LogsGenerator {
     due: SimTime,
 }
 
-pub(super) fn start(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
-    let total: u32 = flags.number("log-lines-total").unwrap_or(5);
+pub(super) fn start(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
+    let total: u32 = flags.number("--log-lines-total").unwrap_or(5);
     if total == 0 {
         return Err(fail("Invalid total number of lines: 0", ctx));
     }
+
     let duration =
-        flags.text("run-duration").and_then(parse_duration).unwrap_or(SimDuration::from_secs(5));
+        flags.text("--run-duration").and_then(parse_duration).unwrap_or(SimDuration::from_secs(5));
     Ok(Box::new(LogsGenerator {
         written: 0,
         total,
@@ -39,12 +40,14 @@ impl Guest for LogsGenerator {
             if self.written == self.total {
                 return Step::exit(0);
             }
+
             let number = self.written;
             // Multiplicative hashing stands in for the random choices.
             let [method, namespace, pod, status] =
                 number.wrapping_mul(0x9e37_79b9).to_be_bytes().map(usize::from);
             let method = ["GET", "POST", "PUT"][method % 3];
             let namespace = ["kube-system", "default", "ns"][namespace % 3];
+
             let time = format_time(ctx.unix_millis(), "%m%d %H:%M:%S%.6f");
             let request =
                 format!("{method} /api/v1/namespaces/{namespace}/pods/p{pod:02x} {}", 200 + status);
@@ -52,7 +55,8 @@ impl Guest for LogsGenerator {
                 "I{time} {:>7} logs_generator.go:76] {number} {request}",
                 ctx.pid()
             ));
-            (self.written, self.due) = (number + 1, ctx.now() + self.pause);
+            self.written += 1;
+            self.due = ctx.now() + self.pause;
         }
         Step::until(Some(self.due))
     }

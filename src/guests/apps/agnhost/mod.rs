@@ -17,6 +17,7 @@ use podlab_engine::SimDuration;
 use podlab_guest_common::connection::Received;
 use podlab_guest_common::server::{LATENCY, Started, fail, finished, not_modelled};
 use podlab_machine::cri::{Certificate, HttpResponse};
+use podlab_machine::flags::Flags;
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::{GuestContext, Reply};
 
@@ -38,8 +39,10 @@ const CLIENT_TIMEOUT: SimDuration = SimDuration::from_secs(5);
 
 pub fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
     let argv = ctx.argv();
-    let flags = Flags(argv.get(2..).unwrap_or_default());
+    let flags = &Flags::scan(argv.get(2..).unwrap_or_default());
     let dns = &ctx.kernel.sandbox.config.dns;
+
+    // Servers and clients become guests. The other subcommands print one thing and exit.
     let output = match argv.get(1).map_or("", String::as_str) {
         "connect" => return connect::start(flags, ctx),
         "crd-conversion-webhook" => return Ok(Box::new(conversion::ConversionWebhook)),
@@ -70,12 +73,10 @@ pub fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
             return Err(not_modelled(&format!("`agnhost {name}` is not modelled."), ctx));
         }
         name => {
-            return Err(fail(
-                &format!(
-                    "Error: unknown command \"{name}\" for \"app\"\nRun 'app --help' for usage."
-                ),
-                ctx,
-            ));
+            let message = format!(
+                "Error: unknown command \"{name}\" for \"app\"\nRun 'app --help' for usage."
+            );
+            return Err(fail(&message, ctx));
         }
     };
 
@@ -83,36 +84,9 @@ pub fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
     finished(0)
 }
 
-/// The arguments after the subcommand. As with pflag, the last value of a flag wins.
-#[derive(Clone, Copy)]
-struct Flags<'a>(&'a [String]);
-
-impl<'a> Flags<'a> {
-    fn text(self, name: &str) -> Option<&'a str> {
-        let value = self.0.iter().enumerate().rev().find_map(|(index, arg)| {
-            match arg.strip_prefix("--")?.strip_prefix(name)? {
-                "" => self.0.get(index + 1).map(String::as_str),
-                rest => rest.strip_prefix('='),
-            }
-        });
-        value.filter(|value| !value.is_empty())
-    }
-
-    fn number<T: std::str::FromStr>(self, name: &str) -> Option<T> {
-        self.text(name)?.parse().ok()
-    }
-
-    fn switch(self, name: &str) -> Option<bool> {
-        self.0.iter().rev().find_map(|arg| match arg.strip_prefix("--")?.strip_prefix(name)? {
-            "" => Some(true),
-            rest => rest.strip_prefix('=')?.parse().ok(),
-        })
-    }
-}
-
 /// Go's `*os.PathError`.
 fn open_error(path: &str, error: Errno) -> String {
-    format!("open {path}: {}", error.to_string().to_lowercase())
+    format!("open {path}: {}", error.go_message())
 }
 
 /// Go's `*net.OpError`.
@@ -120,24 +94,19 @@ fn dial_error(server: &str, port: u16, failure: &Received) -> String {
     match failure {
         Received::UnknownHost => format!("dial tcp: lookup {server}: no such host"),
         Received::TimedOut => format!("dial tcp {server}:{port}: i/o timeout"),
-        _ => {
-            format!("dial tcp {server}:{port}: connect: {}", failure.error_message().to_lowercase())
-        }
+        _ => format!("dial tcp {server}:{port}: connect: {}", failure.go_message()),
     }
 }
 
 fn json_reply(value: &serde_json::Value) -> Reply {
-    Some((
-        HttpResponse::text(200, value.to_string()).with_header("Content-Type", "application/json"),
-        LATENCY,
-    ))
+    let response = HttpResponse::text(200, value.to_string());
+    Some((response.with_header("Content-Type", "application/json"), LATENCY))
 }
 
 /// Makes a port speak TLS if the file holds a certificate.
 fn load_certificate(port: u16, file: &str, ctx: &mut GuestContext<'_, '_>) {
-    if let Some(certificate) =
-        ctx.read(file).ok().and_then(|pem| Certificate::parse_chain(&pem).into_iter().next())
-    {
+    let Ok(pem) = ctx.read(file) else { return };
+    if let Some(certificate) = Certificate::parse_chain(&pem).into_iter().next() {
         ctx.kernel.sandbox.certificates.insert(port, certificate.into());
     }
 }

@@ -1,8 +1,9 @@
 //! `agnhost mounttest`: writes files and reports their file system, mode, owner and content.
 
-use super::{Flags, open_error};
+use super::open_error;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::server::{Started, finished};
+use podlab_machine::flags::Flags;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, Meta};
 use podlab_machine::guest::{Guest, GuestContext};
@@ -12,6 +13,7 @@ const NEW_CONTENT: &str = "mount-tester new file\n";
 /// The pause between two reads of `--file_content_in_loop`. Source: `mt.go`.
 const PERIOD: SimDuration = SimDuration::from_secs(2);
 
+/// `--file_content_in_loop`: reads a file again and again, to see a volume change.
 #[derive(Clone, Debug)]
 struct ReadLoop {
     path: String,
@@ -23,30 +25,33 @@ struct ReadLoop {
 }
 
 /// The order of the steps is fixed, whatever that of the flags.
-pub(super) fn start(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
-    let mut results = Vec::from_iter(flags.text("fs_type").map(|path| file_system(path, ctx)));
+pub(super) fn start(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
+    let mut results = Vec::from_iter(flags.text("--fs_type").map(|path| file_system(path, ctx)));
     for mode in [0o644, 0o666, 0o660, 0o777] {
-        results
-            .extend(flags.text(&format!("new_file_0{mode:o}")).map(|path| create(path, mode, ctx)));
+        let path = flags.text(&format!("--new_file_0{mode:o}"));
+        results.extend(path.map(|path| create(path, mode, ctx)));
     }
-    for flag in ["file_mode", "file_perm", "file_owner"] {
+    for flag in ["--file_mode", "--file_perm", "--file_owner"] {
         results.extend(flags.text(flag).map(|path| metadata(flag, path, ctx)));
     }
-    results.extend(flags.text("file_content").map(|path| content(path, ctx)));
+    results.extend(flags.text("--file_content").map(|path| content(path, ctx)));
+
+    // A step that fails does not stop the others, and its error goes to standard output too.
     for Ok(line) | Err(line) in &results {
         ctx.println(line);
     }
+
     let earlier_step_failed = results.iter().any(Result::is_err);
-    let Some(path) = flags.text("file_content_in_loop") else {
+    let Some(path) = flags.text("--file_content_in_loop") else {
         return finished(i32::from(earlier_step_failed));
     };
 
+    let retry_time = flags.number::<u32>("--retry_time").unwrap_or(180);
     Ok(Box::new(ReadLoop {
         path: path.to_owned(),
         due: ctx.now(),
-        until: ctx.now()
-            + SimDuration::from_secs(flags.number::<u32>("retry_time").unwrap_or(180).into()),
-        stops_on_new_content: flags.switch("break_on_expected_content").unwrap_or(true),
+        until: ctx.now() + SimDuration::from_secs(retry_time.into()),
+        stops_on_new_content: flags.switch("--break_on_expected_content").unwrap_or(true),
         earlier_step_failed,
         last_read_failed: false,
     }))
@@ -59,12 +64,7 @@ fn file_system(path: &str, ctx: &mut GuestContext<'_, '_>) -> Result<String, Str
         Ok("ext4") => "61267",
         Ok("overlay") => "2035054128",
         Ok(name) => name,
-        Err(error) => {
-            return Err(format!(
-                "error from statfs({path:?}): {}",
-                error.to_string().to_lowercase()
-            ));
-        }
+        Err(error) => return Err(format!("error from statfs({path:?}): {}", error.go_message())),
     };
     Ok(format!("mount type of {path:?}: {kind}"))
 }
@@ -90,11 +90,12 @@ fn metadata(flag: &str, path: &str, ctx: &mut GuestContext<'_, '_>) -> Result<St
         NodeRef::Link(_) => Err(Errno::NotFound),
     });
     let (Meta { mode, owner, group, .. }, kind) = found.map_err(|error| {
-        format!("error from Stat({path:?}): stat {path}: {}", error.to_string().to_lowercase())
+        format!("error from Stat({path:?}): stat {path}: {}", error.go_message())
     })?;
+
     Ok(match flag {
-        "file_mode" => format!("mode of file {path:?}: {}", format_mode(kind, mode)),
-        "file_perm" => format!("perms of file {path:?}: {}", format_mode("", mode & 0o777)),
+        "--file_mode" => format!("mode of file {path:?}: {}", format_mode(kind, mode)),
+        "--file_perm" => format!("perms of file {path:?}: {}", format_mode("", mode & 0o777)),
         _ => format!("owner UID of {path:?}: {owner}\nowner GID of {path:?}: {group}"),
     })
 }

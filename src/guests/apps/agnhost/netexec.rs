@@ -5,11 +5,12 @@ use std::sync::Arc;
 
 use serde_json::json;
 
-use super::{CLIENT_TIMEOUT, Flags, dial_error, load_certificate};
+use super::{CLIENT_TIMEOUT, dial_error, load_certificate};
 use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_guest_common::calls::Calls;
 use podlab_guest_common::server::{LATENCY, Started, reply};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId, UDP};
+use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext, Reply, format_time};
 use podlab_machine::http::{parameter, split_target};
 use podlab_machine::image::spec::parse_duration;
@@ -30,11 +31,18 @@ struct Netexec {
     fixed_target: Option<Arc<str>>,
     has_udp: bool,
     is_terminating: bool,
-    exit: Option<(SimTime, i32)>,
+    exit: Option<ScheduledExit>,
     dials: Calls<Dial>,
     shells: Vec<Shell>,
 }
 
+#[derive(Clone, Copy, Debug)]
+struct ScheduledExit {
+    at: SimTime,
+    code: i32,
+}
+
+/// A request to `/dial`, whose tries are made one after the other.
 #[derive(Clone, Debug)]
 struct Dial {
     socket: SocketId,
@@ -45,6 +53,7 @@ struct Dial {
     results: SortedMap<&'static str, Vec<String>>,
 }
 
+/// A running command of `/shell`.
 #[derive(Clone, Debug)]
 struct Shell {
     socket: SocketId,
@@ -54,16 +63,16 @@ struct Shell {
     output: Vec<u8>,
 }
 
-pub(super) fn start(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
-    let udp_port = flags.text("udp-port").unwrap_or("8081").parse().ok();
+pub(super) fn start(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
+    let udp_port = flags.text("--udp-port").unwrap_or("8081").parse().ok();
     if let Some(port) = udp_port {
         ctx.listen_udp(port);
         ctx.eprintln(&format!("Started UDP server on port  {port}"));
     }
-    if let Some(file) = flags.text("tls-cert-file") {
-        load_certificate(flags.number("http-port").unwrap_or(8080), file, ctx);
+    if let Some(file) = flags.text("--tls-cert-file") {
+        load_certificate(flags.number("--http-port").unwrap_or(8080), file, ctx);
     }
-    let fixed_target = flags.text("http-override").map(Arc::from);
+    let fixed_target = flags.text("--http-override").map(Arc::from);
     Ok(Box::new(Netexec { fixed_target, has_udp: udp_port.is_some(), ..Netexec::default() }))
 }
 
@@ -88,54 +97,48 @@ impl Guest for Netexec {
             "/clientip" => reply(200, client_address(socket, request)),
             "/serverport" => reply(200, request.port.to_string()),
             "/echo" => reply(value("code").parse().unwrap_or(200), value("msg")),
-            "/header" if value("key").is_empty() => reply(
-                200,
-                json!(SortedMap::from_iter(
-                    request.headers.iter().map(|(name, value)| (name, [value]))
-                ))
-                .to_string(),
-            ),
+            "/header" if value("key").is_empty() => {
+                let headers = request.headers.iter().map(|(name, value)| (name, [value]));
+                reply(200, json!(headers.collect::<SortedMap<_, _>>()).to_string())
+            }
             "/header" => reply(200, request.header(&value("key")).unwrap_or_default()),
             "/readyz" if self.is_terminating => reply(503, "shutting down"),
             "/healthz" | "/readyz" => reply(if self.has_udp { 200 } else { 412 }, ""),
-            "/redirect" => Some((
-                HttpResponse::text(value("code").parse().unwrap_or(302), "")
-                    .with_header("Location", &value("location")),
-                LATENCY,
-            )),
+            "/redirect" => {
+                let response = HttpResponse::text(value("code").parse().unwrap_or(302), "");
+                Some((response.with_header("Location", &value("location")), LATENCY))
+            }
             "/exit" | "/shutdown" => {
-                let wait = parse_duration(&value("wait")).unwrap_or_default().max(LATENCY);
-                self.exit = Some((ctx.now() + wait, value("code").parse().unwrap_or(0)));
+                // The exit waits at least until the answer has been sent.
+                let wait = parse_duration(&value("wait")).map_or(LATENCY, |wait| wait.max(LATENCY));
+                let code = value("code").parse().unwrap_or(0);
+                self.exit = Some(ScheduledExit { at: ctx.now() + wait, code });
                 reply(200, "")
             }
             "/dial" => self.start_dial(socket, request, ctx),
-            "/shell" => self.start_shell(
-                socket,
-                Some(value("shellCommand"))
-                    .filter(|it| !it.is_empty())
-                    .unwrap_or_else(|| value("cmd")),
-                ctx,
-            ),
+            "/shell" if value("shellCommand").is_empty() => {
+                self.start_shell(socket, value("cmd"), ctx)
+            }
+            "/shell" => self.start_shell(socket, value("shellCommand"), ctx),
             "/upload" => reply(501, "podlab does not model /upload\n"),
             _ => reply(200, format_time(ctx.unix_millis(), "NOW: %Y-%m-%d %H:%M:%S%.f +0000 UTC")),
         }
     }
 
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
-        if let Some((_, code)) = self.exit.filter(|(at, _)| *at <= ctx.now()) {
-            return Step::exit(code);
+        if let Some(exit) = self.exit
+            && exit.at <= ctx.now()
+        {
+            return Step::exit(exit.code);
         }
 
         while let Some((mut dial, result)) = self.dials.next_done(ctx) {
             let (list, text) = match result {
                 Ok(response) => ("responses", String::from_utf8_lossy(&response.body).into_owned()),
-                Err(failure) if *dial.request.method == *UDP => (
-                    "errors",
-                    format!(
-                        "reading from udp connection failed. err:'{}'",
-                        failure.error_message().to_lowercase()
-                    ),
-                ),
+                Err(failure) if *dial.request.method == *UDP => {
+                    let why = failure.go_message();
+                    ("errors", format!("reading from udp connection failed. err:'{why}'"))
+                }
                 Err(failure) => ("errors", dial_error(&dial.server, dial.request.port, &failure)),
             };
             dial.results.entry(list).or_default().push(text);
@@ -144,12 +147,7 @@ impl Guest for Netexec {
 
         self.shells.retain_mut(|shell| shell.poll(ctx));
         let next_poll = (!self.shells.is_empty()).then(|| ctx.now() + SHELL_PERIOD);
-        Step::until(
-            [self.exit.map(|(at, _)| at), self.dials.deadline, next_poll]
-                .into_iter()
-                .flatten()
-                .min(),
-        )
+        Step::until_earliest(&[self.exit.map(|exit| exit.at), self.dials.deadline, next_poll])
     }
 
     fn on_signal(&mut self, signal: Signal) {
@@ -185,28 +183,20 @@ impl Netexec {
             _ => return reply(400, format!("unsupported protocol. {protocol}\n")),
         };
 
-        self.continue_dial(
-            Dial { socket, server, request, tries_left, results: SortedMap::new() },
-            ctx,
-        );
+        let dial = Dial { socket, server, request, tries_left, results: SortedMap::new() };
+        self.continue_dial(dial, ctx);
         None
     }
 
-    fn continue_dial(&mut self, dial: Dial, ctx: &mut GuestContext<'_, '_>) {
-        match dial.tries_left.checked_sub(1) {
-            Some(tries_left) => self.dials.start(
-                &dial.server.clone(),
-                dial.request.clone(),
-                CLIENT_TIMEOUT,
-                Dial { tries_left, ..dial },
-                ctx,
-            ),
-            None => ctx.kernel.respond(
-                dial.socket,
-                HttpResponse::text(200, json!(dial.results).to_string()),
-                LATENCY,
-            ),
+    /// Starts the next try, or answers the client after the last.
+    fn continue_dial(&mut self, mut dial: Dial, ctx: &mut GuestContext<'_, '_>) {
+        if dial.tries_left == 0 {
+            let response = HttpResponse::text(200, json!(dial.results).to_string());
+            return ctx.kernel.respond(dial.socket, response, LATENCY);
         }
+
+        dial.tries_left -= 1;
+        self.dials.start(&dial.server.clone(), dial.request.clone(), CLIENT_TIMEOUT, dial, ctx);
     }
 
     fn start_shell(
@@ -229,11 +219,8 @@ impl Netexec {
             }
             Err(error) => {
                 ctx.kernel.close(ctx.host, descriptor);
-                reply(
-                    200,
-                    json!({"error": format!("fork/exec /bin/sh: {error}").to_lowercase()})
-                        .to_string(),
-                )
+                let error = format!("fork/exec /bin/sh: {}", error.go_message());
+                reply(200, json!({"error": error}).to_string())
             }
         }
     }
@@ -242,12 +229,15 @@ impl Netexec {
 impl Shell {
     /// Returns whether the command still runs.
     fn poll(&mut self, ctx: &mut GuestContext<'_, '_>) -> bool {
+        // The pipe is emptied even beyond the limit, or the command would block.
         while let Ok(ReadOutcome::Bytes(bytes)) = ctx.kernel.read(self.pipe, OUTPUT_MAX) {
             self.output.extend(bytes);
             self.output.truncate(OUTPUT_MAX);
         }
+
         let Some(status) = ctx.kernel.try_wait(self.child) else { return true };
         ctx.kernel.close(ctx.host, self.descriptor);
+
         let mut result = json!({});
         if status.code() != 0 {
             result["error"] = format!("exit status {}", status.code()).into();

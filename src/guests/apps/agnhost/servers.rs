@@ -3,9 +3,10 @@
 use podlab_engine::SortedMap;
 use serde_json::{Value, json};
 
-use super::{Flags, json_reply, load_certificate};
+use super::{json_reply, load_certificate};
 use podlab_guest_common::server::{LATENCY, Started, fail, not_found, reply};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId};
+use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext, Reply};
 use podlab_machine::http::split_target;
 
@@ -16,7 +17,7 @@ struct Porter {
     is_json: bool,
 }
 
-pub(super) fn start_porter(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
+pub(super) fn start_porter(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
     let env = ctx.env();
     let mut bodies = SortedMap::new();
     for (name, body) in env.iter() {
@@ -24,6 +25,7 @@ pub(super) fn start_porter(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> 
         let Some(Ok(port)) = secure.or(name.strip_prefix("SERVE_PORT_")).map(str::parse) else {
             continue;
         };
+
         if ctx.listen(port).is_err() {
             ctx.eprintln(&format!(
                 "server on port \"{port}\" failed: listen tcp 0.0.0.0:{port}: bind: address already in use"
@@ -35,7 +37,7 @@ pub(super) fn start_porter(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> 
         }
         bodies.insert(port, body.clone());
     }
-    Ok(Box::new(Porter { bodies, is_json: flags.switch("json-response").unwrap_or(false) }))
+    Ok(Box::new(Porter { bodies, is_json: flags.switch("--json-response").unwrap_or(false) }))
 }
 
 impl Guest for Porter {
@@ -49,6 +51,7 @@ impl Guest for Porter {
         if self.is_json {
             return json_reply(&json!({"Method": *request.method, "Body": body}));
         }
+
         // Go guesses the type from the content, and the API server's proxy rewrites links only in
         // HTML.
         let kind = if body.trim_start().starts_with('<') {
@@ -65,13 +68,13 @@ struct ServeHostname {
     is_raw: bool,
 }
 
-pub(super) fn start_serve_hostname(flags: Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
-    let port = flags.number("port").unwrap_or(9376);
-    let [is_raw, is_udp] = ["tcp", "udp"].map(|name| flags.switch(name).unwrap_or(false));
+pub(super) fn start_serve_hostname(flags: &Flags<'_>, ctx: &mut GuestContext<'_, '_>) -> Started {
+    let port = flags.number("--port").unwrap_or(9376);
+    let [is_raw, is_udp] = ["--tcp", "--udp"].map(|name| flags.switch(name).unwrap_or(false));
     if is_udp {
         ctx.listen_udp(port);
     }
-    if is_raw || flags.switch("http").unwrap_or(true) {
+    if is_raw || flags.switch("--http").unwrap_or(true) {
         ctx.listen(port)
             .map_err(|_| fail(&format!("listen tcp :{port}: bind: address already in use"), ctx))?;
     }
@@ -115,10 +118,14 @@ impl Guest for Nettest {
                 }
                 json_reply(&json!({"Hostname": ctx.hostname()}))
             }
-            "/read" => json_reply(
-                &json!({"Hostname": ctx.hostname(), "Sent": null, "Received": self.received,
-                "Errors": null, "Log": ["podlab does not model contacting peers"], "StillContactingPeers": true}),
-            ),
+            "/read" => json_reply(&json!({
+                "Hostname": ctx.hostname(),
+                "Sent": null,
+                "Received": self.received,
+                "Errors": null,
+                "Log": ["podlab does not model contacting peers"],
+                "StillContactingPeers": true,
+            })),
             "/status" => reply(200, "running"),
             _ => not_found(),
         }

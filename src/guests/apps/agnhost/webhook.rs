@@ -2,10 +2,11 @@
 
 use serde_json::{Value, json};
 
-use super::{Flags, json_reply};
+use super::json_reply;
 use podlab_engine::SimDuration;
 use podlab_guest_common::server::{not_found, reply};
 use podlab_machine::cri::{HttpRequest, SocketId};
+use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext, Reply};
 use podlab_machine::http::split_target;
 use podlab_model::ByteString;
@@ -20,14 +21,15 @@ pub(super) struct Webhook {
 }
 
 impl Webhook {
-    pub(super) fn new(flags: Flags<'_>) -> Self {
-        Self { sidecar_image: flags.text("sidecar-image").map(str::to_owned) }
+    pub(super) fn new(flags: &Flags<'_>) -> Self {
+        Self { sidecar_image: flags.text("--sidecar-image").map(str::to_owned) }
     }
 
     /// `None` for an unknown path.
     fn verdict(&self, path: &str, request: &Value) -> Option<Value> {
         let object = &request["object"];
         let labels = &object["metadata"]["labels"];
+
         Some(match path {
             "/always-allow-delay-5s" => allow(),
             "/always-deny" => deny("message", "this webhook denies all requests"),
@@ -67,6 +69,7 @@ impl Webhook {
             },
             "/configmaps" => check_data(request, "configmap", "key and value"),
             "/custom-resource" => check_data(request, "custom resource", "data"),
+            // Two calls are needed to get both keys, which shows the order of webhooks.
             "/mutating-configmaps" | "/mutating-custom-resource" => match &object["data"] {
                 data if data["mutation-stage-1"] == "yes" => {
                     add("/data/mutation-stage-2", json!("yes"))
@@ -108,13 +111,15 @@ impl Guest for Webhook {
         }
 
         verdict["uid"] = request["uid"].clone();
-        let (response, latency) = json_reply(
-            &json!({"kind": "AdmissionReview", "apiVersion": review["apiVersion"], "response": verdict}),
-        )?;
-        Some((
-            response,
-            if path == "/always-allow-delay-5s" { SimDuration::from_secs(5) } else { latency },
-        ))
+        let (response, mut latency) = json_reply(&json!({
+            "kind": "AdmissionReview",
+            "apiVersion": review["apiVersion"],
+            "response": verdict,
+        }))?;
+        if path == "/always-allow-delay-5s" {
+            latency = SimDuration::from_secs(5);
+        }
+        Some((response, latency))
     }
 }
 
@@ -127,13 +132,16 @@ fn names<'a>(pod: &'a Value, list: &str) -> impl Iterator<Item = &'a str> {
 }
 
 fn check_pod(pod: &Value) -> Value {
-    let label = (pod["metadata"]["labels"][MARKER] == DISALLOW)
-        .then_some("the pod contains unwanted label;");
-    let containers = names(pod, "containers").filter(|name| name.contains(DISALLOW));
-    let faults: Vec<_> = label
-        .into_iter()
-        .chain(containers.map(|_| "the pod contains unwanted container name;"))
-        .collect();
+    let mut faults = Vec::new();
+    if pod["metadata"]["labels"][MARKER] == DISALLOW {
+        faults.push("the pod contains unwanted label;");
+    }
+    for name in names(pod, "containers") {
+        if name.contains(DISALLOW) {
+            faults.push("the pod contains unwanted container name;");
+        }
+    }
+
     if faults.is_empty() { allow() } else { deny("message", &faults.join(" ")) }
 }
 

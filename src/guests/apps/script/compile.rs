@@ -23,33 +23,53 @@ pub(super) enum Instruction {
 
 struct Compiler<'a> {
     language: BuiltinKind,
-    /// With their indentation.
-    lines: VecDeque<(usize, Tokens<'a>)>,
+    lines: VecDeque<Line<'a>>,
     code: Vec<Instruction>,
-    /// Node's one timer: its delay and callback, which run after the script, and whether it
-    /// repeats.
-    timer: Option<(Vec<Instruction>, bool)>,
+    timer: Option<Timer>,
+}
+
+struct Line<'a> {
+    indent: usize,
+    tokens: Tokens<'a>,
+}
+
+/// Node's one timer, which runs after the rest of the script.
+struct Timer {
+    /// The delay, and then the callback.
+    code: Vec<Instruction>,
+    repeats: bool,
 }
 
 pub(super) fn compile(source: &str, language: BuiltinKind) -> Option<Vec<Instruction>> {
-    let lines =
-        source.lines().map(|line| Some((line.len() - line.trim_start().len(), Tokens::new(line)?)));
-    let mut lines =
-        lines.collect::<Option<VecDeque<_>>>().filter(|lines| lines.len() <= LINES_MAX)?;
-    lines.retain(|(_, tokens)| tokens.peek().is_some());
+    if source.lines().count() > LINES_MAX {
+        return None;
+    }
+
+    let mut lines = VecDeque::new();
+    for line in source.lines() {
+        let tokens = Tokens::new(line)?;
+        if tokens.peek().is_some() {
+            lines.push_back(Line { indent: line.len() - line.trim_start().len(), tokens });
+        }
+    }
+
     let mut compiler = Compiler { language, lines, code: Vec::new(), timer: None };
     compiler.block(0)?;
-    if let Some((callback, repeats)) = compiler.timer {
-        let again = repeats.then_some(Instruction::Jump(compiler.code.len()));
-        compiler.code.extend(callback.into_iter().chain(again));
+
+    if let Some(timer) = compiler.timer {
+        let start = compiler.code.len();
+        compiler.code.extend(timer.code);
+        if timer.repeats {
+            compiler.code.push(Instruction::Jump(start));
+        }
     }
     Some(compiler.code)
 }
 
 impl Compiler<'_> {
     fn block(&mut self, least_indent: usize) -> Option<()> {
-        while self.lines.front().is_some_and(|(indent, _)| *indent >= least_indent) {
-            let (indent, mut tokens) = self.lines.pop_front()?;
+        while self.lines.front().is_some_and(|line| line.indent >= least_indent) {
+            let Line { indent, mut tokens } = self.lines.pop_front()?;
             if tokens.eat("if") {
                 self.conditional(indent, &mut tokens)?;
             } else if tokens.eat("while") {
@@ -82,15 +102,17 @@ impl Compiler<'_> {
         self.suite(indent, tokens)?;
         let skip = self.reserve();
         self.code[test] = Instruction::JumpUnless(condition, self.code.len());
-        if self.lines.front().is_some_and(|(own, next)| {
-            *own == indent && matches!(next.peek(), Some("elif" | "else"))
-        }) {
-            let (_, mut next) = self.lines.pop_front()?;
+
+        let has_else = self.lines.front().is_some_and(|line| {
+            line.indent == indent && matches!(line.tokens.peek(), Some("elif" | "else"))
+        });
+        if has_else {
+            let mut next = self.lines.pop_front()?.tokens;
             if next.take()? == "elif" {
-                self.conditional(indent, &mut next)
+                self.conditional(indent, &mut next)?;
             } else {
-                self.suite(indent, &mut next)
-            }?;
+                self.suite(indent, &mut next)?;
+            }
         }
         self.code[skip] = Instruction::Jump(self.code.len());
         Some(())
@@ -100,26 +122,24 @@ impl Compiler<'_> {
         let name = tokens.take()?;
         tokens.expect(&["in", "range"])?;
         let mut bounds = Expression::parse_arguments(tokens).filter(|bounds| bounds.len() <= 2)?;
+
         // No variable of a script has a space in its name.
         let [counter, end] = ["counter", "end"].map(|role| format!("{role} {}", self.code.len()));
         self.code.push(Instruction::Assign(end.clone(), bounds.pop()?));
-        self.code.push(Instruction::Assign(
-            counter.clone(),
-            bounds.pop().unwrap_or(Expression::number(0)),
-        ));
+        let start = bounds.pop().unwrap_or(Expression::number(0));
+        self.code.push(Instruction::Assign(counter.clone(), start));
+
+        // The counter is hidden, so that assigning to the loop's variable does not change the loop.
         let current = Expression::Variable(counter.clone());
         let advance = [
             Instruction::Assign(name.into(), current.clone()),
             increase(&counter, Expression::number(1)),
         ];
-        self.repeat(
-            Expression::binary(current, "<", Expression::Variable(end)),
-            advance,
-            indent,
-            tokens,
-        )
+        let condition = Expression::binary(current, "<", Expression::Variable(end));
+        self.repeat(condition, advance, indent, tokens)
     }
 
+    /// A loop; `advance` runs before its body.
     fn repeat(
         &mut self,
         condition: Expression,
@@ -149,8 +169,10 @@ impl Compiler<'_> {
         let instruction = match (self.language, tokens.take()?) {
             (Python, "pass") => return Some(()),
             (Python, "import") => {
-                let is_known = |module: &Expression| matches!(module, Expression::Variable(name) if ["os", "sys", "time"].contains(&name.as_str()));
-                return Expression::parse_arguments(tokens)?.iter().all(is_known).then_some(());
+                return Expression::parse_arguments(tokens)?
+                    .iter()
+                    .all(is_known_module)
+                    .then_some(());
             }
             (Node, "const" | "let" | "var") => return self.statement(tokens),
             (Node, name @ ("setTimeout" | "setInterval")) => {
@@ -183,15 +205,24 @@ impl Compiler<'_> {
         tokens.expect(&["(", "(", ")", "=>"])?;
         let start = self.reserve();
         if tokens.eat("{") {
-            self.statements(tokens).filter(|()| tokens.eat("}"))
+            self.statements(tokens)?;
+            tokens.expect(&["}"])?;
         } else {
-            self.statement(tokens)
-        }?;
+            self.statement(tokens)?;
+        }
+
+        // The delay is written after the callback, but runs before it.
         tokens.expect(&[","])?;
-        self.code[start] =
-            Instruction::Sleep(Expression::parse(tokens).filter(|_| tokens.eat(")"))?, "ms");
-        self.timer.replace((self.code.split_off(start), repeats)).is_none().then_some(())
+        self.code[start] = Instruction::Sleep(Expression::parse(tokens)?, "ms");
+        tokens.expect(&[")"])?;
+
+        let timer = Timer { code: self.code.split_off(start), repeats };
+        self.timer.replace(timer).is_none().then_some(())
     }
+}
+
+fn is_known_module(module: &Expression) -> bool {
+    matches!(module, Expression::Variable(name) if ["os", "sys", "time"].contains(&name.as_str()))
 }
 
 fn increase(name: &str, amount: Expression) -> Instruction {

@@ -71,6 +71,7 @@ impl Expression {
         let is_enclosed = tokens.eat("(");
         let mut arguments = Vec::new();
         while !matches!(tokens.peek(), None | Some(")" | ";")) {
+            // Output is never buffered here, so Python's `flush=True` changes nothing.
             if tokens.eat("flush") {
                 tokens.expect(&["=", "True"])?;
             } else {
@@ -92,36 +93,41 @@ impl Expression {
         Some(left)
     }
 
+    fn getenv(name: Self) -> Self {
+        Self::Call("os.getenv".into(), vec![name])
+    }
+
     fn parse_operand(tokens: &mut Tokens<'_>) -> Option<Self> {
-        let getenv = |name| Self::Call("os.getenv".into(), vec![name]);
         Some(match tokens.take()? {
             "(" => Self::parse(tokens).filter(|_| tokens.eat(")"))?,
             "-" => Self::binary(Self::number(0), "-", Self::parse_operand(tokens)?),
             "True" | "true" => Self::Literal(Datum::Boolean(true)),
             "False" | "false" => Self::Literal(Datum::Boolean(false)),
             "os.environ" | "ENV" if tokens.eat("[") => {
-                getenv(Self::parse(tokens).filter(|_| tokens.eat("]"))?)
+                Self::getenv(Self::parse(tokens).filter(|_| tokens.eat("]"))?)
             }
             quoted if quoted.starts_with(['"', '\'']) => {
                 let text = quoted[1..quoted.len() - 1].replace("\\n", "\n").replace("\\t", "\t");
-                (!text.contains('\\') && !text.contains("#{"))
-                    .then_some(Self::Literal(Datum::Text(text)))?
+                // Other escapes, and Ruby's interpolation, would be printed wrongly.
+                if text.contains('\\') || text.contains("#{") {
+                    return None;
+                }
+                Self::Literal(Datum::Text(text))
             }
             digits if digits.starts_with(|first: char| first.is_ascii_digit()) => {
                 match digits.parse() {
                     Ok(number) => Self::number(number),
-                    Err(_) => digits
-                        .replacen('.', "", 1)
-                        .parse::<u64>()
-                        .ok()
-                        .map(|_| Self::Literal(Datum::Fraction(digits.into())))?,
+                    Err(_) if digits.replacen('.', "", 1).parse::<u64>().is_ok() => {
+                        Self::Literal(Datum::Fraction(digits.into()))
+                    }
+                    Err(_) => return None,
                 }
             }
             name if tokens.peek() == Some("(") => {
                 Self::Call(name.into(), Self::parse_arguments(tokens)?)
             }
             name => match name.strip_prefix("process.env.") {
-                Some(name) => getenv(Self::Literal(Datum::Text(name.into()))),
+                Some(name) => Self::getenv(Self::Literal(Datum::Text(name.into()))),
                 None => Self::Variable(name.into()),
             },
         })
@@ -142,15 +148,13 @@ impl Expression {
 
         let arguments: Vec<_> = arguments
             .iter()
-            .map(|it| it.evaluate(variables, env, language))
+            .map(|argument| argument.evaluate(variables, env, language))
             .collect::<Option<_>>()?;
         Some(match (name, arguments.as_slice()) {
-            ("os.getenv" | "os.environ.get", [Text(name), default @ ..]) => env
-                .get(name)
-                .cloned()
-                .map(Text)
-                .or(default.first().cloned())
-                .unwrap_or(Datum::Nothing),
+            ("os.getenv" | "os.environ.get", [Text(name), default @ ..]) => match env.get(name) {
+                Some(value) => Text(value.clone()),
+                None => default.first().cloned().unwrap_or(Datum::Nothing),
+            },
             ("int" | "parseInt" | "Number" | "Integer", [datum]) => {
                 Number(datum.show(language).trim().parse().ok()?)
             }

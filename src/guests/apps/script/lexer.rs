@@ -2,6 +2,7 @@
 
 /// Bounds the depth of expressions; podlab's own limit.
 const TOKENS_MAX: usize = 200;
+const OPERATORS_OF_TWO: [&str; 7] = ["==", "!=", "<=", ">=", "=>", "+=", "//"];
 
 /// Slices of the line; strings keep their quotes, and names their dots.
 pub(super) struct Tokens<'a>(std::vec::IntoIter<&'a str>);
@@ -10,15 +11,12 @@ impl<'a> Tokens<'a> {
     pub(super) fn new(line: &'a str) -> Option<Self> {
         let mut tokens = Vec::new();
         let mut rest = line.trim();
-        let is_word = |letter: char| letter.is_ascii_alphanumeric() || "_.".contains(letter);
         while let Some(first) = rest.chars().next().filter(|first| *first != '#') {
             let length = match first {
                 '"' | '\'' => rest[1..].find(first)? + 2,
                 _ if is_word(first) => rest.find(|letter| !is_word(letter)).unwrap_or(rest.len()),
-                _ => ["==", "!=", "<=", ">=", "=>", "+=", "//"]
-                    .iter()
-                    .find(|it| rest.starts_with(**it))
-                    .map_or(first.len_utf8(), |it| it.len()),
+                _ if OPERATORS_OF_TWO.iter().any(|operator| rest.starts_with(operator)) => 2,
+                _ => first.len_utf8(),
             };
             tokens.push(&rest[..length]);
             rest = rest[length..].trim_start();
@@ -41,4 +39,8 @@ impl<'a> Tokens<'a> {
     pub(super) fn expect(&mut self, tokens: &[&str]) -> Option<()> {
         tokens.iter().all(|token| self.eat(token)).then_some(())
     }
+}
+
+fn is_word(letter: char) -> bool {
+    letter.is_ascii_alphanumeric() || "_.".contains(letter)
 }

@@ -9,9 +9,10 @@ mod lexer;
 use std::sync::Arc;
 
 use self::compile::Instruction;
-use self::expression::{Datum, Variables};
+use self::expression::{Datum, Expression, Variables};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_guest_common::server::{Started, fail, not_modelled};
+use podlab_machine::flags::Flags;
 use podlab_machine::guest::{Guest, GuestContext};
 use podlab_machine::image::spec::{BuiltinKind, parse_duration};
 use podlab_machine::kernel::process::ExitStatus;
@@ -33,7 +34,7 @@ struct Script {
 
 pub fn start(language: BuiltinKind, ctx: &mut GuestContext<'_, '_>) -> Started {
     let argv = ctx.argv();
-    let source = argv.iter().skip_while(|arg| *arg != "-c" && *arg != "-e").nth(1);
+    let source = Flags::scan(&argv).first(&["-c", "-e"]);
     let instructions = source
         .and_then(|source| compile::compile(source, language))
         .ok_or_else(|| unsupported(language, ctx))?;
@@ -47,12 +48,10 @@ pub fn start(language: BuiltinKind, ctx: &mut GuestContext<'_, '_>) -> Started {
 }
 
 fn unsupported(language: BuiltinKind, ctx: &mut GuestContext<'_, '_>) -> ExitStatus {
-    not_modelled(
-        &format!(
-            "this script needs more of {language:?} than is modelled: printing, sleeping, exiting, the environment, whole numbers and strings."
-        ),
-        ctx,
-    )
+    let note = format!(
+        "this script needs more of {language:?} than is modelled: printing, sleeping, exiting, the environment, whole numbers and strings."
+    );
+    not_modelled(&note, ctx)
 }
 
 impl Guest for Script {
@@ -70,6 +69,7 @@ impl Guest for Script {
                 None => return Step::Exit(unsupported(self.language, ctx)),
             }
         }
+
         self.due = self.due.max(ctx.now() + SLICE);
         Step::until(Some(self.due))
     }
@@ -84,14 +84,14 @@ impl Script {
     ) -> Option<Step> {
         let env = ctx.env();
         let language = self.language;
-        let value = |expression: &expression::Expression| {
-            expression.evaluate(&self.variables, &env, language)
-        };
+        let value = |expression: &Expression| expression.evaluate(&self.variables, &env, language);
 
         match instruction {
             Instruction::Print(arguments) => {
-                let texts: Option<Vec<_>> =
-                    arguments.iter().map(|it| Some(value(it)?.show(language))).collect();
+                let texts: Option<Vec<_>> = arguments
+                    .iter()
+                    .map(|argument| Some(value(argument)?.show(language)))
+                    .collect();
                 ctx.println(&texts?.join(if language == BuiltinKind::Ruby { "\n" } else { " " }));
             }
             Instruction::Sleep(amount, unit) => {
@@ -101,6 +101,7 @@ impl Script {
                 return Some(Step::exit(match value(code)? {
                     Datum::Number(code) => (code & 0xff) as i32,
                     Datum::Nothing => 0,
+                    // `sys.exit("text")` prints the text and exits with 1.
                     Datum::Text(message) if language == BuiltinKind::Python => {
                         fail(&message, ctx).code()
                     }

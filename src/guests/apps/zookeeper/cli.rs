@@ -37,6 +37,8 @@ impl ZkCli {
             [option, servers, command @ ..] if option == "-server" => (servers.as_str(), command),
             command => ("localhost", command),
         };
+
+        // Of a list of servers only the first is tried.
         let mut parts = server.split([':', ',']);
         let connection = Connection::new(
             parts.next().unwrap_or_default(),
@@ -60,30 +62,25 @@ impl ZkCli {
 
     /// Returns the exit code if this was the last answer.
     fn print(&self, received: Received, out: &mut Output) -> Option<i32> {
-        let response = if let Received::Bytes(bytes) = received {
-            serde_json::from_slice::<Response>(&bytes).ok()
-        } else {
-            None
+        let response = match received {
+            Received::Bytes(bytes) => serde_json::from_slice::<Response>(&bytes).ok(),
+            _ => None,
         };
         let Some(response) = response else {
-            out.stderr.extend(
-                format!(
-                    "KeeperErrorCode = ConnectionLoss for {}\n",
-                    self.command.get(1).map_or("/", String::as_str)
-                )
-                .bytes(),
-            );
+            let path = self.command.get(1).map_or("/", String::as_str);
+            out.eprintln(&format!("KeeperErrorCode = ConnectionLoss for {path}"));
             return Some(1);
         };
 
         match &response {
-            Ok(_) if self.commands_sent == 0 => out
-                .stdout
-                .extend(b"\nWATCHER::\n\nWatchedEvent state:SyncConnected type:None path:null\n"),
-            Ok(text) => out.stdout.extend(text.bytes()),
-            Err(text) => out.stderr.extend(format!("{text}\n").bytes()),
+            Ok(_) if self.commands_sent == 0 => {
+                out.print("\nWATCHER::\n\nWatchedEvent state:SyncConnected type:None path:null\n");
+            }
+            Ok(text) => out.print(text),
+            Err(text) => out.eprintln(text),
         }
 
+        // With a command in its arguments, the client runs only that one.
         (self.commands_sent > 0 && !self.command.is_empty()).then_some(i32::from(response.is_err()))
     }
 }
@@ -95,7 +92,7 @@ impl Guest for ZkCli {
         let server = format!("{}:{}", self.connection.name, self.connection.port);
         self.stage = match self.stage {
             Stage::New => {
-                out.stdout.extend(format!("Connecting to {server}\n").bytes());
+                out.print(&format!("Connecting to {server}\n"));
                 self.connection.send(to_json(&[CONNECT]), host, kernel);
                 Stage::Waiting
             }

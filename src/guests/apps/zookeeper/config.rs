@@ -21,29 +21,46 @@ pub(super) struct Member {
     pub(super) election_port: u16,
 }
 
+#[derive(Debug, thiserror::Error)]
+pub(super) enum ConfigError {
+    #[error("{0} file is missing")]
+    MissingFile(String),
+    #[error("{0} is not set")]
+    NotSet(&'static str),
+    #[error("{0} does not have the form host:port:port")]
+    BadMember(String),
+    #[error("My id {0} not in the peer list")]
+    UnknownId(String),
+}
+
+fn read_file(file: &str, ctx: &mut GuestContext<'_, '_>) -> Result<String, ConfigError> {
+    ctx.read_text(file).map_err(|_| ConfigError::MissingFile(file.to_owned()))
+}
+
 impl Config {
-    pub(super) fn read(file: &str, ctx: &mut GuestContext<'_, '_>) -> Result<Self, String> {
-        let text = ctx.read_text(file).map_err(|_| format!("{file} file is missing"))?;
+    pub(super) fn read(file: &str, ctx: &mut GuestContext<'_, '_>) -> Result<Self, ConfigError> {
+        let text = read_file(file, ctx)?;
         let values: SortedMap<&str, &str> = text
             .lines()
             .filter_map(|line| line.split_once('='))
             .map(|(name, value)| (name.trim(), value.trim()))
             .collect();
-        let data_dir = (*values.get("dataDir").ok_or("dataDir is not set")?).to_owned();
+        let data_dir = (*values.get("dataDir").ok_or(ConfigError::NotSet("dataDir"))?).to_owned();
 
         let mut members = SortedMap::new();
         let mut client_port = values.get("clientPort").copied();
-        for (id, value) in values
-            .iter()
-            .filter_map(|(name, value)| Some((name.strip_prefix("server.")?.parse().ok()?, value)))
-        {
-            members.insert(
-                id,
-                Member::parse(value)
-                    .ok_or_else(|| format!("{value} does not have the form host:port:port"))?,
-            );
-            client_port = client_port
-                .or(value.split_once(';').and_then(|(_, address)| address.rsplit(':').next()));
+        for (name, &value) in &values {
+            let Some(Ok(id)) = name.strip_prefix("server.").map(str::parse) else { continue };
+            let member =
+                Member::parse(value).ok_or_else(|| ConfigError::BadMember(value.to_owned()))?;
+            members.insert(id, member);
+
+            // The client port may also follow a member, as in `zk-0:2888:3888;2181`.
+            if client_port.is_none()
+                && let Some((_, address)) = value.split_once(';')
+            {
+                client_port = address.rsplit(':').next();
+            }
         }
 
         // A single server runs standalone and needs no `myid`.
@@ -51,18 +68,15 @@ impl Config {
             members.clear();
             1
         } else {
-            let text = ctx
-                .read_text(&format!("{data_dir}/myid"))
-                .map_err(|_| format!("{data_dir}/myid file is missing"))?;
-            text.trim()
-                .parse()
-                .ok()
-                .filter(|id| members.contains_key(id))
-                .ok_or_else(|| format!("My id {} not in the peer list", text.trim()))?
+            let text = read_file(&format!("{data_dir}/myid"), ctx)?;
+            match text.trim().parse() {
+                Ok(id) if members.contains_key(&id) => id,
+                _ => return Err(ConfigError::UnknownId(text.trim().to_owned())),
+            }
         };
 
-        let client_port =
-            client_port.and_then(|port| port.parse().ok()).ok_or("clientPort is not set")?;
+        let client_port = client_port.and_then(|port| port.parse().ok());
+        let client_port = client_port.ok_or(ConfigError::NotSet("clientPort"))?;
         Ok(Self {
             id,
             client_port,

@@ -19,6 +19,7 @@ use podlab_guest_common::json::to_json;
 use podlab_guest_common::long_poll::{self, LongPoll};
 use podlab_guest_common::server::{LATENCY, Started, fail, hold_back, reply, reset};
 use podlab_machine::cri::{HttpRequest, HttpResponse, SocketId};
+use podlab_machine::fs::Errno;
 use podlab_machine::guest::{Guest, GuestContext, Reply, format_time};
 use podlab_machine::kernel::process::ExitStatus;
 use podlab_machine::kernel::run::Step;
@@ -37,9 +38,17 @@ struct Zookeeper {
     /// What has been saved and told to the others.
     published: Option<Status>,
     peers: SortedMap<u32, Peer>,
-    /// Writes that wait for a majority, with their transactions.
-    proposals: Vec<(SocketId, u64, Response)>,
+    proposals: Vec<Proposal>,
+    /// Writes that a follower has passed on to the leader.
     forwarded: Calls<SocketId>,
+}
+
+/// A write that waits until a majority has saved its transaction.
+#[derive(Clone, Debug)]
+struct Proposal {
+    socket: SocketId,
+    zxid: u64,
+    response: Response,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -67,28 +76,21 @@ pub fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
         Err(_) => Tree::default(),
     };
 
-    for port in config
-        .members
-        .get(&config.id)
-        .iter()
-        .flat_map(|own| [own.quorum_port, own.election_port])
-        .chain([config.client_port])
-    {
+    let mut ports = Vec::new();
+    if let Some(own) = config.members.get(&config.id) {
+        ports.extend([own.quorum_port, own.election_port]);
+    }
+    ports.push(config.client_port);
+    for port in ports {
         ctx.listen(port).map_err(|error| fail(&format!("java.net.BindException: {error}"), ctx))?;
     }
 
-    let others = config.members.iter().filter(|(id, _)| **id != config.id);
-    let peers = others
-        .map(|(id, it)| {
-            (
-                *id,
-                Peer {
-                    poll: LongPoll::new(&it.host, it.election_port, PROTOCOL, TICK),
-                    seen: None,
-                },
-            )
-        })
-        .collect();
+    let mut peers = SortedMap::new();
+    for (id, member) in config.members.iter().filter(|(id, _)| **id != config.id) {
+        let poll = LongPoll::new(&member.host, member.election_port, PROTOCOL, TICK);
+        peers.insert(*id, Peer { poll, seen: None });
+    }
+
     let server = Zookeeper {
         config,
         tree: tree.into(),
@@ -98,38 +100,46 @@ pub fn start(ctx: &mut GuestContext<'_, '_>) -> Started {
         proposals: Vec::new(),
         forwarded: Calls::default(),
     };
-    server.log(
-        "main:NIOServerCnxnFactory",
-        &format!("binding to port 0.0.0.0/0.0.0.0:{}", server.config.client_port),
-        ctx,
-    );
+    let binding = format!("binding to port 0.0.0.0/0.0.0.0:{}", server.config.client_port);
+    server.log("main:NIOServerCnxnFactory", &binding, ctx);
     Ok(Box::new(server))
+}
+
+impl Peer {
+    /// Takes the news of the member `id`, and asks for more.
+    fn follow(&mut self, id: u32, ctx: &mut GuestContext<'_, '_>) {
+        loop {
+            let known = self.seen.as_ref().map(|(status, _)| *status);
+            let Some(received) = self.poll.next(|| to_json(&(id, known)), ctx) else { return };
+
+            self.seen = match received {
+                // An empty answer is a heartbeat: nothing has changed.
+                Received::Bytes(bytes) if bytes.is_empty() && known.is_some() => continue,
+                Received::Bytes(bytes) => {
+                    let news = serde_json::from_slice::<(Status, Tree)>(&bytes).ok();
+                    news.map(|(status, tree)| (status, tree.into()))
+                }
+                _ => None,
+            };
+            if self.seen.is_none() {
+                self.poll.reconnect_later(ctx.now());
+            }
+        }
+    }
 }
 
 impl Guest for Zookeeper {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
-        for (id, Peer { poll, seen }) in &mut self.peers {
-            while let Some(received) =
-                poll.next(|| to_json(&(id, seen.as_ref().map(|(status, _)| status))), ctx)
-            {
-                *seen = match received {
-                    Received::Bytes(bytes) if bytes.is_empty() && seen.is_some() => continue,
-                    Received::Bytes(bytes) => serde_json::from_slice::<(_, Tree)>(&bytes)
-                        .ok()
-                        .map(|(status, tree)| (status, tree.into())),
-                    _ => None,
-                };
-                if seen.is_none() {
-                    poll.reconnect_later(ctx.now());
-                }
-            }
+        for (id, peer) in &mut self.peers {
+            peer.follow(*id, ctx);
         }
+
         self.elect();
         ready!(self.publish(ctx));
         self.answer_writes(ctx);
-        Step::until(
-            self.peers.values().map(|peer| peer.poll.wake_at).chain(self.forwarded.deadline).min(),
-        )
+
+        let next_poll = self.peers.values().map(|peer| peer.poll.wake_at).min();
+        Step::until_earliest(&[next_poll, self.forwarded.deadline])
     }
 
     fn serve(
@@ -151,18 +161,15 @@ impl Guest for Zookeeper {
 
         if let Some(command) = request.path.strip_prefix("/commands/") {
             let is_served = command == "ruok" || self.leader.is_some();
-            return reply(
-                200,
-                to_json(
-                    &serde_json::json!({"command": command, "error": (!is_served).then_some(NOT_SERVING)}),
-                ),
-            );
+            let error = (!is_served).then_some(NOT_SERVING);
+            return reply(200, to_json(&serde_json::json!({"command": command, "error": error})));
         }
 
         let Ok(words) = serde_json::from_slice::<Vec<String>>(&request.body) else {
-            return self
-                .four_letter_word(request, ctx)
-                .map_or_else(|| reset(socket, ctx), |text| reply(200, text));
+            return match self.four_letter_word(request, ctx) {
+                Some(text) => reply(200, text),
+                None => reset(socket, ctx),
+            };
         };
 
         // Any member of a quorum answers reads. Writes go through the leader.
@@ -171,17 +178,13 @@ impl Guest for Zookeeper {
             (Some(_), Some(response)) => return reply(200, to_json(&response)),
             (Some(leader), None) if leader == self.config.id => {
                 let response = Arc::make_mut(&mut self.tree).write(&words, ctx.unix_millis());
-                self.proposals.push((socket, self.tree.zxid, response));
+                self.proposals.push(Proposal { socket, zxid: self.tree.zxid, response });
             }
+            // A write that was already passed on is not passed on again, so that it cannot circle.
             (Some(leader), None) if request.port == self.config.client_port => {
                 let member = &self.config.members[&leader];
-                self.forwarded.start(
-                    &member.host,
-                    HttpRequest { port: member.quorum_port, ..request.clone() },
-                    SYNC_LIMIT,
-                    socket,
-                    ctx,
-                );
+                let write = HttpRequest { port: member.quorum_port, ..request.clone() };
+                self.forwarded.start(&member.host, write, SYNC_LIMIT, socket, ctx);
             }
             _ => return reset(socket, ctx),
         }
@@ -198,7 +201,7 @@ impl Zookeeper {
         Status { leader: self.leader, zxid: self.tree.zxid }
     }
 
-    /// Including this server.
+    /// The members that are known to be up, including this server.
     fn reachable(&self) -> impl Iterator<Item = (u32, Status)> {
         self.peers
             .iter()
@@ -208,12 +211,13 @@ impl Zookeeper {
 
     fn elect(&mut self) {
         // A leader stays as long as nobody has seen a later epoch.
-        let best = self
-            .reachable()
-            .max_by_key(|(id, it)| (it.zxid >> 32, it.leader == Some(*id), it.zxid, *id));
+        let best = self.reachable().max_by_key(|(id, status)| {
+            (status.zxid >> 32, status.leader == Some(*id), status.zxid, *id)
+        });
         self.leader = match best.filter(|_| self.config.is_majority(self.reachable().count())) {
             Some((id, status)) if status.leader == Some(id) => Some(id),
             Some((id, status)) if id == self.config.id => {
+                // A new leader begins a new epoch.
                 if !self.peers.is_empty() {
                     Arc::make_mut(&mut self.tree).zxid = ((status.zxid >> 32) + 1) << 32;
                 }
@@ -221,11 +225,14 @@ impl Zookeeper {
             }
             _ => None,
         };
+
+        // A follower takes the leader's whole tree, and so drops what only it had.
         if let Some((_, tree)) = self.leader.and_then(|id| self.peers.get(&id)?.seen.as_ref()) {
             self.tree = Arc::clone(tree);
         }
     }
 
+    /// Saves the tree and tells the others, if the leader or the last transaction has changed.
     fn publish(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
         let before = self.published.replace(self.status());
         if before == self.published {
@@ -233,50 +240,49 @@ impl Zookeeper {
         }
 
         let folder = format!("{}/version-2", self.config.data_dir);
-        let saved = ctx
-            .make_directory(&self.config.data_dir, 0o755)
-            .and_then(|()| ctx.make_directory(&folder, 0o755))
-            .and_then(|()| {
-                ctx.replace_file(
-                    &format!("{folder}/snapshot.0"),
-                    &format!("{folder}/snapshot.tmp"),
-                    to_json(&*self.tree),
-                )
-            });
-        saved.map_err(|error| {
-            fail(
-                &format!("java.io.IOException: Unable to create data directory {folder} ({error})"),
-                ctx,
-            )
+        self.save(&folder, ctx).map_err(|error| {
+            let text =
+                format!("java.io.IOException: Unable to create data directory {folder} ({error})");
+            fail(&text, ctx)
         })?;
 
         if !self.peers.is_empty() && before.is_none_or(|before| before.leader != self.leader) {
-            self.log(
-                "QuorumPeer",
-                self.leader.map_or("LOOKING", |id| {
-                    if id == self.config.id { "LEADING" } else { "FOLLOWING" }
-                }),
-                ctx,
-            );
+            let state = match self.leader {
+                None => "LOOKING",
+                Some(id) if id == self.config.id => "LEADING",
+                Some(_) => "FOLLOWING",
+            };
+            self.log("QuorumPeer", state, ctx);
         }
         long_poll::announce_news(ctx);
         Ok(())
     }
 
+    fn save(&self, folder: &str, ctx: &mut GuestContext<'_, '_>) -> Result<(), Errno> {
+        ctx.make_directory(&self.config.data_dir, 0o755)?;
+        ctx.make_directory(folder, 0o755)?;
+        let file = format!("{folder}/snapshot.0");
+        ctx.replace_file(&file, &format!("{folder}/snapshot.tmp"), to_json(&*self.tree))
+    }
+
+    /// Whether a majority follows this server and has saved the transaction.
+    fn is_committed(&self, zxid: u64) -> bool {
+        let followers = self.reachable().filter(|(_, status)| status.leader == self.leader);
+        self.config.is_majority(followers.filter(|(_, status)| status.zxid >= zxid).count())
+    }
+
     fn answer_writes(&mut self, ctx: &mut GuestContext<'_, '_>) {
-        for (socket, zxid, response) in std::mem::take(&mut self.proposals) {
+        for proposal in std::mem::take(&mut self.proposals) {
             if self.leader != Some(self.config.id) {
-                reset(socket, ctx);
-            } else if self.config.is_majority(
-                self.reachable()
-                    .filter(|(_, it)| it.leader == self.leader && it.zxid >= zxid)
-                    .count(),
-            ) {
-                ctx.kernel.respond(socket, HttpResponse::text(200, to_json(&response)), LATENCY);
+                reset(proposal.socket, ctx);
+            } else if self.is_committed(proposal.zxid) {
+                let response = HttpResponse::text(200, to_json(&proposal.response));
+                ctx.kernel.respond(proposal.socket, response, LATENCY);
             } else {
-                self.proposals.push((socket, zxid, response));
+                self.proposals.push(proposal);
             }
         }
+
         while let Some((socket, result)) = self.forwarded.next_done(ctx) {
             match result {
                 Ok(response) => ctx.kernel.respond(socket, response, LATENCY),
@@ -291,7 +297,7 @@ impl Zookeeper {
         ctx: &mut GuestContext<'_, '_>,
     ) -> Option<String> {
         let word = std::str::from_utf8(request.body.get(..4)?).ok()?;
-        let from = request.from.map(|ip| ip.to_string()).unwrap_or_default();
+        let from = request.client_address();
         self.log("NIOServerCnxnFactory", &format!("Accepted socket connection from /{from}"), ctx);
         self.log("NIOServerCnxn", &format!("Processing {word} command from /{from}"), ctx);
         self.log(
@@ -306,6 +312,7 @@ impl Zookeeper {
         let mode = if self.peers.is_empty() { "standalone" } else { role };
         let count = self.tree.node_count();
         Some(match word {
+            // `srvr` is always allowed.
             _ if word != "srvr"
                 && self.config.allowed_words != "*"
                 && !self.config.allowed_words.contains(word) =>

@@ -14,6 +14,7 @@ pub(crate) const CONNECT: &str = "connect";
 const BYTES_MAX: usize = 1 << 20;
 /// About what a node takes beside its path and data.
 const NODE_BYTES: usize = 128;
+const USAGE: &str = "podlab models only: create [-s] path data, get path, set path data, ls path, stat path, delete path, deleteall path";
 
 /// What the client prints.
 pub(crate) type Response = Result<String, String>;
@@ -25,12 +26,14 @@ pub(crate) struct Tree {
     nodes: SortedMap<String, Node>,
 }
 
+/// When a node was written: the transaction, and Unix milliseconds.
+type Stamp = (u64, i64);
+
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 struct Node {
     data: String,
-    /// Transaction and Unix milliseconds.
-    created: (u64, i64),
-    modified: (u64, i64),
+    created: Stamp,
+    modified: Stamp,
     children_zxid: u64,
     children_version: u32,
     version: u32,
@@ -80,8 +83,11 @@ impl Tree {
 
         match *words {
             [CONNECT] => Ok(String::new()),
-            ["create" | "set", ..] if size > BYTES_MAX => Err("podlab keeps at most 1 MiB in a ZooKeeper".into()),
+            ["create" | "set", ..] if size > BYTES_MAX => {
+                Err("podlab keeps at most 1 MiB in a ZooKeeper".into())
+            }
             ["create", "-e", ..] => Err("podlab does not model ephemeral nodes".into()),
+            // A sequential node is numbered by how often its parent's children have changed.
             ["create", "-s", path, ref data @ ..] => {
                 let number = self.nodes.get(parent(path)).map_or(0, |node| node.children_version);
                 self.create(&format!("{path}{number:010}"), data, stamp)
@@ -89,27 +95,33 @@ impl Tree {
             ["create", path, ref data @ ..] => self.create(path, data, stamp),
             ["set", path, data] => {
                 let node = self.nodes.get_mut(path).ok_or_else(|| missing(path))?;
-                (node.data, node.modified, node.version) = (data.to_owned(), stamp, node.version.wrapping_add(1));
+                node.data = data.to_owned();
+                node.modified = stamp;
+                node.version = node.version.wrapping_add(1);
                 Ok(self.stat(path, &self.nodes[path]))
             }
             ["delete" | "rmr" | "deleteall", "/"] => Err("Arguments are not valid : /".into()),
-            ["delete", path] if !self.children(path).is_empty() => Err(format!("Node not empty: {path}")),
+            ["delete", path] if !self.children(path).is_empty() => {
+                Err(format!("Node not empty: {path}"))
+            }
             ["delete" | "rmr" | "deleteall", path] => {
                 self.nodes.remove(path).ok_or_else(|| missing(path))?;
-                self.nodes.retain(|other, _| !other.strip_prefix(path).is_some_and(|rest| rest.starts_with('/')));
+                let below = format!("{path}/");
+                self.nodes.retain(|other, _| !other.starts_with(&below));
                 self.update_parent(path).map(|()| String::new())
             }
-            _ => Err("podlab models only: create [-s] path data, get path, set path data, ls path, stat path, delete path, deleteall path".into()),
+            _ => Err(USAGE.into()),
         }
     }
 
-    fn create(&mut self, path: &str, data: &[&str], stamp: (u64, i64)) -> Response {
+    fn create(&mut self, path: &str, data: &[&str], stamp: Stamp) -> Response {
         if !path.starts_with('/') {
             return Err("Path must start with / character".into());
         }
         if self.nodes.contains_key(path) {
             return Err(format!("Node already exists: {path}"));
         }
+
         self.update_parent(path)?;
         let data = data.first().copied().unwrap_or_default().to_owned();
         self.nodes.insert(
@@ -127,8 +139,8 @@ impl Tree {
 
     fn update_parent(&mut self, path: &str) -> Result<(), String> {
         let node = self.nodes.get_mut(parent(path)).ok_or_else(|| missing(path))?;
-        (node.children_zxid, node.children_version) =
-            (self.zxid, node.children_version.wrapping_add(1));
+        node.children_zxid = self.zxid;
+        node.children_version = node.children_version.wrapping_add(1);
         Ok(())
     }
 
@@ -141,12 +153,6 @@ impl Tree {
     }
 
     fn stat(&self, path: &str, node: &Node) -> String {
-        let stamp = |letter, (zxid, millis): (u64, i64)| {
-            format!(
-                "{letter}Zxid = {zxid:#x}\n{letter}time = {}\n",
-                format_time(millis, "%a %b %d %H:%M:%S UTC %Y")
-            )
-        };
         let Node { children_zxid, children_version, version, .. } = node;
         let versions = format!(
             "pZxid = {children_zxid:#x}\ncversion = {children_version}\ndataVersion = {version}\naclVersion = 0\n"
@@ -156,6 +162,11 @@ impl Tree {
             node.data.len(),
             self.children(path).len()
         );
-        stamp('c', node.created) + &stamp('m', node.modified) + &versions + &sizes
+        format_stamp('c', node.created) + &format_stamp('m', node.modified) + &versions + &sizes
     }
+}
+
+fn format_stamp(letter: char, (zxid, millis): Stamp) -> String {
+    let time = format_time(millis, "%a %b %d %H:%M:%S UTC %Y");
+    format!("{letter}Zxid = {zxid:#x}\n{letter}time = {time}\n")
 }
