@@ -4,6 +4,8 @@
 //! The text comes from what a learner types into `nc`, so it is read leniently: a head needs no
 //! empty line after it, and a line that is no header is skipped. `httparse` refuses both.
 
+use percent_encoding::percent_decode_str;
+
 use crate::cri::{HttpRequest, HttpResponse};
 use crate::guest::CommandError;
 
@@ -103,24 +105,12 @@ pub fn parameter(request: &HttpRequest, name: &str) -> String {
 
 /// In a path, unlike in a query, `+` is no space.
 pub fn decode_path(path: &str) -> String {
-    url_decode(&path.replace('+', "%2B"))
+    percent_decode_str(path).decode_utf8_lossy().into_owned()
 }
 
+/// Decodes a part of a query. A `%` without two hexadecimal digits stays as it is.
 pub fn url_decode(text: &str) -> String {
-    let mut bytes = Vec::new();
-    let mut rest = text.bytes();
-    while let Some(byte) = rest.next() {
-        bytes.push(match byte {
-            b'+' => b' ',
-            b'%' => {
-                let digits: Vec<u8> = rest.by_ref().take(2).collect();
-                let digits = String::from_utf8_lossy(&digits).into_owned();
-                u8::from_str_radix(&digits, 16).unwrap_or(b'%')
-            }
-            other => other,
-        });
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
+    decode_path(&text.replace('+', " "))
 }
 
 pub fn reason_phrase(status: u16) -> &'static str {
@@ -163,4 +153,16 @@ pub fn split_url(url: &str) -> Result<(String, u16, String, bool), CommandError>
         None => (place, if is_secure { 443 } else { 80 }),
     };
     Ok((name.to_owned(), port, path, is_secure))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_stray_percent_sign_swallows_nothing() {
+        assert_eq!(url_decode("a+b%2Bc%C3%A4"), "a b+cä");
+        assert_eq!(url_decode("100%+sure"), "100% sure");
+        assert_eq!(decode_path("/a+b/50%.txt"), "/a+b/50%.txt");
+    }
 }
