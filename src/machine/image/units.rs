@@ -63,7 +63,7 @@ fn scaled(number: &str, unit: u64) -> Option<u64> {
     let mut part = unit;
     for digit in decimals.chars() {
         part /= 10;
-        total += u64::from(digit.to_digit(10)?) * part;
+        total = total.checked_add(u64::from(digit.to_digit(10)?) * part)?;
     }
     Some(total)
 }
@@ -170,8 +170,16 @@ mod tests {
     fn durations_and_sizes_are_parsed_without_floats() {
         assert_eq!(parse_duration("1m30s"), Some(SimDuration::from_secs(90)));
         assert_eq!(parse_duration("0.5"), Some(SimDuration::from_millis(500)));
+        assert_eq!(parse_duration("1.5d30"), Some(SimDuration::from_secs(129_630)));
         assert_eq!(parse_duration("soon"), None);
         assert_eq!(parse_bytes("10Mi"), Some(10 << 20));
         assert_eq!(parse_cpu("1.5"), Some(1_500));
+    }
+
+    #[test]
+    fn a_fraction_that_overflows_is_refused() {
+        assert_eq!(parse_bytes("18446744073.9G"), None);
+        assert_eq!(parse_cpu("18446744073709551.9"), None);
+        assert_eq!(parse_duration("18446744073709.9s"), None);
     }
 }
