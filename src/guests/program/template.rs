@@ -84,8 +84,8 @@ impl Scope {
         let mut expanded = String::with_capacity(text.len());
         let mut rest = text;
         while let Some(start) = rest.find("${") {
-            expanded.push_str(&rest[..start]);
             let Some(end) = closing_brace(&rest[start..]) else { break };
+            expanded.push_str(&rest[..start]);
             expanded.push_str(&self.value(&rest[start + 2..start + end]));
             rest = &rest[start + end + 1..];
         }
@@ -179,5 +179,10 @@ mod tests {
             scope.with_request(&request, 3).expand("${path} ${query:ms}ms ${requests}"),
             "/work 5ms 3"
         );
+    }
+
+    #[test]
+    fn an_unclosed_placeholder_stays_as_it_is() {
+        assert_eq!(Scope::default().expand("costs ${5"), "costs ${5");
     }
 }
