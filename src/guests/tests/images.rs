@@ -68,3 +68,19 @@ fn termination_records_survive_container_removal() {
     assert!(known[0].lines.iter().any(|line| line.text.contains("gracefully shutting down")));
     assert_eq!(bench.machine.termination_records("shop", "other"), []);
 }
+
+#[test]
+fn nginx_says_when_it_starts_fewer_workers_than_it_is_told() {
+    let mut bench = Bench::new();
+    let [at_limit, beyond] = [64, 100].map(|count| {
+        let globals = format!("daemon off; worker_processes {count};");
+        let command = vec!["nginx".into(), "-g".into(), globals];
+        bench.start(ContainerConfig { image: "nginx".into(), command, ..Default::default() })
+    });
+    bench.seconds(1);
+
+    let note = "podlab: nginx starts 64 of its 100 worker processes, which is podlab's own limit";
+    assert!(logs(&bench, beyond).iter().any(|line| line == note));
+    assert!(logs(&bench, at_limit).iter().all(|line| !line.starts_with("podlab:")));
+    assert_eq!(bench.machine.container_usage(beyond).processes, 65);
+}

@@ -57,6 +57,11 @@ impl Workers {
         log("notice", "start worker processes", ctx);
         let auto = ctx.kernel.shared.processors.min(AUTO_MAX);
         let count = setting(config, "worker_processes").unwrap_or("1").parse().unwrap_or(auto);
+        if count > COUNT_MAX {
+            ctx.kernel.explain_limit(&format!(
+                "nginx starts {COUNT_MAX} of its {count} worker processes, which is podlab's own limit"
+            ));
+        }
         self.start(count.min(COUNT_MAX), ctx);
     }
 
