@@ -62,6 +62,9 @@
 //! | a screen | a file in [`tui::screen`] | [`tui::screen::ScreenName`], its keys in [`tui::keymap`] |
 //! | something that is not as in Kubernetes | a row in [`model::fidelity`] | `docs/fidelity.md` |
 //!
+//! What a released version had, and podlab no longer uses, lives in the `compat` module of its
+//! crate. This crate's puts `podlab::machine` together again from the kernel and its guests.
+//!
 //! # What is never here
 //! - No component calls another: they write objects, others notice by watch.
 //! - No wall clock, thread, environment or hash order below `session`; `.clippy.toml` makes them

@@ -14,6 +14,9 @@ impl Program {
     pub(super) fn step_builtin(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
         let Some(kind) = self.spec.builtin else { return Step::until(None) };
         let ctx = &mut GuestContext::new(host, kernel);
+
+        // It starts in the first step, because only then has it a process to read its arguments
+        // from.
         let next = match &mut self.builtin {
             Some(builtin) => builtin.step(ctx),
             None => {
@@ -34,6 +37,8 @@ impl Program {
         kernel: &mut Kernel<'_>,
     ) -> Reply {
         let weight = self.count_request(request);
+
+        // It may have started a call, whose deadline only its next step can return.
         kernel.sandbox.make_ready(host);
         let builtin = self.builtin.as_mut()?;
         let (response, latency) = if *request.method == *RAW_TCP && !builtin.takes_raw_tcp() {

@@ -137,6 +137,8 @@ impl Program {
             }
             self.start_dependency_check(host, kernel);
         }
+
+        // Nothing is logged or opened before the server that it needs has answered.
         if let Err(step) = self.poll_dependency_check(host, kernel) {
             return step;
         }
@@ -156,6 +158,7 @@ impl Program {
 
         let next_port = ready!(self.open_due_ports(host, kernel));
 
+        // The spec says when to exit; the builtin hears the signal as well, for instance to reload.
         for signal in std::mem::take(&mut self.signals) {
             self.handle_signal(signal, host, kernel);
             if let Some(builtin) = &mut self.builtin {

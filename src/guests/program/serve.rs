@@ -38,6 +38,7 @@ impl Program {
             .find(|listen| self.resolve_port(&listen.port, host, kernel) == Some(request.port))?;
         let weight = self.count_request(request);
 
+        // A web server refuses what is not HTTP. A bare TCP server takes anything and says nothing.
         if *request.method == *RAW_TCP {
             let is_web = !listen.routes.is_empty()
                 || listen.document_root.is_some()

@@ -377,6 +377,7 @@ impl View<'_> {
             return None;
         }
 
+        // The first link hands the path over to the slow way.
         let mut here = NodeRef::Directory(self.root);
         for part in components(path) {
             let NodeRef::Directory(folder) = here else { return Some(Err(Errno::NotDirectory)) };

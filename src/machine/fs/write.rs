@@ -70,6 +70,8 @@ impl View<'_> {
         }
 
         let before = self.length(&place);
+
+        // Like `write`, it stores what fits, and fails only at the next call.
         let fits = count.min(self.free_bytes(&place.tree));
         if fits == 0 && count > 0 {
             return Err(Errno::NoSpace);

@@ -59,6 +59,7 @@ impl<'a> Reader<'a> {
             Event::MappingStart(..) => {
                 let mut map = Map::new();
                 loop {
+                    // A key is always text, even if it looks like a number, as a port does.
                     let key = match self.next()? {
                         Event::MappingEnd => return Ok(Value::Object(map)),
                         Event::Scalar(key, ..) => key.to_string(),

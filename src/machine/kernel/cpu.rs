@@ -117,6 +117,8 @@ impl CpuAccount {
         }
 
         self.spins += 1;
+
+        // A long busy loop makes fewer turns in the same time. It still counts as busy throughout.
         let slowdown = 1 + self.spins / SPINS_PER_SLOWDOWN * 10;
         let ahead = std::mem::take(&mut self.ahead);
         self.total += ahead * (slowdown - 1);

@@ -151,6 +151,7 @@ impl Kernel<'_> {
             return;
         }
 
+        // Only the ends of a pipe have anything to do when they are closed.
         let Some(open) = self.sandbox.open.remove(&id) else { return };
         let (OpenKind::PipeRead(pipe) | OpenKind::PipeWrite(pipe)) = open.kind else { return };
         if let Some(ends) = self.sandbox.pipes.get_mut(&pipe) {
@@ -257,6 +258,7 @@ impl Kernel<'_> {
 
     /// Reads up to `limit` bytes.
     pub fn read(&mut self, id: OpenId, limit: usize) -> Result<ReadOutcome, Errno> {
+        // The bound keeps a reader of an endless or huge file from taking it in one piece.
         let limit = limit.min(READ_MAX);
         let open = self.sandbox.open.get_mut(&id).ok_or(Errno::BadDescriptor)?;
         match &mut open.kind {
@@ -379,6 +381,8 @@ impl Kernel<'_> {
             OpenKind::Capture(exec, stream) => {
                 let exec = *exec;
                 let stream = *stream;
+
+                // A full buffer acts like a closed pipe, which ends a program that prints for ever.
                 let session = self.sandbox.execs.get_mut(&exec);
                 if session.is_some_and(|session| session.close_if_full(bytes.len())) {
                     return Err(Errno::BrokenPipe);
@@ -436,6 +440,8 @@ impl Kernel<'_> {
         let now = self.now;
 
         let Some(container) = self.sandbox.containers.get_mut(&container) else { return };
+
+        // On a full disk the runtime loses the line; the program sees no error.
         if self.shared.disk.free() == 0 {
             return;
         }

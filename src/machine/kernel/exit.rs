@@ -73,6 +73,8 @@ impl Kernel<'_> {
 
         let members = self.sandbox.processes_of(id).map(|process| process.host);
         let others: Vec<HostPid> = members.filter(|host| *host != first).collect();
+
+        // The first process stays a zombie until the others are gone, as PID 1 does on Linux.
         self.exit_single_process(first, status, cause);
         for host in others {
             self.exit_single_process(host, ExitStatus::Signal(Signal::Kill), cause);
@@ -156,6 +158,7 @@ impl Kernel<'_> {
 
     /// Reparents the children of an exited process to PID 1, which must reap them.
     fn adopt_orphans(&mut self, host: HostPid, namespace: PidNamespace) {
+        // If PID 1 is gone too, nobody is left to wait, and an orphan is reaped when it exits.
         let init =
             self.sandbox.find(namespace, 1).filter(|init| init.is_alive()).map(|init| init.host);
         let orphans: Vec<HostPid> = self.children(host).collect();

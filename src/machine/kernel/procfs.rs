@@ -201,6 +201,7 @@ impl Kernel<'_> {
     fn process_file(&self, process: &Process, name: &str) -> Option<String> {
         let comm = process.name();
         Some(match name {
+            // A zombie has no memory left to read its arguments from.
             "cmdline" if !process.is_alive() => String::new(),
             "cmdline" => process.argv.iter().map(|arg| format!("{arg}\0")).collect(),
             "comm" => format!("{comm}\n"),
@@ -211,6 +212,7 @@ impl Kernel<'_> {
                 let container = self.sandbox.containers.get(&process.container?)?;
                 container.confinement.apparmor_label(&container.config)
             }
+            // In a cgroup namespace every process sees its own cgroup as the root.
             "cgroup" => "0::/\n".to_owned(),
             "mounts" => {
                 let mut text = String::new();
@@ -233,6 +235,8 @@ impl Kernel<'_> {
     /// The end of `/proc/<pid>/status`: what the process may do, and on which processors.
     fn status_limits(&self, process: &Process) -> String {
         let Privileges { capabilities, no_new_privileges } = self.privileges(process.host);
+
+        // A container sets no ambient capabilities, so other users lose all at `execve`.
         let effective = if process.user == 0 { capabilities } else { 0 };
         let sets =
             [("Inh", 0), ("Prm", effective), ("Eff", effective), ("Bnd", capabilities), ("Amb", 0)];

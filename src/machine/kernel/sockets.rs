@@ -151,6 +151,7 @@ impl Kernel<'_> {
     /// Schedules the response to a request, unless its client has gone.
     pub fn respond(&mut self, socket: SocketId, response: HttpResponse, after: SimDuration) {
         if let Some(open) = self.sandbox.connections.get_mut(&socket) {
+            // There is no handshake, so the certificate travels with the response.
             let certificate = self.sandbox.certificates.get(&open.connection.port).cloned();
             open.response = Some(HttpResponse { certificate, ..response });
             self.shared.schedule(self.now + after, Timer::Response(self.sandbox.id, socket));

@@ -257,6 +257,7 @@ impl Kernel<'_> {
             cause: process.cause,
         };
 
+        // Parent and child share each open file, with its offset.
         for open in spawn.descriptors.values() {
             self.retain(*open);
         }

@@ -97,6 +97,8 @@ impl Kernel<'_> {
                 ReadOutcome::WouldBlock(id)
             };
         };
+
+        // The rest of a long line is the next thing to be read.
         if line.len() > limit {
             terminal.lines.push_front(line.split_off(limit));
         }

@@ -80,6 +80,7 @@ impl Machine {
             &holder.config.hostname,
         ));
 
+        // The clone shares every folder with the image until the container writes to it.
         let mut root = image.root.clone();
         if let Some(file) = &config.termination_message_path
             && file != DEFAULT_TERMINATION_FILE
@@ -263,6 +264,8 @@ impl Machine {
         let Some(Node::File(file)) = container.root.get(&parts) else { return String::new() };
 
         let bytes = file.bytes();
+
+        // The end of a long message is kept, as the kubelet does.
         let start = bytes.len().saturating_sub(TERMINATION_MESSAGE_MAX);
         String::from_utf8_lossy(&bytes[start..]).into_owned()
     }

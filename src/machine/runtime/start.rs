@@ -97,6 +97,7 @@ impl Kernel<'_> {
         let search = env.get("PATH").map(String::as_str);
         let found = self.find_command(id, user, &cwd, search, &argv);
         let command = match self.stand_in_command(id, found.is_ok(), cause).map_or(found, Ok) {
+            // These two fail only once they run, so the container starts and then exits.
             Ok(command) if is_wrong_arch => exec_format_error_command(command.argv),
             Err(Errno::ExecFormat) => exec_format_error_command(argv),
             Ok(command) => command,

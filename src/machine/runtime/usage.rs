@@ -44,6 +44,8 @@ impl Machine {
             usage.memory_bytes += process.memory;
             usage.cpu_milli += process.cpu_milli(&sandbox.config.hostname);
         }
+
+        // The processes say what they demand; the cgroup grants no more than the limit.
         if let Some(limit) = container.config.cpu_limit_milli {
             usage.cpu_milli = usage.cpu_milli.min(limit);
         }

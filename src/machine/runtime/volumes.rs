@@ -39,6 +39,8 @@ impl Machine {
     /// Takes a volume off this machine and returns its contents. Node-local space becomes free.
     pub fn detach_volume(&mut self, handle: &VolumeHandle) -> Option<Directory> {
         let volume = self.shared.volumes.swap_remove(handle)?;
+
+        // A disk of the cluster never counted towards the machine's own.
         if volume.is_node_local && !volume.options.in_memory {
             let disk = &mut self.shared.disk;
             disk.used = disk.used.saturating_sub(volume.used());

@@ -169,6 +169,7 @@ impl Etcdctl {
             }
         }
 
+        // Every call was polled first, so that each answer is timed when it arrives.
         if let Some(step) = wait {
             return Err(step);
         }

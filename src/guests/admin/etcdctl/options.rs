@@ -177,6 +177,7 @@ fn parse_subcommand(settings: &Settings<'_>, tool: &str) -> Result<Subcommand, C
         ["snapshot", "status", file] if tool == "etcdutl" => {
             Subcommand::SnapshotStatus((*file).to_owned())
         }
+        // Many guides still show these two with etcdctl.
         ["snapshot", verb @ ("status" | "restore"), ..] if tool == "etcdctl" => {
             return Err(usage_error(format!(
                 "podlab: from etcd 3.6 on it is etcdutl that looks at snapshots: etcdutl snapshot {verb}"

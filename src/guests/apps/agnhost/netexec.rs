@@ -102,6 +102,7 @@ impl Guest for Netexec {
                 reply(200, json!(headers.collect::<SortedMap<_, _>>()).to_string())
             }
             "/header" => reply(200, request.header(&value("key")).unwrap_or_default()),
+            // After SIGTERM it goes on serving, but asks to be taken out of its Service.
             "/readyz" if self.is_terminating => reply(503, "shutting down"),
             "/healthz" | "/readyz" => reply(if self.has_udp { 200 } else { 412 }, ""),
             "/redirect" => {
@@ -146,6 +147,8 @@ impl Guest for Netexec {
         }
 
         self.shells.retain_mut(|shell| shell.poll(ctx));
+
+        // Nothing wakes this server when a command prints, so it has to look.
         let next_poll = (!self.shells.is_empty()).then(|| ctx.now() + SHELL_PERIOD);
         Step::until_earliest(&[self.exit.map(|exit| exit.at), self.dials.deadline, next_poll])
     }

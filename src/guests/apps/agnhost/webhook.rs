@@ -106,6 +106,8 @@ impl Guest for Webhook {
         if !request.is_object() {
             return reply(400, "Request could not be decoded\n");
         }
+
+        // No answer at all, to let the API server run into the webhook's timeout.
         if path == "/pods" && request["object"]["metadata"]["labels"][MARKER] == "wait-forever" {
             return None;
         }

@@ -100,6 +100,7 @@ impl Expression {
     fn parse_operand(tokens: &mut Tokens<'_>) -> Option<Self> {
         Some(match tokens.take()? {
             "(" => Self::parse(tokens).filter(|_| tokens.eat(")"))?,
+            // `-x` is `0 - x`.
             "-" => Self::binary(Self::number(0), "-", Self::parse_operand(tokens)?),
             "True" | "true" => Self::Literal(Datum::Boolean(true)),
             "False" | "false" => Self::Literal(Datum::Boolean(false)),

@@ -70,6 +70,7 @@ impl Guest for Script {
             }
         }
 
+        // The slice is used up, and the script goes on in the next one.
         self.due = self.due.max(ctx.now() + SLICE);
         Step::until(Some(self.due))
     }

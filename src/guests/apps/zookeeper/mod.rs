@@ -152,6 +152,7 @@ impl Guest for Zookeeper {
         if let Ok((id, known)) = serde_json::from_slice::<(u32, Option<Status>)>(&request.body)
             && id == self.config.id
         {
+            // A peer that is up to date waits for news.
             return if known == self.published {
                 hold_back()
             } else {

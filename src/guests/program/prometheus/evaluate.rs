@@ -268,6 +268,7 @@ fn match_vectors(
         return Ok(Value::Vector(combine_sets(binary.operator, &group, left, right)));
     }
 
+    // Matching is one to one, so a key may occur only once on each side.
     let mut others: SortedMap<Labels, f64> = SortedMap::new();
     for (labels, value) in &right {
         if others.insert(group_key(labels, &group), *value).is_some() {

@@ -195,6 +195,9 @@ impl Parser<'_> {
             } else {
                 None
             };
+
+            // An operator of the same precedence ends the right side, so `a - b - c` groups to the
+            // left.
             let right = self.binary(operator.precedence())?;
             left = Query::Binary(Box::new(Binary { operator, is_bool, matching, left, right }));
         }
@@ -238,6 +241,7 @@ impl Parser<'_> {
                     return self.selector(Some(&word));
                 }
                 if !function::is_known(&word) {
+                    // The error points at the name.
                     self.next -= 1;
                     return self.fail(&format!("unknown function with name \"{word}\""));
                 }

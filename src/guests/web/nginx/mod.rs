@@ -183,6 +183,7 @@ impl Guest for Nginx {
 impl Nginx {
     /// Returns the deadline of the name that is being resolved, if any.
     fn load(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<Option<SimTime>, String> {
+        // A reload that is asked for during another waits for it.
         if self.loading.is_none() && std::mem::take(&mut self.must_load) {
             self.loading =
                 Some(Loaded { config: read_config(ctx)?.into(), addresses: Addresses::default() });
@@ -223,6 +224,7 @@ impl Nginx {
             ));
         }
 
+        // After a reload this time has passed, and the ports change at once.
         self.listen_at = Some(ctx.started_at() + STARTUP);
         self.active = Some(loaded);
         Step::Again

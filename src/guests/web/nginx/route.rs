@@ -197,6 +197,8 @@ impl<'a> Route<'a> {
         let Some(location) = self.scopes[2..].last().copied() else { return Ok(()) };
         match self.run_block(location, ctx) {
             Ok(false) | Err(Stop::Break) => Ok(()),
+            // A new path means a new search for the location, unless `break` has ended the
+            // rewriting.
             Ok(true) | Err(Stop::Last) => {
                 self.skips_server = true;
                 Err(Detour::Redirect(self.state.uri.clone()))
@@ -272,6 +274,7 @@ impl<'a> Route<'a> {
         match ctx.read(&file) {
             Ok(_) if !matches!(&*self.request.method, "GET" | "HEAD") => Err(Detour::Error(405)),
             Ok(bytes) => Ok(HttpResponse::text(200, &*bytes)),
+            // An index is an internal redirect, so another location may serve it.
             Err(Errno::IsDirectory) if uri.ends_with('/') => {
                 let default = self.inherited("index").next().is_none().then_some("index.html");
                 let mut names = self
@@ -285,6 +288,7 @@ impl<'a> Route<'a> {
                 super::log("error", &format!("directory index of \"{file}/\" is forbidden"), ctx);
                 Err(Detour::Error(403))
             }
+            // Without the slash, the relative links of its index would be wrong.
             Err(Errno::IsDirectory) => {
                 Ok(error_page(301).with_header("Location", &format!("{uri}/")))
             }

@@ -75,6 +75,7 @@ impl Exchange {
                 let value = self.expand(text, ctx);
                 set_header(&mut self.request.headers, name, &value);
             }
+            // There is no response yet, so the header waits for it.
             Action::ResponseHeader(name, text) => {
                 self.response_headers.push((name.clone(), self.expand(text, ctx)))
             }

@@ -178,6 +178,7 @@ impl<'a> Reader<'a> {
         };
 
         let action = match line.name() {
+            // `route` is the one block that keeps the order of the file.
             "handle" | "route" => self.block(&line.block, line.name() == "handle")?,
             "handle_path" => {
                 let strip_prefix = Action::Rewrite(Text::before_rest(""));

@@ -91,6 +91,7 @@ impl Acls {
         let mut words = terms.iter().copied();
         let mut is_negated = false;
         while let Some(word) = words.next() {
+            // `!` may be a word of its own, or stick to the term that it negates.
             is_negated ^= word.starts_with('!');
             let term = match word.trim_start_matches('!') {
                 "" => continue,

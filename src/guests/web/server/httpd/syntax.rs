@@ -91,6 +91,7 @@ impl Reader {
                 _ if depth > DEPTH_MAX || self.files_read > FILES_MAX => {
                     return Err(format!("{}: Exceeded maximum include depth", place(&line)));
                 }
+                // A module counts from here on, so the order of the lines matters to `<IfModule>`.
                 "loadmodule" => _ = self.modules.insert(module_name(first).to_owned()),
                 "<ifmodule"
                     if self.modules.contains(module_name(first)) != first.starts_with('!') =>
