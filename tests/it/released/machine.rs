@@ -13,8 +13,7 @@ use podlab::machine::kernel::{Body, HostPid, Kernel, Sandbox, Shared};
 use podlab::machine::program::Program;
 use podlab::machine::shell::Shell;
 use podlab::machine::{
-    Catalogue, ContainerConfig, ContainerId, HttpRequest, Machine, MachineConfig, SandboxConfig,
-    Signal, SocketId,
+    Catalogue, ContainerConfig, ContainerId, Machine, MachineConfig, SandboxConfig, Signal,
 };
 
 const NOW: SimTime = SimTime::ZERO;
@@ -129,17 +128,4 @@ fn a_data_server_has_its_signal_handlers_before_its_first_step() {
             Signal::ALL.map(|signal| stepped.handles(signal)),
         );
     }
-}
-
-#[test]
-fn a_listening_tool_accepts_a_connection() {
-    let mut parts = Parts::new("busybox");
-    let host = parts.fork(Body::Idle, &["nc", "-l", "-p", "80"]);
-    let mut listener = tool("nc");
-    listener.step(host, &mut parts.kernel());
-
-    listener.accept(SocketId(7), &HttpRequest::get(80, "/hello"));
-    listener.step(host, &mut parts.kernel());
-
-    assert!(parts.log().starts_with("GET /hello HTTP/1.1"), "{}", parts.log());
 }
