@@ -1,17 +1,15 @@
 //! The open file table, pipes, and the `open`, `read` and `write` calls.
 
-use std::collections::VecDeque;
 use std::sync::Arc;
 
 use super::Kernel;
+pub use super::pipe::Pipe;
 use super::process::{HostPid, WaitReason};
 use crate::cri::{ContainerId, ExecId, LogStream};
 use crate::fs::view::NodeRef;
 use crate::fs::{Errno, View, device};
 use podlab_model::limits::FILE_BYTES;
 
-/// What Linux lets a pipe hold before the writer waits.
-const PIPE_CAPACITY: usize = 65_536;
 /// How much one read takes at most.
 const READ_MAX: usize = 65_536;
 
@@ -64,20 +62,6 @@ pub struct FileHandle {
     pub offset: u64,
     /// Writes go to the end.
     pub is_append: bool,
-}
-
-/// A pipe and who holds its ends.
-#[derive(Clone, Debug, Default)]
-pub struct Pipe {
-    bytes: VecDeque<u8>,
-    readers: u32,
-    writers: u32,
-}
-
-impl Pipe {
-    pub(super) fn held_bytes(&self) -> u64 {
-        self.bytes.len() as u64
-    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -291,16 +275,12 @@ impl Kernel<'_> {
 
     fn read_pipe(&mut self, pipe: PipeId, limit: usize) -> Result<ReadOutcome, Errno> {
         let ends = self.sandbox.pipes.get_mut(&pipe).ok_or(Errno::BadDescriptor)?;
-        if ends.bytes.is_empty() {
-            return Ok(if ends.writers == 0 {
-                ReadOutcome::Eof
-            } else {
-                ReadOutcome::WouldBlock(pipe)
-            });
+        if ends.is_empty() {
+            let is_closed = ends.writers == 0;
+            return Ok(if is_closed { ReadOutcome::Eof } else { ReadOutcome::WouldBlock(pipe) });
         }
 
-        let count = ends.bytes.len().min(limit);
-        let chunk = ends.bytes.drain(..count).collect();
+        let chunk = ends.take(limit);
         self.wake_pipe(pipe);
         Ok(ReadOutcome::Bytes(chunk))
     }
@@ -351,9 +331,7 @@ impl Kernel<'_> {
             }
             OpenKind::PipeRead(pipe) => {
                 if let Some(ends) = self.sandbox.pipes.get_mut(pipe) {
-                    for byte in bytes.iter().rev() {
-                        ends.bytes.push_front(*byte);
-                    }
+                    ends.put_back(bytes);
                 }
             }
             OpenKind::Terminal(id) => {
@@ -466,7 +444,7 @@ impl Kernel<'_> {
         };
         let pipe = *pipe;
         if let Some(ends) = self.sandbox.pipes.get_mut(&pipe).filter(|ends| ends.readers > 0) {
-            ends.bytes.extend(bytes);
+            ends.push(bytes);
         }
         self.wake_pipe(pipe);
     }
@@ -478,12 +456,11 @@ impl Kernel<'_> {
         }
 
         // A write that does not fit is cut short; the caller writes the rest later.
-        let free = PIPE_CAPACITY.saturating_sub(ends.bytes.len());
-        if free == 0 && !bytes.is_empty() {
+        let count = bytes.len().min(ends.free());
+        if count == 0 && !bytes.is_empty() {
             return Ok(WriteOutcome::WouldBlock(pipe));
         }
-        let count = bytes.len().min(free);
-        ends.bytes.extend(&bytes[..count]);
+        ends.push(&bytes[..count]);
         self.wake_pipe(pipe);
         Ok(WriteOutcome::Bytes(count))
     }

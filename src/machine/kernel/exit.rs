@@ -74,7 +74,7 @@ impl Kernel<'_> {
         let members = self.sandbox.processes_of(id).map(|process| process.host);
         let others: Vec<HostPid> = members.filter(|host| *host != first).collect();
 
-        // The first process stays a zombie until the others are gone, as PID 1 does on Linux.
+        // The first process goes first, so that the record of exits begins with it.
         self.exit_single_process(first, status, cause);
         for host in others {
             self.exit_single_process(host, ExitStatus::Signal(Signal::Kill), cause);

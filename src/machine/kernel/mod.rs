@@ -19,6 +19,7 @@ pub mod line_editor;
 mod log;
 pub mod mount_table;
 mod permission;
+mod pipe;
 pub mod process;
 mod procfs;
 pub mod run;

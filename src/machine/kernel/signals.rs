@@ -82,8 +82,7 @@ impl Kernel<'_> {
         let is_uncatchable = matches!(signal, Signal::Kill | Signal::Stop);
         let is_external = matches!(sender, SignalSender::Runtime | SignalSender::Kernel);
 
-        // Only the runtime and the kernel can kill PID 1; `kill -9 1` in the container does
-        // nothing.
+        // Even `kill -9 1` does nothing if it comes from inside the container.
         let is_protected = process.pid == 1 && !(is_uncatchable && is_external);
         let outcome = match (signal.default_action(), handled) {
             _ if process.ignored.contains(signal) && !is_uncatchable => SignalOutcome::Ignored,
