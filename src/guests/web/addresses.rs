@@ -1,22 +1,21 @@
 //! The names that a server resolves once, when it loads its configuration.
 
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap};
 use podlab_guest_common::resolve::{Resolution, Resolver, resolve_locally};
 use podlab_machine::cri::resolved_address;
 use podlab_machine::guest::GuestContext;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Addresses {
-    known: BTreeMap<String, IpAddr>,
+    known: SortedMap<String, IpAddr>,
     resolver: Option<Box<Resolver>>,
 }
 
 impl Addresses {
-    /// Each name comes with the error if it does not exist. Returns the deadline of the one that is
-    /// being resolved, if any.
+    /// Resolves the names one by one; each comes with the error if it does not exist. Returns the
+    /// deadline of the one that is being resolved, or `None` once all are known.
     pub(super) fn resolve(
         &mut self,
         names: &[(String, String)],
@@ -38,6 +37,7 @@ impl Addresses {
                     _ => {}
                 }
             }
+
             self.resolver = None;
             self.known.insert(name.clone(), address.ok_or(error)?);
         }

@@ -1,17 +1,15 @@
 //! The open file table, pipes, and the `open`, `read` and `write` calls.
 
-use std::collections::VecDeque;
 use std::sync::Arc;
 
 use super::Kernel;
+pub use super::pipe::Pipe;
 use super::process::{HostPid, WaitReason};
 use crate::cri::{ContainerId, ExecId, LogStream};
 use crate::fs::view::NodeRef;
 use crate::fs::{Errno, View, device};
 use podlab_model::limits::FILE_BYTES;
 
-/// What Linux lets a pipe hold before the writer waits.
-const PIPE_CAPACITY: usize = 65_536;
 /// How much one read takes at most.
 const READ_MAX: usize = 65_536;
 
@@ -64,20 +62,6 @@ pub struct FileHandle {
     pub offset: u64,
     /// Writes go to the end.
     pub is_append: bool,
-}
-
-/// A pipe and who holds its ends.
-#[derive(Clone, Debug, Default)]
-pub struct Pipe {
-    bytes: VecDeque<u8>,
-    readers: u32,
-    writers: u32,
-}
-
-impl Pipe {
-    pub(super) fn held_bytes(&self) -> u64 {
-        self.bytes.len() as u64
-    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -151,6 +135,7 @@ impl Kernel<'_> {
             return;
         }
 
+        // Only the ends of a pipe have anything to do when they are closed.
         let Some(open) = self.sandbox.open.remove(&id) else { return };
         let (OpenKind::PipeRead(pipe) | OpenKind::PipeWrite(pipe)) = open.kind else { return };
         if let Some(ends) = self.sandbox.pipes.get_mut(&pipe) {
@@ -169,9 +154,12 @@ impl Kernel<'_> {
 
     /// Wakes all processes blocked on `pipe`.
     pub(super) fn wake_pipe(&mut self, pipe: PipeId) {
-        let waits = |process: &&super::Process| process.waiting == WaitReason::Pipe(pipe);
-        let waiting: Vec<HostPid> =
-            self.sandbox.processes.values().filter(waits).map(|process| process.host).collect();
+        let mut waiting = Vec::new();
+        for process in self.sandbox.processes.values() {
+            if process.waiting == WaitReason::Pipe(pipe) {
+                waiting.push(process.host);
+            }
+        }
         for process in waiting {
             self.sandbox.make_ready(process);
         }
@@ -184,9 +172,7 @@ impl Kernel<'_> {
         path: &str,
         mode: OpenMode,
     ) -> Result<OpenId, Errno> {
-        let Some(process) = self.sandbox.processes.get(&opener) else {
-            return Err(Errno::NoProcess);
-        };
+        let process = self.sandbox.processes.get(&opener).ok_or(Errno::NoProcess)?;
         let container = process.container.ok_or(Errno::NotFound)?;
         let user = process.user;
         let umask = process.umask;
@@ -221,7 +207,7 @@ impl Kernel<'_> {
         }
 
         let (container, path) = self.proc_root(opener, path)?.unwrap_or((container, path));
-        let Some(mut view) = self.view(container, user) else { return Err(Errno::NotFound) };
+        let mut view = self.view(container, user).ok_or(Errno::NotFound)?;
         view.umask = umask;
         if let Err(error) = apply_open_mode(&mut view, path, mode) {
             return Err(self.explained(error));
@@ -256,6 +242,7 @@ impl Kernel<'_> {
 
     /// Reads up to `limit` bytes.
     pub fn read(&mut self, id: OpenId, limit: usize) -> Result<ReadOutcome, Errno> {
+        // The bound keeps a reader of an endless or huge file from taking it in one piece.
         let limit = limit.min(READ_MAX);
         let open = self.sandbox.open.get_mut(&id).ok_or(Errno::BadDescriptor)?;
         match &mut open.kind {
@@ -288,16 +275,12 @@ impl Kernel<'_> {
 
     fn read_pipe(&mut self, pipe: PipeId, limit: usize) -> Result<ReadOutcome, Errno> {
         let ends = self.sandbox.pipes.get_mut(&pipe).ok_or(Errno::BadDescriptor)?;
-        if ends.bytes.is_empty() {
-            return Ok(if ends.writers == 0 {
-                ReadOutcome::Eof
-            } else {
-                ReadOutcome::WouldBlock(pipe)
-            });
+        if ends.is_empty() {
+            let is_closed = ends.writers == 0;
+            return Ok(if is_closed { ReadOutcome::Eof } else { ReadOutcome::WouldBlock(pipe) });
         }
 
-        let count = ends.bytes.len().min(limit);
-        let chunk = ends.bytes.drain(..count).collect();
+        let chunk = ends.take(limit);
         self.wake_pipe(pipe);
         Ok(ReadOutcome::Bytes(chunk))
     }
@@ -326,11 +309,15 @@ impl Kernel<'_> {
         let stored = &stored[..stored.len().min(count)];
         chunk[..stored.len()].copy_from_slice(stored);
 
+        self.seek(id, start + count as u64);
+        Ok(if chunk.is_empty() { ReadOutcome::Eof } else { ReadOutcome::Bytes(chunk) })
+    }
+
+    fn seek(&mut self, id: OpenId, offset: u64) {
         if let Some(OpenFile { kind: OpenKind::File(handle), .. }) = self.sandbox.open.get_mut(&id)
         {
-            handle.offset = start + count as u64;
+            handle.offset = offset;
         }
-        Ok(if chunk.is_empty() { ReadOutcome::Eof } else { ReadOutcome::Bytes(chunk) })
     }
 
     /// Pushes back excess input. Real shells get the same effect in `read` by reading one byte at a
@@ -344,9 +331,7 @@ impl Kernel<'_> {
             }
             OpenKind::PipeRead(pipe) => {
                 if let Some(ends) = self.sandbox.pipes.get_mut(pipe) {
-                    for byte in bytes.iter().rev() {
-                        ends.bytes.push_front(*byte);
-                    }
+                    ends.put_back(bytes);
                 }
             }
             OpenKind::Terminal(id) => {
@@ -374,12 +359,10 @@ impl Kernel<'_> {
             OpenKind::Capture(exec, stream) => {
                 let exec = *exec;
                 let stream = *stream;
-                if self
-                    .sandbox
-                    .execs
-                    .get_mut(&exec)
-                    .is_some_and(|session| session.close_if_full(bytes.len()))
-                {
+
+                // A full buffer acts like a closed pipe, which ends a program that prints for ever.
+                let session = self.sandbox.execs.get_mut(&exec);
+                if session.is_some_and(|session| session.close_if_full(bytes.len())) {
                     return Err(Errno::BrokenPipe);
                 }
                 self.write_session(exec, stream, bytes);
@@ -416,10 +399,7 @@ impl Kernel<'_> {
         self.shared.activity += end.saturating_sub(handle.offset).min(FILE_BYTES);
         self.explain_if_unstored(&handle.path, bytes, end);
 
-        if let Some(OpenFile { kind: OpenKind::File(handle), .. }) = self.sandbox.open.get_mut(&id)
-        {
-            handle.offset = end;
-        }
+        self.seek(id, end);
         Ok(WriteOutcome::Bytes(bytes.len()))
     }
 
@@ -433,10 +413,13 @@ impl Kernel<'_> {
 
     /// Puts bytes into a container's log, as far as the machine's disk has room.
     pub fn write_log(&mut self, container: ContainerId, stream: LogStream, bytes: &[u8]) {
+        // Attached clients get the output even if the disk is full.
         self.write_attached(container, stream, bytes);
         let now = self.now;
 
         let Some(container) = self.sandbox.containers.get_mut(&container) else { return };
+
+        // On a full disk the runtime loses the line; the program sees no error.
         if self.shared.disk.free() == 0 {
             return;
         }
@@ -461,7 +444,7 @@ impl Kernel<'_> {
         };
         let pipe = *pipe;
         if let Some(ends) = self.sandbox.pipes.get_mut(&pipe).filter(|ends| ends.readers > 0) {
-            ends.bytes.extend(bytes);
+            ends.push(bytes);
         }
         self.wake_pipe(pipe);
     }
@@ -473,12 +456,11 @@ impl Kernel<'_> {
         }
 
         // A write that does not fit is cut short; the caller writes the rest later.
-        let free = PIPE_CAPACITY.saturating_sub(ends.bytes.len());
-        if free == 0 && !bytes.is_empty() {
+        let count = bytes.len().min(ends.free());
+        if count == 0 && !bytes.is_empty() {
             return Ok(WriteOutcome::WouldBlock(pipe));
         }
-        let count = bytes.len().min(free);
-        ends.bytes.extend(&bytes[..count]);
+        ends.push(&bytes[..count]);
         self.wake_pipe(pipe);
         Ok(WriteOutcome::Bytes(count))
     }
@@ -488,7 +470,7 @@ impl Kernel<'_> {
 fn apply_open_mode(view: &mut View<'_>, path: &str, mode: OpenMode) -> Result<(), Errno> {
     match mode {
         OpenMode::Read => view.read(path).map(|_| ()),
-        OpenMode::NoClobber if matches!(view.find(path), Ok(crate::fs::view::NodeRef::File(_))) => {
+        OpenMode::NoClobber if matches!(view.find(path), Ok(NodeRef::File(_))) => {
             Err(Errno::Exists)
         }
         OpenMode::Write | OpenMode::NoClobber => view.truncate(path),

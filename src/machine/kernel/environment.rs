@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
+use podlab_engine::SortedMap;
+
 use crate::cri::ContainerConfig;
 use crate::image::Image;
 use crate::image::catalogue::DEFAULT_PATH;
@@ -33,19 +35,17 @@ impl Variables {
         match self {
             Self::Own(own) => own.get(name),
             Self::Container { config, image, hostname } => {
-                let of_pod =
-                    config.env.iter().rfind(|(known, _)| known == name).map(|(_, value)| value);
-                of_pod
-                    .or_else(|| config.service_env.get(name))
-                    .or_else(|| image.spec.env.get(name))
-                    .or_else(|| {
-                        Some(
-                            defaults(config, image, hostname)
-                                .into_iter()
-                                .find(|it| it.0 == name)?
-                                .1,
-                        )
-                    })
+                // The Pod's own variables win over those of Services, and those over the image's.
+                if let Some((_, value)) = config.env.iter().rfind(|(known, _)| known == name) {
+                    return Some(value);
+                }
+                if let Some(value) =
+                    config.service_env.get(name).or_else(|| image.spec.env.get(name))
+                {
+                    return Some(value);
+                }
+                let mut defaults = defaults(config, image, hostname).into_iter();
+                defaults.find(|(known, _)| *known == name).map(|(_, value)| value)
             }
         }
     }
@@ -61,7 +61,7 @@ impl Variables {
             Self::Own(own) => Box::new(own.iter().map(|(name, value)| (name.as_str(), value))),
             Self::Container { config, image, hostname } => {
                 let inherited = image.spec.env.iter().chain(config.service_env.iter());
-                let mut all: BTreeMap<&str, &String> = defaults(config, image, hostname).into();
+                let mut all: SortedMap<&str, &String> = defaults(config, image, hostname).into();
                 all.extend(inherited.map(|(name, value)| (name.as_str(), value)));
                 all.extend(config.env.iter().map(|(name, value)| (name.as_str(), value)));
                 Box::new(all.into_iter())
@@ -71,7 +71,9 @@ impl Variables {
 
     #[must_use]
     pub fn to_map(&self) -> BTreeMap<String, String> {
-        self.iter().map(|(name, value)| (name.to_owned(), value.clone())).collect()
+        let mut all = BTreeMap::new();
+        all.extend(self.iter().map(|(name, value)| (name.to_owned(), value.clone())));
+        all
     }
 }
 

@@ -59,11 +59,10 @@ impl Kernel<'_> {
 
     /// Signals that a running process sent itself.
     pub fn take_self_signals(&mut self, host: HostPid) -> Vec<(Signal, SignalSender, CauseId)> {
-        self.sandbox
-            .processes
-            .get_mut(&host)
-            .map(|process| std::mem::take(&mut process.self_signals))
-            .unwrap_or_default()
+        match self.sandbox.processes.get_mut(&host) {
+            Some(process) => std::mem::take(&mut process.self_signals),
+            None => Vec::new(),
+        }
     }
 
     /// Determines and records the outcome of a signal, without applying it. `handled` is the
@@ -82,6 +81,8 @@ impl Kernel<'_> {
 
         let is_uncatchable = matches!(signal, Signal::Kill | Signal::Stop);
         let is_external = matches!(sender, SignalSender::Runtime | SignalSender::Kernel);
+
+        // Even `kill -9 1` does nothing if it comes from inside the container.
         let is_protected = process.pid == 1 && !(is_uncatchable && is_external);
         let outcome = match (signal.default_action(), handled) {
             _ if process.ignored.contains(signal) && !is_uncatchable => SignalOutcome::Ignored,
@@ -89,6 +90,7 @@ impl Kernel<'_> {
             (DefaultAction::Ignore | DefaultAction::Continue, _) => SignalOutcome::NoEffect,
             _ if is_protected => SignalOutcome::IgnoredByPidOne,
             (DefaultAction::Terminate, _) => SignalOutcome::Terminated,
+            // Stopping ends nothing; `send_signal` carries it out.
             (DefaultAction::Stop, _) => SignalOutcome::NoEffect,
         };
 

@@ -59,6 +59,8 @@ impl Kernel<'_> {
                 KeyOutcome::Signal(signal) => interrupted = Some(signal),
                 KeyOutcome::Nothing => {}
             }
+
+            // The echo comes first, so that `^C` stands before what a handler prints.
             self.terminal_output(owner, &echo);
             if let Some(signal) = interrupted {
                 self.signal_from_terminal(owner, signal, cause);
@@ -95,6 +97,8 @@ impl Kernel<'_> {
                 ReadOutcome::WouldBlock(id)
             };
         };
+
+        // The rest of a long line is the next thing to be read.
         if line.len() > limit {
             terminal.lines.push_front(line.split_off(limit));
         }
@@ -149,7 +153,7 @@ impl Kernel<'_> {
                 self.sandbox.containers.get(&container).and_then(|found| found.init)
             }
         };
-        first.map(|first| self.process_tree(first)).unwrap_or_default()
+        first.map_or_else(Vec::new, |first| self.process_tree(first))
     }
 
     /// Sends `SIGWINCH` if the size changed.

@@ -18,20 +18,19 @@ pub mod usage;
 pub mod volumes;
 
 use std::borrow::Borrow;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use cpu::CpuAccounts;
 
 use super::cri::{
-    ContainerId, ExecId, MachineConfig, MachineEvent, OutgoingId, Registries, SandboxId, SocketId,
+    ContainerId, ExecId, MachineConfig, MachineEvent, MachineEventKind, OutgoingId, Registries,
+    SandboxId, SocketId,
 };
 use super::image::Catalogue;
 use super::image::store::Store;
-use super::kernel::process::HostPid;
 use super::kernel::shared::{Shared, Timer};
 use super::kernel::{Kernel, Sandbox};
-use podlab_engine::{SimTime, VecMap, fnv};
+use podlab_engine::{SimTime, SortedMap, VecMap, fnv};
 
 /// One simulated host.
 ///
@@ -51,11 +50,11 @@ pub struct Machine {
     /// The hash of the UID of each sandbox's Pod, to find it without reading the others.
     pod_hashes: VecMap<SandboxId, u64>,
     containers: VecMap<ContainerId, SandboxId>,
-    execs: BTreeMap<ExecId, SandboxId>,
-    sockets: BTreeMap<SocketId, SandboxId>,
-    outgoing_requests: BTreeMap<OutgoingId, SandboxId>,
+    execs: SortedMap<ExecId, SandboxId>,
+    sockets: SortedMap<SocketId, SandboxId>,
+    outgoing_requests: SortedMap<OutgoingId, SandboxId>,
     /// The machine's own connections to other addresses, and when each began.
-    dialled: BTreeMap<OutgoingId, SimTime>,
+    dialled: SortedMap<OutgoingId, SimTime>,
     is_on: bool,
     /// Whether a container has seen the cgroups of Pods in the machine's files.
     has_host_cgroups: bool,
@@ -77,8 +76,7 @@ impl Machine {
         // Ids of different machines must differ: the machine's name decides where its numbers
         // begin.
         let first = fnv::hash_64a(config.name.as_bytes()) << 24 >> 1;
-        let mut shared = Shared::new(&config, first);
-        shared.install(&catalogue);
+        let shared = Shared::new(&config, first, &catalogue);
 
         Self {
             config: Arc::new(config),
@@ -90,10 +88,10 @@ impl Machine {
             sandboxes: VecMap::new(),
             pod_hashes: VecMap::new(),
             containers: VecMap::new(),
-            execs: BTreeMap::new(),
-            sockets: BTreeMap::new(),
-            outgoing_requests: BTreeMap::new(),
-            dialled: BTreeMap::new(),
+            execs: SortedMap::new(),
+            sockets: SortedMap::new(),
+            outgoing_requests: SortedMap::new(),
+            dialled: SortedMap::new(),
             is_on: true,
             has_host_cgroups: false,
             boots: 0,
@@ -122,10 +120,7 @@ impl Machine {
     #[must_use]
     pub fn next_at(&self) -> Option<SimTime> {
         let first_event = self.shared.events.first().map(|event| event.at);
-        match (first_event, self.shared.agenda.next_at()) {
-            (Some(first_event), Some(next)) => Some(first_event.min(next)),
-            (first_event, next) => first_event.or(next),
-        }
+        [first_event, self.shared.agenda.next_at()].into_iter().flatten().min()
     }
 
     /// Advances to `now` and returns the events since the last call, oldest first.
@@ -140,7 +135,7 @@ impl Machine {
             let Some((at, timer)) = self.shared.agenda.pop() else { return };
             match timer {
                 Timer::Process(sandbox, host, generation) => {
-                    self.wake_process(at, sandbox, host, generation)
+                    self.with_kernel(at, sandbox, |kernel| kernel.wake(host, generation))
                 }
                 Timer::Response(sandbox, socket) => {
                     self.with_kernel(at, sandbox, |kernel| kernel.send_response(socket))
@@ -153,10 +148,6 @@ impl Machine {
         }
     }
 
-    fn wake_process(&mut self, at: SimTime, sandbox: SandboxId, host: HostPid, generation: u32) {
-        self.with_kernel(at, sandbox, |kernel| kernel.wake(host, generation));
-    }
-
     /// Calls `act` on a sandbox's kernel, then runs its processes until they block.
     pub(super) fn with_kernel(
         &mut self,
@@ -164,6 +155,12 @@ impl Machine {
         id: SandboxId,
         act: impl FnOnce(&mut Kernel<'_>),
     ) {
+        // There are dozens of callers, and the work is compiled only once for all of them.
+        let mut act = Some(act);
+        self.run_kernel(now, id, &mut |kernel| act.take().expect("it is called once")(kernel));
+    }
+
+    fn run_kernel(&mut self, now: SimTime, id: SandboxId, act: &mut dyn FnMut(&mut Kernel<'_>)) {
         // `ps` and `crictl` in such a Pod see the whole machine. They get a snapshot of it.
         if self.sandboxes.get(&id).is_some_and(|sandbox| sandbox.config.host_pid) {
             let others = self.sandboxes.iter().filter(|(other, _)| **other != id);
@@ -195,7 +192,6 @@ impl Machine {
 
     /// Updates the id-to-sandbox indexes from new events.
     fn index_events(&mut self, first_new: usize, sandbox: SandboxId) {
-        use super::cri::MachineEventKind;
         for event in &self.shared.events[first_new..] {
             match &event.what {
                 MachineEventKind::Outgoing { request, .. } => {
