@@ -1,5 +1,6 @@
 //! The three requests of the protocol: who may send them, how large, and how often.
 
+use std::fmt::Display;
 use std::future::poll_fn;
 use std::net::IpAddr;
 use std::pin::Pin;
@@ -19,12 +20,11 @@ use podlab_classroom::protocol::{
 use podlab_classroom::recovery::{Known, Mark, Repair, Stamp};
 use podlab_classroom::transcript::SPLICE_BYTES_MAX;
 
-use super::now;
 use super::rate_limit::RateLimit;
-use super::receipt;
 use super::replica::{Setback, unavailable};
 use super::secret::{SECRET_LENGTH, is_same, random_code};
 use super::server::Server;
+use super::{now, receipt};
 
 /// Proxies commonly give up on a request after 30 or 60 seconds.
 const POLL_TIME: Duration = Duration::from_secs(20);
@@ -79,12 +79,13 @@ async fn discard_body(mut body: Body) {
 }
 
 fn parse<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Refusal> {
-    serde_json::from_slice(bytes).map_err(|error| {
-        Refusal::new(
-            400,
-            format!("podlab {PODLAB_VERSION} does not understand the request: {error}"),
-        )
-    })
+    // The log is read with `from_str` too, so both share their deserializers.
+    let text = str::from_utf8(bytes).map_err(|error| malformed(&error))?;
+    serde_json::from_str(text).map_err(|error| malformed(&error))
+}
+
+fn malformed(error: &dyn Display) -> Refusal {
+    Refusal::new(400, format!("podlab {PODLAB_VERSION} does not understand the request: {error}"))
 }
 
 fn json(value: &impl Serialize) -> String {

@@ -17,6 +17,7 @@ use tokio_rustls::rustls::pki_types::ServerName;
 
 use podlab_classroom::connection::{Call, NO_ANSWER, Reply, Transport};
 use podlab_classroom::protocol::{JOIN_PATH, JoinRequest, JoinResponse, PODLAB_VERSION};
+use podlab_wire::http_server;
 
 use super::secret::{SECRET_LENGTH, random_code};
 use super::tls::{self, Trust};
@@ -191,13 +192,14 @@ impl Transport for HttpTransport {
 
         let client = self.client.clone();
         let sender = self.sender.clone();
-        self.runtime.spawn(async move {
+        let _entered = self.runtime.enter();
+        http_server::spawn(Box::pin(async move {
             sleep_until(start).await;
             let answer = client.request(path, &secret, Some(body)).await;
             let (status, body) = answer.unwrap_or_else(|error| (NO_ANSWER, format!("{error:#}")));
             // The app may have ended.
             drop(sender.send(Reply { channel, status, body }));
-        });
+        }));
     }
 
     fn receive(&mut self) -> Option<Reply> {

@@ -13,6 +13,8 @@ use tokio::task::block_in_place;
 use tokio_postgres::error::SqlState;
 use tokio_postgres::types::{ToSql, Type};
 
+use podlab_wire::http_server;
+
 use super::postgres::{self, Address};
 
 const SCHEMA: &str = "CREATE TABLE IF NOT EXISTS podlab_classes (class TEXT NOT NULL, number BIGINT NOT NULL, \
@@ -289,11 +291,11 @@ fn open_sqlite(path: &std::path::Path) -> Result<Backend> {
 
 async fn connect_postgres(address: &Address, changed: Arc<Notify>) -> Result<Backend> {
     let (client, mut connection) = address.config.connect(address.tls()?).await?;
-    tokio::spawn(async move {
+    http_server::spawn(Box::pin(async move {
         while let Some(Ok(_)) = poll_fn(|context| connection.poll_message(context)).await {
             changed.notify_one();
         }
-    });
+    }));
 
     // `IF NOT EXISTS` asks for the right to create tables even if the table exists.
     let found =

@@ -4,6 +4,7 @@ use qrcode::QrCode;
 use qrcode::render::{svg, unicode};
 
 use podlab_classroom::class::Class;
+use podlab_engine::Sort;
 use podlab_scenario::Language;
 use podlab_session::grade::{GoalGrade, GoalResult, Grade};
 
@@ -122,7 +123,7 @@ pub(super) fn projector(class: &Class, options: &Options, now: u64) -> String {
 #[must_use]
 pub fn results(grades: &[Grade], language: Language) -> String {
     let mut grades: Vec<&Grade> = grades.iter().collect();
-    grades.sort_by_key(|grade| (&grade.lesson, grade.person.to_lowercase()));
+    grades.stable_sort_by_key(|grade| (&grade.lesson, grade.person.to_lowercase()));
     let captions = COLUMNS.map(|words| format!("<th>{}</th>", words[language as usize])).concat();
     let mut body = format!(
         "<h1>{}</h1><nav><a href=\"results.csv\">results.csv</a></nav>",

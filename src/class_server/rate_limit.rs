@@ -1,7 +1,8 @@
 //! Counts what each client uses in a window of time.
 
-use std::collections::BTreeMap;
 use std::sync::Mutex;
+
+use podlab_engine::SortedMap;
 
 use super::{lock, now};
 
@@ -14,7 +15,7 @@ pub(super) struct RateLimit<K> {
 struct Window<K> {
     /// Windows are numbered since 1970.
     number: u64,
-    used: BTreeMap<K, usize>,
+    used: SortedMap<K, usize>,
 }
 
 impl<K: Ord> RateLimit<K> {
@@ -22,7 +23,7 @@ impl<K: Ord> RateLimit<K> {
         Self {
             budget,
             window_seconds,
-            window: Mutex::new(Window { number: 0, used: BTreeMap::new() }),
+            window: Mutex::new(Window { number: 0, used: SortedMap::new() }),
         }
     }
 
@@ -31,7 +32,7 @@ impl<K: Ord> RateLimit<K> {
         let mut window = lock(&self.window);
         let number = now() / self.window_seconds;
         if window.number != number {
-            *window = Window { number, used: BTreeMap::new() };
+            *window = Window { number, used: SortedMap::new() };
         }
 
         let used = window.used.entry(key).or_default();

@@ -1,10 +1,12 @@
 //! Grades by replay: for the teacher's results, and before a seat gets the texts that it claims to
 //! have earned.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 
 use futures_util::{StreamExt, stream};
+use podlab_engine::{SortedMap, SortedSet};
+use podlab_wire::http_server;
 use tokio::sync::Semaphore;
 
 use podlab_classroom::event::Event;
@@ -26,11 +28,11 @@ const REPLAYS_MAX: usize = 2;
 
 pub(super) struct Replays {
     permits: Semaphore,
-    grades: Mutex<BTreeMap<AttemptId, Graded>>,
-    busy_seats: Mutex<BTreeSet<SeatId>>,
+    grades: Mutex<SortedMap<AttemptId, Graded>>,
+    busy_seats: Mutex<SortedSet<SeatId>>,
     /// A claim that a replay did not confirm is tried again only when more has changed than the
     /// time.
-    checked: Mutex<BTreeMap<AttemptId, Claim>>,
+    checked: Mutex<SortedMap<AttemptId, Claim>>,
 }
 
 /// After a loss in the database, the same number and revision may be another seat's; hence the
@@ -111,14 +113,14 @@ impl Server {
         }
 
         let server = Arc::clone(self);
-        tokio::spawn(async move {
+        http_server::spawn(Box::pin(async move {
             while let Some(claim) = server.unchecked_claim(id)
                 && server.disclose_earned(id, claim.mark).await.is_some()
             {
                 lock(&server.replays.checked).insert(id, claim);
             }
             lock(&server.replays.busy_seats).remove(&id.seat);
-        });
+        }));
     }
 
     fn unchecked_claim(&self, id: AttemptId) -> Option<Claim> {
@@ -140,12 +142,14 @@ impl Server {
 
     async fn disclose_earned(&self, id: AttemptId, mark: Mark) -> Option<()> {
         let grade = self.grade(id).await?;
-        let mistakes = {
+        let mut mistakes = BTreeSet::new();
+        {
             let class = self.replica.class();
             let wrong = &class.lessons[class.attempt(id)?.lesson].scenario.spec().wrong;
-            let caught = grade.goals.iter().flat_map(|goal| &goal.wrong_answers);
-            caught.filter_map(|name| wrong.iter().position(|wrong| wrong.name == *name)).collect()
-        };
+            for name in grade.goals.iter().flat_map(|goal| &goal.wrong_answers) {
+                mistakes.extend(wrong.iter().position(|wrong| wrong.name == *name));
+            }
+        }
 
         self.replica
             .commit(Event::Replayed { id, is_finished: grade.finished, mistakes }, mark)

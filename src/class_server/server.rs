@@ -1,6 +1,5 @@
 //! The listener, and which address leads where.
 
-use std::convert::Infallible;
 use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -8,11 +7,8 @@ use std::time::Duration;
 use axum::body::Body;
 use axum::http::{HeaderMap, HeaderValue, Method, Request, StatusCode, header};
 use axum::response::{IntoResponse, Redirect, Response};
-use hyper::body::Incoming;
-use hyper::service::service_fn;
-use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
+use hyper_util::rt::{TokioExecutor, TokioTimer};
 use hyper_util::server::conn::auto;
-use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::time::timeout;
 use tokio_rustls::TlsAcceptor;
@@ -21,6 +17,7 @@ use podlab_classroom::class::Settings;
 use podlab_classroom::protocol::{JOIN_PATH, Refusal, SEAT_PATH, TEACHER_PATH};
 use podlab_scenario::Language;
 use podlab_session::grade;
+use podlab_wire::http_server::{self, Handler, Stream};
 use podlab_wire::site::Site;
 
 use super::api::Limits;
@@ -76,17 +73,15 @@ impl Server {
         });
 
         loop {
-            match listener.accept().await {
-                Ok((stream, peer)) => {
-                    drop(tokio::spawn(Arc::clone(&server).accept(stream, peer.ip())))
-                }
-                // Out of descriptors, most likely.
-                Err(_) => tokio::time::sleep(Duration::from_millis(50)).await,
-            }
+            let (stream, peer) = http_server::accept(&listener).await;
+            let server = Arc::clone(&server);
+            // A broken connection concerns only its client.
+            http_server::spawn(Box::pin(
+                async move { drop(server.accept(stream, peer.ip()).await) },
+            ));
         }
     }
 
-    /// Errors of a connection concern only its client.
     async fn accept(self: Arc<Self>, stream: TcpStream, peer: IpAddr) -> std::io::Result<()> {
         stream.set_nodelay(true)?;
 
@@ -96,30 +91,23 @@ impl Server {
         match self.options.tls.clone() {
             Some(tls) if first == [TLS_HANDSHAKE] => {
                 let stream = timeout(CLIENT_TIMEOUT, tls.accept(stream)).await??;
-                self.serve(stream, peer, false).await;
+                self.serve(Box::new(stream), peer, false).await;
             }
             // People type the address without `https://`.
-            tls => self.serve(stream, peer, tls.is_some()).await,
+            tls => self.serve(Box::new(stream), peer, tls.is_some()).await,
         }
         Ok(())
     }
 
-    async fn serve(
-        self: Arc<Self>,
-        stream: impl AsyncRead + AsyncWrite + Unpin + 'static,
-        peer: IpAddr,
-        lacks_tls: bool,
-    ) {
-        let service = service_fn(move |request: Request<Incoming>| {
+    async fn serve(self: Arc<Self>, stream: Box<dyn Stream>, peer: IpAddr, lacks_tls: bool) {
+        let handler: Handler = Box::new(move |request| {
             let server = Arc::clone(&self);
-            async move {
+            Box::pin(async move {
                 if lacks_tls {
-                    return Ok::<_, Infallible>(
-                        Redirect::temporary(&server.options.url).into_response(),
-                    );
+                    return Redirect::temporary(&server.options.url).into_response();
                 }
-                Ok(server.route(peer, request.map(Body::new)).await.unwrap_or_else(refused))
-            }
+                server.route(peer, request).await.unwrap_or_else(refused)
+            })
         });
 
         let mut builder = auto::Builder::new(TokioExecutor::new());
@@ -133,7 +121,7 @@ impl Server {
             .timer(TokioTimer::new())
             .keep_alive_interval(CLIENT_TIMEOUT)
             .max_concurrent_streams(STREAMS_MAX);
-        drop(builder.serve_connection(TokioIo::new(stream), service).await);
+        http_server::serve_connection(builder, stream, handler).await;
     }
 
     async fn route(

@@ -1,10 +1,11 @@
 //! The state of a class in the server.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use podlab_engine::{SortedMap, SortedSet};
 use podlab_session::attempt::{ClassRecord, Header};
 
 use super::handout::{ClassLesson, Disclosed};
@@ -52,13 +53,13 @@ pub struct Class {
     /// The last change of something that all seats see.
     pub(super) broadcast_version: u64,
     pub seats: BTreeMap<SeatId, Seat>,
-    pub(super) seats_by_secret: BTreeMap<String, SeatId>,
+    pub(super) seats_by_secret: SortedMap<String, SeatId>,
     /// Removed seats, each with the version at which it was removed.
     pub(super) removed: Vec<(SeatId, u64)>,
     /// The hashes of their secrets, so that no receipt brings a removed seat back.
     #[serde(default)]
-    pub(super) removed_secrets: BTreeSet<String>,
-    pub(super) teachers: BTreeMap<ClientId, Teacher>,
+    pub(super) removed_secrets: SortedSet<String>,
+    pub(super) teachers: SortedMap<ClientId, Teacher>,
 }
 
 /// One running teacher's app.
@@ -126,10 +127,10 @@ impl Class {
             screen: None,
             broadcast_version: 1,
             seats: BTreeMap::new(),
-            seats_by_secret: BTreeMap::new(),
+            seats_by_secret: SortedMap::new(),
             removed: Vec::new(),
-            removed_secrets: BTreeSet::new(),
-            teachers: BTreeMap::new(),
+            removed_secrets: SortedSet::new(),
+            teachers: SortedMap::new(),
         }
     }
 

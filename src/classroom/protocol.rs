@@ -232,26 +232,26 @@ impl Refusal {
 impl Status {
     #[must_use]
     pub fn of(lesson: &Lesson, instructions_done: usize) -> Self {
-        let steps = || lesson.steps().iter().enumerate();
-        let wrong = &lesson.scenario().spec().wrong;
-        Self {
-            steps_done: steps()
-                .filter(|(_, step)| matches!(step.goal, GoalState::Reached { .. }))
-                .count(),
-            is_finished: lesson.is_finished(),
-            hints: steps()
-                .map(|(index, step)| (index, step.hints.len()))
-                .filter(|(_, count)| *count > 0)
-                .collect(),
-            answers: steps()
-                .filter_map(|(index, step)| Some((index, step.answer?.option)))
-                .collect(),
-            mistakes: lesson
-                .mistakes()
-                .filter_map(|(made, _)| wrong.iter().position(|it| it.name == made.name))
-                .collect(),
-            instructions_done,
+        let is_finished = lesson.is_finished();
+        let mut status = Self { is_finished, instructions_done, ..Self::default() };
+
+        for (index, step) in lesson.steps().iter().enumerate() {
+            if matches!(step.goal, GoalState::Reached { .. }) {
+                status.steps_done += 1;
+            }
+            if !step.hints.is_empty() {
+                status.hints.insert(index, step.hints.len());
+            }
+            if let Some(answer) = step.answer {
+                status.answers.insert(index, answer.option);
+            }
         }
+
+        let wrong_answers = &lesson.scenario().spec().wrong;
+        for (made, _) in lesson.mistakes() {
+            status.mistakes.extend(wrong_answers.iter().position(|wrong| wrong.name == made.name));
+        }
+        status
     }
 }
 

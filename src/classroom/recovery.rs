@@ -8,10 +8,9 @@
 //! All of this travels beside the fields of the [`protocol`](super::protocol), where clients and
 //! servers without it do not look.
 
-use std::collections::BTreeMap;
-
 use serde::{Deserialize, Serialize};
 
+use podlab_engine::SortedMap;
 use podlab_session::attempt::scenario_hash;
 
 use super::class::{Class, Seat};
@@ -31,7 +30,7 @@ pub struct Mark {
 }
 
 /// The version after the last write of each writer.
-pub(super) type Writers = BTreeMap<WriterId, u64>;
+pub(super) type Writers = SortedMap<WriterId, u64>;
 
 /// What the server knew of a seat at one time. The seat keeps it, and only the server can make one.
 #[derive(Clone, Debug, Serialize, Deserialize)]

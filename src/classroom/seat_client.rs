@@ -2,7 +2,6 @@
 //! later.
 
 use serde::{Deserialize, Serialize};
-use serde_json::json;
 
 use super::attempt_copy::AttemptCopy;
 use super::connection::{Channel, Connection, Outcome, Problem, Transport};
@@ -35,6 +34,16 @@ pub struct SavedSeat {
     attempt: Option<AttemptCopy>,
     #[serde(default)]
     known: Known,
+}
+
+/// A [`SavedSeat`] that borrows its parts, for writing.
+#[derive(Serialize)]
+struct SavedSeatRef<'c> {
+    version: u32,
+    secret: &'c str,
+    clients: &'c [ClientId],
+    attempt: &'c Option<AttemptCopy>,
+    known: &'c Known,
 }
 
 impl SavedSeat {
@@ -89,14 +98,14 @@ impl SeatClient {
     /// The text that [`SavedSeat::parse`] reads.
     #[must_use]
     pub fn saved_text(&self) -> String {
-        json!({
-            "version": SAVED_VERSION,
-            "secret": self.secret(),
-            "clients": self.ids,
-            "attempt": self.attempt,
-            "known": self.connection.known,
-        })
-        .to_string()
+        let saved = SavedSeatRef {
+            version: SAVED_VERSION,
+            secret: self.secret(),
+            clients: &self.ids,
+            attempt: &self.attempt,
+            known: &self.connection.known,
+        };
+        serde_json::to_string(&saved).expect("all keys are strings or numbers")
     }
 
     #[must_use]

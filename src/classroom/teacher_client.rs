@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
+use podlab_engine::Sort;
 use podlab_scenario::{Scenario, load_stored};
 
 use super::attempt_copy::AttemptCopy;
@@ -196,12 +197,14 @@ impl TeacherClient {
         self.attempt = None;
         self.lessons.clear();
         self.merge(view);
-        self.renumbering = Some(
-            old_seats
-                .iter()
-                .filter_map(|(old, seat)| Some((*old, self.seat_of(&seat.secret)?)))
-                .collect(),
-        );
+
+        let mut renumbering = BTreeMap::new();
+        for (old, seat) in &old_seats {
+            if let Some(new) = self.seat_of(&seat.secret) {
+                renumbering.insert(*old, new);
+            }
+        }
+        self.renumbering = Some(renumbering);
 
         let lost: Vec<SentOrder> =
             self.orders.extract_if(.., |sent| sent.serial > last_serial).collect();
@@ -308,7 +311,7 @@ impl TeacherClient {
         let working = self.seats.values().filter(|seat| !seat.is_finished && !self.is_away(seat));
         let mut seconds: Vec<u64> =
             working.map(|seat| self.seconds_without_progress(seat)).collect();
-        seconds.sort_unstable();
+        seconds.stable_sort();
         seconds.get(seconds.len().saturating_sub(1) / 2).copied().unwrap_or(0)
     }
 
@@ -319,7 +322,7 @@ impl TeacherClient {
         let stuck_seconds = STUCK_SECONDS_MIN.max(2 * self.median_seconds());
         let mut ranking: Vec<(SeatId, Need)> =
             self.seats.iter().map(|(id, seat)| (*id, self.need(seat, stuck_seconds))).collect();
-        ranking.sort_by_cached_key(|(id, need)| {
+        ranking.stable_sort_by_key(|(id, need)| {
             let seat = &self.seats[id];
             let trouble = self.seconds_without_progress(seat)
                 + 60 * (seat.hints + 2 * seat.mistakes.len()) as u64;

@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
+use podlab_engine::Sort;
 use podlab_session::attempt::{AttemptStore, Ending, Witness};
 
 use super::attempt_file;
@@ -183,9 +184,11 @@ impl Drop for AttemptFolder {
 impl AttemptStore for AttemptFolder {
     fn lessons(&self) -> Vec<String> {
         let mut files: Vec<AttemptFile> = self.files().collect();
-        files.sort_by(|one, other| (&one.lesson, other.number).cmp(&(&other.lesson, one.number)));
+        files.stable_sort_by(|one, other| {
+            (&one.lesson, other.number).cmp(&(&other.lesson, one.number))
+        });
         files.dedup_by(|later, first| later.lesson == first.lesson);
-        files.sort_by_cached_key(|file| {
+        files.stable_sort_by_key(|file| {
             Reverse(file.path.metadata().and_then(|metadata| metadata.modified()).ok())
         });
         files.into_iter().map(|file| file.lesson).collect()

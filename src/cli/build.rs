@@ -1,6 +1,7 @@
 //! Puts the site that `PODLAB_BUILT_IN_SITE` names into the program, as a list of names and
 //! contents for `web.rs`.
 
+use std::collections::BTreeSet;
 use std::io;
 use std::path::{Path, PathBuf};
 
@@ -29,12 +30,11 @@ fn entries(folder: &Path) -> io::Result<Vec<String>> {
     }
     println!("cargo::rerun-if-changed={}", folder.display());
 
-    let mut entries = Vec::new();
+    // Sorted, so that the same site gives the same program.
+    let mut entries = BTreeSet::new();
     for entry in std::fs::read_dir(folder)? {
         let entry = entry?;
-        entries.push(format!("({:?}, include_bytes!({:?})),", entry.file_name(), entry.path()));
+        entries.insert(format!("({:?}, include_bytes!({:?})),", entry.file_name(), entry.path()));
     }
-    // The same site gives the same program.
-    entries.sort();
-    Ok(entries)
+    Ok(entries.into_iter().collect())
 }

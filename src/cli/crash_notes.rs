@@ -55,7 +55,7 @@ impl CrashNotes {
 
     /// A note that a power cut has damaged counts as none.
     fn read(&self, attempt: &Path) -> Option<Note> {
-        serde_json::from_slice(&fs::read(self.note_path(attempt)).ok()?).ok()
+        serde_json::from_str(&fs::read_to_string(self.note_path(attempt)).ok()?).ok()
     }
 
     pub(crate) fn crash(&self, attempt: &Path) -> Option<Crash> {

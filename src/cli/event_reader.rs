@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use crossterm::event::{self, Event, KeyCode, KeyEventKind};
 
-use super::signals;
+use super::{signals, threads};
 
 /// How often the app looks up from waiting, to see whether it has to end.
 const CHECK_INTERVAL: Duration = Duration::from_millis(250);
@@ -31,9 +31,14 @@ impl EventReader {
     pub(crate) fn start() -> io::Result<Self> {
         let (timeouts, requests) = mpsc::channel();
         let (answers, bursts) = mpsc::channel();
-        let answer =
-            move || requests.into_iter().try_for_each(|timeout| answers.send(read_burst(timeout)));
-        std::thread::Builder::new().name("podlab-keys".to_owned()).spawn(answer)?;
+        let answer = move || {
+            for timeout in requests {
+                if answers.send(read_burst(timeout)).is_err() {
+                    return;
+                }
+            }
+        };
+        threads::spawn("keys", Box::new(answer))?;
         Ok(Self { timeouts, bursts })
     }
 

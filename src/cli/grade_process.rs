@@ -14,6 +14,7 @@ use podlab_session::grade::Grade;
 
 use super::failure::Failure;
 use super::process_limits::{TIMED_OUT, limit_memory};
+use super::threads;
 
 /// For reading the scenario in an attempt's first line.
 const HEADING_TIME_MAX: Duration = Duration::from_secs(10);
@@ -47,8 +48,8 @@ impl Job {
         };
         let output = run().map_err(|error| format!("the replay could not be started: {error}"))?;
 
-        let mut answers = serde_json::Deserializer::from_slice(&output.stdout)
-            .into_iter::<Result<Grade, String>>();
+        let stdout = String::from_utf8_lossy(&output.stdout);
+        let mut answers = stdout.lines().map(serde_json::from_str::<Result<Grade, String>>);
         let mut next = || {
             answers.next().and_then(Result::ok).unwrap_or_else(|| match output.status.code() {
                 Some(TIMED_OUT) => {
@@ -132,9 +133,9 @@ pub(super) fn grade_one(out: &mut dyn Write) -> Result<u8, Failure> {
 }
 
 fn limit_time(time: Duration) -> io::Result<()> {
-    let watchdog = std::thread::Builder::new().spawn(move || {
+    let watchdog = move || {
         std::thread::sleep(time);
         std::process::exit(TIMED_OUT);
-    });
-    watchdog.map(drop)
+    };
+    threads::spawn("watchdog", Box::new(watchdog))
 }

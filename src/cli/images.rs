@@ -1,10 +1,10 @@
 //! `podlab images`: what can be pulled in a simulated cluster.
 
-use std::collections::BTreeMap;
 use std::io::Write;
 
 use serde_json::json;
 
+use podlab_engine::{SortedMap, SortedSet};
 use podlab_tui::widget::text::wrap;
 
 use super::args::Format;
@@ -37,7 +37,7 @@ pub fn images(args: &Images, out: &mut dyn Write) -> Result<u8, Failure> {
         .and_then(|word| word.split(':').next())
         .unwrap_or_default()
         .to_lowercase();
-    let mut specs: BTreeMap<_, _> = catalogue
+    let mut specs: SortedMap<_, _> = catalogue
         .iter()
         .map(|image| ((&image.spec.name, &image.spec.tags), &*image.spec))
         .collect();
@@ -85,5 +85,5 @@ pub fn images(args: &Images, out: &mut dyn Write) -> Result<u8, Failure> {
 /// The names in the `${env:NAME}` of a description.
 fn variables(text: &str) -> Vec<String> {
     let names = text.split("${env:").skip(1).filter_map(|rest| rest.split([':', '}']).next());
-    names.collect::<std::collections::BTreeSet<_>>().into_iter().map(str::to_owned).collect()
+    names.collect::<SortedSet<_>>().into_iter().map(str::to_owned).collect()
 }

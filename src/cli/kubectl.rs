@@ -1,21 +1,20 @@
 //! `podlab kubectl`: one command in a temporary cluster.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fs;
 use std::io::{IsTerminal, Write};
 use std::path::Path;
 
 use anyhow::Context;
 
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedSet};
 use podlab_model::limits::DOCUMENT_BYTES;
 use podlab_session::workspace::{self, Reading};
 use podlab_session::{Input, Session, StreamName, quoted};
 
-use super::args;
 use super::failure::Failure;
 use super::files::{read_bytes, read_stdin_text, too_large};
-use super::sources;
+use super::{args, sources};
 
 #[expect(deprecated, reason = "the released path has to resolve")]
 pub use super::compat::kubectl;
@@ -107,7 +106,7 @@ fn with_disk_files(
         !files.keys().any(|name| path == "." || name.starts_with(&format!("{path}/")))
     });
 
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     let mut total_bytes = 0;
     while let Some((name, reading)) = paths.pop() {
         let path = Path::new(&name);

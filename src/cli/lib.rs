@@ -56,6 +56,7 @@ pub mod sources;
 pub mod terminal;
 pub mod test;
 mod text_lines;
+mod threads;
 pub mod timeline;
 pub mod trace;
 mod value_parsers;

@@ -13,7 +13,7 @@ use podlab_tui::plain::{Block, PlainMode};
 use super::event_loop::{InputSource, Keyboard};
 use super::event_reader::has_to_end;
 use super::text_lines::TextLines;
-use super::{environment, files, play, signals};
+use super::{environment, files, play, signals, threads};
 
 const TICK_MICROS: u64 = 50_000;
 /// In a script, a command that has not ended after two minutes gives way to the next line.
@@ -47,8 +47,14 @@ impl LinePlayer<'_> {
         while !self.app.is_over() {
             // A thread for each line, so that none reads the terminal while an editor has it.
             let (sender, receiver) = mpsc::channel();
-            std::thread::Builder::new()
-                .spawn(move || io::stdin().lines().next().map(|line| sender.send(line)))?;
+            let read_line = move || {
+                if let Some(line) = io::stdin().lines().next() {
+                    // The app may have ended meanwhile.
+                    drop(sender.send(line));
+                }
+            };
+            threads::spawn("line", Box::new(read_line))?;
+
             let line = loop {
                 match receiver.recv_timeout(Duration::from_micros(TICK_MICROS)) {
                     Ok(line) => break line?,

@@ -20,7 +20,7 @@ use super::args::{self, Like};
 use super::failure::{Failure, warn};
 use super::kubeconfig::Kubeconfig;
 use super::text_lines::TextLines;
-use super::{files, signals, sources};
+use super::{files, signals, sources, threads};
 use podlab_session::quoted;
 
 /// The clock of a served cluster starts this long before the real time, so that the two agree once
@@ -215,7 +215,7 @@ fn read_faults(sender: SessionSender) {
         }
     };
     // Without that thread faults cannot be given; everything else works.
-    drop(std::thread::Builder::new().name("podlab-faults".to_owned()).spawn(read));
+    drop(threads::spawn("faults", Box::new(read)));
 }
 
 #[expect(

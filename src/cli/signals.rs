@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
-use super::{NOT_MET, cleanup, terminal};
+use super::{NOT_MET, cleanup, terminal, threads};
 
 /// How long podlab may take to end by itself. A simulation that hangs never looks at the request.
 const GRACE: Duration = Duration::from_secs(6);
@@ -33,10 +33,7 @@ pub(crate) fn set_terminal_lent(is_lent: bool) {
 pub(crate) fn catch() -> io::Result<()> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let listeners = runtime.block_on(async { Listeners::new() })?;
-    std::thread::Builder::new()
-        .name("podlab-signals".to_owned())
-        .spawn(move || runtime.block_on(listeners.run()))?;
-    Ok(())
+    threads::spawn("signals", Box::new(move || runtime.block_on(listeners.run())))
 }
 
 #[cfg(unix)]

@@ -4,6 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use podlab_engine::Sort;
 use podlab_model::suggest;
 use podlab_scenario::{Scenario, catalog, load};
 
@@ -95,7 +96,7 @@ pub fn lessons_in(folder: &Path) -> Result<Vec<Result<Arc<Scenario>, Failure>>, 
     }
 
     let order = |lesson: &Arc<Scenario>| lesson.label("order")?.parse::<u64>().ok();
-    lessons.sort_by_key(|lesson| lesson.as_ref().ok().and_then(order).unwrap_or(u64::MAX));
+    lessons.stable_sort_by_key(|lesson| lesson.as_ref().ok().and_then(order).unwrap_or(u64::MAX));
     Ok(lessons)
 }
 
@@ -141,7 +142,7 @@ fn search(folder: &Path, extensions: &[&str], found: &mut Vec<PathBuf>) -> Resul
     entries.retain(|path| {
         !path.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"._"))
     });
-    entries.sort();
+    entries.stable_sort();
 
     for path in entries {
         if path.is_dir() {

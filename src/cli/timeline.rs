@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use serde_json::json;
 
 use podlab_cluster::ExceededLimit;
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort};
 use podlab_model::core::Event;
 use podlab_scenario::run::{Run, TranscriptEntry};
 
@@ -48,7 +48,7 @@ impl Timeline {
         self.limits += limits.len();
 
         // The sort is stable: lines of one instant keep their order.
-        lines.sort_by_key(|(at, _)| *at);
+        lines.stable_sort_by_key(|(at, _)| *at);
         lines.iter().try_for_each(|(_, line)| writeln!(out, "{line}"))
     }
 

@@ -1,8 +1,6 @@
 //! What holds after every step, whatever was done to the cluster.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use podlab_engine::CauseId;
+use podlab_engine::{CauseId, SortedMap, SortedSet};
 use podlab_model::core::Service;
 use podlab_model::{Meta, Pod};
 use podlab_session::{Cluster, Fault, Input, Session};
@@ -68,7 +66,7 @@ fn check_causes(cluster: &Cluster, already_checked: usize) -> Result<(), Violati
 
 /// Raft's election safety: a term has one leader at most.
 fn check_etcd_leaders(cluster: &Cluster) -> Result<(), Violation> {
-    let mut terms = BTreeSet::new();
+    let mut terms = SortedSet::new();
     for node in cluster.control_plane_nodes().iter().filter(|node| node.etcd.is_leader()) {
         if !terms.insert(node.etcd.raft().term()) {
             return Err(format!("etcd has a second leader of one term on {}", node.name));
@@ -79,7 +77,7 @@ fn check_etcd_leaders(cluster: &Cluster) -> Result<(), Violation> {
 
 /// No cluster IP and no node port belongs to two Services.
 fn check_service_addresses(cluster: &Cluster) -> Result<(), Violation> {
-    let mut owners = BTreeMap::new();
+    let mut owners = SortedMap::new();
 
     for service in cluster.all::<Service>() {
         let Some(spec) = &service.spec else { continue };
@@ -104,9 +102,9 @@ fn check_service_addresses(cluster: &Cluster) -> Result<(), Violation> {
 /// A Pod has a UID of its own, keeps its node, and stays deleted. Its resource version never falls.
 fn check_pods(previous: &Cluster, cluster: &Cluster) -> Result<(), Violation> {
     let previous_pods = previous.all::<Pod>();
-    let by_uid: BTreeMap<&str, &Pod> =
+    let by_uid: SortedMap<&str, &Pod> =
         previous_pods.iter().map(|pod| (pod.metadata.uid(), &**pod)).collect();
-    let mut uids = BTreeSet::new();
+    let mut uids = SortedSet::new();
 
     for pod in &cluster.all::<Pod>() {
         let name = pod.metadata.name();

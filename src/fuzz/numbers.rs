@@ -1,12 +1,11 @@
 //! Extreme values for every numeric field of every kind. The fields come from the table of the
 //! API's types.
 
-use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use serde_json::{Value, json};
 
-use podlab_engine::Stream;
+use podlab_engine::{SortedMap, Stream};
 use podlab_model::api_types::{Cardinality, Fields, MessageId, Type};
 use podlab_model::{Kind, Object, yaml};
 
@@ -50,7 +49,7 @@ static SAMPLES: LazyLock<Vec<Value>> = LazyLock::new(|| {
     documents.expect("a test reads the file").into_iter().map(|document| document.value).collect()
 });
 
-static FIELDS: LazyLock<BTreeMap<Kind, Vec<NumericField>>> = LazyLock::new(|| {
+static FIELDS: LazyLock<SortedMap<Kind, Vec<NumericField>>> = LazyLock::new(|| {
     let of_kind = |kind: Kind| {
         let mut found = Vec::new();
         if let Some(message) = Fields::get().message_for_kind(&kind.api_version(), kind.name()) {

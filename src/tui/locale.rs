@@ -103,9 +103,9 @@ fn bundle(language: Language) -> FluentBundle<FluentResource> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::collections::BTreeSet;
+    use podlab_engine::SortedSet;
 
-    fn ids(language: Language) -> BTreeSet<&'static str> {
+    fn ids(language: Language) -> SortedSet<&'static str> {
         let is_id = |line: &&str| line.starts_with(|first: char| first.is_ascii_lowercase());
         source(language).lines().filter(is_id).filter_map(|line| line.split(" =").next()).collect()
     }

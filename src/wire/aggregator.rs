@@ -18,6 +18,7 @@ use podlab_apiserver::endpoints::route::Route;
 use podlab_apiserver::{Reason, Status};
 use podlab_cluster::streams::{ForwardOutcome, HttpResponse};
 use podlab_cluster::{Cluster, ForwardedRequest};
+use podlab_engine::Sort;
 use podlab_model::apiregistration::APIService;
 use podlab_model::metrics;
 
@@ -157,7 +158,7 @@ pub(super) async fn discovery(
     local: Option<&[u8]>,
 ) -> Result<Option<Value>, Box<Status>> {
     let mut apis = remote_apis(sender).await;
-    apis.sort_by(|one, other| one.group.cmp(&other.group));
+    apis.stable_sort_by(|one, other| one.group.cmp(&other.group));
     let groups: Vec<&[RemoteApi]> = apis.chunk_by(|one, other| one.group == other.group).collect();
     let parts: Vec<&str> = path.trim_matches('/').split('/').collect();
 

@@ -1,11 +1,11 @@
 //! Routes for the OpenAPI documents.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use serde_json::Value;
 
+use podlab_engine::SortedMap;
 use podlab_model::{Kind, schema};
 
 use super::discovery::Resource;
@@ -56,7 +56,7 @@ impl SwaggerCache {
 
 /// The documents of the built-in API, and of custom resources.
 fn documents(custom: Vec<Kind>) -> Cow<'static, Documents> {
-    let mut groups: BTreeMap<String, Vec<Kind>> = BTreeMap::new();
+    let mut groups: SortedMap<String, Vec<Kind>> = SortedMap::new();
     for kind in custom {
         groups.entry(kind.api_version()).or_default().push(kind);
     }

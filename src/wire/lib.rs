@@ -25,6 +25,7 @@ pub mod framing;
 pub mod handler;
 pub mod health;
 pub mod http1;
+pub mod http_server;
 pub mod identity;
 pub mod kubeconfig;
 pub mod lingering;

@@ -5,12 +5,11 @@
 //! on request by request, anything else as it arrives. Source:
 //! `kubelet/pkg/cri/streaming/portforward/{httpstream,websocket}.go`.
 
-use std::collections::BTreeMap;
-
 use axum::extract::ws::{Message, WebSocket};
 
 use podlab_cluster::streams::{ForwardOutcome, RAW_TCP};
 use podlab_cluster::{ForwardedRequest, Input};
+use podlab_engine::SortedMap;
 use podlab_session::CallAnswer;
 
 use super::framing::{ClientEvent, Framing};
@@ -25,7 +24,7 @@ struct Tunnel {
     call: Call,
     framing: Framing,
     /// Keyed by data stream ID.
-    connections: BTreeMap<u32, Connection>,
+    connections: SortedMap<u32, Connection>,
     /// Messages to be sent.
     out: Vec<Vec<u8>>,
 }
@@ -55,7 +54,7 @@ enum State {
 /// Runs a port-forward until the client disconnects or, with channel framing, all connections are
 /// closed.
 pub async fn relay(mut socket: WebSocket, call: Call, framing: Framing) {
-    let mut tunnel = Tunnel { call, framing, connections: BTreeMap::new(), out: Vec::new() };
+    let mut tunnel = Tunnel { call, framing, connections: SortedMap::new(), out: Vec::new() };
     tunnel.start();
 
     loop {

@@ -6,11 +6,8 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use axum::body::Body;
-use axum::http::Request;
-use hyper::body::Incoming;
-use hyper::service::service_fn;
-use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
+use futures_util::future::BoxFuture;
+use hyper_util::rt::{TokioExecutor, TokioTimer};
 use hyper_util::server::conn::auto;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::runtime::Runtime;
@@ -20,6 +17,7 @@ use tokio_rustls::TlsAcceptor;
 use tokio_rustls::server::TlsStream;
 
 use super::handler::{Peer, ServerState, handle};
+use super::http_server::{self, Handler};
 use super::identity::Identity;
 use super::lingering::Lingering;
 use super::session_channel::SessionSender;
@@ -70,7 +68,8 @@ impl Server {
             authority: Arc::clone(&identity.authority),
         });
         let acceptor = TlsAcceptor::from(Arc::clone(&identity.tls));
-        runtime.spawn(accept(listener, acceptor, state));
+        let task: BoxFuture<'static, ()> = Box::pin(accept(listener, acceptor, state));
+        runtime.spawn(task);
         Ok(Self { address, _runtime: runtime })
     }
 
@@ -85,13 +84,8 @@ async fn accept(listener: TcpListener, acceptor: TlsAcceptor, state: Arc<ServerS
     let permits = Arc::new(Semaphore::new(CONNECTIONS_MAX));
     loop {
         let Ok(permit) = Arc::clone(&permits).acquire_owned().await else { return };
-        match listener.accept().await {
-            Ok((stream, _)) => {
-                drop(tokio::spawn(serve(stream, acceptor.clone(), Arc::clone(&state), permit)))
-            }
-            // Out of descriptors, most likely: wait for some to be closed.
-            Err(_) => tokio::time::sleep(Duration::from_millis(50)).await,
-        }
+        let (stream, _) = http_server::accept(&listener).await;
+        http_server::spawn(Box::pin(serve(stream, acceptor.clone(), Arc::clone(&state), permit)));
     }
 }
 
@@ -108,9 +102,13 @@ async fn serve(
     };
 
     let peer = Peer(certificate_user(&stream));
-    let service = service_fn(move |mut request: Request<Incoming>| {
+    let handler: Handler = Box::new(move |mut request| {
         request.extensions_mut().insert(peer.clone());
-        handle(Arc::clone(&state), request.map(Body::new))
+        let state = Arc::clone(&state);
+        Box::pin(async move {
+            let Ok(response) = handle(state, request).await;
+            response
+        })
     });
 
     let mut builder = auto::Builder::new(TokioExecutor::new());
@@ -125,10 +123,7 @@ async fn serve(
         .max_concurrent_streams(STREAMS_MAX)
         .max_header_list_size(HEADERS_MAX as u32);
 
-    // Connection errors concern only the client.
-    drop(
-        builder.serve_connection_with_upgrades(TokioIo::new(Lingering::new(stream)), service).await,
-    );
+    http_server::serve_connection(builder, Box::new(Lingering::new(stream)), handler).await;
     drop(permit);
 }
 

@@ -3,13 +3,13 @@
 //!
 //! The session stays on the thread that runs it; connections hold a [`SessionSender`].
 
-use std::collections::BTreeMap;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
 use std::time::Duration;
 
 use tokio::sync::{mpsc, oneshot};
 
 use podlab_apiserver::{Payload, Request};
+use podlab_engine::SortedMap;
 use podlab_session::{CallAnswer, ExternalMessage, Session};
 
 /// Replies buffered for a slow reader before its call is cancelled. Source: the API server also
@@ -33,7 +33,7 @@ pub struct SessionSender {
 /// The session's end of the channel.
 pub struct SessionReceiver {
     requests: Receiver<SessionRequest>,
-    callers: BTreeMap<u64, mpsc::Sender<ExternalMessage>>,
+    callers: SortedMap<u64, mpsc::Sender<ExternalMessage>>,
 }
 
 /// An API request in flight; dropping it cancels the request.
@@ -48,7 +48,7 @@ pub struct Call {
 #[must_use]
 pub fn open() -> (SessionSender, SessionReceiver) {
     let (sender, requests) = channel();
-    (SessionSender { requests: sender }, SessionReceiver { requests, callers: BTreeMap::new() })
+    (SessionSender { requests: sender }, SessionReceiver { requests, callers: SortedMap::new() })
 }
 
 impl SessionSender {

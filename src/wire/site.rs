@@ -1,22 +1,26 @@
 //! Serves the static files of the browser version over HTTP.
 
-use std::collections::BTreeMap;
 use std::io;
 use std::net::TcpListener;
 use std::path::Path;
 use std::sync::Arc;
 
 use axum::body::Bytes;
-use axum::http::{StatusCode, Uri, header};
+use axum::http::{Method, StatusCode, header};
 use axum::response::{IntoResponse, Response};
-use axum::routing::get;
+use hyper_util::rt::TokioExecutor;
+use hyper_util::server::conn::auto;
+
+use podlab_engine::SortedMap;
+
+use super::http_server::{self, Handler};
 
 /// The files of one folder, by name. They are read once, so no request can name a path on the disk.
-pub struct Site(BTreeMap<String, Bytes>);
+pub struct Site(SortedMap<String, Bytes>);
 
 impl Site {
     pub fn read(folder: &Path) -> io::Result<Self> {
-        let mut files = BTreeMap::new();
+        let mut files = SortedMap::new();
         for entry in std::fs::read_dir(folder)? {
             let entry = entry?;
             if entry.path().is_file() {
@@ -40,11 +44,29 @@ impl Site {
     /// Serves until the process ends.
     pub fn serve(self, listener: TcpListener) -> io::Result<()> {
         listener.set_nonblocking(true)?;
-        let site = Arc::new(self);
-        let service = get(move |uri: Uri| std::future::ready(site.respond(uri.path())));
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-        runtime.block_on(async {
-            axum::serve(tokio::net::TcpListener::from_std(listener)?, service).await
+        runtime.block_on(Arc::new(self).accept_connections(listener))
+    }
+
+    async fn accept_connections(self: Arc<Self>, listener: TcpListener) -> io::Result<()> {
+        let listener = tokio::net::TcpListener::from_std(listener)?;
+        loop {
+            let (stream, _) = http_server::accept(&listener).await;
+            let builder = auto::Builder::new(TokioExecutor::new());
+            let handler = Arc::clone(&self).into_handler();
+            http_server::spawn(http_server::serve_connection(builder, Box::new(stream), handler));
+        }
+    }
+
+    fn into_handler(self: Arc<Self>) -> Handler {
+        Box::new(move |request| {
+            let response = match *request.method() {
+                Method::GET | Method::HEAD => self.respond(request.uri().path()),
+                _ => {
+                    (StatusCode::METHOD_NOT_ALLOWED, [(header::ALLOW, "GET,HEAD")]).into_response()
+                }
+            };
+            Box::pin(std::future::ready(response))
         })
     }
 

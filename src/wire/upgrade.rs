@@ -6,9 +6,11 @@
 
 use axum::body::Body;
 use axum::extract::FromRequestParts;
-use axum::extract::ws::WebSocketUpgrade;
+use axum::extract::ws::{WebSocket, WebSocketUpgrade};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, Response};
+use futures_util::FutureExt;
+use futures_util::future::BoxFuture;
 
 use podlab_apiserver::{Body as ApiBody, Payload, Reason, Status, StreamChunk};
 use podlab_session::CallAnswer;
@@ -68,9 +70,8 @@ pub async fn handle(
         let first = first?;
         let is_base64 =
             upgrade.selected_protocol().is_some_and(|chosen| chosen == BASE64_LOG_PROTOCOL);
-        return Ok(
-            upgrade.on_upgrade(move |socket| log_socket::relay(socket, call, first, is_base64))
-        );
+        let relay = move |socket| log_socket::relay(socket, call, first, is_base64).boxed();
+        return Ok(switch_protocols(upgrade, Box::new(relay)));
     }
 
     if *body == ApiBody::PortForward {
@@ -88,7 +89,8 @@ pub async fn handle(
             Some(_) => Framing::Channels(ports),
             None => return Err(unknown_protocol(&parts.headers, &PORT_FORWARD_PROTOCOLS)),
         };
-        return Ok(upgrade.on_upgrade(move |socket| port_forward::relay(socket, call, framing)));
+        let relay = move |socket| port_forward::relay(socket, call, framing).boxed();
+        return Ok(switch_protocols(upgrade, Box::new(relay)));
     }
 
     let upgrade = upgrade.protocols(REMOTE_COMMAND_PROTOCOLS);
@@ -99,7 +101,16 @@ pub async fn handle(
     let is_first_version =
         upgrade.selected_protocol().is_none_or(|chosen| chosen == FIRST_CHANNEL_PROTOCOL);
     let format = if is_first_version { StatusFormat::Text } else { StatusFormat::Json };
-    Ok(upgrade.on_upgrade(move |socket| remote_command::relay(socket, call, first, format)))
+    let relay = move |socket| remote_command::relay(socket, call, first, format).boxed();
+    Ok(switch_protocols(upgrade, Box::new(relay)))
+}
+
+/// `relay` is boxed because `on_upgrade` compiles a task of its own for each type of callback.
+fn switch_protocols(
+    upgrade: WebSocketUpgrade,
+    relay: Box<dyn FnOnce(WebSocket) -> BoxFuture<'static, ()> + Send>,
+) -> Response<Body> {
+    upgrade.on_upgrade(relay)
 }
 
 /// Waits until the kubelet has accepted the request.

@@ -7,11 +7,11 @@
 use std::sync::Arc;
 
 use axum::http::HeaderMap;
-use podlab_engine::hex;
 use sha2::{Digest, Sha256};
 use x509_parser::prelude::{FromDer, X509Certificate};
 
 use podlab_apiserver::{Credentials, Status, User};
+use podlab_engine::hex;
 
 use super::identity::{ADMIN, ADMIN_GROUPS};
 use super::path::percent_decode;
@@ -32,10 +32,10 @@ pub fn from_certificate(der: &[u8]) -> Option<User> {
         subject.iter_organization().filter_map(|one| one.as_str().ok()).map(Arc::from).collect();
     groups.push(User::AUTHENTICATED.into());
 
-    let fingerprint: String = hex::encode(&Sha256::digest(der));
-    let extra =
-        [(CREDENTIAL_ID_KEY.into(), vec![format!("X509SHA256={fingerprint}").into()])].into();
-    Some(User { name: name.into(), groups, extra, ..User::default() })
+    let fingerprint = hex::encode(&Sha256::digest(der));
+    let mut user = User { name: name.into(), groups, ..User::default() };
+    user.extra.insert(CREDENTIAL_ID_KEY.into(), vec![format!("X509SHA256={fingerprint}").into()]);
+    Some(user)
 }
 
 /// The user that the admin token authenticates.

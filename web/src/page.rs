@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use podlab_classroom::connection::{Call, Reply, Transport};
+use podlab_engine::Sort;
 use podlab_session::attempt::AttemptStore;
 
 #[derive(Clone, Default)]
@@ -29,7 +30,7 @@ impl AttemptStore for Page {
     fn lessons(&self) -> Vec<String> {
         let state = self.0.borrow();
         let mut lessons: Vec<String> = state.attempts.keys().cloned().collect();
-        lessons.sort_by_key(|lesson| *lesson != state.lesson);
+        lessons.stable_sort_by_key(|lesson| *lesson != state.lesson);
         lessons
     }
 

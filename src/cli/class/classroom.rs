@@ -23,12 +23,13 @@ use podlab_engine::SimDuration;
 use podlab_scenario::{Language, Scenario, catalog};
 use podlab_session::Session;
 use podlab_session::grade::Grade;
+use podlab_wire::http_server;
 use podlab_wire::site::Site;
 
 use crate::failure::Failure;
 use crate::grade::Grader;
 use crate::serve::{reachable, termination_signal};
-use crate::{environment, files, sources, value_parsers, web};
+use crate::{environment, files, sources, threads, value_parsers, web};
 
 const DEFAULT_PORT: u16 = 7636;
 /// After a restart all seats connect at once.
@@ -189,7 +190,7 @@ async fn serve(
         language,
         grader: grade,
     };
-    tokio::spawn(Server::run(replica, options, listener));
+    http_server::spawn(Box::pin(Server::run(replica, options, listener)));
     writeln!(out, "{greeting}")?;
 
     if io::stdin().is_terminal() && io::stdout().is_terminal() {
@@ -236,12 +237,13 @@ fn open_teacher_app_on_enter(
     teach.args(["teach", address, "--fingerprint", fingerprint, "--lang", language.tag()]);
     teach.env("PODLAB_TEACHER_SECRET", secret);
 
-    std::thread::Builder::new().spawn(move || {
+    let open_on_enter = move || {
         for _ in io::stdin().lines().map_while(Result::ok) {
+            // The app reports its own errors, and the next Enter tries again.
             drop(teach.status());
         }
-    })?;
-    Ok(())
+    };
+    threads::spawn("teach", Box::new(open_on_enter))
 }
 
 fn grade(file: &str, text: &str, language: Language) -> Grade {

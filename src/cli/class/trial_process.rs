@@ -2,7 +2,7 @@
 //! result on each of its output.
 
 use std::io::{self, BufRead, BufReader, Write};
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
 use std::task::Poll;
 use std::time::{Duration, Instant};
@@ -11,6 +11,7 @@ use podlab_classroom::trial::{TrialFailure, TrialJob, TrialProcess, TrialReplay}
 
 use crate::failure::Failure;
 use crate::process_limits::limit_memory;
+use crate::threads;
 
 /// Only podlab itself uses it, so it is no command of the parser, with help and completions.
 pub(crate) const COMMAND: &str = "--trial-replay";
@@ -21,8 +22,9 @@ const WAIT: Duration = Duration::from_millis(5);
 
 struct ChildProcess {
     child: Child,
-    jobs: Sender<TrialJob>,
-    results: Receiver<Result<(), String>>,
+    /// Lines of JSON, to and from the process.
+    jobs: Sender<String>,
+    results: Receiver<String>,
     started_at: Instant,
 }
 
@@ -43,42 +45,63 @@ impl ChildProcess {
         let mut command = Command::new(std::env::current_exe()?);
         command.arg(COMMAND).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
         let mut child = command.spawn()?;
-        let mut input = child.stdin.take().expect("it is piped");
-        let mut output = BufReader::new(child.stdout.take().expect("it is piped")).lines();
+        let input = child.stdin.take().expect("it is piped");
+        let output = child.stdout.take().expect("it is piped");
 
         // The pipes may block, so a thread serves them. It ends with the process.
-        let (jobs, waiting) = mpsc::channel::<TrialJob>();
+        let (jobs, waiting) = mpsc::channel();
         let (finished, results) = mpsc::channel();
         let process = Self { child, jobs, results, started_at: now() };
-        std::thread::Builder::new().spawn(move || {
-            waiting.iter().try_for_each(|job| {
-                writeln!(input, "{}", serde_json::to_string(&job).ok()?).ok()?;
-                finished.send(serde_json::from_str(&output.next()?.ok()?).ok()?).ok()
-            })
-        })?;
+        threads::spawn("trial", Box::new(move || relay(&waiting, input, output, &finished)))?;
         Ok(process)
     }
+}
+
+/// Passes each job to the process, and its result back, until either side is gone.
+fn relay(
+    jobs: &Receiver<String>,
+    mut input: ChildStdin,
+    output: ChildStdout,
+    results: &Sender<String>,
+) {
+    let mut output = BufReader::new(output).lines();
+    for job in jobs {
+        if writeln!(input, "{job}").is_err() {
+            return;
+        }
+        let Some(Ok(result)) = output.next() else { return };
+        if results.send(result).is_err() {
+            return;
+        }
+    }
+}
+
+fn crashed() -> TrialFailure {
+    TrialFailure::Crashed("It meets a bug in podlab, or needs more than 2 GB.".to_owned())
 }
 
 impl TrialProcess for ChildProcess {
     fn start(&mut self, job: TrialJob) {
         self.started_at = now();
+        let job = serde_json::to_string(&job).expect("a job has no maps");
         // If the process has ended, `result` says so.
         drop(self.jobs.send(job));
     }
 
     fn result(&mut self) -> Poll<Result<(), TrialFailure>> {
         Poll::Ready(match self.results.recv_timeout(WAIT) {
-            Ok(result) => result.map_err(TrialFailure::Other),
+            Ok(line) => match serde_json::from_str::<Result<(), String>>(&line) {
+                Ok(result) => result.map_err(TrialFailure::Other),
+                // A process that dies may leave half a line.
+                Err(_) => Err(crashed()),
+            },
             Err(RecvTimeoutError::Timeout) if now() < self.started_at + TIME_MAX => {
                 return Poll::Pending;
             }
             Err(RecvTimeoutError::Timeout) => {
                 Err(TrialFailure::Other(format!("It takes longer than {TIME_MAX:?}.")))
             }
-            Err(RecvTimeoutError::Disconnected) => Err(TrialFailure::Crashed(
-                "It meets a bug in podlab, or needs more than 2 GB.".to_owned(),
-            )),
+            Err(RecvTimeoutError::Disconnected) => Err(crashed()),
         })
     }
 }
@@ -94,11 +117,12 @@ impl Drop for ChildProcess {
 /// What the process does.
 pub(crate) fn trial_replay(out: &mut dyn Write) -> Result<u8, Failure> {
     let (sender, lines) = mpsc::channel();
-    std::thread::Builder::new().spawn(move || {
+    let read_jobs = move || {
         drop(io::stdin().lines().map_while(Result::ok).try_for_each(|line| sender.send(line)));
         // The app is gone, perhaps killed, and the replay may be endless.
         std::process::exit(0);
-    })?;
+    };
+    threads::spawn("jobs", Box::new(read_jobs))?;
     limit_memory();
 
     let mut replay = TrialReplay::default();

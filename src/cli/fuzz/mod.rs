@@ -2,7 +2,6 @@
 
 pub(super) mod worker;
 
-use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{self, ErrorKind, Write};
 use std::num::{NonZeroU64, NonZeroUsize};
@@ -13,7 +12,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, Sort, SortedMap};
 use podlab_fuzz::{lesson_of_seed, parse_script, shrink};
 use podlab_session::{Session, quoted};
 
@@ -70,7 +69,7 @@ pub(super) fn fuzz(args: &FuzzArgs, out: &mut dyn Write) -> Result<u8, Failure> 
     let failures = run_in_parallel(&job, jobs)?;
 
     // Many seeds meet the same bug, so only the first of each is shrunk.
-    let mut by_bug: BTreeMap<String, Vec<&FailedTrial>> = BTreeMap::new();
+    let mut by_bug: SortedMap<String, Vec<&FailedTrial>> = SortedMap::new();
     for failure in &failures {
         by_bug.entry(failure.bug.signature()).or_default().push(failure);
     }
@@ -129,7 +128,7 @@ fn run_in_parallel(job: &Job, jobs: NonZeroUsize) -> io::Result<Vec<FailedTrial>
         Ok(())
     })?;
 
-    failures.sort_by_key(|failure| failure.seed);
+    failures.stable_sort_by_key(|failure| failure.seed);
     Ok(failures)
 }
 

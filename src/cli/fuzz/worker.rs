@@ -15,7 +15,7 @@ use podlab_fuzz::{Outcome, Plan, lesson_of_seed, parse_script};
 
 use crate::failure::Failure;
 use crate::process_limits::{TIMED_OUT, limit_memory};
-use crate::sources;
+use crate::{sources, threads};
 
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Job {
@@ -178,7 +178,7 @@ pub(crate) fn fuzz_worker(out: &mut dyn Write) -> Result<u8, Failure> {
 /// Ends the process unless something is sent at least once in `timeout`.
 fn start_watchdog(timeout: Duration) -> io::Result<mpsc::Sender<()>> {
     let (sender, receiver) = mpsc::channel();
-    std::thread::Builder::new().spawn(move || {
+    let watch = move || {
         loop {
             match receiver.recv_timeout(timeout) {
                 Ok(()) => {}
@@ -186,7 +186,8 @@ fn start_watchdog(timeout: Duration) -> io::Result<mpsc::Sender<()>> {
                 Err(RecvTimeoutError::Disconnected) => return,
             }
         }
-    })?;
+    };
+    threads::spawn("watchdog", Box::new(watch))?;
     Ok(sender)
 }
 

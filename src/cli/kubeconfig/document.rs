@@ -1,10 +1,9 @@
 //! The contents of a kubeconfig, with every field that it has, and podlab's entries in it.
 
-use std::collections::BTreeSet;
-
 use anyhow::{Result, bail, ensure};
 use serde_json::{Map, Value, json};
 
+use podlab_engine::SortedSet;
 use podlab_model::yaml;
 
 /// Each list, and the field of its entries that holds their settings.
@@ -88,7 +87,7 @@ impl Document {
 
     /// The IDs of the podlabs that have entries.
     pub(super) fn owners(&self) -> Vec<String> {
-        let ids: BTreeSet<&str> = self.marks().filter_map(|mark| mark["id"].as_str()).collect();
+        let ids: SortedSet<&str> = self.marks().filter_map(|mark| mark["id"].as_str()).collect();
         // An ID becomes part of the name of a file.
         ids.into_iter()
             .filter(|id| id.chars().all(|letter| letter.is_ascii_alphanumeric()))

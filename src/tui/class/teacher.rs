@@ -1,10 +1,9 @@
 //! The app as the teacher's.
 
-use std::collections::BTreeSet;
-
 use podlab_classroom::attempt_copy::AttemptCopy;
 use podlab_classroom::protocol::{Order, SeatId, SeatRow, SharedScreen};
 use podlab_classroom::teacher_client::TeacherClient;
+use podlab_engine::SortedSet;
 
 use crate::locale::Locale;
 use crate::theme::Meaning;
@@ -14,7 +13,7 @@ const FRAME_INTERVAL_MICROS: u64 = 300_000;
 
 pub(crate) struct Teacher {
     pub(crate) client: TeacherClient,
-    pub(crate) marked: BTreeSet<SeatId>,
+    pub(crate) marked: SortedSet<SeatId>,
     pub(crate) sharing: Option<Sharing>,
 }
 
@@ -28,7 +27,7 @@ pub(crate) struct Sharing {
 
 impl Teacher {
     pub(super) fn new(client: TeacherClient) -> Self {
-        Self { client, marked: BTreeSet::new(), sharing: None }
+        Self { client, marked: SortedSet::new(), sharing: None }
     }
 
     pub(crate) fn watched(&self) -> Option<&SeatRow> {

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use podlab_engine::Sort;
 use podlab_model::{Kind, Meta, Object, Pod};
 use podlab_session::complete;
 
@@ -60,7 +61,7 @@ pub fn completions(before: &str, context: &ScreenContext<'_>) -> (String, Vec<St
             .extend(OWN_WORDS.into_iter().filter(|word| *word != "docker").map(str::to_owned));
     }
     completions.retain(|offer| offer.starts_with(&typed));
-    completions.sort();
+    completions.stable_sort();
     completions.dedup();
     (typed, completions)
 }

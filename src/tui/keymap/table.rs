@@ -1,5 +1,7 @@
 //! All entries of the keymap, and queries by screen.
 
+use podlab_engine::Sort;
+
 use super::chord::{Chord, ctrl, letter};
 use super::entry::{Entry, Scope, entry};
 use super::{lists, objects, session, typing};
@@ -58,7 +60,7 @@ pub fn is_of_the_past(entry: &Entry) -> bool {
 pub fn on(screen: ScreenName) -> Vec<Entry> {
     let mut held: Vec<Entry> =
         entries().into_iter().filter(|entry| entry.holds_on(screen)).collect();
-    held.sort_by_key(|entry| entry.rank);
+    held.stable_sort_by_key(|entry| entry.rank);
     held
 }
 

@@ -10,8 +10,6 @@ mod story;
 #[cfg(test)]
 mod tests;
 
-use std::collections::BTreeSet;
-
 use crate::app::App;
 use crate::wording::exceeded_limit;
 
@@ -20,6 +18,7 @@ use crate::state::active_session::ActiveSession;
 use crate::state::console::ConsoleOutput;
 use crate::widget::terminal_buffer::TerminalBuffer;
 pub use block::Block;
+use podlab_engine::SortedSet;
 use story::Part;
 
 /// Remembers what has been printed.
@@ -27,7 +26,7 @@ use story::Part;
 pub struct PlainMode {
     /// `None` before the first output.
     place: Option<Place>,
-    printed_parts: BTreeSet<Part>,
+    printed_parts: SortedSet<Part>,
     /// The number of the console entry that is being printed, and how many bytes of its output are.
     printed_output: Option<(usize, usize)>,
     /// Whether the last command was `keys`: then the screen that it opened gets the next keys.

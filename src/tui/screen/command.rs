@@ -5,6 +5,7 @@ use ratatui::layout::{Position, Rect};
 use ratatui::text::{Line, Span};
 use ratatui::widgets::{Clear, Widget};
 
+use podlab_engine::Sort;
 use podlab_model::{Kind, suggest};
 
 use super::ui_command::UiCommand;
@@ -30,7 +31,7 @@ pub fn words() -> Vec<String> {
     let kinds =
         Kind::all().map(Kind::plural).filter(|plural| !views.clone().any(|word| word == *plural));
     let mut words: Vec<String> = views.clone().chain(kinds).map(str::to_owned).collect();
-    words.sort();
+    words.stable_sort();
     words.extend(["home", "quit", "restart", "help"].map(str::to_owned));
     words
 }

@@ -1,11 +1,10 @@
 //! Compares the two copies of a session after a fork, object by object.
 
-use std::collections::BTreeMap;
-
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_engine::{Sort, SortedMap};
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use podlab_printers::{cells, columns};
@@ -24,7 +23,7 @@ pub struct Compare {
     top: usize,
 }
 
-type States = BTreeMap<String, (String, Meaning)>;
+type States = SortedMap<String, (String, Meaning)>;
 
 /// Kinds that change all the time, or whose state is shown by another row.
 const IGNORED_KINDS: &[Kind] = &[
@@ -100,7 +99,7 @@ impl Compare {
     /// The names of all rows, those that differ first.
     fn rows(here: &States, there: &States) -> Vec<(String, bool)> {
         let mut names: Vec<&String> = here.keys().chain(there.keys()).collect();
-        names.sort();
+        names.stable_sort();
         names.dedup();
         let mut rows: Vec<(String, bool)> = names
             .into_iter()
@@ -116,7 +115,7 @@ impl Compare {
             here.get(name).or(there.get(name)).is_some_and(|(_, meaning)| *meaning == Meaning::Text)
         };
         rows.retain(|(name, differs)| *differs || !has_no_status(name));
-        rows.sort_by_key(|(_, differs)| !differs);
+        rows.stable_sort_by_key(|(_, differs)| !differs);
         rows
     }
 }

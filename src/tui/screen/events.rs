@@ -3,7 +3,7 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort};
 use podlab_model::core::Event;
 use podlab_model::{Kind, Meta, ObjectKey, Resource, time};
 
@@ -51,7 +51,7 @@ impl Events {
             .filter(passes)
             .collect();
         // Timestamps have whole seconds only, so the revision gives the order.
-        events.sort_by_key(|event| event.metadata.revision());
+        events.stable_sort_by_key(|event| event.metadata.revision());
         events
     }
 

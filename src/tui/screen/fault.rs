@@ -7,6 +7,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use podlab_engine::Sort;
 use podlab_model::core::Node;
 use podlab_model::node::NodeExt;
 use podlab_model::{Kind, Meta, Object, Pod, Resource};
@@ -109,7 +110,7 @@ impl FaultPalette {
                     .any(|node| option.target.contains(&*node.name))
         };
         // Repairs first, then the faults of the selected item, then by rank.
-        options.sort_by_cached_key(|option| {
+        options.stable_sort_by_key(|option| {
             (rank(option) > 0, !is_about(option), rank(option), hits_control_plane(option))
         });
 

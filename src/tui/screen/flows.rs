@@ -6,6 +6,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_engine::Sort;
 use podlab_session::access::FlowControl;
 
 use super::ui_command::UiCommand;
@@ -68,7 +69,7 @@ fn users(context: &ScreenContext<'_>, flow_control: &FlowControl) -> Vec<Line<'s
         vec![row(context, [user, "FLOWSCHEMA".into(), time, list, "429".into()], Meaning::Muted)];
 
     let mut users: Vec<_> = flow_control.usage().iter().collect();
-    users.sort_by_key(|(_, usage)| Reverse((usage.rejected > 0, usage.seat_time)));
+    users.stable_sort_by_key(|(_, usage)| Reverse((usage.rejected > 0, usage.seat_time)));
     for (name, usage) in users {
         let name = name.trim_start_matches("system:serviceaccount:").to_owned();
         let tenths = usage.seat_time.as_millis() / 100;

@@ -6,6 +6,7 @@ use ratatui::layout::Rect;
 use ratatui::style::Style;
 use ratatui::text::{Line, Span};
 
+use podlab_engine::Sort;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use podlab_session::{Attempt, AttemptOutcome, Counterfactual, FilterRejection, Verdict};
 
@@ -52,7 +53,7 @@ impl SchedulerScreen {
 
         let mut pods: Vec<&Pod> = pods.filter(wanted).collect();
         // Within each group, the newest first.
-        pods.sort_by_key(|pod| {
+        pods.stable_sort_by_key(|pod| {
             (!pod.node_name().is_empty(), std::cmp::Reverse(pod.metadata.created_at()))
         });
         pods

@@ -4,6 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
+use podlab_engine::Sort;
 use podlab_model::{Kind, Object, ObjectKey};
 use podlab_printers::{cells, columns};
 
@@ -86,7 +87,7 @@ impl Table {
 
         let mut objects: Vec<&Object> = context.objects(self.kind).iter().filter(passes).collect();
         if let Some(column) = self.sort {
-            objects.sort_by_cached_key(|object| sort_key(object, column, context));
+            objects.stable_sort_by_key(|object| sort_key(object, column, context));
         }
         if self.is_reversed {
             objects.reverse();

@@ -4,6 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 use ratatui::text::Line;
 
+use podlab_engine::Sort;
 use podlab_scenario::assessment::AssessmentKind;
 use podlab_scenario::{GoalState, LessonAction};
 
@@ -90,7 +91,7 @@ fn pager_lines(
     let mut pages: Vec<_> =
         session.lesson().goals().filter(|(_, _, state)| **state != GoalState::Ahead).collect();
     // Pages that still fire come first.
-    pages.sort_by_key(|(_, _, state)| **state != GoalState::Open);
+    pages.stable_sort_by_key(|(_, _, state)| **state != GoalState::Open);
 
     let mut lines = Vec::new();
     for (index, goal, state) in &pages {

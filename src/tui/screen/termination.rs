@@ -5,7 +5,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, Sort};
 use podlab_explain::pod_termination::{counterpart, pod_terminations};
 use podlab_explain::{PodTermination, TerminationEvent, TimedEvent};
 use podlab_model::ObjectKey;
@@ -83,7 +83,7 @@ impl TerminationScreen {
                 let second = counterpart(&there, &selected.pod);
                 sides.extend(second.map(|second| side(theirs, second, other.now())));
                 // A stands on the left, whichever branch is in front.
-                sides.sort_by_key(|side| side.branch);
+                sides.stable_sort_by_key(|side| side.branch);
             }
             (_, Some(beside)) => {
                 sides.push(side("", selected, now));

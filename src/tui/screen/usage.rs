@@ -4,6 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_engine::Sort;
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource};
 use podlab_session::{Sample, Session};
@@ -85,7 +86,7 @@ fn pods(context: &ScreenContext<'_>, session: &Session) -> Vec<Row> {
         }
     }
 
-    rows.sort_by_key(|row| {
+    rows.stable_sort_by_key(|row| {
         std::cmp::Reverse(row.samples.last().map(|last| (last.memory, last.cpu)))
     });
     rows

@@ -1,11 +1,10 @@
 //! Users: whom the learner can become, what each may do, and which authoriser decides.
 
-use std::collections::BTreeMap;
-
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_engine::{Sort, SortedMap};
 use podlab_model::core::ServiceAccount;
 use podlab_model::rbac::{ClusterRoleBinding, RoleBinding};
 use podlab_model::{Kind, Meta};
@@ -64,12 +63,12 @@ fn identities(cluster: &Cluster) -> Vec<Identity> {
     let mut all: Vec<_> = contexts
         .chain(others.map(|(name, namespace)| Identity { name, namespace, login: None }))
         .collect();
-    all.sort_by_key(|identity| identity.name != CLUSTER);
+    all.stable_sort_by_key(|identity| identity.name != CLUSTER);
     all
 }
 
 /// User names, each with a namespace to ask about.
-fn subjects(cluster: &Cluster) -> BTreeMap<String, String> {
+fn subjects(cluster: &Cluster) -> SortedMap<String, String> {
     let global = cluster.all::<ClusterRoleBinding>();
     let local = cluster.all::<RoleBinding>();
     let bindings = global
@@ -77,7 +76,7 @@ fn subjects(cluster: &Cluster) -> BTreeMap<String, String> {
         .map(|it| (&it.subjects, "default"))
         .chain(local.iter().map(|it| (&it.subjects, it.metadata.namespace())));
 
-    let mut found = BTreeMap::new();
+    let mut found = SortedMap::new();
     for (subjects, namespace) in bindings {
         let users = subjects
             .iter()

@@ -1,10 +1,9 @@
 //! Lists of objects, decoded from etcd once per change of their kind and not once per frame.
 
 use std::cell::OnceCell;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_engine::{FastMap, SimTime};
+use podlab_engine::{FastMap, SimTime, SortedMap};
 use podlab_model::{Kind, Object, Pod, Resource};
 use podlab_session::access::Credentials;
 use podlab_session::{Cluster, Session};
@@ -23,7 +22,7 @@ struct CacheKey {
 pub struct ObjectCache {
     stamp: CacheKey,
     /// Each with the [`Cluster::visible_revision`] of its kind.
-    lists: BTreeMap<Kind, OnceCell<(u64, Vec<Object>)>>,
+    lists: SortedMap<Kind, OnceCell<(u64, Vec<Object>)>>,
     by_node: OnceCell<FastMap<Arc<str>, Vec<Arc<Pod>>>>,
     /// The Pods of the strip below a lesson, in its order.
     pub(crate) strip: OnceCell<Vec<Arc<Pod>>>,

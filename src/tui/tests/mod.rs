@@ -1,13 +1,12 @@
 //! Tests of the app: keys in, frames out. Time is simulated, so a frame is the same on every
 //! machine.
 
-use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::LazyLock;
 
 use ratatui::buffer::Buffer;
 
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedSet};
 use podlab_scenario::Language;
 use podlab_session::Session;
 
@@ -145,7 +144,7 @@ fn ascii_terminals_get_ascii_and_no_colour_means_none() {
     let theme = Theme { colours: Colours::None, glyphs: Glyphs::Ascii };
     for (name, keys) in SCREENS {
         let buffer = frame(&mut sandbox(theme, Language::English), keys, SMALL);
-        let strange: BTreeSet<&str> = buffer
+        let strange: SortedSet<&str> = buffer
             .content()
             .iter()
             .map(ratatui::buffer::Cell::symbol)
@@ -295,7 +294,7 @@ fn leaving_asks_only_where_something_would_be_lost() {
 #[test]
 fn every_text_that_is_asked_for_exists() {
     let english = Locale::new(Language::English);
-    let mut missing = BTreeSet::new();
+    let mut missing = SortedSet::new();
     for (file, text) in sources(Path::new(env!("CARGO_MANIFEST_DIR"))) {
         for call in [
             "text(\"",
@@ -322,7 +321,7 @@ fn every_text_that_is_asked_for_exists() {
             }
         }
     }
-    assert_eq!(missing, BTreeSet::new());
+    assert_eq!(missing, SortedSet::new());
 }
 
 fn sources(folder: &Path) -> Vec<(String, String)> {
@@ -368,7 +367,7 @@ fn what_happened_is_told_in_plain_sentences() {
     app.session_mut().unwrap().run_for(SimDuration::from_secs(60));
     let locale = Locale::new(Language::English);
     let trace = app.session().unwrap().cluster().trace().clone();
-    let silent: BTreeSet<&str> = trace
+    let silent: SortedSet<&str> = trace
         .iter()
         .map(|(_, cause)| cause)
         // Faults have texts of their own.
@@ -378,5 +377,5 @@ fn what_happened_is_told_in_plain_sentences() {
         })
         .map(|cause| cause.verb)
         .collect();
-    assert_eq!(silent, BTreeSet::new());
+    assert_eq!(silent, SortedSet::new());
 }

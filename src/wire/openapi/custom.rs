@@ -58,8 +58,8 @@ pub(super) fn object_schema(
             reduce_to_v2(&mut object);
         }
         let common = &definitions::built_in()["io.k8s.api.core.v1.ConfigMap"]["properties"];
-        let description =
-            Map::from_iter([("description".to_owned(), common["metadata"]["description"].clone())]);
+        let mut description = Map::new();
+        description.insert("description".into(), common["metadata"]["description"].clone());
         let properties = object.entry("properties").or_insert_with(|| json!({}));
         properties["apiVersion"] = common["apiVersion"].clone();
         properties["kind"] = common["kind"].clone();

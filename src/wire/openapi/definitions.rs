@@ -149,11 +149,10 @@ pub(super) fn list(
             .unwrap_or_else(|| json!({"type": "string"}))
     };
     let kind = format!("{}List", resource.kind);
-    let metadata = reference_with_siblings(
-        openapi_version,
-        &openapi_version.reference(&meta("ListMeta")),
-        Map::from_iter([("description".into(), "Standard list metadata.".into())]),
-    );
+    let mut description = Map::new();
+    description.insert("description".into(), "Standard list metadata.".into());
+    let list_meta = openapi_version.reference(&meta("ListMeta"));
+    let metadata = reference_with_siblings(openapi_version, &list_meta, description);
 
     json!({
         "description": format!("{kind} is a list of {}.", resource.kind),
@@ -189,23 +188,18 @@ fn convert_references(openapi_version: OpenApiVersion, schema: Value) -> Value {
         Value::Object(mut object) => {
             // JSONSchemaProps has a property of this name.
             let is_reference = object.get("$ref").is_some_and(Value::is_string);
-            let reference = is_reference.then(|| object.remove("$ref")).flatten();
-            let rest: Map<_, _> = object
-                .into_iter()
-                .map(|(name, inner)| (name, convert_references(openapi_version, inner)))
-                .collect();
+            let reference = if is_reference { object.remove("$ref") } else { None };
+            for inner in object.values_mut() {
+                *inner = convert_references(openapi_version, inner.take());
+            }
 
-            match reference
-                .as_ref()
-                .and_then(Value::as_str)
-                .and_then(|text| text.strip_prefix("#/$defs/"))
-            {
-                Some(target) => reference_with_siblings(
-                    openapi_version,
-                    &openapi_version.reference(target),
-                    rest,
-                ),
-                None => Value::Object(rest),
+            let reference = reference.as_ref().and_then(Value::as_str);
+            match reference.and_then(|text| text.strip_prefix("#/$defs/")) {
+                Some(target) => {
+                    let reference = openapi_version.reference(target);
+                    reference_with_siblings(openapi_version, &reference, object)
+                }
+                None => Value::Object(object),
             }
         }
         Value::Array(list) => Value::Array(

@@ -1,13 +1,13 @@
 //! OpenAPI v3 documents: one for each group version, and their index.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
 use podlab_engine::hex;
+use podlab_engine::{SortedMap, SortedSet};
 use serde_json::{Map, Value, json};
 use sha2::{Digest as _, Sha256};
 
-use crate::discovery::{Catalog, GIT_VERSION, Group, Resource};
+use crate::discovery::{Catalog, GIT_VERSION, Resource};
 
 use super::definitions::{self, OpenApiVersion};
 use super::paths;
@@ -35,7 +35,7 @@ impl Document {
 
 /// Every document by its path below `/openapi/v3/`: `api/v1`, `apis/apps/v1`.
 #[derive(Clone, Debug, Default)]
-pub struct Documents(BTreeMap<String, Document>);
+pub struct Documents(SortedMap<String, Document>);
 
 impl Documents {
     /// The documents of the built-in API, built on first use.
@@ -43,13 +43,13 @@ impl Documents {
     pub fn built_in() -> &'static Self {
         static BUILT_IN: OnceLock<Documents> = OnceLock::new();
         BUILT_IN.get_or_init(|| {
-            let catalog = Catalog::built_in();
             let all = definitions::built_in();
-            let build = |(group, version, resources): (&Group, &str, &[Resource])| {
-                let api_version = group.api_version(version);
-                (path_of(&api_version), Document::new(&document(resources, all)))
-            };
-            Self(catalog.versions().map(build).collect())
+            let mut documents = Self::default();
+            for (group, version, resources) in Catalog::built_in().versions() {
+                let document = Document::new(&document(resources, all));
+                documents = documents.with(&group.api_version(version), document);
+            }
+            documents
         })
     }
 
@@ -69,11 +69,12 @@ impl Documents {
     /// `/openapi/v3`: where each document is.
     #[must_use]
     pub fn index(&self) -> Value {
-        let entry = |(path, document): (&String, &Document)| {
+        let mut paths = Map::new();
+        for (path, document) in &self.0 {
             let url = format!("/openapi/v3/{path}?hash={}", document.hash);
-            (path.clone(), json!({"serverRelativeURL": url}))
-        };
-        json!({"paths": self.0.iter().map(entry).collect::<Map<_, _>>()})
+            paths.insert(path.clone(), json!({"serverRelativeURL": url}));
+        }
+        json!({"paths": paths})
     }
 }
 
@@ -106,12 +107,14 @@ pub(super) fn assemble(
     let mut referenced: Vec<_> = roots.iter().map(String::as_str).collect();
     collect_references(&paths, &mut referenced);
 
-    let mut wanted = BTreeSet::new();
+    let mut wanted = SortedSet::new();
     for name in referenced {
         collect_reachable(name, all, &mut wanted);
     }
-    let schemas: Map<_, _> =
-        all.iter().filter(|(name, _)| wanted.contains(*name)).map(owned).collect();
+    let mut schemas = Map::new();
+    for name in wanted {
+        schemas.insert(name.clone(), all[&name].clone());
+    }
 
     let bearer = json!({
         "type": "apiKey", "description": "Bearer Token authentication", "name": "authorization", "in": "header",
@@ -125,12 +128,8 @@ pub(super) fn assemble(
     })
 }
 
-fn owned((name, schema): (&String, &Value)) -> (String, Value) {
-    (name.clone(), schema.clone())
-}
-
 /// Adds a type and all types that it references, transitively.
-fn collect_reachable(name: &str, all: &Map<String, Value>, wanted: &mut BTreeSet<String>) {
+fn collect_reachable(name: &str, all: &Map<String, Value>, wanted: &mut SortedSet<String>) {
     let mut pending = vec![name.to_owned()];
     while let Some(name) = pending.pop() {
         let Some(schema) = all.get(&name) else { continue };

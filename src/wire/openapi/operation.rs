@@ -197,11 +197,12 @@ fn body(target: &Target<'_>, action: Action) -> Option<Value> {
             json!({"content": {"*/*": reference(&meta("DeleteOptions"))}})
         }
         Action::Patch => {
-            let known =
-                PATCH_TYPES.iter().filter(|name| !target.is_custom || !name.contains("strategic"));
-            let content: Map<_, _> = known
-                .map(|name| ((*name).to_owned(), json!({"schema": {"type": "object"}})))
-                .collect();
+            let mut content = Map::new();
+            for media_type in PATCH_TYPES {
+                if !(target.is_custom && media_type.contains("strategic")) {
+                    content.insert(media_type.into(), json!({"schema": {"type": "object"}}));
+                }
+            }
             json!({"required": true, "content": content})
         }
         _ => return None,

@@ -42,10 +42,14 @@ pub(super) fn value(custom_resources: &[(Resource, Value)]) -> Value {
         all.insert(name, Value::Object(object));
     }
 
+    for item in paths.values_mut() {
+        convert_path_item(item);
+    }
+
     json!({
         "swagger": "2.0",
         "info": {"title": "Kubernetes", "version": GIT_VERSION},
-        "paths": paths.into_iter().map(|(path, item)| (path, path_item_to_v2(item))).collect::<Map<_, _>>(),
+        "paths": paths,
         "definitions": all,
         "securityDefinitions": {
             "BearerToken": {
@@ -56,13 +60,11 @@ pub(super) fn value(custom_resources: &[(Resource, Value)]) -> Value {
     })
 }
 
-fn path_item_to_v2(item: Value) -> Value {
-    let Value::Object(item) = item else { return item };
-    let converted = item.into_iter().map(|(key, value)| {
-        let value = if key == "parameters" { parameters(value) } else { operation(value) };
-        (key, value)
-    });
-    Value::Object(converted.collect())
+fn convert_path_item(item: &mut Value) {
+    for (key, value) in item.as_object_mut().into_iter().flatten() {
+        let convert = if key == "parameters" { parameters } else { operation };
+        *value = convert(value.take());
+    }
 }
 
 fn operation(operation: Value) -> Value {

@@ -1,9 +1,8 @@
 //! What the cell of a rack shows: health, load, heat or versions.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use ratatui::text::Line;
 
+use podlab_engine::{SortedMap, SortedSet};
 use podlab_model::core::Node;
 use podlab_model::node::NodeExt;
 use podlab_model::{Kind, Meta, Resource};
@@ -64,7 +63,7 @@ pub(super) struct Readings<'a> {
     /// One for each server; `None` if it is not registered.
     pub(super) nodes: Vec<Option<&'a Node>>,
     /// The number of servers with each kernel.
-    kernels: BTreeMap<&'a str, usize>,
+    kernels: SortedMap<&'a str, usize>,
 }
 
 impl<'a> Readings<'a> {
@@ -76,7 +75,7 @@ impl<'a> Readings<'a> {
             }
         }
 
-        let mut kernels = BTreeMap::new();
+        let mut kernels = SortedMap::new();
         for server in &hall.servers {
             *kernels.entry(&*server.kernel).or_default() += 1;
         }
@@ -114,7 +113,7 @@ impl<'a> Readings<'a> {
                 (Some(rack.celsius().to_string()), meaning)
             }
             Layer::Versions => {
-                let used: BTreeSet<&str> =
+                let used: SortedSet<&str> =
                     self.hall.servers_in(rack).iter().map(|server| &*server.kernel).collect();
                 let letters = ('A'..='Z')
                     .zip(self.kernels.keys())

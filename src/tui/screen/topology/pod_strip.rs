@@ -4,6 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
+use podlab_engine::Sort;
 use podlab_model::{Kind, Meta, Pod, Resource};
 
 use crate::screen_context::ScreenContext;
@@ -42,7 +43,7 @@ pub fn draw(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
     let pods = active.object_cache.strip.get_or_init(|| {
         let own = context.objects(Kind::Pod).iter().filter(|pod| pod.namespace() != "kube-system");
         let mut pods: Vec<_> = own.filter_map(Pod::of).cloned().collect();
-        pods.sort_by_cached_key(|pod| rank(pod, status::pod_status(pod).1));
+        pods.stable_sort_by_key(|pod| rank(pod, status::pod_status(pod).1));
         pods
     });
 
