@@ -10,7 +10,7 @@ use podlab_printers::tabwriter::TableWriter;
 use podlab_session::Session;
 
 use super::args::{self, Format};
-use super::failure::Failure;
+use super::failure::{Failure, warn};
 use super::{NOT_MET, sources};
 
 /// For each command of `--after`.
@@ -19,7 +19,7 @@ const COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(300);
 /// Traces the request; the exit code says whether it arrives.
 ///
 /// # Errors
-/// When the scenario, the sender or the target cannot be used.
+/// When the scenario, the sender or the target cannot be used, or a command of `--after` fails.
 pub fn trace(args: &args::Trace, out: &mut dyn Write) -> Result<u8, Failure> {
     let refused = || {
         let text = &args.target;
@@ -33,14 +33,31 @@ pub fn trace(args: &args::Trace, out: &mut dyn Write) -> Result<u8, Failure> {
     let scenario = sources::scenario_or_sandbox(args.scenario.as_deref())?;
     let mut session = Session::open(scenario, args.seed).map_err(Failure::input)?;
     for line in &args.after {
-        let invocation = session.kubectl(line.strip_prefix("kubectl ").unwrap_or(line));
-        session.run_until_done(invocation, COMMAND_TIME_MAX);
+        run_command(&mut session, line)?;
     }
     session.run_for(args.at);
 
     let trace = session.cluster().trace_url(&source, &target).map_err(Failure::input)?;
     print(&trace, args.output, out)?;
     Ok(if trace.arrives { 0 } else { NOT_MET })
+}
+
+/// A trace after a failed command would describe a cluster that the user did not ask for.
+fn run_command(session: &mut Session, line: &str) -> Result<(), Failure> {
+    let invocation = session.kubectl(line.strip_prefix("kubectl ").unwrap_or(line));
+    session.run_until_done(invocation, COMMAND_TIME_MAX);
+
+    match session.cluster().outcome_of(invocation) {
+        Some((0, _)) => {}
+        Some((code, output)) => {
+            let output = output.trim_end();
+            let message = format!("--after {line:?} ended with exit code {code}:\n{output}");
+            return Err(Failure::input(message));
+        }
+        // That may be intended, as with a server that `exec` has started.
+        None => warn(format_args!("--after {line:?} has not ended")),
+    }
+    Ok(())
 }
 
 fn print(trace: &Trace, format: Format, out: &mut dyn Write) -> std::io::Result<()> {
@@ -70,5 +87,24 @@ fn source(text: &str, namespace: &str) -> Result<Source, Failure> {
         _ => {
             Err(Failure::input(format!("--from {text:?}: expected pod/NAME, node/NAME or outside")))
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::BAD_INPUT;
+
+    #[test]
+    fn a_command_that_fails_stops_the_trace() {
+        let words =
+            ["podlab", "trace", "--from=node/node-1", "--after=delete pod absent", "web:80"];
+        let mut out = Vec::new();
+        let mut err = Vec::new();
+        let code = crate::main(words.map(Into::into), &mut out, &mut err);
+
+        let err = String::from_utf8(err).unwrap();
+        assert!(err.contains(r#"pods "absent" not found"#), "{err}");
+        assert_eq!(code, BAD_INPUT);
+        assert!(out.is_empty());
     }
 }
