@@ -342,8 +342,9 @@ pub struct Serve {
     /// file when absent.
     #[arg(long, value_name = "PATH")]
     pub kubeconfig: Option<PathBuf>,
-    /// Where to listen; a free port on loopback when absent. Every request needs the token or
-    /// certificate of the kubeconfig.
+    /// Where to listen; a free port on loopback when absent. Whoever can reach it gets in with any
+    /// credentials that the cluster accepts, including the static tokens in a scenario's file.
+
     #[arg(long, value_name = "ADDRESS:PORT")]
     pub listen: Option<SocketAddr>,
     /// How fast time runs: 1 is real time; `max` runs as fast as requests arrive, and stands still
