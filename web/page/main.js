@@ -152,6 +152,8 @@ async function onCrash(kind, detail) {
   const hasEverAnswered = "language" in state;
   notify(text(kind), hasEverAnswered && goesOn && text(isRepeated ? "rewound" : "recovered"), hasEverAnswered && isTeacher && text("seatFails"), detail);
   if (!hasEverAnswered || (isClass && crashes.count >= REWIND_SECONDS.length)) return showProgress(null);
+  // Going on from an earlier instant replaces the stored attempt with a shorter one. The first rewind has the whole.
+  if (!isClass && hasAttempt && crashes.count === 1) keep("crashed-attempt", load(attemptKey(recoverable)));
   await startSimulation();
   // Without the saved inputs a seat gets what the server has, which may be a lesson that the teacher has sent anew.
   if (isClass && isRepeated) classroom.forgetInputs();

@@ -216,6 +216,8 @@ test("after a panic or a lack of memory the page says so and goes on from the in
     await sees("0:04");
     await crashes(panic, "as it was shortly before");
     await sees("0:03");
+    const whole = await page.evaluate(() => localStorage.getItem("podlab:crashed-attempt"));
+    assert.ok(JSON.parse(whole.trimEnd().split("\n").at(-1)).at >= 4_000_000, "the attempt is kept as it was before the rewind");
     await picture("panic");
 
     const greedy = scenario("cluster: {nodes: [{name: node, count: 5000}]}\n  settle: 1h\n  steps: [{say: Never}]");
