@@ -37,12 +37,13 @@ const REQUEST_BYTES_MAX: usize = 3 * SPLICE_BYTES_MAX;
 const NAME_CHARACTERS_MAX: usize = 30;
 /// This many bytes, sent or received, count as one more request.
 const BYTES_PER_REQUEST: usize = 8 * 1024;
-/// A failover takes two: one finds the connection broken, the next finds the loss.
+/// A failover takes two tries: one finds the connection broken, the next finds the lost rows.
 const TRIES_MAX: usize = 4;
 
+/// The rate limits of one server. They are not shared between servers.
 pub(super) struct Limits {
     seat: RateLimit<SeatId>,
-    /// A whole class may have one address.
+    /// Generous, because a whole class may share one address.
     wrong_codes: RateLimit<IpAddr>,
     all_wrong_codes: RateLimit<()>,
 }
@@ -58,10 +59,14 @@ impl Default for Limits {
 }
 
 async fn read_body(body: Body, bytes_max: usize) -> Result<axum::body::Bytes, Refusal> {
-    let bytes = tokio::time::timeout(BODY_TIME_MAX, to_bytes(body, bytes_max)).await;
-    bytes.map_err(|_| Refusal::new(408, "The request took too long to arrive."))?.map_err(|_| {
-        Refusal::new(413, format!("A request may have {} KiB at most.", bytes_max / 1024))
-    })
+    match tokio::time::timeout(BODY_TIME_MAX, to_bytes(body, bytes_max)).await {
+        Ok(Ok(bytes)) => Ok(bytes),
+        Ok(Err(_)) => {
+            let message = format!("A request may have {} KiB at most.", bytes_max / 1024);
+            Err(Refusal::new(413, message))
+        }
+        Err(_) => Err(Refusal::new(408, "The request took too long to arrive.")),
+    }
 }
 
 /// A client that is refused while it still writes sees a broken connection instead of the refusal.
@@ -92,6 +97,7 @@ fn json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("all keys are strings or numbers")
 }
 
+/// The body of an answer: the fields of a view, and beside them `stamp`.
 #[derive(Serialize)]
 struct Stamped<V> {
     #[serde(flatten)]
@@ -114,8 +120,20 @@ async fn with_retries<T, F: Future<Output = Result<T, Setback>>>(
     Err(unavailable())
 }
 
+/// Whether the client has seen a state that is not in the history of this class.
 fn has_lost(class: &Class, known: &Known) -> bool {
     known.mark.is_some_and(|mark| !class.has_passed(mark))
+}
+
+/// The name with its whitespace collapsed, if it is fit to show in the teacher's list.
+fn checked_name(given: &str) -> Result<String, Refusal> {
+    let name = given.split_whitespace().collect::<Vec<_>>().join(" ");
+    let has_valid_length = (1..=NAME_CHARACTERS_MAX).contains(&name.chars().count());
+    if !has_valid_length || name.contains(char::is_control) {
+        let message = format!("Give a name of 1 to {NAME_CHARACTERS_MAX} characters.");
+        return Err(Refusal::new(400, message));
+    }
+    Ok(name)
 }
 
 impl Server {
@@ -149,15 +167,7 @@ impl Server {
             return Err(Refusal::new(403, "This is not the code of the class."));
         }
 
-        let name = request.name.split_whitespace().collect::<Vec<_>>().join(" ");
-        if !(1..=NAME_CHARACTERS_MAX).contains(&name.chars().count())
-            || name.contains(char::is_control)
-        {
-            return Err(Refusal::new(
-                400,
-                format!("Give a name of 1 to {NAME_CHARACTERS_MAX} characters."),
-            ));
-        }
+        let name = checked_name(&request.name)?;
         if request.nonce.len() < SECRET_LENGTH {
             return Err(Refusal::new(
                 400,
@@ -171,14 +181,12 @@ impl Server {
     async fn add_seat(&self, name: &str, nonce: &str) -> Result<String, Setback> {
         let secret = random_code(SECRET_LENGTH);
         let seats_max = self.options.seats_max;
+        let joined =
+            Event::Joined { name: name.to_owned(), secret, nonce: nonce.to_owned(), seats_max };
         let mark = self.replica.class().mark();
-        self.replica
-            .commit(
-                Event::Joined { name: name.to_owned(), secret, nonce: nonce.to_owned(), seats_max },
-                mark,
-            )
-            .await?;
+        self.replica.commit(joined, mark).await?;
 
+        // If the request is a repeat, the seat exists already and has another secret.
         let class = self.replica.class();
         let seat = class.seats.values().rfind(|seat| seat.nonce == nonce).ok_or(Setback::Again)?;
         Ok(json(&JoinResponse { secret: seat.secret.clone() }))
@@ -233,6 +241,7 @@ impl Server {
         }
 
         let bytes = read_body(body, REQUEST_BYTES_MAX).await?;
+        // The request itself was charged before its body was read; this is for its size.
         self.charge(seat, bytes.len() / BYTES_PER_REQUEST)?;
         with_retries(|| self.answer_seat(secret, &bytes)).await
     }
@@ -242,13 +251,15 @@ impl Server {
         let known: Known = parse(bytes)?;
         let (is_lost, mark) = self.compare(&known).await?;
 
-        let receipt = is_lost.then(|| receipt::verified(&self.settings, secret, &known)).flatten();
+        let receipt =
+            if is_lost { receipt::verified(&self.settings, secret, &known) } else { None };
         if let Some(receipt) = receipt {
             self.replica
                 .repair(Repair::Seat { secret: secret.to_owned(), receipt: receipt.clone() })
                 .await?;
         }
 
+        // The repair may have given the seat a new number.
         let (seat, mark) = {
             let class = self.replica.class_after(mark)?;
             (class.seat_of(secret).ok_or_else(no_such_seat)?, class.mark())
@@ -256,15 +267,18 @@ impl Server {
         if !is_lost {
             self.act_or_wait(seat, mark, &mut request).await?;
         }
+        // This costs nothing, but refuses a seat that has used up its budget during the wait.
         self.charge(seat, 0)?;
 
         let stamped = {
             let class = self.replica.class_after(mark)?;
-            if let Some(have) = request.have.as_mut().filter(|_| is_lost) {
-                have.id =
-                    receipt.and_then(|receipt| class.attempt_of(seat, receipt)).unwrap_or(have.id);
+            if is_lost && let Some(have) = &mut request.have {
+                // The client gets the whole attempt, under the number that it has now.
+                let restored = receipt.and_then(|receipt| class.attempt_of(seat, receipt));
+                have.id = restored.unwrap_or(have.id);
                 have.position.bytes = 0;
             }
+
             let view = class.seat_view(seat, &request, now()).ok_or_else(no_such_seat)?;
             let mut stamp = class.stamp(request.client, &known);
             stamp.receipt = class
@@ -279,6 +293,7 @@ impl Server {
         Ok(answer)
     }
 
+    /// Commits the request's action. A request without one is a long poll, and waits for news.
     async fn act_or_wait(
         &self,
         seat: SeatId,
@@ -290,10 +305,12 @@ impl Server {
             return self.replica.commit(Event::Seat(seat, client, action), mark).await;
         }
 
+        // Not on every poll: each sign of life is a write to the database.
         let seen_at = self.replica.class().seats.get(&seat).map_or(0, |seat| seat.seen_at);
         if now() >= seen_at + POLL_TIME.as_secs() {
             self.replica.commit(Event::Seen(seat), mark).await?;
         }
+
         self.replica
             .wait(POLL_TIME, move |class| {
                 class.seat_version(seat, client) > since || !class.has_passed(mark)

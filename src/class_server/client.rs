@@ -3,7 +3,7 @@
 use std::sync::{Arc, mpsc};
 use std::time::Duration;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, bail};
 use axum::body::{Body, to_bytes};
 use axum::http::{Method, Request, Uri, header};
 use hyper_rustls::{HttpsConnector, HttpsConnectorBuilder};
@@ -39,15 +39,17 @@ pub struct Address(Uri);
 impl Address {
     /// Without a scheme it is `https`.
     pub fn parse(text: &str) -> Result<Self> {
-        let bare = text.split('#').next().unwrap_or_default().trim().trim_end_matches('/');
-        let uri = format!("{}{bare}/", if bare.contains("://") { "" } else { "https://" })
-            .parse::<Uri>()
-            .ok();
-        let is_http =
-            |uri: &Uri| matches!(uri.scheme_str(), Some("http" | "https")) && uri.query().is_none();
-        uri.filter(is_http).map(Self).with_context(|| {
-            format!("\"{bare}\" is no address; write it like https://192.168.1.5:7636")
-        })
+        let without_fragment = text.split_once('#').map_or(text, |(before, _)| before);
+        let bare = without_fragment.trim().trim_end_matches('/');
+        let scheme = if bare.contains("://") { "" } else { "https://" };
+
+        if let Ok(uri) = format!("{scheme}{bare}/").parse::<Uri>()
+            && matches!(uri.scheme_str(), Some("http" | "https"))
+            && uri.query().is_none()
+        {
+            return Ok(Self(uri));
+        }
+        bail!("\"{bare}\" is no address; write it like https://192.168.1.5:7636")
     }
 
     #[must_use]
@@ -58,32 +60,30 @@ impl Address {
     /// The fingerprint of the server's certificate, if no authority of the system vouches for it.
     /// Nothing is sent to the server.
     pub async fn unknown_fingerprint(&self) -> Result<Option<String>> {
-        let handshake = async |trust: Trust| {
-            let stream =
-                TcpStream::connect((self.host(), self.0.port_u16().unwrap_or(443))).await?;
-            let connector = TlsConnector::from(Arc::new(tls::client_config(trust)?));
-            let stream =
-                connector.connect(ServerName::try_from(self.host().to_owned())?, stream).await?;
-            anyhow::Ok(
-                stream
-                    .get_ref()
-                    .1
-                    .peer_certificates()
-                    .and_then(<[_]>::first)
-                    .map(|first| tls::fingerprint(first)),
-            )
-        };
-
         let found = async {
-            let needs_none =
-                self.0.scheme_str() == Some("http") || handshake(Trust::System).await.is_ok();
-            if needs_none { Ok(None) } else { handshake(Trust::Anybody).await }
+            let is_plain = self.0.scheme_str() == Some("http");
+            if is_plain || self.handshake(Trust::System).await.is_ok() {
+                return Ok(None);
+            }
+            self.handshake(Trust::Anybody).await
         };
         timeout(CONNECT_TIMEOUT, found)
             .await
             .map_err(Into::into)
             .flatten()
             .with_context(|| format!("cannot reach {self}"))
+    }
+
+    /// Connects with TLS, and returns the fingerprint of the server's certificate.
+    async fn handshake(&self, trust: Trust) -> Result<Option<String>> {
+        let stream = TcpStream::connect((self.host(), self.0.port_u16().unwrap_or(443))).await?;
+        let connector = TlsConnector::from(Arc::new(tls::client_config(trust)?));
+        let name = ServerName::try_from(self.host().to_owned())?;
+        let stream = connector.connect(name, stream).await?;
+
+        let (_, connection) = stream.get_ref();
+        let certificate = connection.peer_certificates().and_then(<[_]>::first);
+        Ok(certificate.map(|certificate| tls::fingerprint(certificate)))
     }
 }
 
@@ -93,6 +93,7 @@ impl std::fmt::Display for Address {
     }
 }
 
+/// An HTTP/1.1 client for one class, with a pool of connections.
 #[derive(Clone)]
 pub struct Client {
     address: Address,
@@ -140,11 +141,11 @@ impl Client {
     /// Like [`Client::request`]; a refusal is an error with the start of the server's message.
     pub async fn expect(&self, path: &str, secret: &str, body: Option<String>) -> Result<String> {
         let (status, text) = self.request(path, secret, body).await?;
-        ensure!(
-            status == 200,
-            "{}",
-            text.chars().filter(|sign| !sign.is_control()).take(200).collect::<String>()
-        );
+        if status != 200 {
+            // The text may be a whole page from a proxy, and it goes to a terminal.
+            let printable = text.chars().filter(|character| !character.is_control());
+            bail!("{}", printable.take(200).collect::<String>());
+        }
         Ok(text)
     }
 
@@ -158,9 +159,11 @@ impl Client {
             nonce,
             podlab,
         })?;
-        let answer =
-            serde_json::from_str::<JoinResponse>(&self.expect(JOIN_PATH, "", Some(request)).await?);
-        Ok(answer.with_context(|| format!("{} is no class of podlab", self.address))?.secret)
+
+        let answer = self.expect(JOIN_PATH, "", Some(request)).await?;
+        let joined: JoinResponse = serde_json::from_str(&answer)
+            .with_context(|| format!("{} is no class of podlab", self.address))?;
+        Ok(joined.secret)
     }
 
     #[must_use]
@@ -176,12 +179,13 @@ impl Client {
     }
 }
 
+/// Runs the calls of the app on a runtime, so that the app never waits for the network.
 struct HttpTransport {
     client: Client,
     runtime: Handle,
     sender: mpsc::Sender<Reply>,
     receiver: mpsc::Receiver<Reply>,
-    /// By channel.
+    /// For each channel, the earliest time at which its next call may start.
     next_start: [Instant; 2],
 }
 

@@ -46,10 +46,10 @@ impl Location {
     }
 }
 
-/// A [`Location`] with what its configuration of PostgreSQL has no place for: whom to trust.
-pub struct Target(Kind);
+/// A [`Location`], and for PostgreSQL the TLS settings that the driver's configuration cannot hold.
+pub struct Target(Endpoint);
 
-enum Kind {
+enum Endpoint {
     File(PathBuf),
     Postgres(Box<Address>),
 }
@@ -62,9 +62,10 @@ impl Target {
     /// As [`Location::parse`].
     pub fn parse(text: &str, variable: impl Fn(&str) -> Option<String>) -> Result<Self> {
         match postgres::parameters(text).context("--database")? {
-            Some(parameters) => Ok(Self(Kind::Postgres(Box::new(
-                Address::new(parameters, variable).context("--database")?,
-            )))),
+            Some(parameters) => {
+                let address = Address::new(parameters, variable).context("--database")?;
+                Ok(Self(Endpoint::Postgres(Box::new(address))))
+            }
             None => Location::parse(text).map(Self::from),
         }
     }
@@ -73,8 +74,8 @@ impl Target {
 impl From<Location> for Target {
     fn from(location: Location) -> Self {
         Self(match location {
-            Location::File(path) => Kind::File(path),
-            Location::Postgres(config) => Kind::Postgres(Box::new(Address::from(*config))),
+            Location::File(path) => Endpoint::File(path),
+            Location::Postgres(config) => Endpoint::Postgres(Box::new(Address::from(*config))),
         })
     }
 }
@@ -94,8 +95,8 @@ use Parameter::{Number, Text};
 /// A row's number and body.
 pub(super) type Row = (i64, String);
 
-/// Tells a row from one with its number in another history of the class, since a body begins with
-/// its writer.
+/// Identifies a row across histories of the class. Its number alone may be used again after a
+/// failover, but its body begins with its writer's random ID.
 #[derive(Default)]
 pub(super) struct RowHead {
     pub number: i64,
@@ -121,10 +122,10 @@ impl Database {
     /// `changed` is notified when a server has appended a row.
     pub(super) async fn connect(target: &Target, changed: Arc<Notify>) -> Result<Self> {
         match &target.0 {
-            Kind::File(path) => {
+            Endpoint::File(path) => {
                 block_in_place(|| open_sqlite(path)).with_context(|| path.display().to_string())
             }
-            Kind::Postgres(address) => {
+            Endpoint::Postgres(address) => {
                 let connected =
                     tokio::time::timeout(TIMEOUT, connect_postgres(address, changed)).await;
                 connected
@@ -151,10 +152,10 @@ impl Database {
         read: &RowHead,
         body: &str,
     ) -> Result<Option<i64>> {
-        let notify = if matches!(self.0, Backend::Postgres(_)) {
-            ", pg_notify('podlab_classes', '')::text"
-        } else {
-            ""
+        // With SQLite, other servers learn of the row only when they poll.
+        let notify = match self.0 {
+            Backend::Postgres(_) => ", pg_notify('podlab_classes', '')::text",
+            Backend::Sqlite(_) => "",
         };
         let sql = format!(
             "INSERT INTO podlab_classes SELECT class, number + 1, $4, delete_at FROM podlab_classes \
@@ -188,10 +189,10 @@ impl Database {
              WHERE class = $1 AND number >= $2 AND {} ORDER BY number",
             has_row()
         );
-        let mut rows = self
-            .query(&sql, &[Text(class), Number(read.number), Text(&read.start)])
-            .await?
-            .into_iter();
+        let parameters = [Text(class), Number(read.number), Text(&read.start)];
+        let mut rows = self.query(&sql, &parameters).await?.into_iter();
+
+        // The first row is `read` itself, without its body.
         Ok(rows.next().map(|_| rows.collect()))
     }
 
@@ -208,11 +209,8 @@ impl Database {
         let sql = format!(
             "UPDATE podlab_classes SET body = $4 WHERE class = $1 AND number = $2 AND {has_row} RETURNING number, class"
         );
-        if self
-            .query(&sql, &[Text(class), Number(read.number), Text(&read.start), Text(snapshot)])
-            .await?
-            .is_empty()
-        {
+        let parameters = [Text(class), Number(read.number), Text(&read.start), Text(snapshot)];
+        if self.query(&sql, &parameters).await?.is_empty() {
             return Ok(None);
         }
 
@@ -248,6 +246,7 @@ impl Database {
                     Text(text) => rusqlite::types::Value::Text(text.to_owned()),
                     Number(number) => number.into(),
                 });
+                // SQLite writes numbered parameters as `?1`.
                 let mut statement = connection.prepare(&sql.replace('$', "?"))?;
                 let rows = statement.query_map(rusqlite::params_from_iter(values), |row| {
                     Ok((row.get(0)?, row.get(1)?))
@@ -291,6 +290,8 @@ fn open_sqlite(path: &std::path::Path) -> Result<Backend> {
 
 async fn connect_postgres(address: &Address, changed: Arc<Notify>) -> Result<Backend> {
     let (client, mut connection) = address.config.connect(address.tls()?).await?;
+
+    // Polling drives the connection, and yields the notifications of `LISTEN`.
     http_server::spawn(Box::pin(async move {
         while let Some(Ok(_)) = poll_fn(|context| connection.poll_message(context)).await {
             changed.notify_one();

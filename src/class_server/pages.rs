@@ -10,23 +10,31 @@ use podlab_session::grade::{GoalGrade, GoalResult, Grade};
 
 use super::server::Options;
 
-/// In the order of [`Language::ALL`].
-type Words = [&'static str; 3];
-const CODE: Words = ["Code", "代碼", "代码"];
-const CERTIFICATE: Words = ["Certificate", "憑證", "证书"];
-const SEATS: Words = ["Seats", "座位", "座位"];
-const STEP: Words = ["Step", "步驟", "步骤"];
-const FINISHED: Words = ["Finished", "已完成", "已完成"];
-const PAUSED: Words = ["Paused", "已暫停", "已暂停"];
-const ENDED: Words = ["The class has ended", "課堂已結束", "课堂已结束"];
-const RESULTS: Words = ["Results", "成績", "成绩"];
+/// A caption in English, Traditional Chinese and Simplified Chinese.
+struct Words(&'static str, &'static str, &'static str);
+
+impl Words {
+    fn get(&self, language: Language) -> &'static str {
+        let Self(english, traditional, simplified) = *self;
+        [english, traditional, simplified][language as usize]
+    }
+}
+
+const CODE: Words = Words("Code", "代碼", "代码");
+const CERTIFICATE: Words = Words("Certificate", "憑證", "证书");
+const SEATS: Words = Words("Seats", "座位", "座位");
+const STEP: Words = Words("Step", "步驟", "步骤");
+const FINISHED: Words = Words("Finished", "已完成", "已完成");
+const PAUSED: Words = Words("Paused", "已暫停", "已暂停");
+const ENDED: Words = Words("The class has ended", "課堂已結束", "课堂已结束");
+const RESULTS: Words = Words("Results", "成績", "成绩");
 const COLUMNS: [Words; 6] = [
-    ["Name", "姓名", "姓名"],
-    ["Points", "分數", "分数"],
-    ["Goals, and when they were reached", "目標與達成時間", "目标与达成时间"],
-    ["Questions", "問題", "问题"],
-    ["Hints", "提示", "提示"],
-    ["Wrong answers", "錯誤做法", "错误做法"],
+    Words("Name", "姓名", "姓名"),
+    Words("Points", "分數", "分数"),
+    Words("Goals, and when they were reached", "目標與達成時間", "目标与达成时间"),
+    Words("Questions", "問題", "问题"),
+    Words("Hints", "提示", "提示"),
+    Words("Wrong answers", "錯誤做法", "错误做法"),
 ];
 
 fn escaped(text: &str) -> String {
@@ -46,12 +54,12 @@ fn page(language: Language, head: &str, class: &str, body: &str) -> String {
     )
 }
 
-/// The address that fills in the code; `None` if it is too long.
+/// A QR code for the address that fills in the class's code; `None` if that is too long.
 fn qr_code(url: &str, code: &str) -> Option<QrCode> {
     QrCode::with_error_correction_level(format!("{url}#{code}"), qrcode::EcLevel::L).ok()
 }
 
-/// For light letters on a dark terminal.
+/// The QR code as text. Its colours are swapped, for light letters on a dark terminal.
 #[must_use]
 pub fn qr_text(url: &str, code: &str) -> String {
     let dark = unicode::Dense1x2::Light;
@@ -61,13 +69,13 @@ pub fn qr_text(url: &str, code: &str) -> String {
         .unwrap_or_default()
 }
 
-/// Shows no names.
+/// The page for the wall: how to join, and how far the seats are. It shows no names.
 pub(super) fn projector(class: &Class, options: &Options, now: u64) -> String {
     let url = &options.url;
     let language = options.language;
-    let word = |words: Words| words[language as usize];
     let spec = class.lessons[class.lesson].scenario.spec();
 
+    // How many seats are at each step; the last entry counts those that have finished.
     let mut counts = vec![0_usize; spec.steps.len() + 1];
     let latest_attempts = class.seats.values().map(|seat| seat.latest());
     for attempt in latest_attempts.filter(|attempt| attempt.lesson == class.lesson) {
@@ -77,44 +85,43 @@ pub(super) fn projector(class: &Class, options: &Options, now: u64) -> String {
     }
 
     let seats = class.seats.len();
-    let bar = |(index, count): (usize, &usize)| {
-        let name = if index == spec.steps.len() {
-            word(FINISHED).to_owned()
+    let mut bars = String::new();
+    for (step, count) in counts.iter().enumerate() {
+        let name = if step == spec.steps.len() {
+            FINISHED.get(language).to_owned()
         } else {
-            format!("{} {}", word(STEP), index + 1)
+            format!("{} {}", STEP.get(language), step + 1)
         };
-        format!(
-            "<tr><th>{name}</th><td><div style=\"width:{}%\"></div></td><th>{count}</th></tr>",
-            count * 100 / seats.max(1)
-        )
-    };
-    let bars: String = counts.iter().enumerate().map(bar).collect();
+        let percent = count * 100 / seats.max(1);
+        bars += &format!(
+            "<tr><th>{name}</th><td><div style=\"width:{percent}%\"></div></td><th>{count}</th></tr>"
+        );
+    }
 
     let seconds = now.min(class.ends_at).saturating_sub(class.settings.started_at);
     let clock = format!("{}:{:02}:{:02}", seconds / 3600, seconds / 60 % 60, seconds % 60);
     let state = if now >= class.ends_at {
-        word(ENDED)
+        ENDED.get(language)
     } else if class.is_paused {
-        word(PAUSED)
+        PAUSED.get(language)
     } else {
         ""
     };
 
     let code = &class.settings.code;
     let qr = qr_code(url, code).map(|qr| qr.render::<svg::Color<'_>>().build()).unwrap_or_default();
-    let certificate = options
-        .own_fingerprint
-        .as_ref()
-        .map(|it| format!("{} {it}", word(CERTIFICATE)))
-        .unwrap_or_default();
+    let certificate = match &options.own_fingerprint {
+        Some(fingerprint) => format!("{} {fingerprint}", CERTIFICATE.get(language)),
+        None => String::new(),
+    };
 
     let body = format!(
         "<section><p>{}</p>{qr}<p>{} <strong>{code}</strong></p><small>{certificate}</small></section>\
          <section><h1>{}</h1><p><time>{clock}</time> · {} {seats} <em>{state}</em></p><table>{bars}</table></section>",
         escaped(url.trim_end_matches('/')),
-        word(CODE),
+        CODE.get(language),
         escaped(spec.title.get(language)),
-        word(SEATS),
+        SEATS.get(language),
     );
     page(language, "<meta http-equiv=\"refresh\" content=\"1\">", "projector", &body)
 }
@@ -124,10 +131,10 @@ pub(super) fn projector(class: &Class, options: &Options, now: u64) -> String {
 pub fn results(grades: &[Grade], language: Language) -> String {
     let mut grades: Vec<&Grade> = grades.iter().collect();
     grades.stable_sort_by_key(|grade| (&grade.lesson, grade.person.to_lowercase()));
-    let captions = COLUMNS.map(|words| format!("<th>{}</th>", words[language as usize])).concat();
+    let captions = COLUMNS.map(|words| format!("<th>{}</th>", words.get(language))).concat();
     let mut body = format!(
         "<h1>{}</h1><nav><a href=\"results.csv\">results.csv</a></nav>",
-        RESULTS[language as usize]
+        RESULTS.get(language)
     );
 
     for lesson in grades.chunk_by(|one, other| one.lesson == other.lesson) {
@@ -141,15 +148,6 @@ pub fn results(grades: &[Grade], language: Language) -> String {
 }
 
 fn result_row(grade: &Grade) -> String {
-    let goal = |goal: &GoalGrade| {
-        let result = match (goal.reached_seconds, goal.result) {
-            (Some(seconds), _) => format!("✔ {}:{:02}", seconds / 60, seconds % 60),
-            (None, GoalResult::Unknown) => "?".to_owned(),
-            (None, _) => "✘".to_owned(),
-        };
-        format!("<div><b>{result}</b> {}</div>", escaped(&goal.title))
-    };
-    let sum = |count: fn(&GoalGrade) -> usize| grade.goals.iter().map(count).sum::<usize>();
     let wrong: Vec<&str> =
         grade.goals.iter().flat_map(|goal| &goal.wrong_answers).map(String::as_str).collect();
 
@@ -158,12 +156,30 @@ fn result_row(grade: &Grade) -> String {
         format!("{}/{}", grade.points, grade.points_max),
         format!(
             "{}<em>{}</em>",
-            grade.goals.iter().map(goal).collect::<String>(),
+            grade.goals.iter().map(goal_line).collect::<String>(),
             escaped(&grade.remarks())
         ),
-        format!("{}/{}", sum(|goal| goal.questions_right), sum(|goal| goal.questions)),
-        sum(|goal| goal.hints).to_string(),
+        format!(
+            "{}/{}",
+            total(grade, |goal| goal.questions_right),
+            total(grade, |goal| goal.questions)
+        ),
+        total(grade, |goal| goal.hints).to_string(),
         escaped(&wrong.join(", ")),
     ];
     format!("<tr><td>{}</td></tr>\n", cells.join("</td><td>"))
+}
+
+fn goal_line(goal: &GoalGrade) -> String {
+    let result = match (goal.reached_seconds, goal.result) {
+        (Some(seconds), _) => format!("✔ {}:{:02}", seconds / 60, seconds % 60),
+        (None, GoalResult::Unknown) => "?".to_owned(),
+        (None, _) => "✘".to_owned(),
+    };
+    format!("<div><b>{result}</b> {}</div>", escaped(&goal.title))
+}
+
+/// The sum of `count` over all goals.
+fn total(grade: &Grade, count: fn(&GoalGrade) -> usize) -> usize {
+    grade.goals.iter().map(count).sum()
 }

@@ -36,6 +36,8 @@ impl<K: Ord> RateLimit<K> {
         }
 
         let used = window.used.entry(key).or_default();
-        std::mem::replace(used, used.saturating_add(cost)) < self.budget
+        let had_budget = *used < self.budget;
+        *used = used.saturating_add(cost);
+        had_budget
     }
 }

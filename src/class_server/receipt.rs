@@ -1,10 +1,10 @@
 //! Signs what a seat keeps to prove that it had joined, in case the database loses that.
 
-use podlab_engine::hex;
 use ring::hmac;
 
 use podlab_classroom::class::Settings;
 use podlab_classroom::recovery::{Known, Receipt, SignedReceipt};
+use podlab_engine::hex;
 
 use super::secret::is_same;
 
@@ -25,6 +25,6 @@ pub(super) fn verified<'k>(
     known: &'k Known,
 ) -> Option<&'k Receipt> {
     let signed = known.receipt.as_ref()?;
-    is_same(&signed.signature, &signature(settings, seat_secret, &signed.receipt))
-        .then_some(&signed.receipt)
+    let expected = signature(settings, seat_secret, &signed.receipt);
+    is_same(&signed.signature, &expected).then_some(&signed.receipt)
 }

@@ -26,6 +26,7 @@ pub type Grader = fn(&str, &str, Language) -> Grade;
 /// A seat has one replay at a time, so it cannot hold up the others.
 const REPLAYS_MAX: usize = 2;
 
+/// The replays that run on this server, and the results of earlier ones.
 pub(super) struct Replays {
     permits: Semaphore,
     grades: Mutex<SortedMap<AttemptId, Graded>>,
@@ -35,14 +36,15 @@ pub(super) struct Replays {
     checked: Mutex<SortedMap<AttemptId, Claim>>,
 }
 
-/// After a loss in the database, the same number and revision may be another seat's; hence the
-/// marks.
+/// A cached grade. After a loss in the database, the same number and revision may be another
+/// seat's; hence the mark.
 struct Graded {
     mark: Mark,
     revision: u64,
     grade: Grade,
 }
 
+/// What a seat says that it has reached, and with which inputs.
 struct Claim {
     mark: Mark,
     position: Position,
@@ -107,6 +109,8 @@ impl Server {
         Some(grade)
     }
 
+    /// If the seat claims texts that it has not got, replays its attempt in the background and
+    /// discloses what it has really earned.
     pub(super) fn check_claims(self: &Arc<Self>, id: AttemptId) {
         if self.unchecked_claim(id).is_none() || !lock(&self.replays.busy_seats).insert(id.seat) {
             return;
@@ -114,6 +118,7 @@ impl Server {
 
         let server = Arc::clone(self);
         http_server::spawn(Box::pin(async move {
+            // The seat may upload more while a replay runs.
             while let Some(claim) = server.unchecked_claim(id)
                 && server.disclose_earned(id, claim.mark).await.is_some()
             {
@@ -140,6 +145,7 @@ impl Server {
         (!is_checked).then_some(claim)
     }
 
+    /// `None` if the seat is gone or the result could not be committed.
     async fn disclose_earned(&self, id: AttemptId, mark: Mark) -> Option<()> {
         let grade = self.grade(id).await?;
         let mut mistakes = BTreeSet::new();

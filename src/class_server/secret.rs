@@ -4,9 +4,9 @@ use sha2::{Digest, Sha256};
 
 /// Without characters that look alike, and without vowels, so that no code is a word.
 const ALPHABET: &[u8] = b"23456789BCDFGHJKMNPQRSTVWXZ";
-/// 387 million codes; the limit on tries does the rest.
+/// Gives 387 million codes, too many to guess under the limit on wrong codes.
 pub const CODE_LENGTH: usize = 6;
-/// 76 bits, which needs no limit on tries.
+/// Gives 76 bits, which need no limit on tries.
 pub const SECRET_LENGTH: usize = 16;
 
 #[must_use]

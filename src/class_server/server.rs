@@ -1,11 +1,11 @@
-//! The listener, and which address leads where.
+//! The listener and its routes.
 
 use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::Body;
-use axum::http::{HeaderMap, HeaderValue, Method, Request, StatusCode, header};
+use axum::http::{HeaderMap, Method, Request, StatusCode, header};
 use axum::response::{IntoResponse, Redirect, Response};
 use hyper_util::rt::{TokioExecutor, TokioTimer};
 use hyper_util::server::conn::auto;
@@ -52,6 +52,7 @@ pub struct Options {
     pub grader: Grader,
 }
 
+/// The state that all connections share.
 pub struct Server {
     pub(super) replica: Arc<Replica>,
     pub(super) settings: Settings,
@@ -174,7 +175,7 @@ impl Server {
             ["api", "attempts", file] => {
                 self.check_teacher(secret).and_then(|()| self.attempt_file(file))
             }
-            // The file of the site says that there is no class.
+            // The static site has a file of this name that says `false`.
             ["class-mode.js"] => {
                 Ok(private("text/javascript", "export default true;\n".to_owned()))
             }
@@ -197,26 +198,24 @@ impl Server {
         Ok(private("application/jsonl", text.ok_or_else(not_found)?))
     }
 
-    /// A proxy appends the address that it has seen; those before it are the client's own words.
+    /// The client's address. A proxy appends the one that it has seen to `X-Forwarded-For`; the
+    /// client may have made up those before it.
     fn address(&self, peer: IpAddr, headers: &HeaderMap) -> IpAddr {
-        let forwarded = last_header(headers, "x-forwarded-for")
-            .rsplit(',')
-            .next()
-            .and_then(|last| last.trim().parse().ok());
-        forwarded.filter(|_| self.options.is_behind_proxy).unwrap_or(peer)
+        if !self.options.is_behind_proxy {
+            return peer;
+        }
+        let last = last_header(headers, "x-forwarded-for").rsplit(',').next();
+        last.and_then(|last| last.trim().parse().ok()).unwrap_or(peer)
     }
 }
 
+/// The last value of a header; empty if there is none, or if it is not ASCII.
 fn last_header<'h>(headers: &'h HeaderMap, name: &str) -> &'h str {
-    headers
-        .get_all(name)
-        .iter()
-        .next_back()
-        .map(HeaderValue::to_str)
-        .and_then(Result::ok)
-        .unwrap_or_default()
+    let last = headers.get_all(name).iter().next_back();
+    last.and_then(|value| value.to_str().ok()).unwrap_or("")
 }
 
+/// A response that is not cached, and whose secret address does not leak as a referrer.
 fn private(content_type: &'static str, body: String) -> Response {
     let headers = [
         (header::CONTENT_TYPE, content_type),

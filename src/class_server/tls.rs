@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use anyhow::{Context, Result};
-use podlab_engine::hex;
 use sha2::{Digest, Sha256};
 pub use tokio_rustls::TlsAcceptor;
 use tokio_rustls::rustls::client::danger::{
@@ -19,15 +18,19 @@ use tokio_rustls::rustls::{
 };
 
 use podlab_classroom::protocol::{grouped, normalized};
+use podlab_engine::hex;
 
 /// 80 bits of SHA-256: short enough to compare with the projector.
 const FINGERPRINT_DIGITS: usize = 20;
 
+/// Which certificates a client accepts.
 #[derive(Clone, Debug)]
 pub enum Trust {
     /// The authorities of the system, or those in `SSL_CERT_FILE`.
     System,
+    /// Only the certificate with this fingerprint.
     Fingerprint(String),
+    /// Any certificate: for reading a fingerprint to show to the user.
     Anybody,
 }
 
@@ -41,7 +44,8 @@ pub fn self_signed(host: &str) -> Result<String> {
 }
 
 pub(super) fn fingerprint(certificate: &[u8]) -> String {
-    grouped(&hex::encode(&Sha256::digest(certificate)).to_uppercase()[..FINGERPRINT_DIGITS])
+    let digits = hex::encode(&Sha256::digest(certificate)).to_uppercase();
+    grouped(&digits[..FINGERPRINT_DIGITS])
 }
 
 /// Takes a chain and its key in one PEM text. Also returns the fingerprint.
@@ -78,6 +82,7 @@ pub(super) fn client_config(trust: Trust) -> Result<ClientConfig> {
     Ok(builder.dangerous().with_custom_certificate_verifier(verifier).with_no_client_auth())
 }
 
+/// Pins a certificate, whoever has signed it. The server still has to prove that it has the key.
 #[derive(Debug)]
 struct FingerprintVerifier {
     expected: Option<String>,

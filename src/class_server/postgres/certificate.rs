@@ -21,11 +21,12 @@ use x509_parser::x509::X509Version;
 
 #[derive(Clone, Debug)]
 pub(super) enum Authorities {
-    /// Or those in `SSL_CERT_FILE`.
+    /// The system's authorities, or those in `SSL_CERT_FILE`.
     System,
     File(PathBuf),
 }
 
+/// How much of the server's certificate is checked, as `sslmode` decides.
 #[derive(Clone, Debug)]
 pub(super) enum Check {
     Nothing,
@@ -41,13 +42,14 @@ pub(super) struct Verifier {
 }
 
 pub(super) fn read_certificates(path: &Path) -> Result<Vec<CertificateDer<'static>>> {
-    let read = || {
-        let found: Vec<_> =
-            CertificateDer::pem_slice_iter(&std::fs::read(path)?).collect::<Result<_, _>>()?;
-        ensure!(!found.is_empty(), "there is no certificate in PEM");
-        Ok(found)
-    };
-    read().with_context(|| path.display().to_string())
+    read_pem(path).with_context(|| path.display().to_string())
+}
+
+fn read_pem(path: &Path) -> Result<Vec<CertificateDer<'static>>> {
+    let pem = std::fs::read(path)?;
+    let found: Vec<_> = CertificateDer::pem_slice_iter(&pem).collect::<Result<_, _>>()?;
+    ensure!(!found.is_empty(), "there is no certificate in PEM");
+    Ok(found)
 }
 
 fn parse<'c>(certificate: &'c CertificateDer<'_>) -> Result<X509Certificate<'c>, Error> {
@@ -94,19 +96,10 @@ impl Verifier {
             return Ok(());
         }
 
-        let unknown = || {
-            let source = match authorities {
-                Authorities::System => "the system".to_owned(),
-                Authorities::File(path) => path.display().to_string(),
-            };
-            Error::General(format!(
-                "its certificate is signed by \"{}\", which is no authority of {source}; name the provider's with sslrootcert=FILE",
-                parsed.issuer()
-            ))
-        };
         if parsed.issuer() == parsed.subject() {
-            return Err(unknown());
+            return Err(unknown_authority(&parsed, authorities));
         }
+        // rustls cannot parse older versions, and its own error would not say what to do.
         if parsed.version() != X509Version::V3 {
             let advice = "issue one with a subjectAltName, or name the certificate itself with sslrootcert=FILE";
             return Err(Error::General(format!("its certificate is of X.509 version 1; {advice}")));
@@ -122,10 +115,23 @@ impl Verifier {
             now,
             self.algorithms.all,
         ) {
-            Err(Error::InvalidCertificate(CertificateError::UnknownIssuer)) => Err(unknown()),
+            Err(Error::InvalidCertificate(CertificateError::UnknownIssuer)) => {
+                Err(unknown_authority(&parsed, authorities))
+            }
             verified => verified,
         }
     }
+}
+
+fn unknown_authority(certificate: &X509Certificate<'_>, authorities: &Authorities) -> Error {
+    let source = match authorities {
+        Authorities::System => "the system".to_owned(),
+        Authorities::File(path) => path.display().to_string(),
+    };
+    Error::General(format!(
+        "its certificate is signed by \"{}\", which is no authority of {source}; name the provider's with sslrootcert=FILE",
+        certificate.issuer()
+    ))
 }
 
 /// The common name counts only in a certificate without alternative names.
@@ -136,18 +142,22 @@ fn check_name(certificate: &CertificateDer<'_>, server: &ServerName<'_>) -> Resu
     }
 
     let host = server.to_str();
-    let is_host = |name: &str| match name.strip_prefix("*.") {
-        Some(domain) => {
-            host.split_once('.').is_some_and(|(_, own)| own.eq_ignore_ascii_case(domain))
-        }
-        None => name.eq_ignore_ascii_case(&host),
-    };
     match parsed.subject().iter_common_name().next().and_then(|name| name.as_str().ok()) {
-        Some(name) if is_host(name) => Ok(()),
+        Some(name) if matches_host(name, &host) => Ok(()),
         _ => Err(Error::General(format!(
             "its certificate is for \"{}\", not for {host}",
             parsed.subject()
         ))),
+    }
+}
+
+/// A leading `*` stands for exactly one label.
+fn matches_host(name: &str, host: &str) -> bool {
+    match name.strip_prefix("*.") {
+        Some(domain) => {
+            host.split_once('.').is_some_and(|(_, own)| own.eq_ignore_ascii_case(domain))
+        }
+        None => name.eq_ignore_ascii_case(host),
     }
 }
 

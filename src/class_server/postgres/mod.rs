@@ -35,8 +35,13 @@ const VARIABLES: [(&str, &str); 9] = [
 pub(super) struct Address {
     pub config: Config,
     check: Check,
-    /// The files of the client's certificate and of its key.
-    identity: Option<(PathBuf, PathBuf)>,
+    identity: Option<ClientIdentity>,
+}
+
+/// The files of `sslcert` and `sslkey`.
+struct ClientIdentity {
+    certificate: PathBuf,
+    key: PathBuf,
 }
 
 /// The configuration can say only that TLS is required, which is taken in the strictest sense.
@@ -54,6 +59,7 @@ impl Address {
         mut parameters: Parameters,
         variable: impl Fn(&str) -> Option<String>,
     ) -> Result<Self> {
+        // The environment only fills in what the address leaves out or empty.
         parameters.retain(|_, value| !value.is_empty());
         for (key, name) in VARIABLES {
             if let Some(value) = variable(name).filter(|value| !value.is_empty()) {
@@ -64,7 +70,9 @@ impl Address {
         let (mode, check) = take_mode(&mut parameters, default_root(variable))?;
         let identity = match (parameters.remove("sslcert"), parameters.remove("sslkey")) {
             (Some(certificate), key) => {
-                Some((PathBuf::from(&certificate), key.unwrap_or(certificate).into()))
+                // One file may hold both.
+                let key = key.unwrap_or_else(|| certificate.clone());
+                Some(ClientIdentity { certificate: certificate.into(), key: key.into() })
             }
             (None, Some(_)) => bail!("sslkey needs sslcert"),
             (None, None) => None,
@@ -92,7 +100,7 @@ impl Address {
 
         let mut config = match &self.identity {
             None => builder.with_no_client_auth(),
-            Some((certificate, key)) => {
+            Some(ClientIdentity { certificate, key }) => {
                 let chain = read_certificates(certificate).context("sslcert")?;
                 let key = PrivateKeyDer::from_pem_file(key).with_context(|| {
                     format!("sslkey: {}: no key in PEM without a password", key.display())
@@ -106,19 +114,23 @@ impl Address {
     }
 }
 
-/// Without the password.
+/// Names only the hosts, so that no message shows the password.
 impl std::fmt::Display for Address {
     fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let name = |host: &Host| match host {
-            Host::Tcp(name) => name.clone(),
-            #[cfg(unix)]
-            Host::Unix(folder) => folder.display().to_string(),
-        };
-        let hosts: Vec<String> = self.config.get_hosts().iter().map(name).collect();
+        let hosts: Vec<String> = self.config.get_hosts().iter().map(host_name).collect();
         write!(formatter, "PostgreSQL at {}", hosts.join(", "))
     }
 }
 
+fn host_name(host: &Host) -> String {
+    match host {
+        Host::Tcp(name) => name.clone(),
+        #[cfg(unix)]
+        Host::Unix(folder) => folder.display().to_string(),
+    }
+}
+
+/// The file of authorities that libpq uses without `sslrootcert`, if it exists.
 fn default_root(variable: impl Fn(&str) -> Option<String>) -> Option<PathBuf> {
     let (folder, file) = if cfg!(windows) {
         ("APPDATA", "postgresql/root.crt")
@@ -128,6 +140,7 @@ fn default_root(variable: impl Fn(&str) -> Option<String>) -> Option<PathBuf> {
     Some(Path::new(&variable(folder)?).join(file)).filter(|path| path.exists())
 }
 
+/// Removes `sslmode` and `sslrootcert`, most of whose values the driver does not know.
 fn take_mode(
     parameters: &mut Parameters,
     default_root: Option<PathBuf>,
@@ -164,7 +177,7 @@ fn config(parameters: &Parameters) -> Result<Config> {
     let mut text = String::new();
     for (key, value) in parameters {
         let (key, value) = match (key.as_str(), value.as_str()) {
-            // They ask for what is so anyway, or for what no server does any more.
+            // These ask for what the driver does anyway, or for what no server does any more.
             ("gssencmode", "disable" | "prefer")
             | ("client_encoding" | "sslcompression", _)
             | ("sslsni", "1")
@@ -181,6 +194,7 @@ fn config(parameters: &Parameters) -> Result<Config> {
             other => other,
         };
 
+        // Each pair is tried alone, so that the error can name its key without its value.
         let pair = format!("{key}='{}' ", value.replace('\\', "\\\\").replace('\'', "\\'"));
         pair.parse::<Config>().with_context(|| match key {
             "port" => "the port is no number; in a URL, write / ? @ of a password as %2F %3F %40"

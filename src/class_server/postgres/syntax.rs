@@ -9,67 +9,74 @@ use percent_encoding::percent_decode_str;
 pub(crate) type Parameters = BTreeMap<String, String>;
 
 /// A text that has one of these as a key is no file name.
-const TELLING_KEYS: [&str; 5] = ["host", "hostaddr", "dbname", "user", "service"];
+const IDENTIFYING_KEYS: [&str; 5] = ["host", "hostaddr", "dbname", "user", "service"];
 
 /// `None` if the text has neither form.
 pub(crate) fn parameters(text: &str) -> Result<Option<Parameters>> {
     // A Secret that was made from a file ends with a line feed.
     let text = text.trim();
     if let Some(("postgres" | "postgresql", rest)) = text.split_once("://") {
-        return of_url(rest).map(Some);
+        return parse_url(rest).map(Some);
     }
 
-    let has_key = |key: &&str| {
-        let after_keys = text
-            .match_indices(key)
-            .filter(|(at, _)| *at == 0 || text[..*at].ends_with(char::is_whitespace));
-        after_keys
-            .map(|(at, _)| text[at + key.len()..].trim_start())
-            .any(|rest| rest.starts_with('='))
-    };
-    TELLING_KEYS.iter().any(has_key).then(|| of_pairs(text)).transpose()
+    if IDENTIFYING_KEYS.iter().any(|key| has_key(text, key)) {
+        return parse_pairs(text).map(Some);
+    }
+    Ok(None)
+}
+
+/// Whether `key` stands in `text` as a word that is followed by `=`.
+fn has_key(text: &str, key: &str) -> bool {
+    text.match_indices(key).any(|(at, _)| {
+        let starts_word = at == 0 || text[..at].ends_with(char::is_whitespace);
+        starts_word && text[at + key.len()..].trim_start().starts_with('=')
+    })
 }
 
 /// `user:password@host:port,host:port/dbname?key=value&…`, where every part may be missing.
-fn of_url(text: &str) -> Result<Parameters> {
+fn parse_url(text: &str) -> Result<Parameters> {
     let mut found = Parameters::new();
-    let mut set = |key: &str, value: &str| {
-        let value =
-            percent_decode_str(value).decode_utf8().context("an escape in the URL is no UTF-8")?;
-        found.insert(key.to_owned(), value.into_owned());
-        anyhow::Ok(())
+    let (login, text) = match text.split_once('@') {
+        Some((login, rest)) if !ends_in_query(login) => (login, rest),
+        _ => ("", text),
     };
-
-    // An `@` among the parameters, as in `?user=ada@example`, does not end a password.
-    let is_parameter = |before: &str| {
-        before.split_once('?').is_some_and(|(start, query)| {
-            query.contains('=') && (start.contains('/') || !start.contains(':'))
-        })
-    };
-    let (login, text) =
-        text.split_once('@').filter(|(before, _)| !is_parameter(before)).unwrap_or(("", text));
     let (user, password) = login.split_once(':').unwrap_or((login, ""));
-    set("user", user)?;
-    set("password", password)?;
+    set(&mut found, "user", user)?;
+    set(&mut found, "password", password)?;
 
     let (text, query) = text.split_once('?').unwrap_or((text, ""));
     let (servers, database) = text.split_once('/').unwrap_or((text, ""));
     ensure!(!servers.contains('@'), "the URL has two @; in a name or a password, write it as %40");
     let (hosts, ports): (Vec<_>, Vec<_>) = servers.split(',').map(host_and_port).unzip();
-    set("host", &hosts.join(","))?;
-    set("port", &ports.join(","))?;
-    set("dbname", database)?;
+    set(&mut found, "host", &hosts.join(","))?;
+    set(&mut found, "port", &ports.join(","))?;
+    set(&mut found, "dbname", database)?;
 
     for pair in query.split('&').filter(|pair| !pair.is_empty()) {
         match pair.split_once('=').context("a parameter of the URL has no =")? {
             // As JDBC writes it.
-            ("ssl", "true") => set("sslmode", "require")?,
-            (key, value) => set(key, value)?,
+            ("ssl", "true") => set(&mut found, "sslmode", "require")?,
+            (key, value) => set(&mut found, key, value)?,
         }
     }
     Ok(found)
 }
 
+/// Whether the text before an `@` has reached the parameters. An `@` there, as in
+/// `?user=ada@example`, does not end a password.
+fn ends_in_query(before: &str) -> bool {
+    let Some((start, query)) = before.split_once('?') else { return false };
+    query.contains('=') && (start.contains('/') || !start.contains(':'))
+}
+
+fn set(parameters: &mut Parameters, key: &str, encoded: &str) -> Result<()> {
+    let value =
+        percent_decode_str(encoded).decode_utf8().context("an escape in the URL is no UTF-8")?;
+    parameters.insert(key.to_owned(), value.into_owned());
+    Ok(())
+}
+
+/// An IPv6 address stands in brackets.
 fn host_and_port(server: &str) -> (&str, &str) {
     match server.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
         Some((address, rest)) => (address, rest.trim_start_matches(':')),
@@ -78,7 +85,7 @@ fn host_and_port(server: &str) -> (&str, &str) {
 }
 
 /// A value may stand in single quotes, and a backslash takes the next character as it is.
-fn of_pairs(mut text: &str) -> Result<Parameters> {
+fn parse_pairs(mut text: &str) -> Result<Parameters> {
     let mut found = Parameters::new();
     while !text.is_empty() {
         let pair =

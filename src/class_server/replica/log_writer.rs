@@ -1,26 +1,25 @@
-//! This server's copy of a class: appends events to the log in batches, applies those of all
-//! servers, and wakes the requests that wait for a change.
+//! The one task that talks to the database: it appends batches, reads those of other servers,
+//! compacts the log, and notices when the database has lost rows.
 
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
-use serde::{Deserialize, Serialize};
-use tokio::sync::{Notify, mpsc, oneshot};
+use tokio::sync::{Notify, mpsc};
 use tokio::time::{sleep, timeout};
 
 use podlab_classroom::class::Class;
 use podlab_classroom::event::Event;
 use podlab_classroom::handout::ClassLesson;
 use podlab_classroom::protocol::{Order, Refusal, TeacherAction};
-use podlab_classroom::recovery::{Mark, Repair, WriterId};
+use podlab_classroom::recovery::WriterId;
 
-use super::database::{Database, Row, RowHead, Target};
-use super::secret::random_number;
-use super::{lock, now};
+use super::record::{Batch, Record, decode, encode};
+use super::{Replica, Setback, Submission, Work};
+use crate::database::{Database, Row, RowHead, Target};
+use crate::secret::random_number;
+use crate::{lock, now};
 
-/// The first line of every row; `docs/classroom.md` describes the format.
-const FORMAT: &str = "podlab.dev/class 1\n";
 const BATCH_EVENTS_MAX: usize = 500;
 /// The pause after a batch. It trades a little delay for far fewer commits.
 const BATCH_INTERVAL: Duration = Duration::from_millis(10);
@@ -30,57 +29,6 @@ const READ_INTERVAL: Duration = Duration::from_secs(1);
 /// snapshot.
 const COMPACTION_BYTES_MIN: usize = 8 << 20;
 const APPEND_TRIES_MAX: usize = 100;
-
-#[derive(Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-enum Record<C, B> {
-    Snapshot(C),
-    Batch(B),
-}
-
-#[derive(Default, Serialize, Deserialize)]
-struct Batch {
-    /// It stands first, for [`RowHead`].
-    #[serde(default)]
-    writer: Option<WriterId>,
-    at: u64,
-    /// They come before the events.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    repairs: Vec<Repair>,
-    events: Vec<Event>,
-}
-
-/// Why a submission has no result.
-pub(super) enum Setback {
-    Refused(Refusal),
-    /// The state that the submission was based on is gone, or its fate is unknown. The request has
-    /// to be handled again from the start.
-    Again,
-}
-
-impl From<Refusal> for Setback {
-    fn from(refusal: Refusal) -> Self {
-        Self::Refused(refusal)
-    }
-}
-
-enum Work {
-    /// With the state in which its numbers of seats were looked up.
-    Event(Event, Mark),
-    Repair(Repair),
-    /// Only waits until the log has been read.
-    Read,
-}
-
-type Outcome = Result<(), Setback>;
-type Submission = (Work, oneshot::Sender<Outcome>);
-type Waiter = (Box<dyn Fn(&Class) -> bool + Send>, oneshot::Sender<()>);
-
-pub struct Replica {
-    class: Mutex<Class>,
-    waiters: Mutex<Vec<Waiter>>,
-    submissions: mpsc::Sender<Submission>,
-}
 
 /// The task that talks to the database.
 pub struct LogWriter {
@@ -112,53 +60,12 @@ impl std::fmt::Display for Replaced {
 
 impl std::error::Error for Replaced {}
 
-fn encode(record: &Record<&Class, &Batch>) -> String {
-    FORMAT.to_owned() + &serde_json::to_string(record).expect("all keys are strings or numbers")
-}
-
-fn decode((number, body): &Row) -> Result<Record<Box<Class>, Batch>> {
-    let Some(json) = body.strip_prefix(FORMAT) else {
-        bail!("the class was written by a newer podlab")
-    };
-    serde_json::from_str(json).with_context(|| format!("row {number} of the class is damaged"))
-}
-
-pub(super) fn unavailable() -> Refusal {
-    Refusal::new(503, "The server cannot reach its database.")
-}
-
-impl Batch {
-    /// Returns the outcomes of the repairs, then those of the events.
-    fn apply(self, class: &mut Class) -> Vec<Result<(), Refusal>> {
-        let mut outcomes: Vec<_> =
-            self.repairs.into_iter().map(|repair| class.repair(self.at, repair)).collect();
-        outcomes.extend(self.events.into_iter().map(|event| class.apply(self.at, event)));
-        class.end_batch(self.writer);
-        outcomes
-    }
-}
-
-fn lessons_added(lessons: &[Arc<ClassLesson>], class: &Class) -> Vec<Event> {
-    lessons
-        .iter()
-        .filter(|lesson| !class.has_lesson(lesson))
-        .cloned()
-        .map(Event::LessonAdded)
-        .collect()
-}
-
-impl Replica {
-    /// Reads the class of that name, or begins it as `new`. Lessons of `new` that the stored class
-    /// lacks are added to it.
-    ///
-    /// # Errors
-    /// When the database cannot be used.
-    pub async fn open(
-        location: impl Into<Target>,
+impl LogWriter {
+    pub(super) async fn open(
+        target: Target,
         name: &str,
         new: Class,
-    ) -> Result<(Arc<Self>, LogWriter)> {
-        let target = location.into();
+    ) -> Result<(Arc<Replica>, Self)> {
         let changed = Arc::new(Notify::new());
         let mut database = Database::connect(&target, Arc::clone(&changed)).await?;
         database.delete_expired(now()).await?;
@@ -167,12 +74,12 @@ impl Replica {
 
         let lessons = new.lessons.clone();
         let (sender, submissions) = mpsc::channel(BATCH_EVENTS_MAX);
-        let replica = Arc::new(Self {
+        let replica = Arc::new(Replica {
             class: Mutex::new(new),
             waiters: Mutex::default(),
             submissions: sender,
         });
-        let mut writer = LogWriter {
+        let mut writer = Self {
             replica: Arc::clone(&replica),
             submissions,
             target,
@@ -186,6 +93,8 @@ impl Replica {
             recovery: None,
             has_unreported_loss: false,
         };
+
+        // The class may be older than this server, so what the database has replaces `new`.
         let stored = writer.load(&rows)?;
         let events = lessons_added(&lessons, &stored);
         *replica.class() = stored;
@@ -194,59 +103,6 @@ impl Replica {
         Ok((replica, writer))
     }
 
-    pub fn class(&self) -> MutexGuard<'_, Class> {
-        lock(&self.class)
-    }
-
-    /// The class, unless it has lost the state in which a request began: a seat's number may be
-    /// somebody else's then.
-    pub(super) fn class_after(&self, mark: Mark) -> Result<MutexGuard<'_, Class>, Setback> {
-        Some(self.class()).filter(|class| class.has_passed(mark)).ok_or(Setback::Again)
-    }
-
-    /// Returns once the event is committed and applied. It is committed only to a history that has
-    /// the state `mark`.
-    pub(super) async fn commit(&self, event: Event, mark: Mark) -> Outcome {
-        self.submit(Work::Event(event, mark)).await
-    }
-
-    pub(super) async fn repair(&self, repair: Repair) -> Outcome {
-        self.submit(Work::Repair(repair)).await
-    }
-
-    /// Returns once everything that other servers have acknowledged is applied.
-    pub(super) async fn catch_up(&self) -> Result<(), Refusal> {
-        let outcome = match self.submit(Work::Read).await {
-            Err(Setback::Again) => self.submit(Work::Read).await,
-            outcome => outcome,
-        };
-        outcome.map_err(|_| unavailable())
-    }
-
-    async fn submit(&self, work: Work) -> Outcome {
-        let (sender, receiver) = oneshot::channel();
-        self.submissions.send((work, sender)).await.map_err(|_| unavailable())?;
-        receiver.await.map_err(|_| unavailable())?
-    }
-
-    pub(super) async fn wait(
-        &self,
-        limit: Duration,
-        until: impl Fn(&Class) -> bool + Send + 'static,
-    ) {
-        let (sender, receiver) = oneshot::channel();
-        {
-            let class = self.class();
-            if until(&class) {
-                return;
-            }
-            lock(&self.waiters).push((Box::new(until), sender));
-        }
-        drop(timeout(limit, receiver).await);
-    }
-}
-
-impl LogWriter {
     /// Runs until the time of the class is over, and then deletes it. `report` is told when the
     /// database fails or loses rows.
     ///
@@ -261,6 +117,7 @@ impl LogWriter {
                 _ = timeout(READ_INTERVAL, self.changed.notified()) => {}
             }
 
+            // An outage is reported once, when it begins.
             let was_connected = self.database.is_some();
             match self.handle(submissions).await {
                 Ok(()) => {}
@@ -305,10 +162,7 @@ impl LogWriter {
         }
         let writers = repair_senders.into_iter().chain(event_senders);
 
-        // The log must forget a removed seat too.
-        let is_removal = |event: &Event| {
-            matches!(event, Event::Teacher(_, TeacherAction::Order { order: Order::Remove, .. }))
-        };
+        // A removed seat's name and inputs must leave the log too, which takes a compaction.
         let has_removal = batch.events.iter().any(is_removal);
 
         let was_connected = self.database.is_some();
@@ -324,7 +178,11 @@ impl LogWriter {
         };
 
         for sender in writers {
-            drop(sender.send(outcomes.next().map_or(Err(Setback::Again), |outcome| Ok(outcome?))));
+            let outcome = match outcomes.next() {
+                Some(outcome) => outcome.map_err(Setback::Refused),
+                None => Err(Setback::Again),
+            };
+            drop(sender.send(outcome));
         }
         for sender in readers {
             drop(sender.send(Ok(())));
@@ -348,6 +206,7 @@ impl LogWriter {
         Ok(())
     }
 
+    /// The caller puts the connection back after success, so that an error drops it.
     async fn take_database(&mut self) -> Result<Database> {
         if let Some(database) = self.database.take() {
             return Ok(database);
@@ -393,6 +252,8 @@ impl LogWriter {
                 // A snapshot has replaced the row, or it is lost already.
                 self.id = random_number();
             }
+
+            // Try again only if another server was faster and the batch still fits the history.
             if own_row.is_some()
                 || self.recovery.is_some()
                 || !self.replica.class().has_passed(mark)
@@ -418,7 +279,8 @@ impl LogWriter {
         let mut own_outcomes = Vec::new();
         for row in rows.iter().filter(|(_, body)| !body.is_empty()) {
             let outcomes = self.apply(&mut class, row)?;
-            if own == Some((row.0, row.1.as_str())) {
+            let (number, body) = row;
+            if own == Some((*number, body.as_str())) {
                 own_outcomes = outcomes;
             }
         }
@@ -445,16 +307,17 @@ impl LogWriter {
         Ok(outcomes)
     }
 
-    /// The class of a whole log.
+    /// Builds the class from a whole log, beginning at its first snapshot.
     fn load(&mut self, rows: &[Row]) -> Result<Class> {
         let mut class = None;
         for row in rows.iter().filter(|(_, body)| !body.is_empty()) {
             if let Some(class) = &mut class {
                 self.apply(class, row)?;
             } else if let Record::Snapshot(state) = decode(row)? {
+                let (number, body) = row;
                 class = Some(*state);
-                self.last_row = RowHead::of(row.0, &row.1);
-                self.snapshot_bytes = row.1.len();
+                self.last_row = RowHead::of(*number, body);
+                self.snapshot_bytes = body.len();
                 self.event_bytes = 0;
             }
         }
@@ -465,7 +328,7 @@ impl LogWriter {
     async fn reload(&mut self, database: &mut Database) -> Result<()> {
         let mut rows = database.rows(&self.name).await?;
         if rows.is_empty() {
-            // The copy is older than the class.
+            // The database has fallen back to a copy from before the class began.
             let blank = {
                 let class = self.replica.class();
                 Class::new(class.settings.clone(), class.lessons.clone(), class.ends_at)
@@ -482,7 +345,7 @@ impl LogWriter {
         let mut class = self.replica.class();
         ensure!(stored.settings.teacher_secret == class.settings.teacher_secret, Replaced);
 
-        // Otherwise another server has only compacted the log.
+        // If the stored class has this server's state, the log was only compacted.
         if !stored.has_passed(class.mark()) {
             let events = lessons_added(&class.lessons, &stored);
             self.recovery = Some(Batch { repairs: vec![class.skip()], events, ..Batch::default() });
@@ -492,4 +355,18 @@ impl LogWriter {
         *class = stored;
         Ok(())
     }
+}
+
+/// The events that add those of `lessons` that the class lacks.
+fn lessons_added(lessons: &[Arc<ClassLesson>], class: &Class) -> Vec<Event> {
+    lessons
+        .iter()
+        .filter(|lesson| !class.has_lesson(lesson))
+        .cloned()
+        .map(Event::LessonAdded)
+        .collect()
+}
+
+fn is_removal(event: &Event) -> bool {
+    matches!(event, Event::Teacher(_, TeacherAction::Order { order: Order::Remove, .. }))
 }

@@ -1,0 +1,130 @@
+//! This server's copy of a class: appends events to the log in batches, applies those of all
+//! servers, and wakes the requests that wait for a change.
+
+mod log_writer;
+mod record;
+
+use std::sync::{Arc, Mutex, MutexGuard};
+use std::time::Duration;
+
+use anyhow::Result;
+use tokio::sync::{mpsc, oneshot};
+use tokio::time::timeout;
+
+use podlab_classroom::class::Class;
+use podlab_classroom::event::Event;
+use podlab_classroom::protocol::Refusal;
+use podlab_classroom::recovery::{Mark, Repair};
+
+use super::database::Target;
+use super::lock;
+
+pub use log_writer::LogWriter;
+
+/// Why a submission has no result.
+pub(super) enum Setback {
+    Refused(Refusal),
+    /// The state that the submission was based on is gone, or its fate is unknown. The request has
+    /// to be handled again from the start.
+    Again,
+}
+
+impl From<Refusal> for Setback {
+    fn from(refusal: Refusal) -> Self {
+        Self::Refused(refusal)
+    }
+}
+
+enum Work {
+    /// With the state in which its seat numbers were looked up.
+    Event(Event, Mark),
+    Repair(Repair),
+    /// Only waits until the log has been read.
+    Read,
+}
+
+type Outcome = Result<(), Setback>;
+type Submission = (Work, oneshot::Sender<Outcome>);
+/// A long poll: its condition, and the sender whose drop wakes it.
+type Waiter = (Box<dyn Fn(&Class) -> bool + Send>, oneshot::Sender<()>);
+
+/// The class in memory, and the way to the [`LogWriter`] that changes it.
+pub struct Replica {
+    class: Mutex<Class>,
+    waiters: Mutex<Vec<Waiter>>,
+    submissions: mpsc::Sender<Submission>,
+}
+
+pub(super) fn unavailable() -> Refusal {
+    Refusal::new(503, "The server cannot reach its database.")
+}
+
+impl Replica {
+    /// Reads the class of that name, or begins it as `new`. Lessons of `new` that the stored class
+    /// lacks are added to it.
+    ///
+    /// # Errors
+    /// When the database cannot be used.
+    pub async fn open(
+        location: impl Into<Target>,
+        name: &str,
+        new: Class,
+    ) -> Result<(Arc<Self>, LogWriter)> {
+        LogWriter::open(location.into(), name, new).await
+    }
+
+    pub fn class(&self) -> MutexGuard<'_, Class> {
+        lock(&self.class)
+    }
+
+    /// The class, unless it has lost the state in which a request began: a seat's number may be
+    /// somebody else's then.
+    pub(super) fn class_after(&self, mark: Mark) -> Result<MutexGuard<'_, Class>, Setback> {
+        let class = self.class();
+        if class.has_passed(mark) { Ok(class) } else { Err(Setback::Again) }
+    }
+
+    /// Returns once the event is committed and applied. It is committed only to a history that has
+    /// the state `mark`.
+    pub(super) async fn commit(&self, event: Event, mark: Mark) -> Outcome {
+        self.submit(Work::Event(event, mark)).await
+    }
+
+    pub(super) async fn repair(&self, repair: Repair) -> Outcome {
+        self.submit(Work::Repair(repair)).await
+    }
+
+    /// Returns once everything that other servers have acknowledged is applied.
+    pub(super) async fn catch_up(&self) -> Result<(), Refusal> {
+        // The first try may only find that the connection is broken.
+        let outcome = match self.submit(Work::Read).await {
+            Err(Setback::Again) => self.submit(Work::Read).await,
+            outcome => outcome,
+        };
+        outcome.map_err(|_| unavailable())
+    }
+
+    async fn submit(&self, work: Work) -> Outcome {
+        let (sender, receiver) = oneshot::channel();
+        self.submissions.send((work, sender)).await.map_err(|_| unavailable())?;
+        receiver.await.map_err(|_| unavailable())?
+    }
+
+    /// Returns when `until` holds, or after `limit`.
+    pub(super) async fn wait(
+        &self,
+        limit: Duration,
+        until: impl Fn(&Class) -> bool + Send + 'static,
+    ) {
+        let (sender, receiver) = oneshot::channel();
+        {
+            // The class stays locked until the waiter is listed, so that no change is missed.
+            let class = self.class();
+            if until(&class) {
+                return;
+            }
+            lock(&self.waiters).push((Box::new(until), sender));
+        }
+        drop(timeout(limit, receiver).await);
+    }
+}

@@ -1,0 +1,57 @@
+//! The rows of the log: snapshots of the class, and batches of events.
+
+use anyhow::{Context, Result, bail};
+use serde::{Deserialize, Serialize};
+
+use podlab_classroom::class::Class;
+use podlab_classroom::event::Event;
+use podlab_classroom::protocol::Refusal;
+use podlab_classroom::recovery::{Repair, WriterId};
+
+use crate::database::Row;
+
+/// The first line of every row; `docs/classroom.md` describes the format.
+const FORMAT: &str = "podlab.dev/class 1\n";
+
+/// The body of a row. It is generic so that writing can borrow and reading can own.
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) enum Record<C, B> {
+    Snapshot(C),
+    Batch(B),
+}
+
+/// What one commit appends to the log.
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct Batch {
+    /// This field comes first, so that [`RowHead`](crate::database::RowHead) includes it.
+    #[serde(default)]
+    pub writer: Option<WriterId>,
+    pub at: u64,
+    /// They are applied before the events.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub repairs: Vec<Repair>,
+    pub events: Vec<Event>,
+}
+
+pub(super) fn encode(record: &Record<&Class, &Batch>) -> String {
+    FORMAT.to_owned() + &serde_json::to_string(record).expect("all keys are strings or numbers")
+}
+
+pub(super) fn decode((number, body): &Row) -> Result<Record<Box<Class>, Batch>> {
+    let Some(json) = body.strip_prefix(FORMAT) else {
+        bail!("the class was written by a newer podlab")
+    };
+    serde_json::from_str(json).with_context(|| format!("row {number} of the class is damaged"))
+}
+
+impl Batch {
+    /// Returns the outcomes of the repairs, then those of the events.
+    pub(super) fn apply(self, class: &mut Class) -> Vec<Result<(), Refusal>> {
+        let mut outcomes: Vec<_> =
+            self.repairs.into_iter().map(|repair| class.repair(self.at, repair)).collect();
+        outcomes.extend(self.events.into_iter().map(|event| class.apply(self.at, event)));
+        class.end_batch(self.writer);
+        outcomes
+    }
+}
