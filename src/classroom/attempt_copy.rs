@@ -41,6 +41,7 @@ pub struct AttemptCopy {
     has_dropped_input: bool,
 }
 
+/// What the client does with its copy.
 #[derive(Default)]
 enum Phase {
     #[default]
@@ -50,6 +51,7 @@ enum Phase {
     Damaged,
 }
 
+/// A replay that keeps up with a growing transcript.
 struct Follower {
     replay: Replay,
     /// How much of the transcript the replay has been given.
@@ -102,6 +104,7 @@ impl AttemptCopy {
     }
 
     fn merge(&mut self, view: AttemptView, own: &[ClientId]) {
+        // Whether the view brings inputs that another client has written.
         let is_foreign = view.delta.rest.revision != self.remote.revision
             && view.author.is_some_and(|author| !own.contains(&author));
 
@@ -194,13 +197,16 @@ impl AttemptCopy {
     }
 
     pub(super) fn upload(&self) -> Option<Upload> {
-        (self.is_writer && !(self.is_handed_in() && self.local.clock == self.remote.clock)).then(
-            || Upload {
-                number: self.id.number,
-                splice: self.remote.splice_to(&self.local.inputs, &self.local.clock),
-                status: self.status.clone(),
-            },
-        )
+        let is_up_to_date = self.is_handed_in() && self.local.clock == self.remote.clock;
+        if !self.is_writer || is_up_to_date {
+            return None;
+        }
+
+        Some(Upload {
+            number: self.id.number,
+            splice: self.remote.splice_to(&self.local.inputs, &self.local.clock),
+            status: self.status.clone(),
+        })
     }
 
     /// Records what the learner has done, and with `is_clock_due` the passing of time too. Returns
@@ -208,8 +214,8 @@ impl AttemptCopy {
     pub fn record(&mut self, session: &Session, is_clock_due: bool) -> bool {
         let Phase::Playing(recorder) = &mut self.phase else { return false };
         let status = Status::of(session.present_lesson(), self.status.instructions_done);
-        if !(recorder.has_news(session) || status != self.status || is_clock_due && self.is_latest)
-        {
+        let has_news = recorder.has_news(session) || status != self.status;
+        if !(has_news || is_clock_due && self.is_latest) {
             return false;
         }
 
@@ -225,11 +231,10 @@ impl AttemptCopy {
 
     /// The next thing that the teacher wants done to the session that is played.
     pub fn take_instruction(&mut self) -> Option<Instruction> {
-        let next = self
-            .instructions
-            .get(self.status.instructions_done)
-            .filter(|_| self.is_playing())?
-            .clone();
+        if !self.is_playing() {
+            return None;
+        }
+        let next = self.instructions.get(self.status.instructions_done)?.clone();
         self.status.instructions_done += 1;
         Some(next)
     }
@@ -250,10 +255,7 @@ impl AttemptCopy {
     }
 
     fn try_update(&mut self) -> Result<Option<Update>, String> {
-        let read = |text: &str| {
-            load_stored("lesson.yaml", text).map(Arc::new).map_err(|error| error.to_string())
-        };
-
+        // Only inputs that have passed their trial are replayed in this process.
         let verdict = match (&mut self.trial, &self.phase) {
             (Some(trial), Phase::Unopened | Phase::Following(_)) => {
                 trial.check(&self.scenario, self.seed, &self.local, self.is_writer)?
@@ -279,11 +281,11 @@ impl AttemptCopy {
         let has_new_texts = std::mem::take(&mut self.has_new_texts);
         let follower = match &mut self.phase {
             Phase::Playing(_) if has_new_texts => {
-                return Ok(Some(Update::Texts(read(&self.scenario)?)));
+                return Ok(Some(Update::Texts(read_lesson(&self.scenario)?)));
             }
             Phase::Playing(_) | Phase::Damaged => return Ok(None),
             Phase::Unopened => {
-                let replay = Attempt::new(read(&self.scenario)?, self.seed)
+                let replay = Attempt::new(read_lesson(&self.scenario)?, self.seed)
                     .replay()
                     .map_err(|error| error.to_string())?;
                 let position = Position { generation: transcript.generation, bytes: 0 };
@@ -296,7 +298,7 @@ impl AttemptCopy {
         };
 
         if has_new_texts {
-            follower.replay.set_texts(read(&self.scenario)?);
+            follower.replay.set_texts(read_lesson(&self.scenario)?);
             follower.is_shown = false;
         }
 
@@ -313,21 +315,29 @@ impl AttemptCopy {
         }
 
         let was_shown = std::mem::replace(&mut follower.is_shown, true);
-        let session = || Box::new(follower.replay.session().clone());
-        if !may_play {
-            return Ok((!was_shown).then(|| Update::Show(session())));
+        if !may_play && was_shown {
+            return Ok(None);
         }
 
-        let update = Update::Play(session());
+        let session = Box::new(follower.replay.session().clone());
+        if !may_play {
+            return Ok(Some(Update::Show(session)));
+        }
+
         self.phase = Phase::Playing(Recorder::default());
         if let Some(trial) = &mut self.trial {
             trial.stop();
         }
-        Ok(Some(update))
+        Ok(Some(Update::Play(session)))
     }
 }
 
+fn read_lesson(text: &str) -> Result<Arc<Scenario>, String> {
+    load_stored("lesson.yaml", text).map(Arc::new).map_err(|error| error.to_string())
+}
+
 impl Follower {
+    /// Gives the replay what the transcript has gained since the last call.
     fn feed(&mut self, transcript: &Transcript) -> Result<(), String> {
         if self.revision.replace(transcript.revision) != Some(transcript.revision) {
             let inputs = transcript.complete_inputs();

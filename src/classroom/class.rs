@@ -19,7 +19,7 @@ use super::transcript::Transcript;
 pub struct Settings {
     pub code: String,
     pub teacher_secret: String,
-    /// The parts of the addresses of two pages that make them secret.
+    /// The random parts of the addresses of the projector's page and of the results.
     pub projector_secret: String,
     pub results_secret: String,
     /// The server's own certificate and key, as PEM. Browsers are asked to trust it once, not after
@@ -30,7 +30,7 @@ pub struct Settings {
     pub delete_at: u64,
 }
 
-/// Fields that end in `version` say when something changed last.
+/// A field whose name ends in `version` holds the class's version at the last change of that part.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Class {
@@ -46,7 +46,7 @@ pub struct Class {
     pub ends_at: u64,
     pub lessons: Vec<Arc<ClassLesson>>,
     pub(super) lessons_version: u64,
-    /// What a new seat begins with.
+    /// The index of the lesson that a new seat begins with.
     pub lesson: usize,
     pub is_paused: bool,
     pub(super) screen: Option<SharedScreen>,
@@ -70,6 +70,7 @@ pub(super) struct Teacher {
     pub watched: Option<SeatId>,
 }
 
+/// One attendee.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Seat {
@@ -92,6 +93,7 @@ pub struct Seat {
     pub(super) writer_version: u64,
 }
 
+/// A seat's work on one lesson.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SeatAttempt {
@@ -150,10 +152,9 @@ impl Class {
     }
 
     pub fn attempt_ids(&self) -> impl Iterator<Item = AttemptId> {
-        let of_seat = |(&seat, state): (&SeatId, &Seat)| {
+        self.seats.iter().flat_map(|(&seat, state)| {
             (0..state.attempts.len()).map(move |number| AttemptId { seat, number })
-        };
-        self.seats.iter().flat_map(of_seat)
+        })
     }
 
     /// The file of an attempt. Its first line is the server's, so a seat has no say in scenario,
@@ -178,6 +179,7 @@ impl Seat {
         self.attempts.last().expect("a seat begins with an attempt")
     }
 
+    /// The one client that may upload: a teacher who has taken over, or else the seat's own.
     pub(super) fn writer(&self) -> Option<ClientId> {
         self.taken_over_by.or(self.client)
     }
@@ -185,7 +187,8 @@ impl Seat {
     /// A pause does not count as time without progress.
     pub(super) fn set_paused(&mut self, is_paused: bool, now: u64) {
         let attempt = self.attempts.last_mut().expect("a seat begins with an attempt");
-        match (std::mem::replace(&mut self.is_paused, is_paused), is_paused) {
+        let was_paused = std::mem::replace(&mut self.is_paused, is_paused);
+        match (was_paused, is_paused) {
             (false, true) => self.paused_at = now,
             (true, false) => {
                 attempt.progress_at += now.saturating_sub(self.paused_at.max(attempt.progress_at))

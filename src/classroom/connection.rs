@@ -13,6 +13,7 @@ pub enum Channel {
     Action,
 }
 
+/// A POST to the server.
 #[derive(Clone, Debug, Serialize)]
 pub struct Call {
     pub channel: Channel,
@@ -43,6 +44,7 @@ pub trait Transport {
     fn receive(&mut self) -> Option<Reply>;
 }
 
+/// What the app tells the user about the connection.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Problem {
     Offline,
@@ -65,6 +67,7 @@ pub(super) struct Connection {
     pub is_rejected: bool,
 }
 
+/// What a reply means for the client.
 pub(super) enum Outcome<V> {
     /// Without a stamp from a server that makes none.
     View(V, Option<Stamp>),
@@ -131,14 +134,15 @@ impl Connection {
         let outcome = match (status, serde_json::from_str(&body)) {
             (200, Ok(view)) => {
                 self.refusal.take_if(|(refused, _)| *refused == channel);
-                self.judge(view, serde_json::from_str(&body).ok().map(|Stamped { stamp }| stamp))
+                let stamped = serde_json::from_str::<Stamped>(&body).ok();
+                self.order_by_stamp(view, stamped.map(|stamped| stamped.stamp))
             }
             (400 | 401 | 410 | 413, _) => {
                 self.is_rejected |= status == 401;
                 self.refusal = Some((channel, body));
                 Outcome::Refused
             }
-            // Also the pages of proxies and of hotel networks.
+            // That includes a 200 that is no view, such as the login page of a hotel network.
             _ => Outcome::Failed,
         };
 
@@ -147,7 +151,8 @@ impl Connection {
         Some((channel, outcome))
     }
 
-    fn judge<V>(&mut self, view: V, stamp: Option<Stamp>) -> Outcome<V> {
+    /// Compares a view with the last one that the client has taken.
+    fn order_by_stamp<V>(&mut self, view: V, stamp: Option<Stamp>) -> Outcome<V> {
         let Some(stamp) = stamp else { return Outcome::View(view, None) };
         if !stamp.has_fallen_back && self.known.mark.is_some_and(|mark| !stamp.follows(mark)) {
             return Outcome::Overtaken;
@@ -168,7 +173,10 @@ impl Connection {
     }
 
     pub(super) fn problem(&self) -> Option<Problem> {
-        let refused = self.refusal.as_ref().map(|(_, message)| Problem::Refused(message.clone()));
-        (self.failures > QUIET_FAILURES_MAX).then_some(Problem::Offline).or(refused)
+        if self.failures > QUIET_FAILURES_MAX {
+            return Some(Problem::Offline);
+        }
+        let (_, message) = self.refusal.as_ref()?;
+        Some(Problem::Refused(message.clone()))
     }
 }

@@ -93,6 +93,7 @@ impl Class {
         if now < self.ends_at { Ok(()) } else { Err(Refusal::new(410, "The class has ended.")) }
     }
 
+    /// For a change that the teacher has to hear of, but not the writer that has made it.
     fn changed_seat(&mut self, id: SeatId) -> Result<&mut Seat, Refusal> {
         let seat = self.seats.get_mut(&id).ok_or_else(no_such_seat)?;
         seat.version = self.version;
@@ -124,6 +125,7 @@ impl Class {
 
     pub(super) fn add_seat(&mut self, mut seat: Seat, lesson: usize) -> SeatId {
         let id = self.seat_numbers() + 1;
+        // The teacher tells seats apart by name.
         while self.seats.values().any(|other| other.name == seat.name) {
             seat.name = format!("{} {id}", seat.name);
         }
@@ -151,6 +153,7 @@ impl Class {
             }
             SeatAction::Hand(is_up) => {
                 let seat = self.notified_seat(id)?;
+                // A hand that is up already keeps its place in the queue.
                 seat.hand_since = is_up.then(|| seat.hand_since.unwrap_or(now));
             }
             SeatAction::Upload(upload) => self.upload(now, id, client, upload)?,
@@ -184,6 +187,7 @@ impl Class {
             ));
         }
 
+        // A splice for another revision is a repeat, or comes too late.
         let is_writer = seat.writer() == Some(client);
         let attempt = &mut seat.attempts[number];
         if !is_writer || !attempt.transcript.apply(splice) {
@@ -199,13 +203,10 @@ impl Class {
         status.answers.retain(|step, _| *step < spec.steps.len());
         status.mistakes.retain(|index| *index < spec.wrong.len());
 
+        // What was disclosed stays so after a rewind, and the first answer counts.
         for (step, count) in &status.hints {
-            attempt
-                .disclosed
-                .hints
-                .entry(*step)
-                .and_modify(|most| *most = *count.max(most))
-                .or_insert(*count);
+            let most = attempt.disclosed.hints.entry(*step).or_default();
+            *most = (*most).max(*count);
         }
         for (step, option) in &status.answers {
             attempt.disclosed.answers.entry(*step).or_insert(*option);
@@ -228,9 +229,12 @@ impl Class {
     ) -> Result<(), Refusal> {
         let teacher = self.teachers.entry(client).or_default();
         match action {
+            // The order was sent again because its answer was lost.
             TeacherAction::Order { serial, .. } if serial <= teacher.last_serial => {}
             TeacherAction::Order { serial, seats, order } => {
                 teacher.last_serial = serial;
+
+                // An order to all seats also holds for those who join later.
                 match (&order, &seats) {
                     (Order::Lesson(lesson), _) if *lesson >= self.lessons.len() => {
                         return Err(Refusal::new(400, "The programme has no such lesson."));

@@ -62,6 +62,7 @@ impl ClassLesson {
         }
 
         for (index, wrong) in items(spec, "wrong").enumerate() {
+            // Even the name would give the wrong answer away.
             wrong["name"] = json!(index.to_string());
             wrong["run"] = json!([]);
             if !disclosed.mistakes.contains(&index) {
@@ -79,6 +80,7 @@ impl ClassLesson {
 
 fn withhold_in_step(step: &mut Value, index: usize, disclosed: &Disclosed) {
     for hint in items(step, "hints").skip(disclosed.hints.get(&index).copied().unwrap_or(0)) {
+        // A hint with a condition keeps that, since the seat evaluates it.
         if hint.get("when").is_some() {
             withhold(hint, "say");
             withhold(hint, "otherwise");
@@ -95,7 +97,9 @@ fn withhold_in_step(step: &mut Value, index: usize, disclosed: &Disclosed) {
         step["predict"]["because"] = placeholder();
     }
 
-    if let Some(task) = step.get_mut("task").filter(|task| task.is_object() && !disclosed.debrief) {
+    if !disclosed.debrief
+        && let Some(task) = step.get_mut("task").filter(|task| task.is_object())
+    {
         withhold(task, "explanation");
         task["review"] = json!([]);
     }

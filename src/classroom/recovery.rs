@@ -105,8 +105,12 @@ pub enum Repair {
 }
 
 impl Mark {
+    /// Whether a history with these writers, at this version, contains the state.
     fn is_in(self, writers: &Writers, version: u64) -> bool {
-        let last = self.writer.map_or(Some(version), |writer| writers.get(&writer).copied());
+        let last = match self.writer {
+            Some(writer) => writers.get(&writer).copied(),
+            None => Some(version),
+        };
         last.is_some_and(|last| last >= self.version)
     }
 }
@@ -137,10 +141,12 @@ impl Class {
         mark.is_in(&self.writers, self.version)
     }
 
-    /// Follows the events of each batch.
+    /// Notes who wrote the batch that has just been applied.
     pub fn end_batch(&mut self, writer: Option<WriterId>) {
         self.writer = writer;
-        self.writers.extend(writer.map(|writer| (writer, self.version)));
+        if let Some(writer) = writer {
+            self.writers.insert(writer, self.version);
+        }
     }
 
     /// For the answer to a request of `client`.
@@ -176,7 +182,7 @@ impl Class {
         self.removed_secrets.contains(&scenario_hash(secret))
     }
 
-    /// What keeps the numbers of this state from being used again, once it is lost.
+    /// The repair that keeps the numbers of this state from being used again, once it is lost.
     #[must_use]
     pub fn skip(&self) -> Repair {
         Repair::Skip { version: self.version, seat_numbers: self.seat_numbers() }
@@ -188,20 +194,23 @@ impl Class {
         let attempts = &self.seats.get(&id)?.attempts;
         let lesson = self.lesson_of(receipt)?;
 
-        let restored = attempts
-            .iter()
-            .rposition(|it| it.lesson == lesson && it.restores == Some(receipt.attempt));
-        let kept =
-            attempts.get(receipt.attempt).filter(|it| it.lesson == lesson).map(|_| receipt.attempt);
-        Some(AttemptId { seat: id, number: restored.or(kept)? })
+        let restored = attempts.iter().rposition(|attempt| {
+            attempt.lesson == lesson && attempt.restores == Some(receipt.attempt)
+        });
+        let has_survived =
+            attempts.get(receipt.attempt).is_some_and(|attempt| attempt.lesson == lesson);
+        let number = restored.or(has_survived.then_some(receipt.attempt))?;
+        Some(AttemptId { seat: id, number })
     }
 
     /// Lessons that were added to the programme may have come back in another order.
     fn lesson_of(&self, receipt: &Receipt) -> Option<usize> {
-        let has_name = |index: &usize| {
-            self.lessons.get(*index).is_some_and(|it| it.scenario.name() == receipt.lesson_name)
-        };
-        std::iter::once(receipt.lesson).chain(0..self.lessons.len()).find(has_name)
+        let mut candidates = std::iter::once(receipt.lesson).chain(0..self.lessons.len());
+        candidates.find(|index| {
+            self.lessons
+                .get(*index)
+                .is_some_and(|lesson| lesson.scenario.name() == receipt.lesson_name)
+        })
     }
 
     /// # Errors
@@ -219,6 +228,7 @@ impl Class {
     fn skip_to(&mut self, lost_version: u64, seat_numbers: usize) {
         self.version = self.version.max(lost_version + 1);
 
+        // Listing them as removed uses their numbers up, and takes them off the teacher's list.
         let lost_seats = self.seat_numbers() + 1..=seat_numbers;
         self.removed.extend(lost_seats.map(|id| (id, self.version)));
 

@@ -11,6 +11,7 @@ use super::trial::StartTrialProcess;
 
 const SAVED_VERSION: u32 = 1;
 
+/// Decides what a seat sends, and merges the server's answers. It never waits.
 pub struct SeatClient {
     connection: Connection,
     /// The present id first; until its claim is confirmed, also those of earlier starts on this
@@ -133,6 +134,7 @@ impl SeatClient {
         while let Some((_, outcome)) = self.connection.receive::<SeatView>() {
             has_news = true;
             match outcome {
+                // Without a stamp, only the version tells whether the view has been overtaken.
                 Outcome::View(view, stamp) if stamp.is_some() || view.version >= self.version => {
                     self.merge(view, stamp.and_then(|stamp| stamp.receipt));
                 }
@@ -162,6 +164,7 @@ impl SeatClient {
             self.wants_claim = false;
             self.ids.truncate(1);
         }
+        // A hand is sent until the server shows it.
         self.wanted_hand.take_if(|is_up| *is_up == view.seat.is_hand_up);
         self.version = view.version;
         self.state = view.seat;
@@ -187,8 +190,10 @@ impl SeatClient {
     }
 
     pub fn send(&mut self) {
-        let upload =
-            self.attempt.as_ref().and_then(AttemptCopy::upload).filter(|_| !self.state.has_ended);
+        let mut upload = self.attempt.as_ref().and_then(AttemptCopy::upload);
+        if self.state.has_ended {
+            upload = None;
+        }
         let is_refused = matches!(self.problem(), Some(Problem::Refused(_)));
         // An attempt that was superseded is kept only until its last inputs are uploaded.
         self.attempt.take_if(|attempt| !attempt.is_latest && (upload.is_none() || is_refused));
@@ -200,11 +205,16 @@ impl SeatClient {
             self.connection.send(Channel::Poll, &request);
         }
 
-        let action = self
-            .wants_claim
-            .then_some(SeatAction::Claim)
-            .or(self.wanted_hand.map(SeatAction::Hand));
-        let action = action.or(upload.filter(|_| self.attempt.is_some()).map(SeatAction::Upload));
+        // The claim goes first, since the server ignores uploads from a client without it.
+        let action = if self.wants_claim {
+            Some(SeatAction::Claim)
+        } else if let Some(is_up) = self.wanted_hand {
+            Some(SeatAction::Hand(is_up))
+        } else if self.attempt.is_some() {
+            upload.map(SeatAction::Upload)
+        } else {
+            None
+        };
         if self.connection.is_free(Channel::Action) && (action.is_some() || self.attempt.is_none())
         {
             self.connection.send(Channel::Action, &Request { action, ..request });

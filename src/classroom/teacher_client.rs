@@ -25,6 +25,7 @@ const STUCK_SECONDS_MIN: u64 = 180;
 /// Stands for a watched seat that has not come back yet after a loss. Seats are numbered from 1.
 const ABSENT_SEAT: SeatId = 0;
 
+/// Queues what the teacher does, and merges the server's answers. It never waits.
 pub struct TeacherClient {
     connection: Connection,
     id: ClientId,
@@ -33,7 +34,7 @@ pub struct TeacherClient {
     /// The first is sent until the server has answered.
     queue: VecDeque<TeacherAction>,
     watched: Option<SeatId>,
-    /// What may have to be sent again after a loss.
+    /// The orders so far, which may have to be sent again after a loss.
     orders: Vec<SentOrder>,
     last_show: Option<TeacherAction>,
     /// What is to be sent when the seat with this secret has come back.
@@ -114,11 +115,13 @@ impl TeacherClient {
     }
 
     pub fn order(&mut self, seats: Option<Vec<SeatId>>, order: Order) {
+        // The order may end the teacher's turn at a seat, so the inputs go first.
         self.queue_upload();
         self.serial += 1;
 
-        let secret = |id: &SeatId| Some(self.seats.get(id)?.secret.clone());
-        let secrets = seats.as_ref().map(|seats| seats.iter().filter_map(secret).collect());
+        let secrets = seats.as_ref().map(|ids| {
+            ids.iter().filter_map(|id| Some(self.seats.get(id)?.secret.clone())).collect()
+        });
         self.orders.push(SentOrder { serial: self.serial, secrets, order: order.clone() });
 
         self.queue.push_back(TeacherAction::Order { serial: self.serial, seats, order });
@@ -147,11 +150,11 @@ impl TeacherClient {
     }
 
     fn queue_upload(&mut self) {
-        let upload = self
-            .attempt
-            .as_ref()
-            .and_then(|attempt| Some(TeacherAction::Upload(attempt.id.seat, attempt.upload()?)));
-        self.queue.extend(upload);
+        if let Some(attempt) = &self.attempt
+            && let Some(upload) = attempt.upload()
+        {
+            self.queue.push_back(TeacherAction::Upload(attempt.id.seat, upload));
+        }
     }
 
     /// Takes the server's answers; returns whether there was one.
@@ -181,6 +184,7 @@ impl TeacherClient {
         has_news
     }
 
+    /// Takes the first action off the queue, now that the server has answered it.
     fn acknowledge(&mut self) {
         if let Some(TeacherAction::Order { serial, seats: None, order: Order::Lesson(lesson) }) =
             self.queue.pop_front()
@@ -211,9 +215,9 @@ impl TeacherClient {
         for SentOrder { serial, secrets, order } in lost {
             let is_unsent = unsent
                 .iter()
-                .any(|it| matches!(it, TeacherAction::Order { serial: own, .. } if *own == serial));
-            // Seats have followed the others already, and would be broken, set back or begin anew a
-            // second time.
+                .any(|action| matches!(action, TeacherAction::Order { serial: own, .. } if *own == serial));
+            // Seats may have carried the other orders out already. Repeating those would inject a
+            // fault, rewind or restart a second time.
             let may_repeat = matches!(order, Order::Message(_) | Order::Pause(_) | Order::Remove);
             match secrets {
                 _ if !is_unsent && !may_repeat => {}
@@ -234,6 +238,7 @@ impl TeacherClient {
         self.queue.extend(unsent.into_iter().filter(|action| matches!(action, TeacherAction::End)));
     }
 
+    /// Sends what has waited for a seat that has now come back.
     fn release_held(&mut self) {
         for (secret, held) in std::mem::take(&mut self.held) {
             match (self.seat_of(&secret), held) {
@@ -251,6 +256,7 @@ impl TeacherClient {
     fn merge(&mut self, view: TeacherView) {
         self.version = view.version;
         self.class = view.class;
+        // The programme only grows, so the same length means the same lessons.
         if let Some(texts) = view.lessons.filter(|texts| texts.len() != self.lessons.len()) {
             self.lessons = texts
                 .iter()
@@ -269,6 +275,7 @@ impl TeacherClient {
         {
             AttemptCopy::receive(&mut self.attempt, attempt, &[self.id]);
         }
+        // The seat has begun another lesson; watching it anew brings that attempt.
         if self.attempt.as_ref().is_some_and(|attempt| !attempt.is_latest) {
             self.watch(self.watched);
         }

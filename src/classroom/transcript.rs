@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 /// A longer difference is sent in pieces.
 pub const SPLICE_BYTES_MAX: usize = 128 * 1024;
 
+/// The lines of an attempt after its header.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Transcript {
     /// Counts all changes.
@@ -17,6 +18,7 @@ pub struct Transcript {
     pub clock: String,
 }
 
+/// How much of a transcript a client has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Position {
     pub generation: u64,
@@ -74,12 +76,17 @@ impl Transcript {
         Position { generation: self.generation, bytes: self.inputs.len() }
     }
 
+    /// What a client at `have` lacks; everything if inputs were removed since.
     #[must_use]
     pub fn delta(&self, have: Option<Position>) -> Delta {
-        let is_prefix = |have: &Position| {
-            have.generation == self.generation && self.inputs.is_char_boundary(have.bytes)
+        let keep = match have {
+            Some(Position { generation, bytes })
+                if generation == self.generation && self.inputs.is_char_boundary(bytes) =>
+            {
+                bytes
+            }
+            _ => 0,
         };
-        let keep = have.filter(is_prefix).map_or(0, |have| have.bytes);
         Delta {
             keep,
             rest: Self {

@@ -56,6 +56,7 @@ impl TrialReplay {
         let inputs = job.transcript.complete_inputs();
         let clock = &job.transcript.clock;
 
+        // If the inputs only continue those of the last job, so does the replay.
         let continued = self.0.take().and_then(|(mut replay, before)| {
             let new_inputs = inputs.strip_prefix(before.complete_inputs())?;
             replay.extend(&format!("{new_inputs}{clock}")).ok().map(|()| replay)
@@ -73,11 +74,10 @@ impl TrialReplay {
         };
         while replay.advance() {}
 
-        replay.session().clone().run_for(if job.will_be_played {
-            PLAYED_TIME_AHEAD
-        } else {
-            TIME_AHEAD
-        });
+        // On a copy, so that the next job can go on from the last input.
+        let time_ahead = if job.will_be_played { PLAYED_TIME_AHEAD } else { TIME_AHEAD };
+        replay.session().clone().run_for(time_ahead);
+
         self.0 = Some((replay, job.transcript));
         Ok(())
     }
@@ -91,6 +91,7 @@ pub(super) struct Trial {
     passed: Option<Run>,
 }
 
+/// A job that runs or has run.
 struct Run {
     transcript: Transcript,
     will_be_played: bool,
@@ -118,6 +119,7 @@ impl Run {
     }
 }
 
+/// How much of an attempt is safe to replay in the app.
 pub(super) enum Verdict<'t> {
     /// Nothing that the attempt still begins with has passed.
     Pending,

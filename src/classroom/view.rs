@@ -10,10 +10,13 @@ impl Class {
     /// The version at which the view of a seat's client changed last.
     #[must_use]
     pub fn seat_version(&self, id: SeatId, client: ClientId) -> u64 {
-        let own = |seat: &Seat| {
-            if seat.writer() == Some(client) { seat.writer_version } else { seat.version }
+        let own_version = match self.seats.get(&id) {
+            Some(seat) if seat.writer() == Some(client) => seat.writer_version,
+            Some(seat) => seat.version,
+            // The seat was removed, which its client has to hear of at once.
+            None => self.version,
         };
-        self.seats.get(&id).map_or(self.version, own).max(self.broadcast_version)
+        own_version.max(self.broadcast_version)
     }
 
     #[must_use]
@@ -48,7 +51,8 @@ impl Class {
         let changed = self.seats.iter().filter(|(_, seat)| seat.version > request.since);
         let removed = self.removed.iter().filter(|(_, version)| *version > request.since);
         let watched = self.teachers.get(&request.client).and_then(|teacher| teacher.watched);
-        let texts = || self.lessons.iter().map(|lesson| lesson.scenario.text.to_string()).collect();
+        let lessons = (self.lessons_version > request.since)
+            .then(|| self.lessons.iter().map(|lesson| lesson.scenario.text.to_string()).collect());
         let code = self.settings.code.clone();
 
         TeacherView {
@@ -61,7 +65,7 @@ impl Class {
                 is_paused: self.is_paused,
                 is_screen_shared: self.screen.is_some(),
             },
-            lessons: (self.lessons_version > request.since).then(texts),
+            lessons,
             seats: changed
                 .map(|(id, seat)| (*id, Some(row(seat))))
                 .chain(removed.map(|(id, _)| (*id, None)))
@@ -78,6 +82,7 @@ impl Class {
         let have = have.filter(|have| have.id.seat == seat_id && have.id.number <= latest);
         let number = have.map_or(latest, |have| have.id.number);
         let attempt = &seat.attempts[number];
+        // The handout changes whenever more is disclosed.
         let has_scenario = have.is_some_and(|have| have.disclosed == attempt.disclosed);
 
         Some(AttemptView {
