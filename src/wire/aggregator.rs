@@ -23,6 +23,7 @@ use podlab_model::apiregistration::APIService;
 use podlab_model::metrics;
 
 use super::discovery::Catalog;
+use super::handler::session_gone;
 use super::path::ResourcePath;
 use super::proxy::{self, Backend};
 use super::session_channel::SessionSender;
@@ -40,14 +41,18 @@ pub(super) struct RemoteApi {
     backend: Option<Backend>,
 }
 
-pub(super) async fn remote_apis(sender: &SessionSender) -> Vec<RemoteApi> {
-    let all = |cluster: &Cluster| {
-        cluster.all::<APIService>().iter().filter_map(|it| RemoteApi::new(it, cluster)).collect()
-    };
-    sender.read(move |session| all(session.cluster())).await.unwrap_or_default()
+/// The APIs that APIServices have registered; `None` if the session has ended.
+pub(super) async fn remote_apis(sender: &SessionSender) -> Option<Vec<RemoteApi>> {
+    sender.read(|session| RemoteApi::all(session.cluster())).await
 }
 
 impl RemoteApi {
+    fn all(cluster: &Cluster) -> Vec<Self> {
+        let services = cluster.all::<APIService>();
+        services.iter().filter_map(|service| Self::new(service, cluster)).collect()
+    }
+
+    /// `None` for an API that the cluster serves itself.
     fn new(service: &APIService, cluster: &Cluster) -> Option<Self> {
         let spec = service.spec.as_ref()?;
         let group = spec.group.clone()?;
@@ -97,10 +102,8 @@ impl RemoteApi {
             !name.starts_with("x-remote-") && !name.starts_with("impersonate-")
         });
 
-        Ok(proxy::response(
-            self.send(sender, request, REQUEST_TIMEOUT).await.ok_or_else(unavailable)?,
-            "",
-        ))
+        let response = self.send(sender, request, REQUEST_TIMEOUT).await.ok_or_else(unavailable)?;
+        Ok(proxy::response(response, ""))
     }
 
     async fn send(
@@ -109,7 +112,8 @@ impl RemoteApi {
         request: ForwardedRequest,
         limit: Duration,
     ) -> Option<HttpResponse> {
-        match timeout(limit, proxy::send(sender, self.backend.as_ref()?, request)).await.ok()?? {
+        let backend = self.backend.as_ref()?;
+        match timeout(limit, proxy::send(sender, backend, request)).await.ok()?? {
             ForwardOutcome::Response(response) => Some(response),
             _ => None,
         }
@@ -130,10 +134,13 @@ impl RemoteApi {
             body: Vec::new(),
         };
 
-        let response =
-            self.send(sender, request, DISCOVERY_TIMEOUT).await.filter(|it| it.status == 200)?;
-        let list: Value = serde_json::from_slice(&response.body).unwrap_or_default();
-        Some(list["resources"].as_array().cloned().unwrap_or_default())
+        let response = self.send(sender, request, DISCOVERY_TIMEOUT).await?;
+        if response.status != 200 {
+            return None;
+        }
+        let list = serde_json::from_slice::<Value>(&response.body).ok();
+        let resources = list.as_ref().and_then(|list| list["resources"].as_array());
+        Some(resources.cloned().unwrap_or_default())
     }
 
     /// Its entry in aggregated discovery.
@@ -141,12 +148,21 @@ impl RemoteApi {
         let Some(resources) = self.resources(sender).await else {
             return json!({"version": self.version, "freshness": "Stale"});
         };
-        let convert = |it: &Value| {
-            json!({"resource": it["name"], "singularResource": it["singularName"], "shortNames": it["shortNames"],
-                "responseKind": {"group": self.group, "version": self.version, "kind": it["kind"]},
-                "scope": if it["namespaced"] == true { "Namespaced" } else { "Cluster" }, "verbs": it["verbs"]})
-        };
-        json!({"version": self.version, "resources": Value::from_iter(resources.iter().map(convert)), "freshness": "Current"})
+        let resources: Value =
+            resources.iter().map(|resource| self.resource_discovery(resource)).collect();
+        json!({"version": self.version, "resources": resources, "freshness": "Current"})
+    }
+
+    /// Converts an `APIResource` to the form of aggregated discovery.
+    fn resource_discovery(&self, resource: &Value) -> Value {
+        json!({
+            "resource": resource["name"],
+            "singularResource": resource["singularName"],
+            "shortNames": resource["shortNames"],
+            "responseKind": {"group": self.group, "version": self.version, "kind": resource["kind"]},
+            "scope": if resource["namespaced"] == true { "Namespaced" } else { "Cluster" },
+            "verbs": resource["verbs"],
+        })
     }
 }
 
@@ -157,7 +173,7 @@ pub(super) async fn discovery(
     path: &str,
     local: Option<&[u8]>,
 ) -> Result<Option<Value>, Box<Status>> {
-    let mut apis = remote_apis(sender).await;
+    let mut apis = remote_apis(sender).await.ok_or_else(session_gone)?;
     apis.stable_sort_by(|one, other| one.group.cmp(&other.group));
     let groups: Vec<&[RemoteApi]> = apis.chunk_by(|one, other| one.group == other.group).collect();
     let parts: Vec<&str> = path.trim_matches('/').split('/').collect();
@@ -174,15 +190,18 @@ pub(super) async fn discovery(
             groups.into_iter().find(|group| group[0].group == *name).map(api_group)
         }
         (["apis", group, version], None) => {
-            let Some(api) = apis.iter().find(|it| it.group == *group && it.version == *version)
+            let Some(api) = apis.iter().find(|api| api.group == *group && api.version == *version)
             else {
                 return Ok(None);
             };
             let name = api.api_version();
             let resources = api.resources(sender).await.ok_or_else(unavailable)?;
-            Some(
-                json!({"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": name, "resources": resources}),
-            )
+            Some(json!({
+                "kind": "APIResourceList",
+                "apiVersion": "v1",
+                "groupVersion": name,
+                "resources": resources,
+            }))
         }
         _ => None,
     })
@@ -201,9 +220,15 @@ async fn add_group(list: &mut Value, group: &[RemoteApi], sender: &SessionSender
 fn api_group(group: &[RemoteApi]) -> Value {
     let versions: Vec<_> = group
         .iter()
-        .map(|it| json!({"groupVersion": it.api_version(), "version": it.version}))
+        .map(|api| json!({"groupVersion": api.api_version(), "version": api.version}))
         .collect();
-    json!({"kind": "APIGroup", "apiVersion": "v1", "name": group[0].group, "versions": versions, "preferredVersion": versions[0]})
+    json!({
+        "kind": "APIGroup",
+        "apiVersion": "v1",
+        "name": group[0].group,
+        "versions": versions,
+        "preferredVersion": versions[0],
+    })
 }
 
 fn unavailable() -> Box<Status> {

@@ -46,6 +46,8 @@ impl Authority {
         let [from, until] = validity
             .map(|at| der(UTC_TIME, &[at.strftime("%y%m%d%H%M%SZ").to_string().as_bytes()]));
 
+        // The `TBSCertificate`: version, serial number, algorithm, issuer, validity, subject, key
+        // and extensions.
         let content = der(
             SEQUENCE,
             &[
@@ -60,6 +62,7 @@ impl Authority {
             ],
         );
 
+        // A bit string begins with the number of its unused bits.
         let signature = der(BIT_STRING, &[&[0], &self.0.key().sign(&content)?]);
         let certificate = der(SEQUENCE, &[&content, ECDSA_WITH_SHA256, &signature]);
 
@@ -69,6 +72,7 @@ impl Authority {
     }
 }
 
+/// One DER value, whose content is `parts` in a row.
 fn der(tag: u8, parts: &[&[u8]]) -> Vec<u8> {
     let content = parts.concat();
     let length: Vec<u8> =

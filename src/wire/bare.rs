@@ -11,8 +11,12 @@ use podlab_cluster::{Addon, ClusterSpec, KubeletConfiguration, NodePool};
 use podlab_model::yaml;
 use podlab_scenario::{LoadError, Scenario, decode, load};
 
-/// A cluster file: `nodes: [{name: node, count: 2, cpu: "4", memory: 8Gi, pods: 110, labels: {zone:
-/// a}, taints: [k=v:NoSchedule]}]`.
+/// A cluster file:
+///
+/// ```yaml
+/// nodes:
+/// - {name: node, count: 2, cpu: "4", memory: 8Gi, labels: {zone: a}, taints: [k=v:NoSchedule]}
+/// ```
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ClusterFile {
@@ -91,6 +95,7 @@ impl NodeLine {
         let given = [("cpu", &self.cpu), ("memory", &self.memory), ("pods", &self.pods)];
         for (resource, amount) in given {
             if let Some(amount) = amount {
+                // YAML reads `cpu: 4` as a number.
                 let text = amount.as_str().map_or_else(|| amount.to_string(), str::to_owned);
                 pool.allocatable.insert(resource.to_owned(), text);
             }
@@ -111,7 +116,13 @@ pub fn scenario(cluster: &ClusterSpec) -> Result<Scenario, ClusterFileError> {
         "apiVersion": "podlab.dev/v1",
         "kind": "Scenario",
         "metadata": {"name": "cluster"},
-        "spec": {"title": {"en": "Cluster"}, "settle": "0s", "cluster": cluster, "steps": [], "solutions": []}
+        "spec": {
+            "title": {"en": "Cluster"},
+            "settle": "0s",
+            "cluster": cluster,
+            "steps": [],
+            "solutions": [],
+        },
     });
 
     let mut scenario = load("cluster", &text.to_string())?;

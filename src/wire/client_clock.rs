@@ -33,6 +33,7 @@ pub(super) fn adjust(response: &mut Value, now: SimTime) {
     }
 }
 
+/// Subtracts `lead` from every timestamp in `value`. `is_time` says that `value` itself is one.
 fn move_back(value: &mut Value, is_time: bool, lead: SignedDuration) {
     match value {
         Value::Array(items) => {
@@ -41,10 +42,11 @@ fn move_back(value: &mut Value, is_time: bool, lead: SignedDuration) {
             }
         }
         Value::Object(fields) => {
-            for (name, value) in
-                fields.iter_mut().filter(|(name, _)| !OPAQUE_FIELDS.contains(&name.as_str()))
-            {
-                move_back(value, TIME_SUFFIXES.iter().any(|suffix| name.ends_with(suffix)), lead);
+            for (name, value) in fields {
+                if !OPAQUE_FIELDS.contains(&name.as_str()) {
+                    let is_time = TIME_SUFFIXES.iter().any(|suffix| name.ends_with(suffix));
+                    move_back(value, is_time, lead);
+                }
             }
         }
         Value::String(text) if is_time => {

@@ -18,6 +18,12 @@ use super::reply;
 use super::session_channel::SessionSender;
 
 const DEPRECATED: &str = "299 - \"v1 ComponentStatus is deprecated in v1.19+\"";
+/// The name of each status, its component, and the port and path that are probed.
+const PROBES: [(&str, ComponentName, u16, &str); 3] = [
+    ("scheduler", ComponentName::KubeScheduler, 10259, "healthz"),
+    ("controller-manager", ComponentName::KubeControllerManager, 10257, "healthz"),
+    ("etcd-0", ComponentName::Etcd, 2379, "health"),
+];
 
 #[must_use]
 pub fn matches_path(target: &ResourcePath) -> bool {
@@ -31,6 +37,29 @@ struct Condition {
     name: &'static str,
     is_healthy: bool,
     message: String,
+}
+
+impl Condition {
+    fn table_row(&self) -> Value {
+        let status = if self.is_healthy { "Healthy" } else { "Unhealthy" };
+        json!({
+            "cells": [self.name, status, self.message, ""],
+            "object": {
+                "kind": "PartialObjectMetadata",
+                "apiVersion": "meta.k8s.io/v1",
+                "metadata": {"name": self.name},
+            },
+        })
+    }
+
+    /// The object as a list holds it, without `kind` and `apiVersion`.
+    fn list_item(&self) -> Value {
+        let status = if self.is_healthy { "True" } else { "False" };
+        json!({
+            "metadata": {"name": self.name},
+            "conditions": [{"type": "Healthy", "status": status, "message": self.message}],
+        })
+    }
 }
 
 /// Returns `None` if the session has ended.
@@ -50,26 +79,9 @@ pub async fn handle(
     }
 
     let name = target.name.clone();
-    let read_cluster = move |cluster: &Cluster| {
-        let verb = if name.is_empty() { "list" } else { "get" };
-        let attributes =
-            Attributes::resource(&credentials.user, verb, "", "componentstatuses", &name);
-        cluster.authorize(&credentials, &attributes).unwrap_or(Ok(()))?;
-
-        let mut all = conditions(cluster);
-        if name.is_empty() {
-            return Ok((all, true));
-        }
-        all.retain(|one| one.name == name);
-        let unknown =
-            || Box::new(Status::new(500, Reason::Unknown, format!("Component not found: {name}")));
-        if all.is_empty() { Err(unknown()) } else { Ok((all, false)) }
-    };
-
-    let Some(found) = sender.read(move |session| read_cluster(session.cluster())).await else {
-        return Ok(None);
-    };
-    let (all, is_list) = found?;
+    let is_list = name.is_empty();
+    let found = sender.read(move |session| read(session.cluster(), &credentials, &name));
+    let Some(all) = found.await.transpose()? else { return Ok(None) };
 
     let mut response =
         reply::document(200, &render(&all, is_list, accept.representation), accept.encoding, false);
@@ -77,67 +89,71 @@ pub async fn handle(
     Ok(Some(response))
 }
 
+/// The component with this name, or with an empty name all of them.
+fn read(
+    cluster: &Cluster,
+    credentials: &Credentials,
+    name: &str,
+) -> Result<Vec<Condition>, Box<Status>> {
+    let verb = if name.is_empty() { "list" } else { "get" };
+    let attributes = Attributes::resource(&credentials.user, verb, "", "componentstatuses", name);
+    cluster.authorize(credentials, &attributes).unwrap_or(Ok(()))?;
+
+    let mut found = conditions(cluster);
+    found.retain(|condition| name.is_empty() || condition.name == name);
+    if found.is_empty() {
+        let message = format!("Component not found: {name}");
+        return Err(Box::new(Status::new(500, Reason::Unknown, message)));
+    }
+    Ok(found)
+}
+
 /// Probes the components on the node of the first running API server.
 fn conditions(cluster: &Cluster) -> Vec<Condition> {
     let server = cluster.control_plane_nodes().iter().find(|node| node.is_server_running());
-    let states = cluster.components();
-    let is_up = |component: ComponentName| {
-        states.iter().any(|one| {
-            one.component == component && server.is_some_and(|it| it.name == one.node) && one.is_up
-        })
-    };
+    let mut running = cluster.components();
+    running.retain(|state| state.is_up && server.is_some_and(|server| server.name == state.node));
 
-    let check = |name, component, port: u16, path: &str| {
-        let is_healthy = is_up(component);
-        let connection_error = format!(
-            "Get \"https://127.0.0.1:{port}/{path}\": dial tcp 127.0.0.1:{port}: connect: connection refused"
-        );
-        Condition {
-            name,
-            is_healthy,
-            message: if is_healthy { "ok".to_owned() } else { connection_error },
-        }
-    };
-
-    vec![
-        check("scheduler", ComponentName::KubeScheduler, 10259, "healthz"),
-        check("controller-manager", ComponentName::KubeControllerManager, 10257, "healthz"),
-        check("etcd-0", ComponentName::Etcd, 2379, "health"),
-    ]
+    let mut conditions = Vec::new();
+    for (name, component, port, path) in PROBES {
+        let is_healthy = running.iter().any(|state| state.component == component);
+        let message = if is_healthy {
+            "ok".to_owned()
+        } else {
+            format!(
+                "Get \"https://127.0.0.1:{port}/{path}\": dial tcp 127.0.0.1:{port}: connect: connection refused"
+            )
+        };
+        conditions.push(Condition { name, is_healthy, message });
+    }
+    conditions
 }
 
 fn render(all: &[Condition], is_list: bool, representation: Representation) -> Value {
-    let row = |one: &Condition| {
-        let status = if one.is_healthy { "Healthy" } else { "Unhealthy" };
-        json!({"cells": [one.name, status, one.message, ""], "object": {"kind": "PartialObjectMetadata",
-            "apiVersion": "meta.k8s.io/v1", "metadata": {"name": one.name}}})
-    };
-    let item = |one: &Condition| {
-        let status = if one.is_healthy { "True" } else { "False" };
-        json!({"metadata": {"name": one.name},
-            "conditions": [{"type": "Healthy", "status": status, "message": one.message}]})
-    };
-    let with_type_meta = |mut item: Value| {
-        item["kind"] = "ComponentStatus".into();
-        item["apiVersion"] = "v1".into();
-        item
-    };
-
     match (representation, all) {
-        (Representation::Table, _) => {
-            json!({"kind": "Table", "apiVersion": "meta.k8s.io/v1", "metadata": {},
-            "columnDefinitions": columns(), "rows": all.iter().map(row).collect::<Vec<_>>()})
+        (Representation::Table, _) => json!({
+            "kind": "Table",
+            "apiVersion": "meta.k8s.io/v1",
+            "metadata": {},
+            "columnDefinitions": (["Name", "Status", "Message", "Error"].map(column)),
+            "rows": all.iter().map(Condition::table_row).collect::<Value>(),
+        }),
+        (_, [only]) if !is_list => {
+            let mut object = only.list_item();
+            object["kind"] = "ComponentStatus".into();
+            object["apiVersion"] = "v1".into();
+            object
         }
-        (_, [only]) if !is_list => with_type_meta(item(only)),
-        _ => json!({"kind": "ComponentStatusList", "apiVersion": "v1", "metadata": {},
-            "items": all.iter().map(item).collect::<Vec<_>>()}),
+        _ => json!({
+            "kind": "ComponentStatusList",
+            "apiVersion": "v1",
+            "metadata": {},
+            "items": all.iter().map(Condition::list_item).collect::<Value>(),
+        }),
     }
 }
 
-fn columns() -> Value {
-    let column = |name: &str| {
-        let format = if name == "Name" { "name" } else { "" };
-        json!({"name": name, "type": "string", "format": format, "description": "", "priority": 0})
-    };
-    ["Name", "Status", "Message", "Error"].map(column).to_vec().into()
+fn column(name: &str) -> Value {
+    let format = if name == "Name" { "name" } else { "" };
+    json!({"name": name, "type": "string", "format": format, "description": "", "priority": 0})
 }

@@ -49,8 +49,10 @@ impl SwaggerCache {
     fn get(&self, custom: &[Kind], build: fn(&CustomResources) -> openapi::Document) -> Arc<[u8]> {
         let resources = with_schemas(custom);
         let mut last = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+
         last.take_if(|(known, _)| *known != resources);
-        Arc::clone(&last.get_or_insert_with(|| (resources.clone(), build(&resources))).1.body)
+        let (_, document) = last.get_or_insert_with(|| (resources.clone(), build(&resources)));
+        Arc::clone(&document.body)
     }
 }
 

@@ -17,13 +17,12 @@ use podlab_session::{CallAnswer, ExternalMessage, Session};
 use super::accept::{Accept, Encoding};
 use super::authority::Authority;
 use super::documents::Document;
-use super::path;
 use super::query::Query;
 use super::reply::{self, ResponseOptions};
 use super::session_channel::{Call, SessionSender};
 use super::{
-    aggregator, body, client_clock, component_status, documents, health, node_proxy, proxy, signer,
-    upgrade, users,
+    aggregator, body, client_clock, component_status, documents, health, node_proxy, path, proxy,
+    signer, upgrade, users,
 };
 
 /// Source: `--request-timeout`, 60 s.
@@ -65,7 +64,7 @@ async fn route(
     let query = Query::parse(request.uri().query());
     let Some(target) = path::parse(&path) else {
         let verb = request.method().as_str().to_ascii_lowercase();
-        return nonresource(state, credentials, (&verb, &path), &query, request.headers()).await;
+        return nonresource(state, credentials, &verb, &path, &query, request.headers()).await;
     };
 
     let user_agent = header_value(request.headers(), "user-agent").to_owned();
@@ -78,20 +77,19 @@ async fn route(
 async fn nonresource(
     state: &ServerState,
     credentials: Credentials,
-    (verb, path): (&str, &str),
+    verb: &str,
+    path: &str,
     query: &Query,
     headers: &HeaderMap,
 ) -> Result<Response<Body>, Box<Status>> {
     // These paths never reach the simulated API server, so they are authorized here.
     let verb = verb.to_owned();
     let requested_path = path.to_owned();
-    let authorize = move |session: &Session| {
-        session
-            .cluster()
-            .authorize(&credentials, &Attributes::path(&credentials.user, &verb, &requested_path))
-    };
-    let decision = state.sender.read(authorize).await;
-    decision.ok_or_else(session_gone)?.unwrap_or(Ok(()))?;
+    let decision = state.sender.read(move |session| {
+        let attributes = Attributes::path(&credentials.user, &verb, &requested_path);
+        session.cluster().authorize(&credentials, &attributes)
+    });
+    decision.await.ok_or_else(session_gone)?.unwrap_or(Ok(()))?;
 
     let first = path.trim_matches('/').split('/').next().unwrap_or_default();
     if matches!(first, "healthz" | "livez" | "readyz") {
@@ -127,6 +125,7 @@ async fn nonresource(
     Ok(reply::from_bytes(200, &found.content_type, found.bytes.to_vec(), accepts_gzip))
 }
 
+/// The discovery document at `path`, including the APIs of APIServices.
 async fn discovery(
     sender: &SessionSender,
     path: &str,
@@ -138,15 +137,15 @@ async fn discovery(
         .read(move |session| documents::find(session.cluster(), &requested, &accept, encoding));
     let local = local.await.ok_or_else(session_gone)?;
 
-    let Some(merged) =
-        aggregator::discovery(sender, path, local.as_ref().map(|it| &*it.bytes)).await?
-    else {
+    let local_bytes = local.as_ref().map(|document| &*document.bytes);
+    let Some(merged) = aggregator::discovery(sender, path, local_bytes).await? else {
         return Ok(local);
     };
-    let content_type = local.map_or("application/json".into(), |it| it.content_type);
+    let content_type = local.map_or("application/json".into(), |document| document.content_type);
     Ok(Some(Document { content_type, bytes: encoding.encode(&merged).into_bytes().into() }))
 }
 
+/// A request for a path below `/api/v1` or `/apis/GROUP/VERSION`.
 struct ResourceRequest<'e> {
     state: &'e ServerState,
     route: Route,
@@ -154,6 +153,7 @@ struct ResourceRequest<'e> {
 
 impl ResourceRequest<'_> {
     async fn handle(self, request: HttpRequest<Body>) -> Result<Response<Body>, Box<Status>> {
+        // These three are not stored, so they are answered here instead of by the simulated server.
         if component_status::matches_path(&self.route.target) {
             let accept = Accept::parse(header_value(request.headers(), "accept"));
             let sender = &self.state.sender;
@@ -285,10 +285,10 @@ impl ResourceRequest<'_> {
         self,
         request: HttpRequest<Body>,
     ) -> Result<Response<Body>, Box<Status>> {
-        let apis = aggregator::remote_apis(&self.state.sender).await;
+        let apis = aggregator::remote_apis(&self.state.sender).await.ok_or_else(session_gone)?;
         let target = &self.route.target;
         let Some(api) =
-            apis.iter().find(|it| it.group == target.group && it.version == target.version)
+            apis.iter().find(|api| api.group == target.group && api.version == target.version)
         else {
             return Ok(not_found());
         };
@@ -300,7 +300,10 @@ impl ResourceRequest<'_> {
             &parts.headers,
             &read_body(body).await?,
         );
-        forwarded.path = parts.uri.path_and_query().map(ToString::to_string).unwrap_or_default();
+        // The backend gets the whole path, not only what follows `/proxy/`.
+        if let Some(path) = parts.uri.path_and_query() {
+            forwarded.path = path.to_string();
+        }
         api.forward(&self.state.sender, self.route, forwarded).await
     }
 
@@ -315,20 +318,21 @@ impl ResourceRequest<'_> {
     ) -> Box<Status> {
         let credentials = self.route.credentials.clone();
         let target = self.route.target.clone();
-        let read_session = move |session: &Session| {
+        let decision = self.state.sender.read(move |session| {
             let user = &credentials.user;
             let request = Request::new(user, &"".into(), verb, kind, target.namespace.as_str());
             let request = request.named(target.name.as_str()).part(subresource);
             session.cluster().authorize(&credentials, &Attributes::from_request(&request, user))
-        };
-        match self.state.sender.read(read_session).await {
-            Some(Some(Err(first))) => first,
+        });
+
+        match decision.await {
+            Some(Some(Err(denial))) => denial,
             _ => rejection,
         }
     }
 }
 
-/// Replies after the first are streamed.
+/// Builds the response from the first reply. For a watch or a log, its body streams the others.
 fn respond(
     first_reply: ExternalMessage,
     call: Call,
@@ -362,12 +366,15 @@ async fn read_body(body: Body) -> Result<Bytes, Box<Status>> {
         .map_err(|_| too_large())
 }
 
+/// Empty if the header is absent or not ASCII.
 fn header_value<'h>(headers: &'h HeaderMap, name: &str) -> &'h str {
     headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default()
 }
 
 fn accepts_gzip(headers: &HeaderMap) -> bool {
-    header_value(headers, "accept-encoding").split(',').any(|one| one.trim().starts_with("gzip"))
+    header_value(headers, "accept-encoding")
+        .split(',')
+        .any(|encoding| encoding.trim().starts_with("gzip"))
 }
 
 fn not_found() -> Response<Body> {

@@ -41,6 +41,7 @@ struct Head {
 
 #[must_use]
 pub fn parse(bytes: &[u8]) -> Parsed {
+    // A client of another protocol may never send an empty line, so it is recognised early.
     let Some(end) = bytes.windows(4).position(|four| four == b"\r\n\r\n") else {
         return if looks_like_http(bytes) { Parsed::Incomplete } else { Parsed::NotHttp };
     };
@@ -56,6 +57,7 @@ pub fn parse(bytes: &[u8]) -> Parsed {
     };
     let Some((body, body_length)) = body else { return Parsed::Incomplete };
 
+    // HTTP/1.1 keeps the connection open by default, and HTTP/1.0 closes it.
     let connection = head.header("connection");
     let closes = connection == "close" || (head.is_http_1_0 && connection != "keep-alive");
     let Head { method, path, headers, length, .. } = head;
@@ -78,14 +80,16 @@ impl Head {
             return None;
         };
 
-        let owned = |header: &httparse::Header<'_>| {
-            Some((header.name.to_owned(), str::from_utf8(header.value).ok()?.to_owned()))
-        };
+        let mut headers = Vec::new();
+        for header in &*request.headers {
+            headers.push((header.name.to_owned(), str::from_utf8(header.value).ok()?.to_owned()));
+        }
+
         Some(Self {
             method: request.method?.to_owned(),
             path: request.path?.to_owned(),
             is_http_1_0: request.version? == 0,
-            headers: request.headers.iter().map(owned).collect::<Option<_>>()?,
+            headers,
             length,
         })
     }
@@ -103,12 +107,13 @@ fn looks_like_http(bytes: &[u8]) -> bool {
         return false;
     }
 
-    let first = bytes.split(|byte| *byte == b'\n').next().unwrap_or_default();
-    if first.len() < bytes.len() {
-        return first.ends_with(b" HTTP/1.1\r") || first.ends_with(b" HTTP/1.0\r");
+    if let Some(end) = bytes.iter().position(|byte| *byte == b'\n') {
+        let line = &bytes[..end];
+        return line.ends_with(b" HTTP/1.1\r") || line.ends_with(b" HTTP/1.0\r");
     }
 
-    let method = first.split(|byte| *byte == b' ').next().unwrap_or_default();
+    // The request line is not complete yet, so only its method can be judged.
+    let method = bytes.split(|byte| *byte == b' ').next().unwrap_or(bytes);
     method.len() <= 20 && method.iter().all(u8::is_ascii_uppercase)
 }
 
@@ -117,12 +122,15 @@ fn decode_chunked(bytes: &[u8]) -> Option<(Vec<u8>, usize)> {
     let mut body = Vec::new();
     let mut at = 0;
     loop {
-        let line = bytes[at..].windows(2).position(|two| two == b"\r\n")?;
-        let size = std::str::from_utf8(&bytes[at..at + line]).ok()?;
-        let size = usize::from_str_radix(size.split(';').next()?.trim(), 16)
-            .ok()
-            .filter(|size| *size <= BODY_MAX)?;
-        let start = at + line + 2;
+        let httparse::Status::Complete((line_length, size)) =
+            httparse::parse_chunk_size(&bytes[at..]).ok()?
+        else {
+            return None;
+        };
+        let size = usize::try_from(size).ok().filter(|size| *size <= BODY_MAX)?;
+
+        // Each chunk ends with CRLF.
+        let start = at + line_length;
         let chunk = bytes.get(start..start + size + 2)?;
         body.extend_from_slice(&chunk[..size]);
         at = start + size + 2;
@@ -130,6 +138,13 @@ fn decode_chunked(bytes: &[u8]) -> Option<(Vec<u8>, usize)> {
             return Some((body, at));
         }
     }
+}
+
+/// Whether the header describes one connection. Whoever passes the body on sets its own.
+pub(super) fn is_framing_header(name: &str) -> bool {
+    ["content-length", "connection", "transfer-encoding"]
+        .iter()
+        .any(|known| name.eq_ignore_ascii_case(known))
 }
 
 /// Serializes a response.
@@ -141,9 +156,7 @@ pub fn write(response: &HttpResponse, is_head: bool, closes: bool) -> Vec<u8> {
         .unwrap_or_default();
     let mut head = format!("HTTP/1.1 {} {reason}\r\n", response.status);
     for (name, value) in &response.headers {
-        if !["content-length", "connection", "transfer-encoding"]
-            .contains(&name.to_ascii_lowercase().as_str())
-        {
+        if !is_framing_header(name) {
             head += &format!("{name}: {value}\r\n");
         }
     }

@@ -121,28 +121,31 @@ fn tls_config(
     certificate: CertificateDer<'static>,
     key: Vec<u8>,
 ) -> Result<Arc<ServerConfig>, IdentityError> {
-    let failed = |error: &dyn std::fmt::Display| IdentityError::Tls(error.to_string());
     let provider = Arc::new(ring::default_provider());
     let mut roots = RootCertStore::empty();
-    roots.add(ca).map_err(|error| failed(&error))?;
+    roots.add(ca).map_err(tls_error)?;
 
     // A client without a certificate may still have a token.
     let verifier =
         WebPkiClientVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider))
             .allow_unauthenticated()
             .build()
-            .map_err(|error| failed(&error))?;
+            .map_err(tls_error)?;
 
-    let key = PrivateKeyDer::try_from(key).map_err(|error| failed(&error))?;
+    let key = PrivateKeyDer::try_from(key).map_err(tls_error)?;
     let mut config = ServerConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()
-        .map_err(|error| failed(&error))?
+        .map_err(tls_error)?
         .with_client_cert_verifier(verifier)
         .with_single_cert(vec![certificate], key)
-        .map_err(|error| failed(&error))?;
+        .map_err(tls_error)?;
 
     config.alpn_protocols = vec![b"h2".to_vec(), b"http/1.1".to_vec()];
     Ok(Arc::new(config))
+}
+
+fn tls_error(error: impl ToString) -> IdentityError {
+    IdentityError::Tls(error.to_string())
 }
 
 /// 32 random bytes in hexadecimal digits.

@@ -9,8 +9,8 @@
 //! configured otherwise. Every change to the cluster goes through the journal, so that it can be
 //! rewound and replayed.
 //!
-//! Reading order: [`session_channel`], [`identity`], [`kubeconfig`], [`server`], [`handler`],
-//! [`path`], [`query`], [`body`], [`accept`], [`rendering`], [`reply`], [`upgrade`],
+//! Reading order: [`session_channel`], [`identity`], [`kubeconfig`], [`server`], [`http_server`],
+//! [`handler`], [`path`], [`query`], [`body`], [`accept`], [`rendering`], [`reply`], [`upgrade`],
 //! [`remote_command`], [`port_forward`], [`framing`], [`spdy`], [`http1`], [`documents`],
 //! [`health`], [`component_status`], [`proxy`], [`node_proxy`], [`serving`].
 

@@ -21,6 +21,7 @@ const ATTRIBUTES: [&str; 14] = [
     "usemap",
 ];
 
+/// Puts `prefix` in front of an absolute path. `//host/path` leads to another server, and stays.
 #[must_use]
 pub fn rewrite_url(url: &str, prefix: &str) -> String {
     if url.starts_with('/') && !url.starts_with("//") && !url.starts_with(prefix) {

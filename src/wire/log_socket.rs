@@ -32,6 +32,7 @@ pub async fn relay(mut socket: WebSocket, mut call: Call, mut chunk: StreamChunk
             },
             message = socket.recv() => match message {
                 Some(Ok(Message::Close(_)) | Err(_)) | None => return,
+                // Anything else from the client is ignored; an empty chunk sends nothing.
                 Some(Ok(_)) => StreamChunk::default(),
             },
         };

@@ -42,15 +42,12 @@ pub async fn handle(
     }
 
     let requested = target.clone();
-    let read_cluster = move |cluster: &Cluster| {
+    let answer = sender.read(move |session| {
+        authorize(session.cluster(), &credentials, &requested)?;
         let (name, _) = super::proxy::split_name_and_port(&requested.name);
-        let attributes =
-            Attributes::resource(&credentials.user, "get", "", "nodes", &requested.name);
-        let attributes = Attributes { subresource: "proxy", ..attributes };
-        cluster.authorize(&credentials, &attributes).unwrap_or(Ok(()))?;
-        query_kubelet(cluster, name, &format!("/{}", requested.rest))
-    };
-    let Some(result) = sender.read(move |session| read_cluster(session.cluster())).await else {
+        query_kubelet(session.cluster(), name, &format!("/{}", requested.rest))
+    });
+    let Some(result) = answer.await else {
         return Ok(None);
     };
 
@@ -64,6 +61,17 @@ pub async fn handle(
     Ok(Some(response))
 }
 
+fn authorize(
+    cluster: &Cluster,
+    credentials: &Credentials,
+    target: &ResourcePath,
+) -> Result<(), Box<Status>> {
+    let attributes = Attributes::resource(&credentials.user, "get", "", "nodes", &target.name);
+    let attributes = Attributes { subresource: "proxy", ..attributes };
+    cluster.authorize(credentials, &attributes).unwrap_or(Ok(()))
+}
+
+/// The content type and the body; `None` if the kubelet has no such endpoint.
 fn query_kubelet(
     cluster: &Cluster,
     node: &str,

@@ -131,12 +131,14 @@ impl Tunnel {
         };
         self.connections.insert(stream, connection);
 
+        // It is listed first, so that `close` finds its error stream.
         if self.connections.len() > CONNECTIONS_MAX {
             return self.close(stream, "too many connections over one port-forward");
         }
         self.submit(stream, port, None);
     }
 
+    /// Sends a request into the Pod; without one, dials the port.
     fn submit(&self, connection: u32, port: u16, request: Option<ForwardedRequest>) {
         let input = Input::Forward { call: self.call.id(), connection, port, request };
         self.call.sender().act(move |session| session.submit(input));
@@ -170,22 +172,15 @@ impl Tunnel {
             _ if connection.input.is_empty() => {}
             Parsed::Incomplete if !connection.is_ended => {}
             Parsed::Incomplete | Parsed::NotHttp => {
-                // From here on the connection is relayed as bytes; its path tells it from the
-                // others.
+                // From here on the connection is relayed as bytes. The path only tells it apart
+                // from other such connections.
                 connection.is_raw = true;
                 connection.state = State::AwaitingResponse { is_head: false, closes: false };
                 let path = format!("{}/{stream}", self.call.id());
                 let body = std::mem::take(&mut connection.input);
-                self.submit(
-                    stream,
-                    port,
-                    Some(ForwardedRequest {
-                        method: RAW_TCP.to_owned(),
-                        path,
-                        headers: Vec::new(),
-                        body,
-                    }),
-                );
+                let method = RAW_TCP.to_owned();
+                let request = ForwardedRequest { method, path, headers: Vec::new(), body };
+                self.submit(stream, port, Some(request));
             }
         }
     }

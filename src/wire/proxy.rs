@@ -11,14 +11,14 @@ use podlab_apiserver::authorization::Attributes;
 use podlab_apiserver::{Body as ApiBody, Credentials, Reason, Request, Status, Subresource, Verb};
 use podlab_cluster::streams::{ForwardOutcome, HttpResponse};
 use podlab_cluster::{Cluster, ForwardedRequest, Input};
-use podlab_model::core::{Service, ServicePort};
+use podlab_model::core::{ContainerPort, Service, ServicePort};
 use podlab_model::metav1::IntOrString;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Selector};
 use podlab_session::CallAnswer;
 
 use super::path::ResourcePath;
 use super::session_channel::{Call, SessionSender};
-use super::{links, reply, users};
+use super::{http1, links, reply, users};
 
 #[must_use]
 pub fn matches_path(target: &ResourcePath) -> bool {
@@ -28,6 +28,7 @@ pub fn matches_path(target: &ResourcePath) -> bool {
         && matches!(target.resource.as_str(), "pods" | "services")
 }
 
+/// The Pod and port that a request goes to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Backend {
     namespace: String,
@@ -50,17 +51,11 @@ pub async fn handle(
     let requested = target.clone();
     let verb = verb_for_method(&request.method);
 
-    let read_cluster = move |cluster: &Cluster| {
-        let user = &credentials.user;
-        // As upstream, roles name the whole `scheme:name:port`.
-        let name = &requested.name;
-        let attributes = Attributes::resource(user, verb, "", &requested.resource, name)
-            .in_namespace(&requested.namespace);
-        let attributes = Attributes { subresource: "proxy", ..attributes };
-        cluster.authorize(&credentials, &attributes).unwrap_or(Ok(()))?;
-        resolve_backend(cluster, &requested)
-    };
-    let Some(found) = sender.read(move |session| read_cluster(session.cluster())).await else {
+    let found = sender.read(move |session| {
+        authorize(session.cluster(), &credentials, verb, &requested)?;
+        resolve_backend(session.cluster(), &requested)
+    });
+    let Some(found) = found.await else {
         return Ok(None);
     };
     let backend = found?;
@@ -84,14 +79,24 @@ pub async fn handle(
             let address = &backend.address;
             let port = backend.port;
             let why = format!("dial tcp {address}:{port}: connect: connection refused");
-            return Err(Box::new(Status::new(
-                503,
-                Reason::ServiceUnavailable,
-                format!("error trying to reach service: {why}"),
-            )));
+            return Err(unavailable(&format!("error trying to reach service: {why}")));
         }
         None => None,
     })
+}
+
+fn authorize(
+    cluster: &Cluster,
+    credentials: &Credentials,
+    verb: &str,
+    target: &ResourcePath,
+) -> Result<(), Box<Status>> {
+    // As upstream, roles name the whole `scheme:name:port`.
+    let attributes =
+        Attributes::resource(&credentials.user, verb, "", &target.resource, &target.name)
+            .in_namespace(&target.namespace);
+    let attributes = Attributes { subresource: "proxy", ..attributes };
+    cluster.authorize(credentials, &attributes).unwrap_or(Ok(()))
 }
 
 /// Connects, sends the request and waits for the response.
@@ -115,30 +120,29 @@ pub(super) async fn send(
         .body(ApiBody::PortForward);
     let call = &mut sender.call(tunnel).await?;
 
-    let call_id = call.id();
-    let port = backend.port;
-    let submit = |call: &Call, request| {
-        let input = Input::Forward { call: call_id, connection: 0, port, request };
-        call.sender().act(move |session| session.submit(input));
-    };
-
     let mut request = Some(request);
     loop {
         match call.next().await?.response {
             // The kubelet has accepted the port-forward.
-            CallAnswer::Stream(_) => submit(call, None),
+            CallAnswer::Stream(_) => submit(call, backend, None),
             CallAnswer::Outcome(Ok(response)) => match response.payload {
-                podlab_apiserver::Payload::Stream(_) => submit(call, None),
+                podlab_apiserver::Payload::Stream(_) => submit(call, backend, None),
                 _ => return None,
             },
             CallAnswer::Outcome(Err(_)) => return Some(ForwardOutcome::Closed),
             CallAnswer::Forwarded { outcome: ForwardOutcome::Connected, .. } => {
-                submit(call, Some(request.take()?))
+                submit(call, backend, Some(request.take()?))
             }
-            CallAnswer::Forwarded { outcome: how, .. } => return Some(how),
+            CallAnswer::Forwarded { outcome, .. } => return Some(outcome),
             CallAnswer::Watch(_) | CallAnswer::WatchClosed(_) => return None,
         }
     }
+}
+
+/// Sends a request over the tunnel's only connection; without one, dials the port.
+fn submit(call: &Call, backend: &Backend, request: Option<ForwardedRequest>) {
+    let input = Input::Forward { call: call.id(), connection: 0, port: backend.port, request };
+    call.sender().act(move |session| session.submit(input));
 }
 
 /// What follows `/api/v1/namespaces/NAMESPACE/RESOURCE/NAME/proxy/`, as the client wrote it.
@@ -146,6 +150,7 @@ fn backend_path(uri: &Uri) -> Option<&str> {
     uri.path().splitn(9, '/').nth(8)
 }
 
+/// The backend's response, with `prefix` in front of its links and redirects.
 pub(super) fn response(mut upstream: HttpResponse, prefix: &str) -> Response<Body> {
     for (_, value) in
         upstream.headers.iter_mut().filter(|(name, _)| name.eq_ignore_ascii_case("location"))
@@ -166,10 +171,9 @@ pub(super) fn response(mut upstream: HttpResponse, prefix: &str) -> Response<Bod
     *response.status_mut() =
         StatusCode::from_u16(upstream.status).unwrap_or(StatusCode::BAD_GATEWAY);
     for (name, value) in &upstream.headers {
-        let framing = ["content-length", "transfer-encoding", "connection"]
-            .contains(&&*name.to_ascii_lowercase());
-        if let (Ok(name), Ok(value), false) =
-            (HeaderName::try_from(name.as_str()), HeaderValue::try_from(value.as_str()), framing)
+        if !http1::is_framing_header(name)
+            && let Ok(name) = HeaderName::try_from(name.as_str())
+            && let Ok(value) = HeaderValue::try_from(value.as_str())
         {
             response.headers_mut().append(name, value);
         }
@@ -206,28 +210,41 @@ pub(super) fn resolve_backend(
     let object = object.ok_or_else(|| Box::new(Status::not_found(kind, name)))?;
 
     if let Some(pod) = object.get::<Pod>() {
-        let first = || pod.spec.containers.iter().flat_map(|one| one.ports.iter().flatten()).next();
-        let number = match port {
-            "" => first().and_then(|port| u16::try_from(port.container_port).ok()).unwrap_or(80),
-            text => text
-                .parse()
-                .map_err(|_| Box::new(Status::bad_request(format!("invalid port {text:?}"))))?,
-        };
-        return pod_backend(pod, number).ok_or_else(|| unavailable("address not allowed"));
+        return backend_of_pod(pod, port);
     }
+    match object.get::<Service>() {
+        Some(service) => backend_of_service(cluster, service, port),
+        None => Err(Box::new(Status::not_found(kind, name))),
+    }
+}
 
-    let Some(service) = object.get::<Service>() else {
-        return Err(Box::new(Status::not_found(kind, name)));
+/// Without a port, the first one that the Pod declares, or else 80.
+fn backend_of_pod(pod: &Pod, port: &str) -> Result<Backend, Box<Status>> {
+    let number = if port.is_empty() {
+        let first = container_ports(pod).next();
+        first.and_then(|port| u16::try_from(port.container_port).ok()).unwrap_or(80)
+    } else {
+        port.parse().map_err(|_| Box::new(Status::bad_request(format!("invalid port {port:?}"))))?
     };
+    pod_backend(pod, number).ok_or_else(|| unavailable("address not allowed"))
+}
+
+/// The first ready Pod of the Service. `port` is the name or number of one of its ports.
+fn backend_of_service(
+    cluster: &Cluster,
+    service: &Service,
+    port: &str,
+) -> Result<Backend, Box<Status>> {
+    let name = service.metadata.name();
     let spec = service.spec.as_ref();
     let ports: Vec<&ServicePort> =
         spec.and_then(|spec| spec.ports.as_ref()).into_iter().flatten().collect();
 
-    let matches_port =
-        |one: &&&ServicePort| one.name.as_deref() == Some(port) || one.port.to_string() == port;
     let chosen = match (&ports[..], port) {
         ([only], "") => Some(*only),
-        _ => ports.iter().find(matches_port).copied(),
+        _ => ports.iter().copied().find(|candidate| {
+            candidate.name.as_deref() == Some(port) || candidate.port.to_string() == port
+        }),
     };
     let chosen = chosen.ok_or_else(|| {
         unavailable(&format!("no service port {port:?} found for service {name:?}"))
@@ -235,16 +252,20 @@ pub(super) fn resolve_backend(
 
     let selector = spec.and_then(|spec| spec.selector.as_ref()).map(Selector::from_labels);
     let pods = cluster.all::<Pod>();
-    let ready_pods = pods.iter().filter(|pod| {
-        pod.metadata.namespace() == target.namespace
+    let mut ready_pods = pods.iter().filter(|pod| {
+        pod.metadata.namespace() == service.metadata.namespace()
             && pod.is_ready()
             && selector.as_ref().is_some_and(|selector| selector.matches(pod.metadata.label_map()))
     });
-    let found =
-        ready_pods.filter_map(|pod| pod_backend(pod, resolve_target_port(chosen, pod)?)).next();
+    let found = ready_pods.find_map(|pod| pod_backend(pod, resolve_target_port(chosen, pod)?));
     found.ok_or_else(|| unavailable(&format!("no endpoints available for service {name:?}")))
 }
 
+fn container_ports(pod: &Pod) -> impl Iterator<Item = &ContainerPort> {
+    pod.spec.containers.iter().flat_map(|container| container.ports.iter().flatten())
+}
+
+/// `None` until the Pod has an address.
 fn pod_backend(pod: &Pod, port: u16) -> Option<Backend> {
     let address = pod.status.pod_ip.clone()?;
     Some(Backend {
@@ -259,8 +280,7 @@ fn pod_backend(pod: &Pod, port: u16) -> Option<Backend> {
 fn resolve_target_port(port: &ServicePort, pod: &Pod) -> Option<u16> {
     let number = match &port.target_port {
         Some(IntOrString::String(name)) => {
-            let mut ports = pod.spec.containers.iter().flat_map(|one| one.ports.iter().flatten());
-            ports.find(|one| one.name.as_ref() == Some(name))?.container_port
+            container_ports(pod).find(|port| port.name.as_ref() == Some(name))?.container_port
         }
         Some(IntOrString::Int(number)) => *number,
         None => port.port,
@@ -282,10 +302,8 @@ pub fn forwarded_request(
     body: &[u8],
 ) -> ForwardedRequest {
     let query = uri.query().map(|query| format!("?{query}")).unwrap_or_default();
-    let is_forwarded = |name: &str| {
-        !matches!(name, "authorization" | "connection" | "host" | "upgrade" | "content-length")
-    };
-    let headers = headers.iter().filter(|(name, _)| is_forwarded(name.as_str()));
+    let dropped = ["authorization", "connection", "host", "upgrade", "content-length"];
+    let headers = headers.iter().filter(|(name, _)| !dropped.contains(&name.as_str()));
     let headers = headers.filter_map(|(name, value)| {
         Some((name.as_str().to_owned(), value.to_str().ok()?.to_owned()))
     });

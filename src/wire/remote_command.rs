@@ -6,6 +6,7 @@
 use std::time::Duration;
 
 use axum::extract::ws::{CloseFrame, Message, WebSocket, close_code};
+use serde::Deserialize;
 use serde_json::{Value, json};
 
 use podlab_apiserver::{Status, StreamChunk};
@@ -36,6 +37,14 @@ pub enum StatusFormat {
     Json,
 }
 
+/// A message of the resize channel.
+#[derive(Deserialize)]
+#[serde(rename_all = "PascalCase")]
+struct TerminalSize {
+    width: u16,
+    height: u16,
+}
+
 /// Relays data in both directions until the command exits or the client disconnects.
 pub async fn relay(
     mut socket: WebSocket,
@@ -54,7 +63,9 @@ pub async fn relay(
         let done = tokio::select! {
             reply = call.next() => match reply.map(|reply| reply.response) {
                 Some(CallAnswer::Stream(chunk)) => send_chunk(&mut socket, format, &chunk).await,
-                Some(CallAnswer::Outcome(Err(status))) => send_final_status(&mut socket, format, &failure(&status)).await,
+                Some(CallAnswer::Outcome(Err(status))) => {
+                    send_final_status(&mut socket, format, &failure(&status)).await
+                }
                 Some(_) => Ok(false),
                 None => Ok(true),
             },
@@ -91,12 +102,8 @@ fn handle_client_message(call: &Call, bytes: &[u8]) {
         }
         [CLOSE, STDIN] => Input::StreamEnd { call: call_id },
         [RESIZE, size @ ..] => {
-            let size: Value = serde_json::from_slice(size).unwrap_or_default();
-            let side = |name: &str| size[name].as_u64().and_then(|side| u16::try_from(side).ok());
-            match (side("Width"), side("Height")) {
-                (Some(columns), Some(rows)) => Input::Resize { call: call_id, columns, rows },
-                _ => return,
-            }
+            let Ok(TerminalSize { width, height }) = serde_json::from_slice(size) else { return };
+            Input::Resize { call: call_id, columns: width, rows: height }
         }
         _ => return,
     };
@@ -157,8 +164,12 @@ fn exit_status(code: i32) -> Value {
 
 fn failure(status: &Status) -> Value {
     json!({
-        "metadata": {}, "status": "Failure", "message": status.message, "reason": "InternalError",
-        "details": {"causes": [{"message": status.message}]}, "code": 500
+        "metadata": {},
+        "status": "Failure",
+        "message": status.message,
+        "reason": "InternalError",
+        "details": {"causes": [{"message": status.message}]},
+        "code": 500,
     })
 }
 

@@ -71,7 +71,8 @@ pub fn from_bytes(
     bytes: Vec<u8>,
     accepts_gzip: bool,
 ) -> Response<Body> {
-    let compressed = (accepts_gzip && bytes.len() >= GZIP_MIN).then(|| gzip(&bytes)).flatten();
+    let should_compress = accepts_gzip && bytes.len() >= GZIP_MIN;
+    let compressed = should_compress.then(|| gzip(&bytes));
     let is_compressed = compressed.is_some();
 
     let mut response = Response::new(Body::from(compressed.unwrap_or(bytes)));
@@ -86,10 +87,9 @@ pub fn from_bytes(
     response
 }
 
-fn gzip(bytes: &[u8]) -> Option<Vec<u8>> {
+fn gzip(bytes: &[u8]) -> Vec<u8> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::fast());
-    encoder.write_all(bytes).ok()?;
-    encoder.finish().ok()
+    encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("a vector takes any bytes")
 }
 
 /// An error response, with `Warning` and `Retry-After` headers where they apply.
@@ -128,6 +128,7 @@ fn add_warnings(response: &mut Response<Body>, warnings: &[Arc<str>]) {
 /// Streams watch events, one JSON document per line, until either side closes.
 #[must_use]
 pub fn watch(call: Call, options: ResponseOptions) -> Response<Body> {
+    // When the client disconnects, the stream is dropped with its `Call`, which ends the watch.
     let lines = stream::unfold((call, true), move |(mut call, mut is_first)| async move {
         let reply = call.next().await?;
         let mut bytes = Vec::new();

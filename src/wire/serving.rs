@@ -61,6 +61,7 @@ pub fn serve_and_report(
     report: &mut dyn FnMut(&ExceededLimit),
 ) {
     let mut reported = 0;
+    // Between two rounds, reports the limits that are new and looks for the request to stop.
     let keep_running = |session: &Session| {
         let limits = session.cluster().exceeded_limits();
         for exceeded in limits.iter().skip(reported) {
@@ -86,24 +87,26 @@ fn follow_real_time(
 ) {
     let mut last = now();
     while keep_running(session) {
-        let catch_up = |session: &mut Session| {
-            let instant = now();
-            let elapsed =
-                u64::try_from(instant.duration_since(last).as_micros()).unwrap_or(u64::MAX);
-            last = instant;
-            session.tick(elapsed.min(LAG_MAX_MICROS));
-        };
         let timeout = until_next(session);
-        if !receiver.wait(session, timeout, catch_up) {
+        if !receiver.wait(session, timeout, |session| catch_up(session, &mut last)) {
             return;
         }
     }
+}
+
+/// Simulates the wall time that has passed since `last`.
+fn catch_up(session: &mut Session, last: &mut Instant) {
+    let instant = now();
+    let elapsed = u64::try_from(instant.duration_since(*last).as_micros()).unwrap_or(u64::MAX);
+    *last = instant;
+    session.tick(elapsed.min(LAG_MAX_MICROS));
 }
 
 /// The wall time until the next simulation event, at most [`SLEEP_MAX`].
 fn until_next(session: &Session) -> Duration {
     let cluster = session.cluster();
     let Some(next) = cluster.next_at() else { return SLEEP_MAX };
+    // The speed is in thousandths of real time.
     let micros =
         next.since(cluster.now()).as_micros().saturating_mul(1_000) / session.pace().speed().max(1);
     Duration::from_micros(micros).min(SLEEP_MAX)

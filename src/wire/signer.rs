@@ -16,11 +16,13 @@ use podlab_model::certificates::{CertificateSigningRequest, CertificateSigningRe
 use podlab_model::{ByteString, Kind, Meta};
 
 use super::authority::Authority;
+use super::identity::IdentityError;
 use super::session_channel::SessionSender;
 
 const SIGNER: &str = "kubernetes.io/kube-apiserver-client";
 const ACCOUNT: &str = "system:serviceaccount:kube-system:certificate-controller";
-const USAGES: [&str; 3] = ["client auth", "digital signature", "key encipherment"];
+const CLIENT_AUTH: &str = "client auth";
+const USAGES: [&str; 3] = [CLIENT_AUTH, "digital signature", "key encipherment"];
 /// Source: `--cluster-signing-duration`.
 const LIFETIME_MAX: SignedDuration = SignedDuration::from_hours(365 * 24);
 /// Against skewed clocks. Source: `PermissiveSigningPolicy.Backdate`.
@@ -32,23 +34,21 @@ pub async fn sign_if_approved(
     authority: &Authority,
     sender: &SessionSender,
 ) {
-    let status = request.status.clone().unwrap_or_default();
-    let has =
-        |type_: &str| status.conditions.iter().flatten().any(|condition| condition.type_ == type_);
-    if request.spec.signer_name != SIGNER
-        || status.certificate.is_some()
-        || !has("Approved")
-        || has("Failed")
-    {
+    if !awaits_signer(request) {
         return;
     }
 
     let (path, value) = match certificate(&request.spec, authority) {
         Ok(pem) => ("/status/certificate", json!(ByteString(pem.into_bytes()))),
-        Err(why) => (
-            "/status/conditions/-",
-            json!({"type": "Failed", "status": "True", "reason": "SignerValidationFailure", "message": why}),
-        ),
+        Err(error) => {
+            let failed = json!({
+                "type": "Failed",
+                "status": "True",
+                "reason": "SignerValidationFailure",
+                "message": error.to_string(),
+            });
+            ("/status/conditions/-", failed)
+        }
     };
 
     // The request may have been deleted and created again since it was approved.
@@ -64,40 +64,66 @@ pub async fn sign_if_approved(
         Kind::CertificateSigningRequest,
         "",
     );
-    if let Some(mut call) = sender
-        .call(write.named(request.metadata.name()).part(Subresource::Status).body(patch))
-        .await
-    {
+    let write = write.named(request.metadata.name()).part(Subresource::Status).body(patch);
+    if let Some(mut call) = sender.call(write).await {
+        // Dropping the call before its reply would cancel the write.
         call.next().await;
     }
+}
+
+fn awaits_signer(request: &CertificateSigningRequest) -> bool {
+    let Some(status) = &request.status else { return false };
+    let conditions: Vec<&str> =
+        status.conditions.iter().flatten().map(|condition| &*condition.type_).collect();
+
+    request.spec.signer_name == SIGNER
+        && status.certificate.is_none()
+        && conditions.contains(&"Approved")
+        && !conditions.contains(&"Failed")
+}
+
+/// Why no certificate is issued. The text becomes the message of the condition `Failed`.
+#[derive(Debug, thiserror::Error)]
+enum SigningError {
+    #[error("invalid usage for client certificate: {0}")]
+    InvalidUsage(String),
+    #[error("missing required usage for client certificate: {CLIENT_AUTH}")]
+    MissingUsage,
+    #[error("unable to parse csr: {0}")]
+    Malformed(String),
+    #[error("use of {SIGNER} signer with system:masters group is not allowed")]
+    PrivilegedGroup,
+    #[error(transparent)]
+    Clock(#[from] jiff::Error),
+    #[error(transparent)]
+    Issue(#[from] IdentityError),
 }
 
 fn certificate(
     spec: &CertificateSigningRequestSpec,
     authority: &Authority,
-) -> Result<String, String> {
+) -> Result<String, SigningError> {
     let usages = spec.usages.as_deref().unwrap_or_default();
     if let Some(usage) = usages.iter().find(|usage| !USAGES.contains(&usage.as_str())) {
-        return Err(format!("invalid usage for client certificate: {usage}"));
+        return Err(SigningError::InvalidUsage(usage.clone()));
     }
-    if !usages.iter().any(|usage| usage == USAGES[0]) {
-        return Err(format!("missing required usage for client certificate: {}", USAGES[0]));
+    if !usages.iter().any(|usage| usage == CLIENT_AUTH) {
+        return Err(SigningError::MissingUsage);
     }
 
-    let (_, pem) =
-        parse_x509_pem(&spec.request.0).map_err(|error| format!("unable to parse csr: {error}"))?;
+    let (_, pem) = parse_x509_pem(&spec.request.0)
+        .map_err(|error| SigningError::Malformed(error.to_string()))?;
     let (_, parsed) = X509CertificationRequest::from_der(&pem.contents)
-        .map_err(|error| format!("unable to parse csr: {error}"))?;
+        .map_err(|error| SigningError::Malformed(error.to_string()))?;
     let info = &parsed.certification_request_info;
     if info.subject.iter_organization().any(|group| group.as_str() == Ok(User::MASTERS)) {
-        return Err(format!("use of {SIGNER} signer with system:masters group is not allowed"));
+        return Err(SigningError::PrivilegedGroup);
     }
 
     let lifetime = spec.expiration_seconds.map_or(LIFETIME_MAX, |seconds| {
         SignedDuration::from_secs(seconds.into()).min(LIFETIME_MAX)
     });
     #[expect(clippy::disallowed_methods, reason = "TLS checks the certificate against real time")]
-    let now =
-        Timestamp::try_from(std::time::SystemTime::now()).map_err(|error| error.to_string())?;
-    authority.issue(info, [now - BACKDATE, now + lifetime]).map_err(|error| error.to_string())
+    let now = Timestamp::try_from(std::time::SystemTime::now())?;
+    Ok(authority.issue(info, [now - BACKDATE, now + lifetime])?)
 }

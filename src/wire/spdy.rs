@@ -130,8 +130,10 @@ pub struct SpdyError;
 
 /// An incremental frame decoder.
 pub struct Reader {
+    /// The input that has not been decoded yet.
     bytes: Vec<u8>,
     inflater: Decompress,
+    /// Whether the inflater has been given the dictionary.
     is_primed: bool,
 }
 
@@ -160,6 +162,7 @@ impl Reader {
 
     /// Returns `None` until a complete frame is buffered.
     pub fn next_frame(&mut self) -> Result<Option<Frame>, SpdyError> {
+        // Every frame begins with 4 bytes for its stream or type, 1 for flags and 3 for its length.
         let Some(head) = self.bytes.first_chunk::<8>().copied() else { return Ok(None) };
         let length = be_u32(&[0, head[5], head[6], head[7]]) as usize;
         if self.bytes.len() < 8 + length {
@@ -179,12 +182,15 @@ impl Reader {
         Ok(Some(match first as u16 {
             SYN_STREAM => {
                 let stream = u32_at(0)? & 0x7fff_ffff;
+                // Before the headers are the IDs of this and an associated stream, the priority and
+                // a slot.
                 let headers = self.headers(payload.get(10..).ok_or(SpdyError)?)?;
                 Frame::Open { stream, headers, is_ended }
             }
             RST_STREAM => Frame::Reset(u32_at(0)? & 0x7fff_ffff),
             PING => Frame::Ping(u32_at(0)?),
             GOAWAY => Frame::GoAway,
+            // The version follows the control bit.
             _ if (first >> 16) & 0x7fff == 3 => Frame::Other,
             _ => return Err(SpdyError),
         }))
@@ -223,6 +229,8 @@ impl Reader {
             let is_stuck =
                 output.len() == before && (self.inflater.total_in() - start) as usize == taken;
 
+            // `decompress_vec` writes only into spare capacity, so a full vector may not be the
+            // end.
             match status {
                 Ok(Inflated::Ok | Inflated::BufError) if output.len() == output.capacity() => {
                     if output.len() > HEADERS_MAX {
@@ -248,19 +256,19 @@ fn be_u32(bytes: &[u8]) -> u32 {
 fn read_headers(bytes: &[u8]) -> Option<Headers> {
     let count = be_u32(bytes.get(..4)?);
     let mut rest = &bytes[4..];
-    let mut next_string = || {
-        let length = be_u32(rest.get(..4)?) as usize;
-        let text = String::from_utf8_lossy(rest.get(4..4 + length)?).into_owned();
-        rest = &rest[4 + length..];
-        Some(text)
-    };
 
     let mut headers = Headers::new();
     for _ in 0..count {
-        let name = next_string()?;
-        headers.insert(name.to_ascii_lowercase(), next_string()?);
+        let name = take_string(&mut rest)?;
+        headers.insert(name.to_ascii_lowercase(), take_string(&mut rest)?);
     }
     Some(headers)
+}
+
+/// Takes a string with its length in front off the start of `bytes`.
+fn take_string(bytes: &mut &[u8]) -> Option<String> {
+    let length = be_u32(bytes.split_off(..4)?) as usize;
+    Some(String::from_utf8_lossy(bytes.split_off(..length)?).into_owned())
 }
 
 /// The encoder for the server's frames.
@@ -274,6 +282,7 @@ impl Writer {
     pub fn accept(&mut self, stream: u32) -> Vec<u8> {
         let mut block = Vec::new();
         if !std::mem::replace(&mut self.has_written_headers, true) {
+            // The zlib header, once for the whole connection.
             block.extend([0x78, 0x01]);
         }
 
@@ -314,6 +323,7 @@ impl Writer {
 }
 
 fn control_frame(kind: u16, payload: &[u8]) -> Vec<u8> {
+    // The control bit, and version 3.
     let mut frame = 0x8003u16.to_be_bytes().to_vec();
     frame.extend(kind.to_be_bytes());
     frame.extend((payload.len() as u32).to_be_bytes());

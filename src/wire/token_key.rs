@@ -39,7 +39,8 @@ pub fn generate() -> io::Result<Key> {
     })?;
 
     let id = URL_SAFE_NO_PAD.encode(Sha256::digest(pair.public_key()));
-    Ok(Key(Arc::new(TokenKey { pair, header: json!({"alg": "ES256", "kid": id}).to_string(), id })))
+    let header = json!({"alg": "ES256", "kid": id}).to_string();
+    Ok(Key(Arc::new(TokenKey { pair, id, header })))
 }
 
 impl Signer for TokenKey {
@@ -65,9 +66,14 @@ impl Signer for TokenKey {
         // A byte for the format, then both coordinates. Source: SEC 1, 2.3.3.
         let point = &self.pair.public_key().as_ref()[1..];
         let (x, y) = point.split_at(point.len() / 2);
-        let [x, y] = [x, y].map(|coordinate| URL_SAFE_NO_PAD.encode(coordinate));
-        Some(
-            json!({"use": "sig", "kty": "EC", "kid": self.id, "crv": "P-256", "alg": "ES256", "x": x, "y": y}),
-        )
+        Some(json!({
+            "use": "sig",
+            "kty": "EC",
+            "kid": self.id,
+            "crv": "P-256",
+            "alg": "ES256",
+            "x": URL_SAFE_NO_PAD.encode(x),
+            "y": URL_SAFE_NO_PAD.encode(y),
+        }))
     }
 }

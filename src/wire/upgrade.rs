@@ -94,6 +94,7 @@ pub async fn handle(
     }
 
     let upgrade = upgrade.protocols(REMOTE_COMMAND_PROTOCOLS);
+    // A client that names no protocol speaks the first version.
     if upgrade.selected_protocol().is_none() && parts.headers.contains_key("sec-websocket-protocol")
     {
         return Err(unknown_protocol(&parts.headers, &REMOTE_COMMAND_PROTOCOLS));

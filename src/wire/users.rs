@@ -28,8 +28,11 @@ pub fn from_certificate(der: &[u8]) -> Option<User> {
     let subject = certificate.subject();
     let name = subject.iter_common_name().next()?.as_str().ok()?;
 
-    let mut groups: Vec<Arc<str>> =
-        subject.iter_organization().filter_map(|one| one.as_str().ok()).map(Arc::from).collect();
+    let mut groups: Vec<Arc<str>> = subject
+        .iter_organization()
+        .filter_map(|group| group.as_str().ok())
+        .map(Arc::from)
+        .collect();
     groups.push(User::AUTHENTICATED.into());
 
     let fingerprint = hex::encode(&Sha256::digest(der));
@@ -53,9 +56,9 @@ pub fn authenticate(
     certificate: Option<&Arc<User>>,
     token: &str,
 ) -> Result<Credentials, Box<Status>> {
-    let text = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
+    let authorization = header_values(headers, "authorization");
     let bearer =
-        text("authorization").and_then(|value| value.strip_prefix("Bearer ")).map(str::trim);
+        authorization.first().and_then(|value| value.strip_prefix("Bearer ")).map(str::trim);
     let (user, bearer) = match (certificate, bearer) {
         (Some(user), _) => (Arc::clone(user), None),
         (None, Some(given)) if constant_time_eq(given, token) => (Arc::new(admin()), None),
@@ -65,25 +68,15 @@ pub fn authenticate(
 }
 
 fn impersonated(headers: &HeaderMap) -> Result<Option<Arc<User>>, Box<Status>> {
-    let texts = |name: &str| -> Vec<Arc<str>> {
-        headers
-            .get_all(name)
-            .iter()
-            .filter_map(|value| value.to_str().ok())
-            .map(Arc::from)
-            .collect()
-    };
-    let first = |name: &str| texts(name).into_iter().next().unwrap_or_default();
-
     let mut user = User {
-        name: first("impersonate-user"),
-        groups: texts("impersonate-group"),
-        uid: first("impersonate-uid"),
+        name: header_values(headers, "impersonate-user").into_iter().next().unwrap_or_default(),
+        groups: header_values(headers, "impersonate-group"),
+        uid: header_values(headers, "impersonate-uid").into_iter().next().unwrap_or_default(),
         ..User::default()
     };
     for name in headers.keys() {
         if let Some(key) = name.as_str().strip_prefix(IMPERSONATE_EXTRA_PREFIX) {
-            user.extra.insert(percent_decode(key).into(), texts(name.as_str()));
+            user.extra.insert(percent_decode(key).into(), header_values(headers, name.as_str()));
         }
     }
 
@@ -94,12 +87,20 @@ fn impersonated(headers: &HeaderMap) -> Result<Option<Arc<User>>, Box<Status>> {
         return Ok(None);
     }
 
+    // Groups, a UID or extras without a name are an error, with Go's rendering of the user.
     let fields = format!("Name:\"\", UID:\"{}\", Groups:{:?}", user.uid, user.groups);
     Err(Box::new(Status::bad_request(format!(
         "requested &user.DefaultInfo{{{fields}}} without impersonating a user name"
     ))))
 }
 
+/// Every value of the header that is ASCII.
+fn header_values(headers: &HeaderMap, name: &str) -> Vec<Arc<str>> {
+    let values = headers.get_all(name).iter();
+    values.filter_map(|value| value.to_str().ok()).map(Arc::from).collect()
+}
+
+/// Does not stop at the first difference, so that its timing gives no token away.
 fn constant_time_eq(one: &str, other: &str) -> bool {
     one.len() == other.len()
         && one.bytes().zip(other.bytes()).fold(0, |differs, (a, b)| differs | (a ^ b)) == 0

@@ -57,6 +57,8 @@ pub(super) fn object_schema(
         if version == OpenApiVersion::V2 {
             reduce_to_v2(&mut object);
         }
+
+        // Every kind describes these three fields alike, so any built-in one will do.
         let common = &definitions::built_in()["io.k8s.api.core.v1.ConfigMap"]["properties"];
         let mut description = Map::new();
         description.insert("description".into(), common["metadata"]["description"].clone());
@@ -86,9 +88,7 @@ fn reduce_to_v2(schema: &mut Map<String, Value>) {
     });
 
     if let Some(Value::Array(mut required)) = schema.remove("required") {
-        let is_nullable =
-            |name: &Value| schema.get("properties")?.get(name.as_str()?)?["nullable"].as_bool();
-        required.retain(|name| is_nullable(name) != Some(true));
+        required.retain(|name| !is_nullable(schema, name));
         if !required.is_empty() {
             schema.insert("required".into(), required.into());
         }
@@ -105,4 +105,9 @@ fn reduce_to_v2(schema: &mut Map<String, Value>) {
             _ => {}
         }
     }
+}
+
+fn is_nullable(schema: &Map<String, Value>, property: &Value) -> bool {
+    let Some(name) = property.as_str() else { return false };
+    schema.get("properties").is_some_and(|properties| properties[name]["nullable"] == true)
 }

@@ -76,26 +76,17 @@ pub(super) fn definitions(
     // `DeleteOptions` exists in every group and version.
     let kinds =
         versions.iter().map(|(group, version)| gvk(group, version, "DeleteOptions")).collect();
-    set_extension(&mut all, &meta("DeleteOptions"), "x-kubernetes-group-version-kind", kinds);
-    set_extension(
-        &mut all,
-        &meta("Status"),
-        "x-kubernetes-group-version-kind",
-        json!([gvk("", "v1", "Status")]),
-    );
+    set_kinds(&mut all, &meta("DeleteOptions"), kinds);
+    set_kinds(&mut all, &meta("Status"), json!([gvk("", "v1", "Status")]));
 
+    // These are the kinds of subresources, so the loop over resources has not seen them.
     for (kind, group) in [
         ("Scale", "autoscaling"),
         ("Eviction", "policy"),
         ("TokenRequest", "authentication.k8s.io"),
     ] {
         if let Some(name) = kind_definition_name(&format!("{group}/v1"), kind) {
-            set_extension(
-                &mut all,
-                &name,
-                "x-kubernetes-group-version-kind",
-                json!([gvk(group, "v1", kind)]),
-            );
+            set_kinds(&mut all, &name, json!([gvk(group, "v1", kind)]));
         }
     }
 
@@ -107,9 +98,9 @@ pub(super) fn gvk(group: &str, version: &str, kind: &str) -> Value {
     json!({"group": group, "version": version, "kind": kind})
 }
 
-fn set_extension(all: &mut Map<String, Value>, name: &str, key: &str, value: Value) {
+fn set_kinds(all: &mut Map<String, Value>, name: &str, kinds: Value) {
     if let Some(schema) = all.get_mut(name).and_then(Value::as_object_mut) {
-        schema.insert(key.into(), value);
+        schema.insert("x-kubernetes-group-version-kind".into(), kinds);
     }
 }
 
@@ -141,13 +132,6 @@ pub(super) fn list(
     item: &Value,
     schema: &Map<String, Value>,
 ) -> Value {
-    let item_property = |field: &str| {
-        schema
-            .get("properties")
-            .and_then(|all| all.get(field))
-            .cloned()
-            .unwrap_or_else(|| json!({"type": "string"}))
-    };
     let kind = format!("{}List", resource.kind);
     let mut description = Map::new();
     description.insert("description".into(), "Standard list metadata.".into());
@@ -159,13 +143,19 @@ pub(super) fn list(
         "type": "object",
         "required": ["items"],
         "properties": {
-            "apiVersion": item_property("apiVersion"),
-            "kind": item_property("kind"),
+            "apiVersion": string_property(schema, "apiVersion"),
+            "kind": string_property(schema, "kind"),
             "metadata": metadata,
             "items": {"description": format!("The {}.", resource.plural), "type": "array", "items": item},
         },
         "x-kubernetes-group-version-kind": [gvk(&resource.group, &resource.version, &kind)],
     })
+}
+
+/// The schema of a field of `schema`, or that of a plain string if it lists no such field.
+fn string_property(schema: &Map<String, Value>, field: &str) -> Value {
+    let listed = schema.get("properties").and_then(|properties| properties.get(field));
+    listed.cloned().unwrap_or_else(|| json!({"type": "string"}))
 }
 
 /// OpenAPI v3 forbids siblings of `$ref`, so there the reference is wrapped in `allOf`.
@@ -212,7 +202,6 @@ fn convert_references(openapi_version: OpenApiVersion, schema: Value) -> Value {
 /// Adjusts the schemas of types that have several JSON representations.
 fn fix_union_types(openapi_version: OpenApiVersion, name: &str, schema: &mut Value) {
     let Some(object) = schema.as_object_mut() else { return };
-    let one_of = |first: &str, second: &str| json!([{"type": first}, {"type": second}]);
     match (name.rsplit('.').next().unwrap_or_default(), openapi_version) {
         ("IntOrString", OpenApiVersion::V2) => {
             object.insert("type".into(), "string".into());
@@ -241,6 +230,10 @@ fn fix_union_types(openapi_version: OpenApiVersion, name: &str, schema: &mut Val
     object.remove("x-kubernetes-int-or-string");
 }
 
+fn one_of(first: &str, second: &str) -> Value {
+    json!([{"type": first}, {"type": second}])
+}
+
 /// Adds the `x-kubernetes-*` list, map and patch extensions from the field table.
 fn annotate(fields: &Fields, id: MessageId, schema: &mut Value) {
     let Some(message) = fields.message(id) else { return };
@@ -250,6 +243,7 @@ fn annotate(fields: &Fields, id: MessageId, schema: &mut Value) {
 
     for field in &message.fields {
         let Some(name) = field.json else {
+            // A field without a JSON name is inlined, so its fields belong to this schema.
             if let Type::Message(inner) = field.type_ {
                 annotate(fields, inner, schema);
             }

@@ -22,7 +22,7 @@ pub fn swagger_protobuf(custom_resources: &[(Resource, Value)]) -> Document {
     Document::from_bytes(document(&swagger::value(custom_resources)))
 }
 
-/// A message being written.
+/// A protobuf message being written. The numbers in this file are field numbers of the `.proto`.
 #[derive(Default)]
 struct Message(Vec<u8>);
 
@@ -32,10 +32,11 @@ impl Message {
             self.0.push(value.to_le_bytes()[0] | 0x80);
             value >>= 7;
         }
-        self.0.extend(value.to_le_bytes().first());
+        self.0.push(value.to_le_bytes()[0]);
     }
 
     fn bytes(&mut self, number: u64, bytes: &[u8]) {
+        // Wire type 2: a length, then that many bytes.
         self.varint(number << 3 | 2);
         self.varint(bytes.len() as u64);
         self.0.extend_from_slice(bytes);
@@ -100,6 +101,11 @@ fn entries(value: Option<&Value>) -> impl Iterator<Item = (&String, &Value)> {
     value.and_then(Value::as_object).into_iter().flatten()
 }
 
+/// The items of a value that is an array.
+fn items(value: Option<&Value>) -> impl Iterator<Item = &Value> {
+    value.and_then(Value::as_array).into_iter().flatten()
+}
+
 fn document(value: &Value) -> Vec<u8> {
     let mut document = Message::default();
     document.bytes(1, b"2.0");
@@ -130,8 +136,8 @@ fn path_item(item: &Value) -> Vec<u8> {
         };
         message.bytes(number, &operation(value));
     }
-    for one in item.get("parameters").and_then(Value::as_array).into_iter().flatten() {
-        message.bytes(9, &parameter(one));
+    for value in items(item.get("parameters")) {
+        message.bytes(9, &parameter(value));
     }
     message.0
 }
@@ -144,8 +150,8 @@ fn operation(value: &Value) -> Vec<u8> {
         object,
         &[("tags", 1), ("description", 3), ("operationId", 5), ("produces", 6), ("consumes", 7)],
     );
-    for one in object.get("parameters").and_then(Value::as_array).into_iter().flatten() {
-        message.bytes(8, &parameter(one));
+    for value in items(object.get("parameters")) {
+        message.bytes(8, &parameter(value));
     }
 
     let mut responses = Message::default();
@@ -184,6 +190,7 @@ fn parameter(value: &Value) -> Vec<u8> {
         }
         wrap(1, &message.0)
     } else {
+        // Parameters in the path and in the query are different messages.
         let (number, type_) = if location == "path" { (4, 5) } else { (3, 6) };
         message.flag(1, is_required);
         message.strings(object, &[("in", 2), ("name", 4), ("type", type_)]);
@@ -203,8 +210,8 @@ fn schema(value: &Value) -> Vec<u8> {
     let Some(object) = value.as_object() else { return message.0 };
     message.strings(object, &[("$ref", 1), ("format", 2), ("description", 4), ("required", 19)]);
 
-    for one in object.get("enum").and_then(Value::as_array).into_iter().flatten() {
-        message.bytes(20, &any(one));
+    for choice in items(object.get("enum")) {
+        message.bytes(20, &any(choice));
     }
     match object.get("additionalProperties") {
         Some(Value::Bool(allowed)) => {

@@ -109,11 +109,8 @@ impl Target<'_> {
         let (group, version) = subresource
             .and_then(|subresource| subresource.group_version)
             .unwrap_or((&resource.group, &resource.version));
-        (
-            group,
-            version,
-            subresource.and_then(|subresource| subresource.kind).unwrap_or(&resource.kind),
-        )
+        let kind = subresource.and_then(|subresource| subresource.kind).unwrap_or(&resource.kind);
+        (group, version, kind)
     }
 
     /// The definition name of the request and response.
@@ -122,10 +119,9 @@ impl Target<'_> {
             return Some(self.type_.to_owned());
         }
         let (group, version, kind) = self.gvk();
-        kind_definition_name(
-            &if group.is_empty() { version.to_owned() } else { format!("{group}/{version}") },
-            kind,
-        )
+        let api_version =
+            if group.is_empty() { version.to_owned() } else { format!("{group}/{version}") };
+        kind_definition_name(&api_version, kind)
     }
 }
 
@@ -173,7 +169,10 @@ pub(super) fn operation(target: Target<'_>, action: Action, scope: &str) -> Valu
         Some(name) => json!({"application/json": {"schema": OpenApiVersion::V3.reference(&name)}}),
         None => json!({"*/*": {"schema": {"type": "string"}}}),
     };
-    let responses = json!({"200": {"description": "OK", "content": content}, "401": {"description": "Unauthorized"}});
+    let responses = json!({
+        "200": {"description": "OK", "content": content},
+        "401": {"description": "Unauthorized"},
+    });
     operation.insert("responses".into(), responses);
     Value::Object(operation)
 }
@@ -188,13 +187,12 @@ fn describe(target: &Target<'_>) -> String {
 }
 
 fn body(target: &Target<'_>, action: Action) -> Option<Value> {
-    let reference = |name: &str| json!({"schema": OpenApiVersion::V3.reference(name)});
     Some(match action {
         Action::Create | Action::Update => {
-            json!({"required": true, "content": {"*/*": reference(&target.type_name()?)}})
+            json!({"required": true, "content": {"*/*": media_type(&target.type_name()?)}})
         }
         Action::Delete | Action::DeleteCollection => {
-            json!({"content": {"*/*": reference(&meta("DeleteOptions"))}})
+            json!({"content": {"*/*": media_type(&meta("DeleteOptions"))}})
         }
         Action::Patch => {
             let mut content = Map::new();
@@ -207,6 +205,11 @@ fn body(target: &Target<'_>, action: Action) -> Option<Value> {
         }
         _ => return None,
     })
+}
+
+/// An entry of `content`, whose schema is the type of this name.
+fn media_type(name: &str) -> Value {
+    json!({"schema": OpenApiVersion::V3.reference(name)})
 }
 
 /// A query parameter.

@@ -69,6 +69,7 @@ const STREAM: &[Row] = &[
     ("delete", "delete", Action::Connect),
 ];
 
+/// Exec, attach, port-forward and proxy: discovery lists their options as their kind.
 fn is_stream(subresource: &SubresourceInfo) -> bool {
     subresource.kind.is_some_and(|kind| kind.ends_with("Options"))
 }
@@ -85,6 +86,7 @@ fn list_all_namespaces(target: Target<'_>) -> Value {
     list
 }
 
+/// Adds a path with the operations of those `rows` whose verbs the target supports.
 fn insert(paths: &mut Map<String, Value>, target: Target<'_>, path: &str, rows: &[Row]) {
     let resource = target.resource;
     let mut item = Map::new();

@@ -72,13 +72,11 @@ fn operation(operation: Value) -> Value {
     let mut list = operation.remove("parameters").map(parameters).unwrap_or_else(|| json!([]));
     // Version 2 has no request body; it is a parameter named `body`.
     if let (Some(body), Some(list)) = (operation.remove("requestBody"), list.as_array_mut()) {
-        let content = body.get("content").and_then(Value::as_object);
-        let schema =
-            content.and_then(|content| content.values().next()).and_then(|one| one.get("schema"));
+        let content = &body["content"];
         let is_required = body.get("required").cloned().unwrap_or(Value::Bool(false));
-        let schema = schema_to_v2(schema.cloned().unwrap_or_default());
+        let schema = first_schema(content).map(schema_to_v2);
         let consumed: Vec<_> =
-            content.into_iter().flat_map(|content| content.keys().cloned()).collect();
+            content.as_object().into_iter().flat_map(Map::keys).cloned().collect();
         operation.insert("consumes".into(), consumed.into());
         list.push(json!({"name": "body", "in": "body", "required": is_required, "schema": schema}));
     }
@@ -88,17 +86,19 @@ fn operation(operation: Value) -> Value {
 
     if let Some(responses) = operation.get_mut("responses").and_then(Value::as_object_mut) {
         for response in responses.values_mut().filter_map(Value::as_object_mut) {
-            let content = response.remove("content").unwrap_or_default();
-            let schema = content
-                .as_object()
-                .and_then(|content| content.values().next())
-                .and_then(|one| one.get("schema"));
-            if let Some(schema) = schema {
-                response.insert("schema".into(), schema_to_v2(schema.clone()));
+            if let Some(content) = response.remove("content")
+                && let Some(schema) = first_schema(&content)
+            {
+                response.insert("schema".into(), schema_to_v2(schema));
             }
         }
     }
     Value::Object(operation)
+}
+
+/// Version 3 has a schema for each media type, version 2 one for all.
+fn first_schema(content: &Value) -> Option<&Value> {
+    content.as_object()?.values().next()?.get("schema")
 }
 
 /// In v2 a parameter's type is inline instead of under `schema`.
@@ -115,10 +115,13 @@ fn parameters(list: Value) -> Value {
 }
 
 /// Converts a request or response schema, which is a reference or a plain type.
-fn schema_to_v2(schema: Value) -> Value {
+fn schema_to_v2(schema: &Value) -> Value {
     let name = schema
         .get("$ref")
         .and_then(Value::as_str)
         .and_then(|text| text.strip_prefix(OpenApiVersion::V3.prefix()));
-    name.map_or(schema.clone(), |name| OpenApiVersion::V2.reference(name))
+    match name {
+        Some(name) => OpenApiVersion::V2.reference(name),
+        None => schema.clone(),
+    }
 }
