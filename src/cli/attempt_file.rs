@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Result, bail};
 
 use podlab_model::text::{self, Problem};
 use podlab_session::attempt::{Attempt, AttemptStore, complete_lines};
@@ -32,18 +32,27 @@ pub(crate) fn locate(
     name: Option<&str>,
     choose: fn(&AttemptFolder, &str) -> Option<PathBuf>,
 ) -> Result<PathBuf> {
-    let kept = || {
-        let folder = AttemptFolder::in_data_folder(&environment::data_folder()?);
-        choose(&folder, &name.map(str::to_owned).or_else(|| folder.lessons().into_iter().next())?)
-    };
-    name.map(PathBuf::from).filter(|path| path.is_file()).or_else(kept).with_context(
-        || match name {
-            Some(name) => {
-                format!("{name}: no such file, and no lesson of that name was played here")
-            }
-            None => "nothing was played here yet; name the file of an attempt".to_owned(),
-        },
-    )
+    if let Some(path) = name.map(PathBuf::from).filter(|path| path.is_file()) {
+        return Ok(path);
+    }
+    match (saved_attempt(name, choose), name) {
+        (Some(path), _) => Ok(path),
+        (None, Some(name)) => {
+            bail!("{name}: no such file, and no lesson of that name was played here")
+        }
+        (None, None) => bail!("nothing was played here yet; name the file of an attempt"),
+    }
+}
+
+fn saved_attempt(
+    lesson: Option<&str>,
+    choose: fn(&AttemptFolder, &str) -> Option<PathBuf>,
+) -> Option<PathBuf> {
+    let folder = AttemptFolder::in_data_folder(&environment::data_folder()?);
+    match lesson {
+        Some(lesson) => choose(&folder, lesson),
+        None => choose(&folder, folder.lessons().first()?),
+    }
 }
 
 pub(crate) fn parse(path: &Path) -> Result<Attempt> {

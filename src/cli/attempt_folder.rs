@@ -16,7 +16,7 @@ use super::attempt_file;
 use super::crash_notes::{CrashNotes, CrashWatch};
 use super::held_file::HeldFile;
 
-/// A scenario file may call itself anything.
+/// What is escaped in file names, since a scenario file may give itself any name.
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_');
 
 /// An attempt that is continued gets a new number, so that two running apps never write the same
@@ -29,7 +29,7 @@ pub struct AttemptFolder {
     replayed: Option<Replayed>,
     /// To be removed once its continuation is written.
     continued: Option<Continued>,
-    /// Of the open attempt, once it is written.
+    /// The path of the open attempt, once it is written.
     path: Option<PathBuf>,
     file: Option<HeldFile>,
     watch: Option<Arc<CrashWatch>>,
@@ -41,6 +41,7 @@ struct Replayed {
     watch: Option<Arc<CrashWatch>>,
 }
 
+/// The file of an earlier attempt, held so that no other app goes on with it too.
 struct Continued {
     path: PathBuf,
     file: HeldFile,
@@ -99,16 +100,10 @@ impl AttemptFolder {
     pub(crate) fn path_to_report(&self, lesson: &str) -> Option<PathBuf> {
         let latest = self.latest_file(lesson)?;
         let before = self.path_of(lesson, latest.number.saturating_sub(1).into());
-        let crashed = |notes: &CrashNotes| {
+        let reproduction = self.notes.as_ref().and_then(|notes| {
             notes.reproduction(&latest.path).or_else(|| notes.reproduction(&before))
-        };
-        Some(
-            self.notes
-                .as_ref()
-                .and_then(crashed)
-                .filter(|path| path.is_file())
-                .unwrap_or(latest.path),
-        )
+        });
+        Some(reproduction.filter(|path| path.is_file()).unwrap_or(latest.path))
     }
 
     fn path_of(&self, lesson: &str, number: u64) -> PathBuf {
@@ -145,13 +140,15 @@ impl AttemptFolder {
         if let Some(Continued { path, file }) =
             self.continued.take().filter(|continued| continued.file.is_exclusive)
         {
+            // Windows does not delete a file that is held.
             drop(file);
-            // If it stays, it is one more old attempt.
+            // If this fails, it is just one more old attempt.
             drop(fs::remove_file(path));
         }
         Ok(())
     }
 
+    /// Gives the file the next free number. Another app may be doing the same.
     fn persist_as_next(&self, mut temporary: tempfile::NamedTempFile) -> io::Result<PathBuf> {
         let mut number = self.latest_file(&self.lesson).map_or(0, |file| u64::from(file.number));
         loop {
@@ -184,6 +181,8 @@ impl Drop for AttemptFolder {
 impl AttemptStore for AttemptFolder {
     fn lessons(&self) -> Vec<String> {
         let mut files: Vec<AttemptFile> = self.files().collect();
+
+        // The latest file of each lesson, and of those the most recently written first.
         files.stable_sort_by(|one, other| {
             (&one.lesson, other.number).cmp(&(&other.lesson, one.number))
         });
@@ -206,12 +205,16 @@ impl AttemptStore for AttemptFolder {
 
         let (continued, replay_watch) = match self.replayed.take() {
             Some(Replayed { continued, watch }) => (continued, watch),
-            None => (is_continued.then(|| self.hold_latest(lesson).ok().flatten()).flatten(), None),
+            None if is_continued => (self.hold_latest(lesson).ok().flatten(), None),
+            None => (None, None),
         };
         self.continued = continued.filter(|_| is_continued);
 
-        let earlier_crash =
-            replay_watch.inspect(|watch| watch.end()).and_then(|watch| watch.earlier);
+        let mut earlier_crash = None;
+        if let Some(watch) = replay_watch {
+            watch.end();
+            earlier_crash = watch.earlier;
+        }
         self.watch = self.notes.as_ref().map(|notes| notes.watch_playing(lesson, earlier_crash));
     }
 
@@ -242,16 +245,16 @@ impl AttemptStore for AttemptFolder {
 
     fn begin_replay(&mut self, lesson: &str, text: &str) -> Ending {
         self.cancel_replay();
-        let is_unchanged = |path: &Path| attempt_file::read(path).is_ok_and(|now| now == text);
 
         let (ending, replayed) = match self.hold_latest(lesson) {
-            Ok(Some(held)) if is_unchanged(&held.path) => {
+            Ok(Some(held)) if attempt_file::read(&held.path).is_ok_and(|now| now == text) => {
                 let (ending, watch) =
                     self.notes.as_ref().map(|notes| notes.watch_replay(lesson, &held.path)).unzip();
                 let ending = ending.unwrap_or(Ending::Closed);
                 let continued = Some(held).filter(|_| !matches!(ending, Ending::Crashed(_)));
                 (ending, Replayed { continued, watch })
             }
+            // Another app holds the file, or has written to it since it was read.
             Ok(_) => (Ending::StillOpen, Replayed { continued: None, watch: None }),
             // It cannot be written, so it is not ours to remove.
             Err(_) => (Ending::Closed, Replayed { continued: None, watch: None }),

@@ -117,8 +117,15 @@ fn measure_cluster(nodes: u32, control_planes: u32, pods: u32) -> Result<Measure
     let rate = f64::from(pods) / ran;
 
     Ok(Measurement {
-        json: json!({"nodes": nodes, "pods": pods, "bootSeconds": rounded(booted), "runSeconds": rounded(ran),
-            "simulatedSeconds": simulated.as_secs(), "signals": steps, "podsPerSecond": rate.round()}),
+        json: json!({
+            "nodes": nodes,
+            "pods": pods,
+            "bootSeconds": rounded(booted),
+            "runSeconds": rounded(ran),
+            "simulatedSeconds": simulated.as_secs(),
+            "signals": steps,
+            "podsPerSecond": rate.round(),
+        }),
         lines: vec![
             format!("{nodes} nodes, {pods} Pods, apply to all Running"),
             format!("boot       {booted:.3} s"),
@@ -143,18 +150,21 @@ fn measure_app(nodes: u32, control_planes: u32, pods: u32) -> Result<Measurement
         .map_or(0, |session| session.cluster().count::<Pod>(|pod| pod.phase() == "Running"));
     let minute = simulate(&mut app, SimDuration::from_secs(60)).as_secs_f64();
 
-    let [frame, key] = [None, Some(Event::Key(KeyCode::Down.into()))].map(|event| {
-        let times = (0..FRAMES).map(|_| {
-            simulate(&mut app, FRAME_INTERVAL);
-            draw_after(&mut app, event.clone())
-        });
-        (times.sum::<Duration>() / FRAMES).as_secs_f64() * 1_000.0
-    });
+    let frame = mean_frame_millis(&mut app, None);
+    let key = mean_frame_millis(&mut app, Some(&Event::Key(KeyCode::Down.into())));
 
     let memory = open_peak.map(|peak| format!(", {} MiB", peak / 1_024)).unwrap_or_default();
     Ok(Measurement {
-        json: json!({"nodes": nodes, "pods": pods, "running": running, "openSeconds": rounded(open), "openPeakKiB": open_peak,
-            "minuteSeconds": rounded(minute), "frameMillis": rounded(frame), "keyMillis": rounded(key)}),
+        json: json!({
+            "nodes": nodes,
+            "pods": pods,
+            "running": running,
+            "openSeconds": rounded(open),
+            "openPeakKiB": open_peak,
+            "minuteSeconds": rounded(minute),
+            "frameMillis": rounded(frame),
+            "keyMillis": rounded(key),
+        }),
         lines: vec![
             format!("{nodes} nodes, {pods} Pods, in the app"),
             format!("open       {open:.3} s  ({running} Pods running{memory})"),
@@ -165,12 +175,24 @@ fn measure_app(nodes: u32, control_planes: u32, pods: u32) -> Result<Measurement
     })
 }
 
+/// The time to handle `event` and draw. The simulation between the frames is not counted.
+fn mean_frame_millis(app: &mut App, event: Option<&Event>) -> f64 {
+    let mut total = Duration::ZERO;
+    for _ in 0..FRAMES {
+        simulate(app, FRAME_INTERVAL);
+        total += draw_after(app, event.cloned());
+    }
+    (total / FRAMES).as_secs_f64() * 1_000.0
+}
+
+/// Returns the wall time that it took.
 fn simulate(app: &mut App, span: SimDuration) -> Duration {
     let start = now();
     app.session_mut().expect("the app was opened in a scenario").run_for(span);
     start.elapsed()
 }
 
+/// Returns the wall time that it took.
 fn draw_after(app: &mut App, event: Option<Event>) -> Duration {
     let start = now();
     if let Some(event) = event {

@@ -34,6 +34,7 @@ impl Drop for Cleanup {
 pub(crate) fn run_all() {
     let tasks = std::mem::take(&mut *TASKS.lock().unwrap_or_else(PoisonError::into_inner));
     for task in tasks.iter().filter_map(Weak::upgrade) {
+        // Dropping a `Cleanup` runs its task.
         drop(Cleanup(task));
     }
 }

@@ -123,6 +123,10 @@ impl CrashNotes {
     }
 }
 
+fn is_same_instant(one: SimDuration, other: SimDuration) -> bool {
+    one.as_micros().abs_diff(other.as_micros()) <= SAME_CRASH.as_micros()
+}
+
 fn overwrite(file: &mut File, note: Note) -> io::Result<()> {
     file.rewind()?;
     file.write_all(format!("{:NOTE_BYTES$}\n", serde_json::to_string(&note)?).as_bytes())
@@ -143,11 +147,13 @@ struct WatchState {
     attempt: Option<PathBuf>,
     /// The note, if it is this watch's to remove.
     note: Option<File>,
+    /// Whether the note follows the replay, so that it tells where a second death came.
     notes_positions: bool,
     is_replay: bool,
     position: Position,
-    /// Not of a replay.
+    /// When the learner's last input was taken. A replay does not set it.
     last_input_at: Option<SimDuration>,
+    /// The inputs that are not in the attempt's file yet.
     unsaved: Vec<TakenInput>,
 }
 
@@ -179,7 +185,7 @@ impl CrashWatch {
         }
     }
 
-    /// All went well.
+    /// Removes the note, since the attempt has ended without a crash.
     pub(crate) fn end(&self) {
         let state = std::mem::take(&mut *self.state());
         if let (Some(attempt), Some(note)) = (state.attempt, state.note) {
@@ -190,14 +196,13 @@ impl CrashWatch {
 
     fn note_panic(&self, attempt: &Path, state: WatchState) -> anyhow::Result<NotedCrash> {
         let position = state.position;
-        let is_close = |at: SimDuration| {
-            at.as_micros().abs_diff(position.at.as_micros()) <= SAME_CRASH.as_micros()
-        };
-        // Who types the same command again, before time has moved, does not show that an earlier
-        // input is to blame.
-        let follows_input = state.last_input_at.is_some_and(is_close);
-        let repeated =
-            self.earlier.filter(|earlier| is_close(earlier.position.at) && !follows_input);
+
+        // If the learner types the same command again before time has moved, the second crash does
+        // not show that an earlier input is to blame.
+        let follows_input = state.last_input_at.is_some_and(|at| is_same_instant(at, position.at));
+        let repeated = self
+            .earlier
+            .filter(|earlier| is_same_instant(earlier.position.at, position.at) && !follows_input);
         let repeats = repeated.map_or(0, |earlier| earlier.repeats.saturating_add(1));
 
         let note = self.notes.note_path(attempt);
@@ -222,6 +227,7 @@ impl Witness for CrashWatch {
         let mut state = self.state();
         let before = std::mem::replace(&mut state.position, position);
 
+        // The note is written once per simulated second at most, apart from inputs.
         let has_moved =
             before.inputs != position.inputs || before.at.as_secs() != position.at.as_secs();
         if state.notes_positions
@@ -243,6 +249,7 @@ impl Witness for CrashWatch {
 
 /// For the panic hook. `None` if this thread has no attempt on disk.
 pub(crate) fn note_panic() -> Option<anyhow::Result<NotedCrash>> {
+    // The panic may have come while either was borrowed or locked, so nothing here may wait.
     let watch = WATCHED.try_with(|watched| watched.try_borrow().ok()?.upgrade()).ok()??;
     // With the state gone, `end` leaves the note alone if the panic unwinds.
     let mut state = std::mem::take(&mut *watch.state.try_lock().ok()?);

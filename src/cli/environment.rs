@@ -29,8 +29,10 @@ pub fn language() -> Language {
 
 /// The display language of Windows, unless a locale variable is set. Windows itself sets none.
 pub(crate) fn system_language() -> Option<Language> {
-    let tag = (cfg!(windows) && locale().is_none()).then(sys_locale::get_locale)??;
-    Some(Language::from_tag(&tag))
+    if !cfg!(windows) || locale().is_some() {
+        return None;
+    }
+    Some(Language::from_tag(&sys_locale::get_locale()?))
 }
 
 /// Whether the locale variables name a language other than English.

@@ -146,10 +146,7 @@ where
             draw(app, terminal)?;
         }
 
-        let timeout = app.needs_ticks().then_some(FRAME);
-        // Requests to the API server do not wait for a frame or a key.
-        let timeout = if app.is_serving() { Some(POLL_INTERVAL) } else { timeout };
-        let timeout = if app.is_loading() { Some(Duration::ZERO) } else { timeout };
+        let timeout = wait_time(app);
 
         match input.next(timeout)? {
             Next::Event(event) => {
@@ -165,6 +162,7 @@ where
             Next::End => break,
         }
 
+        // The clock is read even while paused, so that the pause is not simulated afterwards.
         let elapsed = input.elapsed();
         if timeout.is_some() {
             app.tick(elapsed.min(FRAME_TIME_MAX_MICROS));
@@ -176,10 +174,23 @@ where
         }
     }
 
+    // The input has ended, perhaps right after a change.
     if app.take_dirty() && !app.is_over() {
         draw(app, terminal)?;
     }
     Ok(())
+}
+
+/// How long the loop may wait for an event; `None` for as long as it takes.
+fn wait_time(app: &App) -> Option<Duration> {
+    if app.is_loading() {
+        Some(Duration::ZERO)
+    } else if app.is_serving() {
+        // Requests to the API server must not wait for a frame or a key.
+        Some(POLL_INTERVAL)
+    } else {
+        app.needs_ticks().then_some(FRAME)
+    }
 }
 
 /// Runs the user's shell in the terminal. The cluster runs on meanwhile.

@@ -12,9 +12,9 @@ use crossterm::event::{self, Event, KeyCode, KeyEventKind};
 
 use super::{signals, threads};
 
-/// How often the app looks up from waiting, to see whether it has to end.
+/// How often a waiting app checks whether it has to end.
 const CHECK_INTERVAL: Duration = Duration::from_millis(250);
-/// More keys of text than this at once are the beginning of a paste.
+/// When more text keys than this arrive at once, they are the beginning of a paste.
 const TYPED_KEYS_MAX: usize = 8;
 /// A paste arrives in pieces, and is over after this long a pause.
 const PASTE_PAUSE: Duration = Duration::from_millis(10);
@@ -70,6 +70,7 @@ pub(crate) fn has_to_end() -> bool {
     signals::is_ending()
 }
 
+/// Waits up to `timeout` for one event, then takes all that follow without a pause.
 fn read_burst(timeout: Option<Duration>) -> io::Result<Vec<Event>> {
     let mut events = Vec::new();
     let mut text_keys = 0;
@@ -77,6 +78,7 @@ fn read_burst(timeout: Option<Duration>) -> io::Result<Vec<Event>> {
 
     while events.len() < BURST_EVENTS_MAX && timeout.map_or(Ok(true), event::poll)? {
         match event::read()? {
+            // Windows reports releases too, which would double every key.
             Event::Key(key) if key.kind == KeyEventKind::Release => {}
             Event::Key(key) => {
                 text_keys += usize::from(matches!(key.code, KeyCode::Char(_) | KeyCode::Enter));

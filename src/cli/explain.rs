@@ -70,7 +70,9 @@ pub fn explain(args: &Explain, out: &mut dyn Write) -> Result<u8, Failure> {
 
     for (introduction, entries) in sections {
         if args.output == Format::Json {
-            entries.iter().try_for_each(|entry| writeln!(out, "{}", json!(entry)))?;
+            for entry in &entries {
+                writeln!(out, "{}", json!(entry))?;
+            }
             continue;
         }
         writeln!(out, "{introduction}\n")?;

@@ -2,10 +2,11 @@
 
 use std::io::Write;
 
-use super::args::{Format, List};
-use super::failure::Failure;
 use podlab_model::fidelity::rows;
 use podlab_printers::tabwriter::TableWriter;
+
+use super::args::{Format, List};
+use super::failure::Failure;
 
 pub fn fidelity(args: &List, out: &mut dyn Write) -> Result<u8, Failure> {
     match args.output {
@@ -14,12 +15,12 @@ pub fn fidelity(args: &List, out: &mut dyn Write) -> Result<u8, Failure> {
             writeln!(out, "{text}")?;
         }
         Format::Text => {
-            let header = ["KIND", "PART", "LEVEL", "NOTE"].map(str::to_owned).to_vec();
-            let row = |row: podlab_model::fidelity::Row| {
-                [row.kind, row.part, row.level.text(), row.note].map(str::to_owned).to_vec()
-            };
-            let table: Vec<Vec<String>> =
-                std::iter::once(header).chain(rows().into_iter().map(row)).collect();
+            let mut table = vec![["KIND", "PART", "LEVEL", "NOTE"].map(str::to_owned).to_vec()];
+            for row in rows() {
+                table.push(
+                    [row.kind, row.part, row.level.text(), row.note].map(str::to_owned).to_vec(),
+                );
+            }
             write!(out, "{}", TableWriter::new().rows(&table))?;
         }
     }

@@ -30,14 +30,15 @@ pub(super) fn decode(name: &str, bytes: &[u8]) -> anyhow::Result<String> {
 
 /// An error names the file.
 pub(super) fn read_bytes(path: &Path) -> anyhow::Result<Vec<u8>> {
-    let read = || {
-        let file = std::fs::File::open(path)?;
-        if file.metadata()?.len() > DOCUMENT_BYTES as u64 {
-            return Err(too_large());
-        }
-        read_bounded(file)
-    };
-    read().with_context(|| path.display().to_string())
+    read_file(path).with_context(|| path.display().to_string())
+}
+
+fn read_file(path: &Path) -> io::Result<Vec<u8>> {
+    let file = File::open(path)?;
+    if file.metadata()?.len() > DOCUMENT_BYTES as u64 {
+        return Err(too_large());
+    }
+    read_bounded(file)
 }
 
 /// Pipes and devices do not tell their size, and may have no end.
@@ -82,6 +83,7 @@ fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
             file
         }
         Err(error) if error.kind() == ErrorKind::NotFound => {
+            // A new file gets the permissions of the umask; a temporary one would be private.
             tempfile::Builder::new().make_in(folder, |path| File::create_new(path))?
         }
         Err(error) => return Err(error),
@@ -123,11 +125,12 @@ pub(crate) fn free_name(path: &Path, may_replace: impl Fn(&str) -> bool) -> Path
         path.with_file_name(format!("{stem}-{number}")).with_added_extension(extension)
     });
 
-    let is_free = |path: &PathBuf| {
+    let mut candidates = std::iter::once(path.to_owned()).chain(numbered);
+    let free = candidates.find(|path| {
         path.symlink_metadata().is_err()
             || std::fs::read_to_string(path).is_ok_and(|text| may_replace(&text))
-    };
-    std::iter::once(path.to_owned()).chain(numbered).find(is_free).expect("numbers do not end")
+    });
+    free.expect("numbers do not end")
 }
 
 #[must_use]

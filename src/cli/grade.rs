@@ -63,7 +63,8 @@ pub fn grade(
             } else {
                 &path
             };
-            files.push((name.display().to_string(), person_of(given, &path), path.clone()));
+            let name = name.display().to_string();
+            files.push(HandedIn { name, person: person_of(given, &path), path });
         }
     }
 
@@ -75,17 +76,7 @@ pub fn grade(
     let grader =
         Grader { lessons, language, timeout: Duration::from_micros(args.timeout.as_micros()) };
 
-    let grades = in_parallel(&files, |(name, person, path)| {
-        let graded = attempt_file::read(path)
-            .map_err(|error| format!("{error:#}"))
-            .and_then(|text| grader.grade(name, &text));
-        let grade = graded.unwrap_or_else(|error| Grade {
-            file: name.clone(),
-            error: Some(error),
-            ..Grade::default()
-        });
-        if grade.person.is_empty() { Grade { person: person.clone(), ..grade } } else { grade }
-    });
+    let grades = in_parallel(&files, |file| file.grade(&grader));
 
     let text = match args.output {
         Format::Text => table(&grades),
@@ -97,6 +88,36 @@ pub fn grade(
     };
     out.write_all(text.as_bytes())?;
     Ok(if grades.iter().any(|grade| grade.error.is_some()) { NOT_MET } else { 0 })
+}
+
+/// The file of one attempt.
+struct HandedIn {
+    /// What the output calls it.
+    name: String,
+    /// Whose it is, unless the attempt itself says so.
+    person: String,
+    path: PathBuf,
+}
+
+impl HandedIn {
+    /// A file that cannot be graded gets a grade with the error, so that the others are still
+    /// listed.
+    fn grade(&self, grader: &Grader) -> Grade {
+        let graded = match attempt_file::read(&self.path) {
+            Ok(text) => grader.grade(&self.name, &text),
+            Err(error) => Err(format!("{error:#}")),
+        };
+        let mut grade = graded.unwrap_or_else(|error| Grade {
+            file: self.name.clone(),
+            error: Some(error),
+            ..Grade::default()
+        });
+
+        if grade.person.is_empty() {
+            grade.person.clone_from(&self.person);
+        }
+        grade
+    }
 }
 
 /// The subfolder that a file was handed in in, or else its name.
@@ -124,6 +145,7 @@ impl Grader {
     }
 }
 
+/// Works on as many items at once as there are cores. The results keep the order of the items.
 fn in_parallel<T: Sync>(items: &[T], work: impl Fn(&T) -> Grade + Sync) -> Vec<Grade> {
     let next = AtomicUsize::new(0);
     let grades = vec![std::sync::OnceLock::new(); items.len()];
@@ -144,9 +166,6 @@ fn table(grades: &[Grade]) -> String {
     let header = ["PERSON", "LESSON", "POINTS", "LAST GOAL", "HINTS", "WRONG", "COMMANDS", "NOTES"];
     let mut rows = vec![header.map(str::to_owned)];
     for grade in grades {
-        let sum = |count: fn(&GoalGrade) -> usize| {
-            grade.goals.iter().map(count).sum::<usize>().to_string()
-        };
         let last = grade.goals.iter().filter_map(|goal| goal.reached_seconds).max();
         let cells = [
             grade.person.clone(),
@@ -156,14 +175,19 @@ fn table(grades: &[Grade]) -> String {
                 || "-".to_owned(),
                 |seconds| SimDuration::from_secs(seconds).to_string(),
             ),
-            sum(|goal| goal.hints),
-            sum(|goal| goal.wrong_answers.len()),
-            sum(|goal| goal.commands.len()),
+            total(grade, |goal| goal.hints).to_string(),
+            total(grade, |goal| goal.wrong_answers.len()).to_string(),
+            total(grade, |goal| goal.commands.len()).to_string(),
             grade.remarks(),
         ];
         rows.push(cells.map(|cell| cell.replace(char::is_control, " ")));
     }
     align(&rows)
+}
+
+/// The sum of `count` over all goals.
+fn total(grade: &Grade, count: fn(&GoalGrade) -> usize) -> usize {
+    grade.goals.iter().map(count).sum()
 }
 
 /// Unlike kubectl's tables, it counts the cells of a terminal: a Chinese character takes two.

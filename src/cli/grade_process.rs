@@ -2,7 +2,7 @@
 //! time and memory, or meet a bug.
 
 use std::io::{self, Write};
-use std::process::{Command, Stdio};
+use std::process::{Command, ExitStatus, Output, Stdio};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -31,33 +31,18 @@ pub(super) struct Job {
 impl Job {
     /// An error means that not even the attempt's first line can be used.
     pub(super) fn run(&self, timeout: Duration) -> Result<Grade, String> {
-        let run = || {
-            let mut command = Command::new(std::env::current_exe()?);
-            let mut child = command
-                .arg("grade-one")
-                .stdin(Stdio::piped())
-                .stdout(Stdio::piped())
-                .stderr(Stdio::null())
-                .spawn()?;
-            child
-                .stdin
-                .take()
-                .expect("it is piped")
-                .write_all(&serde_json::to_vec(&(self, timeout))?)?;
-            child.wait_with_output()
-        };
-        let output = run().map_err(|error| format!("the replay could not be started: {error}"))?;
+        let output = self
+            .run_process(timeout)
+            .map_err(|error| format!("the replay could not be started: {error}"))?;
 
         let stdout = String::from_utf8_lossy(&output.stdout);
         let mut answers = stdout.lines().map(serde_json::from_str::<Result<Grade, String>>);
-        let mut next = || {
-            answers.next().and_then(Result::ok).unwrap_or_else(|| match output.status.code() {
-                Some(TIMED_OUT) => {
-                    Err(format!("the replay took longer than {timeout:?}; `podlab grade --timeout` gives it more"))
-                }
-                _ => Err(format!("the replay needed more than 2 GB or met an error in podlab ({})", output.status)),
-            })
+        let mut next = || match answers.next() {
+            Some(Ok(answer)) => answer,
+            // The process ended before it had written this line.
+            Some(Err(_)) | None => Err(why_it_ended(output.status, timeout)),
         };
+
         let heading = next()?;
         Ok(match next() {
             Ok(grade) => {
@@ -65,6 +50,20 @@ impl Job {
             }
             Err(error) => Grade { error: Some(error), ..heading },
         })
+    }
+
+    fn run_process(&self, timeout: Duration) -> io::Result<Output> {
+        let mut command = Command::new(std::env::current_exe()?);
+        command.arg("grade-one").stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
+        let mut child = command.spawn()?;
+
+        // The pipe is closed at the end of this statement, which lets the child begin.
+        child
+            .stdin
+            .take()
+            .expect("it is piped")
+            .write_all(&serde_json::to_vec(&(self, timeout))?)?;
+        child.wait_with_output()
     }
 
     fn own_lesson(&self, scenario: &Scenario) -> Option<&str> {
@@ -116,6 +115,14 @@ impl Job {
     }
 }
 
+fn why_it_ended(status: ExitStatus, timeout: Duration) -> String {
+    if status.code() == Some(TIMED_OUT) {
+        format!("the replay took longer than {timeout:?}; `podlab grade --timeout` gives it more")
+    } else {
+        format!("the replay needed more than 2 GB or met an error in podlab ({status})")
+    }
+}
+
 /// The hidden command `grade-one`. It limits itself, so that it also ends if its parent is killed.
 pub(super) fn grade_one(out: &mut dyn Write) -> Result<u8, Failure> {
     let (job, timeout): (Job, Duration) =
@@ -132,6 +139,7 @@ pub(super) fn grade_one(out: &mut dyn Write) -> Result<u8, Failure> {
     Ok(0)
 }
 
+/// Ends the process after `time`, whatever it is doing.
 fn limit_time(time: Duration) -> io::Result<()> {
     let watchdog = move || {
         std::thread::sleep(time);

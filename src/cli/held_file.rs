@@ -15,7 +15,7 @@ const HELD_ON_WINDOWS: i32 = 32;
 pub(crate) struct HeldFile {
     /// Open for appending.
     pub file: File,
-    /// Not so on a file system without locks. Then somebody else may hold it too.
+    /// False on a file system without locks, where somebody else may hold it too.
     pub is_exclusive: bool,
 }
 

@@ -31,12 +31,9 @@ pub fn images(args: &Images, out: &mut dyn Write) -> Result<u8, Failure> {
     let scenario = sources::scenario_or_sandbox(args.scenario.as_deref())?;
     let catalogue = scenario.catalogue().map_err(Failure::input)?;
 
-    let word = args
-        .word
-        .as_deref()
-        .and_then(|word| word.split(':').next())
-        .unwrap_or_default()
-        .to_lowercase();
+    // `nginx:1.27` finds nginx, whatever its tags.
+    let given = args.word.as_deref().unwrap_or("");
+    let word = given.split_once(':').map_or(given, |(name, _)| name).to_lowercase();
     let mut specs: SortedMap<_, _> = catalogue
         .iter()
         .map(|image| ((&image.spec.name, &image.spec.tags), &*image.spec))
@@ -68,15 +65,15 @@ pub fn images(args: &Images, out: &mut dyn Write) -> Result<u8, Failure> {
             ("ports", &ports),
             ("variables", &variables(&json!(spec.programs).to_string())),
         ];
-        let facts = lists
+        let facts: Vec<String> = lists
             .iter()
             .filter(|(_, list)| !list.is_empty())
-            .map(|(name, list)| format!("{name}: {}", list.join(", ")));
-        for text in [&spec.about, &facts.collect::<Vec<_>>().join("; ")]
-            .into_iter()
-            .filter(|text| !text.is_empty())
-        {
-            writeln!(out, "    {}", wrap(text, DESCRIPTION_WIDTH).join("\n    "))?;
+            .map(|(name, list)| format!("{name}: {}", list.join(", ")))
+            .collect();
+        for paragraph in [&spec.about, &facts.join("; ")] {
+            if !paragraph.is_empty() {
+                writeln!(out, "    {}", wrap(paragraph, DESCRIPTION_WIDTH).join("\n    "))?;
+            }
         }
     }
     Ok(0)

@@ -25,11 +25,12 @@ const COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(300);
 /// Whether the command prints stored data, not text for people, into a file or a pipe. Such output
 /// has to stay as it is.
 pub(super) fn redirects_data(args: &args::Kubectl) -> bool {
-    let asks_for_data = |word: &String| {
-        matches!(word.as_str(), "exec" | "logs" | "attach")
-            || ["jsonpath", "template", "--raw"].iter().any(|format| word.contains(format))
-    };
-    !std::io::stdout().is_terminal() && args.line.iter().any(asks_for_data)
+    !std::io::stdout().is_terminal() && args.line.iter().any(|word| asks_for_data(word))
+}
+
+fn asks_for_data(word: &str) -> bool {
+    matches!(word, "exec" | "logs" | "attach")
+        || ["jsonpath", "template", "--raw"].iter().any(|format| word.contains(format))
 }
 
 /// Runs one command; its exit code is the command's.
@@ -123,6 +124,7 @@ fn with_disk_files(
             }
 
             let held = workspace::hold(bytes);
+            // A kustomization names further files.
             paths.extend(reading.paths_in(&name, &held));
             files.insert(name, held);
             continue;

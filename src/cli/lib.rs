@@ -110,12 +110,12 @@ pub fn main(
 /// A first word that is no path is a misspelt command, and gets the suggestions for one.
 fn parse(words: &[OsString]) -> Result<Arguments, clap::Error> {
     let lenient = Arguments::command().ignore_errors(true).try_get_matches_from(words).ok();
-    let is_misspelt = |found: &clap::ArgMatches| {
+    let is_misspelt = lenient.is_some_and(|found| {
         let folder = found.get_one::<PathBuf>("folder");
         folder.is_some_and(|folder| !folder.exists() || found.subcommand().is_some())
-    };
+    });
 
-    if lenient.as_ref().is_some_and(is_misspelt) {
+    if is_misspelt {
         // Without the positional argument, clap takes the word for a command and suggests one.
         Arguments::command()
             .mut_arg("folder", |folder| folder.long("folder").hide(true))
@@ -125,6 +125,7 @@ fn parse(words: &[OsString]) -> Result<Arguments, clap::Error> {
 }
 
 fn show_usage(error: &clap::Error, out: &mut dyn Write, err: &mut dyn Write) -> u8 {
+    // clap reports `--help` and `--version` as errors too.
     let text = error.render();
     if error.use_stderr() {
         drop(write!(err, "{text}"));

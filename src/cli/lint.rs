@@ -49,11 +49,12 @@ pub(super) fn texts(paths: &[PathBuf]) -> Result<Vec<(String, String)>, Failure>
             .map(|(file, text)| ((*file).to_owned(), (*text).to_owned()))
             .collect());
     }
-    let read = |path: PathBuf| {
-        let text = read_text(&path)?;
-        Ok((path.display().to_string(), text))
-    };
-    sources::files(paths)?.into_iter().map(read).collect()
+
+    let mut texts = Vec::new();
+    for path in sources::files(paths)? {
+        texts.push((path.display().to_string(), read_text(&path)?));
+    }
+    Ok(texts)
 }
 
 fn is_error(finding: &Finding) -> bool {
@@ -63,12 +64,17 @@ fn is_error(finding: &Finding) -> bool {
 fn print(finding: &Finding, format: Format, out: &mut dyn Write) -> Result<(), Failure> {
     match format {
         Format::Text => writeln!(out, "{finding}")?,
-        Format::Json => writeln!(
-            out,
-            "{}",
-            json!({"file": finding.file, "line": finding.line, "column": finding.column, "error": is_error(finding),
-                "message": finding.message, "hint": finding.hint})
-        )?,
+        Format::Json => {
+            let line = json!({
+                "file": finding.file,
+                "line": finding.line,
+                "column": finding.column,
+                "error": is_error(finding),
+                "message": finding.message,
+                "hint": finding.hint,
+            });
+            writeln!(out, "{line}")?;
+        }
     }
     Ok(())
 }

@@ -31,11 +31,16 @@ pub fn list(
         let title = spec.title.get(language);
 
         match args.output {
-            Format::Json => writeln!(
-                out,
-                "{}",
-                json!({"name": name, "title": title, "track": track, "level": level, "minutes": spec.minutes})
-            )?,
+            Format::Json => {
+                let line = json!({
+                    "name": name,
+                    "title": title,
+                    "track": track,
+                    "level": level,
+                    "minutes": spec.minutes,
+                });
+                writeln!(out, "{line}")?;
+            }
             Format::Text => {
                 let stars = "*".repeat(level.parse().unwrap_or(1));
                 writeln!(

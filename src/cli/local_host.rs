@@ -73,9 +73,8 @@ impl HostServices for LocalHost {
         let shell = environment::shell();
         println_to_terminal(greeting);
         let child = Command::new(&shell).env("KUBECONFIG", path).env("PODLAB_SHELL", "1").spawn();
-        child
-            .map(|child| Box::new(Shell(child)) as Box<dyn ForegroundProcess>)
-            .map_err(|error| format!("cannot start {shell}: {error}"))
+        let child = child.map_err(|error| format!("cannot start {shell}: {error}"))?;
+        Ok(Box::new(Shell(child)))
     }
 }
 

@@ -40,6 +40,7 @@ pub fn man(out: &mut dyn Write) -> io::Result<()> {
         page.render_options_section(&mut sections)?;
 
         writeln!(out, ".SH \"PODLAB {}\"", command.get_name().to_uppercase())?;
+        // Within the command's section, its own headings become paragraph breaks.
         for line in String::from_utf8_lossy(&sections).lines() {
             writeln!(out, "{}", if line.starts_with(".SH") { ".PP" } else { line })?;
         }

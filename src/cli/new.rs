@@ -38,6 +38,7 @@ pub fn new(args: &New, out: &mut dyn Write) -> Result<u8, Failure> {
     }
 
     let file = quoted(&path.display().to_string());
+    // Unlike `exists`, this also sees a link that leads nowhere.
     if path.symlink_metadata().is_ok() {
         return Err(Failure::input(format!("{file} exists already; choose another name")));
     }

@@ -25,6 +25,7 @@ pub fn install() {
             // If standard error is gone, there is nobody left to tell.
             drop(writeln!(io::stderr(), "\n{}", advice(noted)));
         }
+        // An abort runs no destructors.
         if cfg!(panic = "abort") {
             cleanup::run_all();
         }

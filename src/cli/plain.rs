@@ -30,6 +30,7 @@ pub fn play(app: &mut App, out: &mut dyn Write) -> io::Result<()> {
     let mut player = LinePlayer { app, plain: PlainMode::default(), out };
     let ended = if io::stdin().is_terminal() {
         signals::catch()?;
+        // Reading and writing fail once the terminal is gone, which is a normal end.
         player.read_terminal().or_else(|error| if has_to_end() { Ok(()) } else { Err(error) })
     } else {
         player.read_script()
@@ -104,6 +105,7 @@ impl LinePlayer<'_> {
     }
 
     fn tick(&mut self, micros: u64) -> io::Result<()> {
+        // A saved attempt is replayed to its end before anything is printed.
         while self.app.loading_percent().is_some() && !signals::is_ending() {
             self.app.tick(0);
         }
@@ -114,7 +116,9 @@ impl LinePlayer<'_> {
     }
 
     fn print(&mut self, blocks: &[Block]) -> io::Result<()> {
-        blocks.iter().try_for_each(|block| write!(self.out, "{block}"))?;
+        for block in blocks {
+            write!(self.out, "{block}")?;
+        }
         self.out.flush()
     }
 }

@@ -11,7 +11,6 @@ use podlab_tui::lesson_list::LessonList;
 use podlab_tui::locale::Locale;
 use podlab_tui::theme::Theme;
 
-use super::args;
 use super::attempt_folder::AttemptFolder;
 use super::event_loop::{Keyboard, run};
 use super::event_reader::has_to_end;
@@ -19,7 +18,7 @@ use super::failure::{Failure, warn};
 use super::local_host::LocalHost;
 use super::progress_file::ProgressFile;
 use super::terminal::TerminalGuard;
-use super::{environment, plain, signals, sources};
+use super::{args, environment, plain, signals, sources};
 
 #[derive(Clone, Debug)]
 pub struct Options {
@@ -85,9 +84,11 @@ pub(super) fn run_on_terminal(app: &mut App) -> io::Result<()> {
     signals::catch()?;
     let mut screen = TerminalGuard::take_over()?;
     let ended = run(app, screen.terminal(), &mut Keyboard::new());
+    // The terminal is restored first, so that a warning about saving stays readable.
     drop(screen);
 
     save_at_end(app);
+    // Drawing fails once the terminal is gone, which is a normal end.
     ended.or_else(|error| if has_to_end() { Ok(()) } else { Err(error) })
 }
 
@@ -144,6 +145,7 @@ pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App>
 }
 
 pub(super) fn options(seed: u64, speed: f64, language: Option<Language>) -> Options {
+    // English in the locale is no choice: it must not override the language that was used last.
     let language = language.or_else(|| environment::is_chinese().then(environment::language));
     Options {
         seed,

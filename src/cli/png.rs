@@ -11,18 +11,23 @@ use super::failure::Failure;
 pub fn png(svg: &str) -> Result<Vec<u8>, Failure> {
     use resvg::{tiny_skia, usvg};
 
-    let failed = |error: String| Failure::NotMet(format!("the picture cannot be drawn: {error}"));
     let mut options = usvg::Options::default();
     options.fontdb_mut().load_system_fonts();
-    let tree = usvg::Tree::from_str(svg, &options).map_err(|error| failed(error.to_string()))?;
+    let tree =
+        usvg::Tree::from_str(svg, &options).map_err(|error| cannot_draw(error.to_string()))?;
     let size = tree.size().to_int_size();
     let mut pixmap = tiny_skia::Pixmap::new(size.width(), size.height())
-        .ok_or_else(|| failed("the screen has no size".to_owned()))?;
+        .ok_or_else(|| cannot_draw("the screen has no size".to_owned()))?;
     resvg::render(&tree, tiny_skia::Transform::identity(), &mut pixmap.as_mut());
-    pixmap.encode_png().map_err(|error| failed(error.to_string()))
+    pixmap.encode_png().map_err(|error| cannot_draw(error.to_string()))
 }
 
-/// Says which build can.
+#[cfg(feature = "png")]
+fn cannot_draw(reason: String) -> Failure {
+    Failure::NotMet(format!("the picture cannot be drawn: {reason}"))
+}
+
+/// Tells the user how to get a build that can draw PNG.
 ///
 /// # Errors
 /// Always.

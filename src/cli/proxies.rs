@@ -3,7 +3,7 @@
 
 use std::io::Write;
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use podlab_cluster::Delays;
 use podlab_engine::SimDuration;
@@ -25,17 +25,10 @@ pub fn proxies(args: &args::Proxies, out: &mut dyn Write) -> Result<u8, Failure>
         .map(|services| (*services, compare_proxies(*services, args.endpoints, hop)));
 
     if args.output == Format::Json {
-        let row = |services: u64, cost: &ProxyCost| {
-            json!({
-                "services": services, "way": cost.method, "records": cost.rule_count,
-                "changeMicros": cost.sync_time.as_micros(), "firstPacketMicros": cost.first_packet_latency.as_micros(),
-            })
-        };
-        let rows: Vec<_> = sizes
-            .flat_map(|(services, costs)| {
-                costs.iter().map(|cost| row(services, cost)).collect::<Vec<_>>()
-            })
-            .collect();
+        let mut rows = Vec::new();
+        for (services, costs) in sizes {
+            rows.extend(costs.iter().map(|cost| json_row(services, cost)));
+        }
         writeln!(out, "{}", json!(rows))?;
         return Ok(0);
     }
@@ -65,7 +58,17 @@ pub fn proxies(args: &args::Proxies, out: &mut dyn Write) -> Result<u8, Failure>
     Ok(0)
 }
 
-/// In the unit that fits.
+fn json_row(services: u64, cost: &ProxyCost) -> Value {
+    json!({
+        "services": services,
+        "way": cost.method,
+        "records": cost.rule_count,
+        "changeMicros": cost.sync_time.as_micros(),
+        "firstPacketMicros": cost.first_packet_latency.as_micros(),
+    })
+}
+
+/// Writes a duration in the largest of µs, ms and s that fits.
 fn format_duration(span: SimDuration) -> String {
     match span.as_micros() {
         micros @ 0..1_000 => format!("{micros}us"),

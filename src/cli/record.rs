@@ -59,15 +59,12 @@ pub fn save(
         return Err(unchanged("no command changed anything"));
     }
 
-    let is_free =
-        |name: &String| session.scenario().spec().solutions.iter().all(|known| known.name != *name);
-    let mut names =
-        std::iter::once(name.to_owned()).chain((2_u64..).map(|number| format!("{name}-{number}")));
     let solution = Solution {
-        name: names.find(is_free).expect("numbers do not end"),
+        name: free_name(name, &session.scenario().spec().solutions),
         run: recording.commands,
     };
 
+    // Printed before anything can fail, so that the author can still copy it.
     writeln!(out, "{}", solution.to_yaml())?;
     let solved = recording.outcome.map_err(|why| unchanged(&why))?;
 
@@ -86,4 +83,12 @@ pub fn save(
     }
     writeln!(out, "Added to {}: {solved}.", path.display())?;
     Ok(0)
+}
+
+/// The first of `NAME`, `NAME-2` and so on that no solution has.
+fn free_name(name: &str, solutions: &[Solution]) -> String {
+    let numbered = (2_u64..).map(|number| format!("{name}-{number}"));
+    let mut names = std::iter::once(name.to_owned()).chain(numbered);
+    let free = names.find(|name| solutions.iter().all(|known| known.name != *name));
+    free.expect("numbers do not end")
 }

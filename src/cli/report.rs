@@ -35,11 +35,7 @@ pub fn report(args: &Report, out: &mut dyn Write) -> Result<u8, Failure> {
         args.output.clone()
     };
     let path = output.display();
-    if !is_default
-        && output
-            .canonicalize()
-            .is_ok_and(|output| source.canonicalize().is_ok_and(|it| it == output))
-    {
+    if !is_default && is_same_file(&output, &source) {
         return Err(Failure::input(format!("{path} is the attempt itself; give -o another name")));
     }
     files::write_shared(&output, &text)?;
@@ -54,4 +50,8 @@ pub fn report(args: &Report, out: &mut dyn Write) -> Result<u8, Failure> {
         "Attach it to your report. `podlab replay {path}` shows what its reader will see."
     )?;
     Ok(0)
+}
+
+fn is_same_file(one: &Path, other: &Path) -> bool {
+    matches!((one.canonicalize(), other.canonicalize()), (Ok(one), Ok(other)) if one == other)
 }

@@ -5,17 +5,15 @@ use std::io::Write;
 use serde_json::json;
 
 use podlab_engine::SimDuration;
-use podlab_scenario::GoalState;
-use podlab_scenario::Language;
 use podlab_scenario::command::Command;
 use podlab_scenario::run::Run;
+use podlab_scenario::{GoalState, Language};
 
-use super::NOT_MET;
 use super::args::{self, Format};
 use super::failure::Failure;
 use super::files::read_text;
-use super::sources;
 use super::timeline::Timeline;
+use super::{NOT_MET, sources};
 
 /// New events are printed after each slice of simulated time.
 const SLICE: SimDuration = SimDuration::from_secs(1);
@@ -48,6 +46,7 @@ pub fn run(args: &args::Run, out: &mut dyn Write) -> Result<u8, Failure> {
     Ok(if run.lesson().is_solved() { 0 } else { NOT_MET })
 }
 
+/// The commands of `--do` or `--solution`; none without either.
 fn commands(
     args: &args::Run,
     scenario: &podlab_scenario::Scenario,
@@ -65,6 +64,7 @@ fn commands(
     let wrong = spec.wrong.iter().map(|answer| (&answer.name, &answer.run));
     let all: Vec<_> = solutions.chain(wrong).collect();
 
+    // `--solution` without a value is the empty name, and takes the first.
     let Some((_, lines)) = all.iter().find(|(known, _)| name.is_empty() || *known == name) else {
         let known: Vec<&str> = all.iter().map(|(name, _)| name.as_str()).collect();
         let message =
@@ -85,11 +85,9 @@ fn summarise(run: &Run, format: Format, out: &mut dyn Write) -> Result<(), Failu
 
     if format == Format::Json {
         let now = run.cluster().now().as_micros();
-        writeln!(
-            out,
-            "{}",
-            json!({"at": now, "solved": lesson.is_solved(), "goals": goals.len(), "reached": reached})
-        )?;
+        let solved = lesson.is_solved();
+        let line = json!({"at": now, "solved": solved, "goals": goals.len(), "reached": reached});
+        writeln!(out, "{line}")?;
         return Ok(());
     }
 

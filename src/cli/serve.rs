@@ -10,7 +10,7 @@ use podlab_engine::SimDuration;
 use podlab_model::time;
 use podlab_network::Plugin;
 use podlab_scenario::{Command as ScriptCommand, Scenario};
-use podlab_session::{Session, SessionError};
+use podlab_session::Session;
 use podlab_wire::identity::Identity;
 use podlab_wire::server::Server;
 use podlab_wire::session_channel::SessionSender;
@@ -39,10 +39,9 @@ const KIND_NODES_MAX: u32 = 100;
 /// kubeconfig not be written.
 pub fn serve(args: &args::Serve, out: &mut dyn Write) -> Result<u8, Failure> {
     let mut scenario = scenario(args)?;
-    Arc::make_mut(&mut Arc::make_mut(&mut scenario).file).spec.cluster.signing_key =
-        Some(token_key::generate()?);
-    let mut session =
-        Session::open(scenario, args.seed).map_err(|error: SessionError| Failure::input(error))?;
+    let file = Arc::make_mut(&mut Arc::make_mut(&mut scenario).file);
+    file.spec.cluster.signing_key = Some(token_key::generate()?);
+    let mut session = Session::open(scenario, args.seed).map_err(Failure::input)?;
     // There is no screen here on which to look back, and what old checkpoints hold grows with every
     // write.
     session.disable_history();
@@ -84,6 +83,7 @@ pub fn serve(args: &args::Serve, out: &mut dyn Write) -> Result<u8, Failure> {
     Ok(0)
 }
 
+/// The scenario that is named, or one without steps around the cluster that the flags describe.
 fn scenario(args: &args::Serve) -> Result<Arc<Scenario>, Failure> {
     if let Some(name) = &args.scenario {
         return sources::scenario(name).map(starting_now);
@@ -123,6 +123,7 @@ fn scenario(args: &args::Serve) -> Result<Arc<Scenario>, Failure> {
     Ok(Arc::new(scenario))
 }
 
+/// Adds what tutorials take for granted, because kind has it.
 fn equip_like_kind(spec: &mut ClusterSpec) {
     spec.born = Some(start_time(ADDON_SECONDS));
     spec.stand_in_images = true;
@@ -154,7 +155,6 @@ fn starting_now(scenario: Arc<Scenario>) -> Arc<Scenario> {
 fn pool(args: &args::Serve) -> NodePool {
     let images = bare::DEFAULT_IMAGES.map(str::to_owned).to_vec();
     let mut pool = NodePool { count: args.nodes, images, ..NodePool::default() };
-    // One node of a bare cluster is node-1 too.
     for (resource, amount) in
         [("cpu", &args.node_cpu), ("memory", &args.node_memory), ("pods", &args.node_pods)]
     {
@@ -170,7 +170,7 @@ fn pool(args: &args::Serve) -> NodePool {
 )]
 fn start_time(settle_seconds: u32) -> String {
     let now = time::Timestamp::now().as_second() - BOOT_SECONDS - i64::from(settle_seconds);
-    time::Timestamp::from_second(now).unwrap_or_default().to_string()
+    time::Timestamp::from_second(now).expect("the present is a valid time").to_string()
 }
 
 /// The address as a client on this machine reaches it.

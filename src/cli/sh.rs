@@ -21,6 +21,7 @@ pub fn sh(args: &args::Sh, out: &mut dyn Write) -> Result<u8, Failure> {
     for event in &events {
         print(event, args.output, out)?;
     }
+
     let Some(TimedScriptEvent { what: ScriptEvent::Exit(code, _), .. }) = events.last() else {
         let text = format!(
             "it still runs after {}; --until takes a longer time, --signal KILL@30s an end",
@@ -59,12 +60,10 @@ fn print(event: &TimedScriptEvent, format: Format, out: &mut dyn Write) -> std::
         ScriptEvent::Note(text) => ("podlab", text.clone()),
         ScriptEvent::Exit(code, reason) => ("exit", format!("{code} {reason}")),
     };
+
     if format == Format::Json {
-        return writeln!(
-            out,
-            "{}",
-            json!({"seconds": event.at.as_micros() as f64 / 1e6, "kind": kind, "text": text})
-        );
+        let seconds = event.at.as_micros() as f64 / 1e6;
+        return writeln!(out, "{}", json!({"seconds": seconds, "kind": kind, "text": text}));
     }
     writeln!(out, "{:<9} {kind:<7} {text}", event.at.to_string())
 }

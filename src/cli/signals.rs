@@ -32,6 +32,7 @@ pub(crate) fn set_terminal_lent(is_lent: bool) {
 /// The signals are caught from when this returns.
 pub(crate) fn catch() -> io::Result<()> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    // Listeners can only be made inside a runtime.
     let listeners = runtime.block_on(async { Listeners::new() })?;
     threads::spawn("signals", Box::new(move || runtime.block_on(listeners.run())))
 }

@@ -77,14 +77,9 @@ pub fn files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
 /// # Errors
 /// When there is none.
 pub fn lessons_in(folder: &Path) -> Result<Vec<Result<Arc<Scenario>, Failure>>, Failure> {
-    let is_other = |path: &PathBuf| {
-        folder.is_dir()
-            && read_text(path)
-                .is_ok_and(|text| !text.contains("podlab.dev/") && !text.contains("Scenario"))
-    };
     let mut lessons: Vec<_> = files(&[folder.to_owned()])?
         .iter()
-        .filter(|path| !is_other(path))
+        .filter(|path| !(folder.is_dir() && is_other_yaml(path)))
         .map(|path| from_file(path))
         .collect();
 
@@ -95,9 +90,17 @@ pub fn lessons_in(folder: &Path) -> Result<Vec<Result<Arc<Scenario>, Failure>>, 
         )));
     }
 
-    let order = |lesson: &Arc<Scenario>| lesson.label("order")?.parse::<u64>().ok();
-    lessons.stable_sort_by_key(|lesson| lesson.as_ref().ok().and_then(order).unwrap_or(u64::MAX));
+    lessons.stable_sort_by_key(|lesson| lesson.as_deref().ok().and_then(order).unwrap_or(u64::MAX));
     Ok(lessons)
+}
+
+/// Judged by the text, so that a lesson with a mistake is reported and not skipped.
+fn is_other_yaml(path: &Path) -> bool {
+    read_text(path).is_ok_and(|text| !text.contains("podlab.dev/") && !text.contains("Scenario"))
+}
+
+fn order(lesson: &Scenario) -> Option<u64> {
+    lesson.label("order")?.parse().ok()
 }
 
 /// The lessons in `lessons` of the data folder, which need not exist.
@@ -138,7 +141,7 @@ fn search(folder: &Path, extensions: &[&str], found: &mut Vec<PathBuf>) -> Resul
         .map(|entry| Ok(entry?.path()))
         .collect::<Result<Vec<_>, std::io::Error>>()?;
 
-    // macOS puts such a file beside each one in an archive.
+    // In an archive, macOS puts a file `._NAME` with its attributes beside each file.
     entries.retain(|path| {
         !path.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"._"))
     });

@@ -90,9 +90,19 @@ fn print_weaknesses(
     };
     match args.files.output {
         Format::Text if weak.is_empty() => writeln!(out, "  ok    mutate  {detail}")?,
-        Format::Text => weak.iter().try_for_each(|line| writeln!(out, "  weak  {line}"))?,
+        Format::Text => {
+            for line in &weak {
+                writeln!(out, "  weak  {line}")?;
+            }
+        }
         Format::Json => {
-            let line = json!({"scenario": scenario.name(), "check": "mutate", "passed": true, "detail": detail, "weak": weak});
+            let line = json!({
+                "scenario": scenario.name(),
+                "check": "mutate",
+                "passed": true,
+                "detail": detail,
+                "weak": weak,
+            });
             writeln!(out, "{line}")?;
         }
     }
@@ -119,11 +129,15 @@ fn print(report: &Report, format: Format, out: &mut dyn Write) -> Result<(), Fai
                     detail.trim_end().replace('\n', "\n        ")
                 )?;
             }
-            Format::Json => writeln!(
-                out,
-                "{}",
-                json!({"scenario": report.scenario, "check": check.name, "passed": passed, "detail": detail})
-            )?,
+            Format::Json => {
+                let line = json!({
+                    "scenario": report.scenario,
+                    "check": check.name,
+                    "passed": passed,
+                    "detail": detail,
+                });
+                writeln!(out, "{line}")?;
+            }
         }
     }
     Ok(())

@@ -13,7 +13,7 @@ pub(super) struct TextLines<R> {
     name: &'static str,
     bytes: Bytes<R>,
     encoding: Encoding,
-    /// Of the line that is being read, from 1.
+    /// The number of the line that is being read, from 1.
     number: usize,
     /// A line is given out at its CR, since the writer may wait for an answer. An LF that follows
     /// belongs to it.
@@ -51,6 +51,7 @@ impl<R: BufRead> TextLines<R> {
                 )));
             }
 
+            // The bytes so far are exactly a byte order mark.
             if may_be_mark && let (encoding, []) = Encoding::split_mark(&line) {
                 self.encoding = encoding;
                 may_be_mark = false;

@@ -15,6 +15,7 @@ use super::args::Format;
 /// Prints what is new in a run.
 pub struct Timeline {
     format: Format,
+    /// How far events, commands and exceeded limits have been printed.
     revision: u64,
     entries: usize,
     limits: usize,
@@ -31,7 +32,7 @@ impl Timeline {
     /// Prints what happened since the last call.
     ///
     /// # Errors
-    /// When the output does.
+    /// When writing fails.
     pub fn print(&mut self, run: &Run, out: &mut dyn Write) -> io::Result<()> {
         let (revision, events) = run.cluster().events_after(self.revision);
         self.revision = revision;
@@ -49,7 +50,10 @@ impl Timeline {
 
         // The sort is stable: lines of one instant keep their order.
         lines.stable_sort_by_key(|(at, _)| *at);
-        lines.iter().try_for_each(|(_, line)| writeln!(out, "{line}"))
+        for (_, line) in lines {
+            writeln!(out, "{line}")?;
+        }
+        Ok(())
     }
 
     /// Leaves out the events of the cluster's own start-up.
@@ -61,19 +65,24 @@ impl Timeline {
     }
 
     fn event(&self, at: SimTime, event: &Event) -> String {
-        let text = |field: &Option<String>| field.clone().unwrap_or_default();
         let object = format!(
             "{}/{}",
             text(&event.involved_object.kind).to_lowercase(),
             text(&event.involved_object.name)
         );
+        // The two APIs of events count repeats in different fields.
         let count =
             event.series.as_ref().and_then(|series| series.count).or(event.count).unwrap_or(1);
 
         match self.format {
             Format::Json => json!({
-                "at": at.as_micros(), "type": event.type_, "reason": event.reason, "object": object,
-                "namespace": event.involved_object.namespace, "message": event.message, "count": count,
+                "at": at.as_micros(),
+                "type": event.type_,
+                "reason": event.reason,
+                "object": object,
+                "namespace": event.involved_object.namespace,
+                "message": event.message,
+                "count": count,
             })
             .to_string(),
             Format::Text => {
@@ -87,20 +96,25 @@ impl Timeline {
 
     fn limit(&self, exceeded: &ExceededLimit) -> String {
         match self.format {
-            Format::Json => {
-                json!({"at": exceeded.at.as_micros(), "limit": exceeded.limit.name(), "message": exceeded.to_string()})
-                    .to_string()
-            }
+            Format::Json => json!({
+                "at": exceeded.at.as_micros(),
+                "limit": exceeded.limit.name(),
+                "message": exceeded.to_string(),
+            })
+            .to_string(),
             Format::Text => format!("{:>10}  {exceeded}", exceeded.at),
         }
     }
 
     fn entry(&self, entry: &TranscriptEntry) -> String {
         match self.format {
-            Format::Json => {
-                json!({"at": entry.at.as_micros(), "command": entry.command, "output": entry.output, "code": entry.code})
-                    .to_string()
-            }
+            Format::Json => json!({
+                "at": entry.at.as_micros(),
+                "command": entry.command,
+                "output": entry.output,
+                "code": entry.code,
+            })
+            .to_string(),
             Format::Text => {
                 let mut text = format!("{:>10}  $ {}", entry.at, entry.command.trim_end());
                 for line in entry.output.lines() {
@@ -110,4 +124,9 @@ impl Timeline {
             }
         }
     }
+}
+
+/// An absent field is an empty string, as in Go.
+fn text(field: &Option<String>) -> &str {
+    field.as_deref().unwrap_or_default()
 }

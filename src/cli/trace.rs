@@ -21,13 +21,12 @@ const COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(300);
 /// # Errors
 /// When the scenario, the sender or the target cannot be used, or a command of `--after` fails.
 pub fn trace(args: &args::Trace, out: &mut dyn Write) -> Result<u8, Failure> {
-    let refused = || {
+    let Some(target) = Target::parse(&args.target) else {
         let text = &args.target;
-        Failure::input(format!(
+        return Err(Failure::input(format!(
             "{text:?} is no target; expected http://NAME[:PORT][/PATH], NAME:PORT or ADDRESS:PORT"
-        ))
+        )));
     };
-    let target = Target::parse(&args.target).ok_or_else(refused)?;
     let source = source(&args.from, &args.namespace)?;
 
     let scenario = sources::scenario_or_sandbox(args.scenario.as_deref())?;
@@ -62,13 +61,11 @@ fn run_command(session: &mut Session, line: &str) -> Result<(), Failure> {
 
 fn print(trace: &Trace, format: Format, out: &mut dyn Write) -> std::io::Result<()> {
     if format == Format::Json {
-        let hop = |hop: &podlab_cluster::trace::TraceHop| json!({"hop": hop.hop, "place": hop.place, "what": hop.what});
-        let hops: Vec<_> = trace.hops.iter().map(hop).collect();
-        return writeln!(
-            out,
-            "{}",
-            json!({"hops": hops, "arrives": trace.arrives, "end": trace.end})
-        );
+        let hops = trace.hops.iter();
+        let hops: Vec<_> =
+            hops.map(|hop| json!({"hop": hop.hop, "place": hop.place, "what": hop.what})).collect();
+        let line = json!({"hops": hops, "arrives": trace.arrives, "end": trace.end});
+        return writeln!(out, "{line}");
     }
 
     let header = ["HOP", "WHERE", "WHAT"].map(str::to_owned).to_vec();

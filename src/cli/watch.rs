@@ -82,6 +82,7 @@ fn read(path: &Path) -> Result<String, String> {
 struct UntilSaved<'p> {
     keyboard: Keyboard,
     path: &'p Path,
+    /// The text that runs, and the text that was read last.
     loaded: Result<String, String>,
     seen: Result<String, String>,
     /// Since the file was last read.

@@ -2,7 +2,7 @@
 
 use std::io::Write;
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context, ensure};
 
@@ -62,7 +62,6 @@ pub(super) fn site(given: Option<PathBuf>) -> anyhow::Result<Site> {
 }
 
 fn site_folder(given: Option<PathBuf>) -> anyhow::Result<PathBuf> {
-    let is_site = |folder: &PathBuf| folder.join("service-worker.js").is_file();
     if let Some(folder) = given {
         ensure!(
             is_site(&folder),
@@ -73,8 +72,13 @@ fn site_folder(given: Option<PathBuf>) -> anyhow::Result<PathBuf> {
     }
     // The program may have been started through a link.
     let program = std::env::current_exe()?.canonicalize()?;
-    SITE_FOLDERS.map(|folder| program.with_file_name(folder)).into_iter().find(is_site).context(
+    let mut folders = SITE_FOLDERS.into_iter().map(|folder| program.with_file_name(folder));
+    folders.find(|folder| is_site(folder)).context(
         "this podlab came without its browser version; install a package, or run `node web/build.mjs` in the source folder \
          and name the result with --site",
     )
+}
+
+fn is_site(folder: &Path) -> bool {
+    folder.join("service-worker.js").is_file()
 }

@@ -78,11 +78,10 @@ pub struct Classroom {
 }
 
 fn listen_address(text: &str) -> Result<SocketAddr, String> {
-    let bare = || text.parse().ok().map(|address: IpAddr| SocketAddr::new(address, DEFAULT_PORT));
-    text.parse()
-        .ok()
-        .or_else(bare)
-        .ok_or_else(|| "write it like 0.0.0.0 or 0.0.0.0:8443".to_owned())
+    if let Ok(address) = text.parse::<IpAddr>() {
+        return Ok(SocketAddr::new(address, DEFAULT_PORT));
+    }
+    text.parse().map_err(|_| "write it like 0.0.0.0 or 0.0.0.0:8443".to_owned())
 }
 
 pub fn classroom(
@@ -115,6 +114,7 @@ pub fn classroom(
         language.unwrap_or_else(environment::language),
         out,
     ));
+    // A replay may still be running on a blocking thread, and nobody needs its result.
     runtime.shutdown_background();
     Ok(served.map(|()| 0)?)
 }
@@ -156,11 +156,12 @@ async fn serve(
     let bound = listener.local_addr()?;
 
     let scheme = if args.behind_proxy { "http" } else { "https" };
-    let url = args
-        .url
-        .clone()
-        .map_or_else(|| Address::parse(&format!("{scheme}://{}", outside_address(bound))), Ok)?;
+    let url = match &args.url {
+        Some(url) => url.clone(),
+        None => Address::parse(&format!("{scheme}://{}", outside_address(bound)))?,
+    };
 
+    // Read before the database is touched, so that a wrong file begins no class.
     let given = given_certificate(args)?;
 
     // If the class exists, it keeps its stored settings; an unchanged code shows that it is new.
@@ -168,7 +169,10 @@ async fn serve(
     let new_code = new.settings.code.clone();
     let (replica, log) = Replica::open(location(args)?, &args.class, new).await?;
     let settings = replica.class().settings.clone();
-    let (acceptor, fingerprint) = given.map_or_else(|| tls::acceptor(&settings.certificate), Ok)?;
+    let (acceptor, fingerprint) = match given {
+        Some(given) => given,
+        None => tls::acceptor(&settings.certificate)?,
+    };
     let own_fingerprint =
         (args.tls_cert.is_none() && !args.behind_proxy).then(|| fingerprint.clone());
 
@@ -208,7 +212,9 @@ async fn serve(
     out.flush()?;
 
     tokio::select! {
-        ended = log.run(|error| drop(writeln!(out, "The database fails; seats play on and try again: {error:#}"))) => ended?,
+        ended = log.run(|error| {
+            drop(writeln!(out, "The database fails; seats play on and try again: {error:#}"));
+        }) => ended?,
         stopped = termination_signal() => return Ok(stopped?),
     }
     Ok(writeln!(out, "The time of the class is over. Its names and inputs are deleted.")?)
@@ -263,16 +269,23 @@ fn listen(address: SocketAddr) -> io::Result<TcpListener> {
     socket.listen(BACKLOG)
 }
 
-/// For 0.0.0.0, this computer's address on the default route. Connecting a UDP socket only looks up
-/// the route and sends nothing.
+/// The address at which other computers reach `bound`, as far as this one can tell.
 fn outside_address(bound: SocketAddr) -> SocketAddr {
+    if bound.ip().is_unspecified()
+        && let Ok(address) = address_on_default_route()
+    {
+        return SocketAddr::new(address, bound.port());
+    }
+    reachable(bound)
+}
+
+/// Connecting a UDP socket only looks up the route, and sends nothing.
+fn address_on_default_route() -> io::Result<IpAddr> {
     const DOCUMENTATION_ADDRESS: Ipv4Addr = Ipv4Addr::new(192, 0, 2, 1);
-    let on_default_route = || {
-        let socket = UdpSocket::bind((Ipv4Addr::UNSPECIFIED, 0)).ok()?;
-        socket.connect((DOCUMENTATION_ADDRESS, DEFAULT_PORT)).ok()?;
-        Some(SocketAddr::new(socket.local_addr().ok()?.ip(), bound.port()))
-    };
-    bound.ip().is_unspecified().then(on_default_route).flatten().unwrap_or(reachable(bound))
+
+    let socket = UdpSocket::bind((Ipv4Addr::UNSPECIFIED, 0))?;
+    socket.connect((DOCUMENTATION_ADDRESS, DEFAULT_PORT))?;
+    Ok(socket.local_addr()?.ip())
 }
 
 fn location(args: &Classroom) -> Result<Target> {
@@ -310,45 +323,41 @@ fn greeting(
     let Settings { code, teacher_secret, projector_secret, results_secret, delete_at, .. } =
         &class.settings;
 
-    let until = |at: u64| match at.saturating_sub(now()).div_ceil(60) {
-        minutes @ ..120 => format!("{minutes} min"),
-        minutes => format!("{} h", minutes / 60),
-    };
+    let qr_code = pages::qr_text(&url.to_string(), code);
+    let mut lines = vec![format!("{qr_code}\nAddress      {url}\nCode         {code}")];
+    if let Some(fingerprint) = own_fingerprint {
+        lines.push(format!("Certificate  {fingerprint} (self-signed: browsers warn once)"));
+    }
+
+    lines.push("\nKeep these to yourself:".to_owned());
+    lines.push(format!("Teacher      {url}#teach={}", grouped(teacher_secret)));
+    lines.push(format!("Projector    {url}projector/{projector_secret}"));
+    lines.push(format!("Results      {url}results/{results_secret}/\n"));
+
+    if args.listen.ip().is_loopback() && !args.behind_proxy {
+        lines.push("Only this computer can join. For the room, add --listen 0.0.0.0".to_owned());
+    }
+    if !is_new {
+        let name = &args.class;
+        let seats = class.seats.len();
+        lines.push(format!(
+            "The class \"{name}\" goes on with {seats} seats. --class NAME begins another."
+        ));
+    }
+
     let end = if now() < class.ends_at {
-        format!("ends in {}", until(class.ends_at))
+        format!("ends in {}", time_until(class.ends_at))
     } else {
         "has ended".to_owned()
     };
-    let is_local = args.listen.ip().is_loopback() && !args.behind_proxy;
+    let deletion = time_until(*delete_at);
+    lines.push(format!("The class {end}. Its names and inputs are deleted in {deletion}."));
+    lines.join("\n")
+}
 
-    let lines = [
-        Some(format!(
-            "{}\nAddress      {url}\nCode         {code}",
-            pages::qr_text(&url.to_string(), code)
-        )),
-        own_fingerprint.map(|fingerprint| {
-            format!("Certificate  {fingerprint} (self-signed: browsers warn once)")
-        }),
-        Some(format!(
-            "\nKeep these to yourself:\nTeacher      {url}#teach={}",
-            grouped(teacher_secret)
-        )),
-        Some(format!(
-            "Projector    {url}projector/{projector_secret}\nResults      {url}results/{results_secret}/\n"
-        )),
-        is_local
-            .then(|| "Only this computer can join. For the room, add --listen 0.0.0.0".to_owned()),
-        (!is_new).then(|| {
-            format!(
-                "The class \"{}\" goes on with {} seats. --class NAME begins another.",
-                args.class,
-                class.seats.len()
-            )
-        }),
-        Some(format!(
-            "The class {end}. Its names and inputs are deleted in {}.",
-            until(*delete_at)
-        )),
-    ];
-    lines.into_iter().flatten().collect::<Vec<_>>().join("\n")
+fn time_until(unix_seconds: u64) -> String {
+    match unix_seconds.saturating_sub(now()).div_ceil(60) {
+        minutes @ ..120 => format!("{minutes} min"),
+        minutes => format!("{} h", minutes / 60),
+    }
 }

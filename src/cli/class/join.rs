@@ -50,6 +50,7 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
             Failure::input(format!("{}: {error}; --new-seat begins anew", path.display()))
         })?
     } else {
+        // A seat's own code returns to that seat, which has a name already.
         let name = match &args.name {
             None if code.len() != SECRET_LENGTH => ask("Your first name: ", "--name", out)?,
             name => name.clone().unwrap_or_default(),
@@ -70,6 +71,7 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
         files::write_atomically(&path, text.as_bytes())
             .map_err(|error| format!("{}: {error}", path.display()))
     };
+    // At once, so that the seat is not lost if the app fails to start.
     save(&seat.saved_text()).map_err(Failure::input)?;
 
     let mut app = play::app(None, play::options(1, 1.0, language))?;
@@ -79,6 +81,7 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
     }
 
     if args.plain {
+        // The plain mode begins by printing the story, so it needs the session first.
         sync_while(&mut app, |app| app.session().is_none());
         while app.is_loading() {
             app.sync_class(0);

@@ -64,9 +64,8 @@ impl Connection {
             .context("there is no home folder; set PODLAB_DATA")?
             .join("classes");
         std::fs::create_dir_all(&folder).with_context(|| folder.display().to_string())?;
-        Ok(folder
-            .join(&scenario_hash(&format!("{} {key}", self.address))[..16])
-            .with_extension(extension))
+        let hash = scenario_hash(&format!("{} {key}", self.address));
+        Ok(folder.join(&hash[..16]).with_extension(extension))
     }
 }
 
@@ -74,6 +73,7 @@ fn runtime() -> io::Result<Runtime> {
     tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()
 }
 
+/// Reads a line from the user. `flag` is the way to give the answer without a terminal.
 fn ask(question: &str, flag: &str, out: &mut dyn Write) -> Result<String> {
     ensure!(io::stdin().is_terminal(), "without a terminal, {flag} is needed");
     write!(out, "{question}")?;

@@ -35,8 +35,10 @@ pub struct Teach {
 pub fn teach(args: &Teach, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
     let runtime = runtime()?;
     let client = args.connection.client(&runtime, out)?;
-    let secret =
-        args.secret.clone().map_or_else(|| ask("The teacher's secret: ", "--secret", out), Ok)?;
+    let secret = match &args.secret {
+        Some(secret) => secret.clone(),
+        None => ask("The teacher's secret: ", "--secret", out)?,
+    };
 
     // This also checks the secret before the app takes the terminal.
     let listed = runtime.block_on(client.expect(ATTEMPTS_PATH, &secret, None))?;

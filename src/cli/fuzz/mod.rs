@@ -52,6 +52,7 @@ pub struct FuzzArgs {
 /// Exits with 1 if a seed has failed.
 pub(super) fn fuzz(args: &FuzzArgs, out: &mut dyn Write) -> Result<u8, Failure> {
     let seeds = args.seed_range()?;
+    // Opened once here, so that a bad file is the user's error and not a finding of each worker.
     if let Some(name) = &args.scenario {
         Session::open(sources::scenario(name)?, *seeds.start()).map_err(Failure::input)?;
     }
@@ -106,6 +107,7 @@ fn read_script(path: &Path) -> Result<String, Failure> {
 /// The failures in the order of their seeds.
 fn run_in_parallel(job: &Job, jobs: NonZeroUsize) -> io::Result<Vec<FailedTrial>> {
     let last = *job.seeds.end();
+    // About four batches for each process, so that all of them finish at about the same time.
     let batch = ((last - job.seeds.start()) / jobs.get() as u64 / 4).clamp(1, BATCH_MAX);
     let first_seeds = Mutex::new(job.seeds.clone().step_by(batch as usize));
     let next_batch = || first_seeds.lock().expect("no thread panics with the lock").next();
@@ -132,6 +134,7 @@ fn run_in_parallel(job: &Job, jobs: NonZeroUsize) -> io::Result<Vec<FailedTrial>
     Ok(failures)
 }
 
+/// Prints one bug with the seeds that have met it, and saves its shortest script.
 fn report(
     same: &[&FailedTrial],
     job: &Job,
@@ -151,7 +154,7 @@ fn report(
     let steps = shrink(failure.steps.clone(), &mut |steps| {
         let trial = Job { seeds: seed..=seed, script: Some(steps.join("\n")), ..job.clone() };
         trial.run().is_ok_and(|failures| {
-            failures.iter().any(|it| it.bug.signature() == failure.bug.signature())
+            failures.iter().any(|other| other.bug.signature() == failure.bug.signature())
         })
     });
 
@@ -167,8 +170,14 @@ fn report(
 }
 
 fn script_text(bug: &Bug, steps: &[String]) -> String {
-    let comment = bug.to_string().lines().map(|line| format!("# {line}\n")).collect::<String>();
-    steps.iter().fold(comment, |text, step| text + step + "\n")
+    let mut text = String::new();
+    for line in bug.to_string().lines() {
+        text += &format!("# {line}\n");
+    }
+    for step in steps {
+        text += &format!("{step}\n");
+    }
+    text
 }
 
 /// Never replaces a file.

@@ -11,7 +11,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use podlab_fuzz::{Outcome, Plan, lesson_of_seed, parse_script};
+use podlab_fuzz::{Outcome, Plan, Step, lesson_of_seed, parse_script};
 
 use crate::failure::Failure;
 use crate::process_limits::{TIMED_OUT, limit_memory};
@@ -125,6 +125,7 @@ impl Job {
         }
 
         let status = child.wait()?;
+        // The worker stops at its first failure, so a seed that is left is the one that failed.
         let Some(seed) = self.seeds.next() else { return Ok(None) };
         let bug = bug.unwrap_or_else(|| match status.code() {
             Some(TIMED_OUT) => Bug::Hang,
@@ -159,9 +160,8 @@ pub(crate) fn fuzz_worker(out: &mut dyn Write) -> Result<u8, Failure> {
             None => Plan::Seed,
         };
 
-        let finding = match podlab_fuzz::play(scenario, seed, plan, &mut |step| {
-            send(Message::Step(step.to_string()))
-        }) {
+        let mut report_step = |step: &Step| send(Message::Step(step.to_string()));
+        let finding = match podlab_fuzz::play(scenario, seed, plan, &mut report_step) {
             Ok(Outcome::Passed) => {
                 send(Message::Passed);
                 continue;

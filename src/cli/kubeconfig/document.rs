@@ -43,7 +43,7 @@ impl Document {
         ensure!(is_kubeconfig, "it is no kubeconfig");
         for (list, _) in LISTS {
             ensure!(
-                fields.get(list).is_none_or(|it| it.is_array() || it.is_null()),
+                fields.get(list).is_none_or(|value| value.is_array() || value.is_null()),
                 "its `{list}` is no list"
             );
         }
@@ -62,12 +62,14 @@ impl Document {
 
     /// Earlier versions wrote a whole file without marks, and left it behind.
     fn is_from_older_podlab(&self) -> bool {
-        let has_only =
-            |list: &str, name: &str| matches!(self.list(list), [entry] if entry["name"] == name);
-        has_only("clusters", CLUSTER)
-            && has_only("users", USER)
-            && has_only("contexts", &format!("{USER}@{CLUSTER}"))
+        self.has_only("clusters", CLUSTER)
+            && self.has_only("users", USER)
+            && self.has_only("contexts", &format!("{USER}@{CLUSTER}"))
             && self.owners().is_empty()
+    }
+
+    fn has_only(&self, list: &str, name: &str) -> bool {
+        matches!(self.list(list), [entry] if entry["name"] == name)
     }
 
     pub(super) fn text(&self) -> String {
@@ -109,16 +111,9 @@ impl Document {
             .flat_map(|(list, _)| self.list(list))
             .map(|entry| &entry["name"])
             .collect();
-        let is_free = |cluster: &String| {
-            names.iter().all(|name| *name != cluster && **name != format!("{USER}@{cluster}"))
-        };
-        let numbered = (2_u64..).map(|number| format!("{CLUSTER}-{number}"));
-        let cluster = std::iter::once(CLUSTER.to_owned())
-            .chain(numbered)
-            .find(is_free)
-            .expect("numbers do not end");
+        let cluster = free_cluster_name(&names);
         let context = format!("{USER}@{cluster}");
-        // kubeadm has the same name for the administrator of every real cluster.
+        // Every cluster of kubeadm gives its administrator this name, so it may be needed later.
         let user = if names.is_empty() { USER } else { &context };
 
         let previous = self.fields.insert(CURRENT.to_owned(), context.as_str().into());
@@ -144,14 +139,12 @@ impl Document {
     /// was current before.
     pub(super) fn remove(&mut self, id: &str) {
         let Some(own) = self.marks().find(|mark| mark["id"] == id).cloned() else { return };
-        let is_own =
-            |entry: &Value, field: &str| mark(entry, field).is_some_and(|mark| mark["id"] == id);
 
         // The user may have renamed or deleted the context.
         let contexts = self.list("contexts");
         let mut gone: Vec<Value> = contexts
             .iter()
-            .filter(|entry| is_own(entry, "context"))
+            .filter(|entry| is_owned_by(id, entry, "context"))
             .map(|entry| entry["name"].clone())
             .collect();
         if contexts.iter().all(|entry| entry["name"] != own["context"]) {
@@ -165,7 +158,8 @@ impl Document {
             let Some(entries) = self.fields.get_mut(list).and_then(Value::as_array_mut) else {
                 continue;
             };
-            entries.retain(|entry| !is_own(entry, field));
+            entries.retain(|entry| !is_owned_by(id, entry, field));
+            // Another podlab, started later, must not go back to a context that is gone.
             for previous in entries.iter_mut().filter_map(|entry| previous_context(entry, field)) {
                 if gone.contains(previous) {
                     *previous = own[PREVIOUS].clone();
@@ -186,11 +180,27 @@ impl Document {
     /// The fields whose absence would make a difference to kubectl.
     fn settings(&self) -> impl Iterator<Item = (&String, &Value)> {
         let blanks = [Value::Null, json!(""), json!([]), json!({})];
-        let is_header = |name: &str| matches!(name, "apiVersion" | "kind");
-        self.fields.iter().filter(move |(name, value)| !is_header(name) && !blanks.contains(value))
+        self.fields.iter().filter(move |(name, value)| {
+            !matches!(name.as_str(), "apiVersion" | "kind") && !blanks.contains(value)
+        })
     }
 }
 
+/// The first of `podlab`, `podlab-2` and so on for which neither cluster nor context is taken.
+fn free_cluster_name(taken: &[&Value]) -> String {
+    let numbered = (2_u64..).map(|number| format!("{CLUSTER}-{number}"));
+    let free = std::iter::once(CLUSTER.to_owned()).chain(numbered).find(|cluster| {
+        let context = format!("{USER}@{cluster}");
+        taken.iter().all(|name| *name != cluster && **name != context)
+    });
+    free.expect("numbers do not end")
+}
+
+fn is_owned_by(id: &str, entry: &Value, field: &str) -> bool {
+    mark(entry, field).is_some_and(|mark| mark["id"] == id)
+}
+
+/// podlab's extension in an entry, whose settings are below `field`.
 fn mark<'e>(entry: &'e Value, field: &str) -> Option<&'e Value> {
     entry[field]["extensions"]
         .as_array()?

@@ -33,7 +33,7 @@ impl Lock {
 
 impl Drop for Lock {
     fn drop(&mut self) {
-        // If it stays, the next program that wants it names it.
+        // If that fails, the next program that wants the lock tells the user of the file.
         drop(fs::remove_file(&self.0));
     }
 }

@@ -92,6 +92,7 @@ struct SharedFile {
 }
 
 impl SharedFile {
+    /// The path of a hidden file next to the kubeconfig.
     fn beside(&self, suffix: &str) -> PathBuf {
         let name = self.real.file_name().unwrap_or_default().display();
         self.real.with_file_name(format!(".{name}.podlab-{suffix}"))
@@ -115,23 +116,38 @@ impl SharedFile {
         let killed = self.remove_leftovers(&mut document);
         document.add(id, own_text)?;
 
-        let write = || -> Result<Option<HeldFile>> {
-            match text.as_ref().filter(|_| is_first) {
-                Some(text) => write_private(&self.beside(ORIGINAL), text)?,
-                None if is_first => drop(fs::remove_file(self.beside(ORIGINAL))),
-                None => {}
+        let written = self.write_with_podlab(id, &document, text.as_deref(), is_first);
+        if written.is_ok() {
+            self.remove_beside(&killed);
+        } else {
+            self.remove_beside(&[id.to_owned()]);
+            if is_first {
+                self.remove_beside(&[ORIGINAL.to_owned()]);
             }
-            fs::File::create_new(self.beside(id))?;
-            let sign_of_life = HeldFile::open(&self.beside(id))?;
-            self.write(&document.text())?;
-            Ok(sign_of_life)
-        };
-        let written = write();
-
-        let mut unneeded = if written.is_ok() { killed } else { vec![id.to_owned()] };
-        unneeded.extend((written.is_err() && is_first).then(|| ORIGINAL.to_owned()));
-        self.remove_beside(&unneeded);
+        }
         written
+    }
+
+    /// Returns the held file that shows others that this podlab is alive. The first podlab also
+    /// keeps the `old_text` as the original.
+    fn write_with_podlab(
+        &self,
+        id: &str,
+        document: &Document,
+        old_text: Option<&str>,
+        is_first: bool,
+    ) -> Result<Option<HeldFile>> {
+        if is_first {
+            match old_text {
+                Some(text) => write_private(&self.beside(ORIGINAL), text)?,
+                None => drop(fs::remove_file(self.beside(ORIGINAL))),
+            }
+        }
+
+        fs::File::create_new(self.beside(id))?;
+        let sign_of_life = HeldFile::open(&self.beside(id))?;
+        self.write(&document.text())?;
+        Ok(sign_of_life)
     }
 
     fn remove(&self, id: &str) -> Result<()> {
@@ -168,6 +184,7 @@ impl SharedFile {
             {
                 self.write(&original)
             }
+            // There was no file before podlab, and nobody else has added anything.
             None if document.is_empty() => Ok(fs::remove_file(&self.real)?),
             _ => self.write(&document.text()),
         }
@@ -176,6 +193,7 @@ impl SharedFile {
     /// Removes the entries of podlabs that were killed; returns their IDs.
     fn remove_leftovers(&self, document: &mut Document) -> Vec<String> {
         let mut killed = document.owners();
+        // If the file can be held, its podlab no longer does.
         killed.retain(|id| match HeldFile::open(&self.beside(id)) {
             Ok(held) => held.is_some_and(|held| held.is_exclusive),
             Err(error) => error.kind() == ErrorKind::NotFound,
