@@ -128,9 +128,6 @@ impl Generator {
         let solutions = spec.solutions.iter().map(|solution| &solution.run);
         let scripts: Vec<_> = solutions.chain(spec.wrong.iter().map(|wrong| &wrong.run)).collect();
         let lines = random.choose(&scripts).into_iter().flat_map(|script| script.iter());
-        // A `--do` file has no way to write a command of several lines.
-        let is_one_line =
-            |command: &Command| !matches!(command, Command::Kubectl(line) if line.contains('\n'));
         let solution =
             lines.filter_map(|line| Command::parse(line).ok()).filter(is_one_line).collect();
 
@@ -138,6 +135,7 @@ impl Generator {
     }
 
     pub(crate) fn next_step(&mut self, cluster: &Cluster) -> Option<Step> {
+        // A draw yields nothing if the cluster lacks what it asks for.
         while self.queue.is_empty() && self.draws_left > 0 {
             self.draws_left -= 1;
             self.draw(cluster);
@@ -186,6 +184,7 @@ impl Generator {
 
         let verb = *self.random.pick(&["apply", "apply", "apply --server-side --force-conflicts"]);
         self.kubectl(format!("{verb} -f fuzz.json"));
+        // Controllers get time to work on the object before the printers see it.
         self.wait(SimDuration::from_secs(2));
         let verb = *self.random.pick(&["describe", "get -o wide"]);
         self.kubectl(format!("{verb} -f fuzz.json"));
@@ -225,4 +224,9 @@ impl Generator {
     fn wait(&mut self, span: SimDuration) {
         self.queue.push_back(Step::Command(Command::Wait(span)));
     }
+}
+
+/// A `--do` file has no way to write a command of several lines.
+fn is_one_line(command: &Command) -> bool {
+    !matches!(command, Command::Kubectl(line) if line.contains('\n'))
 }

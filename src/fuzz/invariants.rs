@@ -31,7 +31,10 @@ impl Invariants {
         }
         check_etcd_leaders(cluster)?;
         check_service_addresses(cluster)?;
-        previous.map_or(Ok(()), |previous| check_pods(&previous, cluster))
+        match previous {
+            Some(previous) => check_pods(&previous, cluster),
+            None => Ok(()),
+        }
     }
 }
 
@@ -90,6 +93,7 @@ fn check_service_addresses(cluster: &Cluster) -> Result<(), Violation> {
         for address in
             cluster_ip.into_iter().chain(node_ports.map(|port| format!("node port {port}")))
         {
+            // One Service may use a node port twice, for TCP and for UDP.
             let owner = owners.entry(address.clone()).or_insert_with(|| name.clone());
             if *owner != name {
                 return Err(format!("the Services {owner} and {name} share {address}"));

@@ -49,16 +49,8 @@ static SAMPLES: LazyLock<Vec<Value>> = LazyLock::new(|| {
     documents.expect("a test reads the file").into_iter().map(|document| document.value).collect()
 });
 
-static FIELDS: LazyLock<SortedMap<Kind, Vec<NumericField>>> = LazyLock::new(|| {
-    let of_kind = |kind: Kind| {
-        let mut found = Vec::new();
-        if let Some(message) = Fields::get().message_for_kind(&kind.api_version(), kind.name()) {
-            collect(message, &[], &[], &mut found);
-        }
-        found
-    };
-    Kind::all().map(|kind| (kind, of_kind(kind))).collect()
-});
+static FIELDS: LazyLock<SortedMap<Kind, Vec<NumericField>>> =
+    LazyLock::new(|| Kind::all().map(|kind| (kind, numeric_fields(kind))).collect());
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum NumberType {
@@ -87,6 +79,15 @@ struct Change {
     value: Value,
 }
 
+fn numeric_fields(kind: Kind) -> Vec<NumericField> {
+    let mut found = Vec::new();
+    if let Some(message) = Fields::get().message_for_kind(&kind.api_version(), kind.name()) {
+        collect(message, &[], &[], &mut found);
+    }
+    found
+}
+
+/// Adds the numeric fields of `message`, which is at `path` and inside `parents`.
 fn collect(
     message: MessageId,
     path: &[Segment],
@@ -127,15 +128,17 @@ fn collect(
     }
 }
 
-/// How much a kind deserves to be patched: the root of its number of numeric fields.
+/// How much a kind deserves to be patched: the square root of its number of numeric fields.
 pub(crate) fn weight(kind: Kind) -> usize {
     FIELDS.get(&kind).map_or(0, |fields| fields.len().isqrt())
 }
 
 /// A sample, with up to two of its numeric fields made extreme.
 pub(crate) fn new_object(random: &mut Stream) -> Value {
-    let samples: Vec<&Value> =
-        SAMPLES.iter().flat_map(|it| std::iter::repeat_n(it, weight(kind_of(it)))).collect();
+    let samples: Vec<&Value> = SAMPLES
+        .iter()
+        .flat_map(|sample| std::iter::repeat_n(sample, weight(kind_of(sample))))
+        .collect();
     let mut object = (*random.pick(&samples)).clone();
 
     let kind = kind_of(&object);
@@ -151,12 +154,13 @@ pub(crate) fn new_object(random: &mut Stream) -> Value {
 
 /// The flags of a `kubectl patch` that makes a numeric field extreme.
 pub(crate) fn patch(object: &Object, random: &mut Stream) -> String {
-    let is_worth_trying =
-        |field: &&NumericField| object.kind() != Kind::Pod || field.is_mutable_in_a_pod();
-    let fields: Vec<&NumericField> =
-        FIELDS[&object.kind()].iter().filter(is_worth_trying).collect();
+    let mut fields: Vec<&NumericField> = FIELDS[&object.kind()].iter().collect();
+    if object.kind() == Kind::Pod {
+        fields.retain(|field| field.is_mutable_in_a_pod());
+    }
     let changes = draw_changes(&object.to_value(), &fields, random);
 
+    // The main resource ignores changes of the status, and refuses those of a Pod's resources.
     let subresource = match changes.first() {
         Some(change) if change.pointer.starts_with("/status") => "--subresource=status ",
         Some(change) if object.kind() == Kind::Pod && change.pointer.contains("/resources") => {
@@ -171,8 +175,9 @@ pub(crate) fn patch(object: &Object, random: &mut Stream) -> String {
 }
 
 fn kind_of(sample: &Value) -> Kind {
-    let text = |key: &str| sample[key].as_str().expect("a sample has apiVersion and kind");
-    Kind::from_gvk(text("apiVersion"), text("kind")).expect("a sample is of a built-in kind")
+    let api_version = sample["apiVersion"].as_str().expect("a sample has an apiVersion");
+    let kind = sample["kind"].as_str().expect("a sample has a kind");
+    Kind::from_gvk(api_version, kind).expect("a sample is of a built-in kind")
 }
 
 fn draw_changes(object: &Value, fields: &[&NumericField], random: &mut Stream) -> Vec<Change> {
@@ -301,6 +306,7 @@ impl Segment {
     }
 }
 
+/// Whether `value` has anything at `path`.
 fn exists(value: &Value, path: &[Segment]) -> bool {
     let Some((first, rest)) = path.split_first() else { return true };
     match (first, value) {
@@ -313,6 +319,7 @@ fn exists(value: &Value, path: &[Segment]) -> bool {
     }
 }
 
+/// Builds the objects and lists of `path` around `value`.
 fn wrap(value: Value, path: &[Segment], random: &mut Stream) -> Value {
     path.iter().rev().fold(value, |inner, segment| match segment {
         Segment::Key(key) => json!({*key: inner}),

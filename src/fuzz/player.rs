@@ -31,6 +31,7 @@ impl Player {
         let lessons = LessonList::open(vec![Arc::clone(session.scenario())], None)
             .expect("there is no store to fail");
         let theme = Theme { colours: Colours::True, glyphs: Glyphs::Unicode };
+        // Each seed takes another language, so that all translations get drawn.
         let language = Language::ALL[(session.seed() % Language::ALL.len() as u64) as usize];
         let start = Start { seed: session.seed(), speed: 1_000 };
 
@@ -114,11 +115,13 @@ impl Player {
 }
 
 fn kubectl(session: &mut Session, line: &str, must_stop: &dyn Fn(&Cluster) -> bool) {
-    let find = |reference: &str| match session.cluster().find_pod(reference) {
-        Ok(pod) => Ok(pod.metadata.name().to_owned()),
-        Err(error) => Err(error.to_string()),
-    };
-    let Ok(line) = expand_pods(line, find) else { return };
+    let expanded =
+        expand_pods(line, |reference: &str| match session.cluster().find_pod(reference) {
+            Ok(pod) => Ok(pod.metadata.name().to_owned()),
+            Err(error) => Err(error.to_string()),
+        });
+    // The Pod that the line names may be gone.
+    let Ok(line) = expanded else { return };
 
     let invocation = session.kubectl(&line);
     let has_ended = |session: &Session| session.cluster().outcome_of(invocation).is_some();

@@ -52,6 +52,7 @@ pub(crate) fn check(
         session.journal().entries().iter().map(|entry| &entry.input).collect();
     let mut checks = Vec::new();
     if inputs.iter().all(|input| is_recoverable(input)) {
+        // What the lesson begins with broken need not recover.
         checks.extend(RECOVERY_CHECKS.into_iter().filter(|check| check(arrival).is_ok()));
     }
 
@@ -80,6 +81,7 @@ pub(crate) fn check(
     Ok(())
 }
 
+/// Whether a cluster can be expected to heal after this input, once its faults are repaired.
 fn is_recoverable(input: &Input) -> bool {
     match input {
         Input::Kubectl { line, .. } | Input::AtTerminal { line, .. } => {
@@ -197,10 +199,7 @@ fn nodes_are_ready(cluster: &Cluster) -> Result<(), Unsettled> {
         }
 
         let mut taints = node.spec.iter().flat_map(|spec| spec.taints.iter().flatten());
-        let is_stale = |key: &str| {
-            key.starts_with("node.kubernetes.io/") && key != "node.kubernetes.io/unschedulable"
-        };
-        if let Some(taint) = taints.find(|taint| is_stale(&taint.key)) {
+        if let Some(taint) = taints.find(|taint| is_condition_taint(&taint.key)) {
             return Err(Unsettled(format!(
                 "the Node {} keeps the taint {}",
                 node.metadata.name(),
@@ -209,6 +208,11 @@ fn nodes_are_ready(cluster: &Cluster) -> Result<(), Unsettled> {
         }
     }
     Ok(())
+}
+
+/// Whether the taint stands for a problem of the node. A cordon is no problem.
+fn is_condition_taint(key: &str) -> bool {
+    key.starts_with("node.kubernetes.io/") && key != "node.kubernetes.io/unschedulable"
 }
 
 fn deployments_are_observed(cluster: &Cluster) -> Result<(), Unsettled> {
@@ -229,10 +233,10 @@ fn replica_sets_are_full(cluster: &Cluster) -> Result<(), Unsettled> {
     let pods = cluster.all::<Pod>();
 
     for set in cluster.all::<ReplicaSet>() {
-        let is_owned = |pod: &Pod| {
+        let owned = pods.iter().filter(|pod| {
             pod.metadata.controller().is_some_and(|owner| owner.uid == set.metadata.uid())
-        };
-        let count = pods.iter().filter(|pod| pod.is_active() && is_owned(pod)).count();
+        });
+        let count = owned.filter(|pod| pod.is_active()).count();
         let wanted = set.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1);
 
         let mut conditions =

@@ -57,6 +57,7 @@ pub fn parse_script(text: &str) -> Result<Vec<Step>, CommandError> {
             }
         };
 
+        // The ordinary commands so far are parsed together, since one may span several lines.
         steps.extend(commands.parse()?);
         steps.push(step.map_err(|message| CommandError { line: index + 1, message })?);
         commands = CommandLines { lines_before: index + 1, text: String::new() };
