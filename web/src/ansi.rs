@@ -5,6 +5,9 @@ use ratatui::buffer::{Buffer, Cell};
 use ratatui::layout::{Position, Rect};
 use ratatui::style::{Color, Modifier};
 
+const RESET_AND_CLEAR: &str = "\x1b[0m\x1b[2J";
+const SHOW_CURSOR: &str = "\x1b[?25h";
+const HIDE_CURSOR: &str = "\x1b[?25l";
 /// Parameters of "select graphic rendition" (ECMA-48).
 const MODIFIERS: [(Modifier, &str); 6] = [
     (Modifier::BOLD, ";1"),
@@ -34,7 +37,8 @@ impl AnsiScreen {
         let cursor = draw(&mut frame);
 
         let mut out =
-            String::from(if std::mem::take(&mut self.is_new) { "\x1b[0m\x1b[2J" } else { "" });
+            String::from(if std::mem::take(&mut self.is_new) { RESET_AND_CLEAR } else { "" });
+        // Where the terminal's cursor is known to be, and the style that it writes with.
         let mut next = None;
         let mut style = None;
 
@@ -56,10 +60,10 @@ impl AnsiScreen {
         }
 
         if !out.is_empty() || cursor != self.cursor {
-            out += &cursor.map_or_else(
-                || "\x1b[?25l".to_owned(),
-                |cursor| move_to(cursor.x, cursor.y) + "\x1b[?25h",
-            );
+            out += &match cursor {
+                Some(cursor) => move_to(cursor.x, cursor.y) + SHOW_CURSOR,
+                None => HIDE_CURSOR.to_owned(),
+            };
         }
 
         self.shown = frame;
@@ -73,18 +77,22 @@ fn move_to(column: u16, row: u16) -> String {
 }
 
 fn rendition(cell: &Cell) -> String {
-    let colour = |layer: u8, colour: Color| match colour {
-        Color::Indexed(index) => format!(";{layer};5;{index}"),
-        // The one colour that is not the theme's: the selection of the text area.
-        Color::LightBlue => format!(";{layer};5;12"),
-        _ => String::new(),
-    };
     let modifiers: String = MODIFIERS
         .iter()
         .filter(|(modifier, _)| cell.modifier.contains(*modifier))
         .map(|(_, code)| *code)
         .collect();
     format!("\x1b[0{modifiers}{}{}m", colour(38, cell.fg), colour(48, cell.bg))
+}
+
+/// The parameters that set a colour. `layer` is 38 for the foreground and 48 for the background.
+fn colour(layer: u8, colour: Color) -> String {
+    match colour {
+        Color::Indexed(index) => format!(";{layer};5;{index}"),
+        // The one colour that is not the theme's: the selection of the text area.
+        Color::LightBlue => format!(";{layer};5;12"),
+        _ => String::new(),
+    }
 }
 
 #[cfg(test)]

@@ -13,15 +13,15 @@ pub(crate) fn parse(data: &str) -> Vec<KeyEvent> {
         None | Some("") => data.chars().filter_map(single).collect(),
         Some("\x7f") => vec![DELETE_WORD],
         Some(rest) => match rest.strip_prefix(['[', 'O']) {
-            None | Some("") => {
-                let with_alt = |key: KeyEvent| {
-                    KeyEvent::new(key.code, KeyModifiers { alt: true, ..key.modifiers })
-                };
-                rest.chars().filter_map(single).map(with_alt).collect()
-            }
+            // An escape in front of a key means alt.
+            None | Some("") => rest.chars().filter_map(single).map(with_alt).collect(),
             Some(sequence) => control_sequence(sequence).into_iter().collect(),
         },
     }
+}
+
+fn with_alt(key: KeyEvent) -> KeyEvent {
+    KeyEvent::new(key.code, KeyModifiers { alt: true, ..key.modifiers })
 }
 
 fn single(character: char) -> Option<KeyEvent> {
@@ -31,6 +31,7 @@ fn single(character: char) -> Option<KeyEvent> {
         '\x1b' => KeyCode::Esc,
         '\x7f' => KeyCode::Backspace,
         '\x08' => return Some(DELETE_WORD),
+        // ctrl-a to ctrl-z are the letters' codes without their upper bits.
         '\x01'..='\x1a' => {
             return Some(KeyEvent::new(
                 KeyCode::Char(char::from(character as u8 | 0x60)),

@@ -6,6 +6,7 @@ use podlab_session::Session;
 use podlab_session::attempt::{Attempt, scenario_hash};
 use podlab_tui::lesson_list::LessonList;
 
+/// The session's attempt. If it is of a built-in lesson, the header only names that.
 pub(crate) fn shortened(session: &Session, lessons: &LessonList) -> String {
     let text = session.attempt_text();
     let scenario = session.scenario();
@@ -24,7 +25,10 @@ pub(crate) fn shortened(session: &Session, lessons: &LessonList) -> String {
 /// the replay says so.
 pub(crate) fn parse(file: &str, text: &str, lessons: &LessonList) -> Result<Attempt, String> {
     let (first, lines) = text.split_once('\n').unwrap_or((text, ""));
-    let mut header: Value = serde_json::from_str(first).unwrap_or_default();
+    // A header that is no JSON gets its message from the parser of attempts.
+    let Ok(mut header) = serde_json::from_str::<Value>(first) else {
+        return Attempt::parse(file, text);
+    };
     let Some(name) = header["lesson"].as_str() else { return Attempt::parse(file, text) };
 
     let scenario = lessons.find(name)?;

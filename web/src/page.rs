@@ -9,6 +9,7 @@ use podlab_classroom::connection::{Call, Reply, Transport};
 use podlab_engine::Sort;
 use podlab_session::attempt::AttemptStore;
 
+/// A handle that the app holds as its store of attempts and as its transport.
 #[derive(Clone, Default)]
 pub(crate) struct Page(pub(crate) Rc<RefCell<PageState>>);
 
@@ -30,6 +31,7 @@ impl AttemptStore for Page {
     fn lessons(&self) -> Vec<String> {
         let state = self.0.borrow();
         let mut lessons: Vec<String> = state.attempts.keys().cloned().collect();
+        // The lesson that was played last comes first.
         lessons.stable_sort_by_key(|lesson| *lesson != state.lesson);
         lessons
     }

@@ -95,14 +95,7 @@ impl Runtime {
 
     fn execute(&mut self, request: Request, response: &mut Response) -> Result<(), String> {
         match request {
-            Request::Start { progress, language } => {
-                let progress =
-                    progress.as_deref().map(Progress::from_json).transpose()?.unwrap_or_default();
-                self.app.set_language(Language::from_tag(
-                    progress.language.as_ref().unwrap_or(&language),
-                ));
-                self.app.set_progress(progress);
-            }
+            Request::Start { progress, language } => self.start(progress.as_deref(), &language)?,
             Request::TerminalView { columns, rows } => {
                 self.view = Some(View::Terminal(AnsiScreen::new(columns, rows)));
                 self.app.on(Event::Resize(columns, rows));
@@ -117,10 +110,8 @@ impl Runtime {
                 drop(self.page.0.borrow_mut().attempts.insert(lesson, text))
             }
             Request::ViewAttempt { file, text } => {
-                self.app.load(
-                    link::parse(&file, complete_lines(&text), self.app.lesson_list())?,
-                    Opening::Viewed(None),
-                )?;
+                let attempt = link::parse(&file, complete_lines(&text), self.app.lesson_list())?;
+                self.app.load(attempt, Opening::Viewed(None))?;
             }
             Request::ExportAttempt { is_for_link: false } => {
                 response.exported = self.app.session().map(Session::attempt_text)
@@ -143,22 +134,8 @@ impl Runtime {
                 let scenario = load(&file, &text).map_err(|error| error.to_string())?;
                 self.app.load(Attempt::new(Arc::new(scenario), START.seed), Opening::New)?;
             }
-            Request::Resume { attempt, rewind_seconds } => {
-                let mut attempt = Attempt::parse("the stored attempt", &attempt)?;
-                if let Some(seconds) = rewind_seconds {
-                    attempt.pause_at(
-                        attempt.duration().saturating_sub(SimDuration::from_secs(seconds)),
-                    );
-                }
-                self.app.load(attempt, Opening::Continued)?;
-            }
-            Request::MergeProgress { file, text } => {
-                let mut progress = self.app.lesson_list().progress.clone();
-                progress.merge(
-                    &Progress::from_json(&text).map_err(|error| format!("{file}: {error}"))?,
-                );
-                self.app.set_progress(progress);
-            }
+            Request::Resume { attempt, rewind_seconds } => self.resume(&attempt, rewind_seconds)?,
+            Request::MergeProgress { file, text } => self.merge_progress(&file, &text)?,
             Request::History { name, solution } => {
                 response.history = self.solution_history(&name, solution)?
             }
@@ -180,6 +157,33 @@ impl Runtime {
             }
             Request::Edited { text } => self.app.close_editor(text),
         }
+        Ok(())
+    }
+
+    fn start(&mut self, stored: Option<&str>, browser_language: &str) -> Result<(), String> {
+        let progress = match stored {
+            Some(text) => Progress::from_json(text)?,
+            None => Progress::default(),
+        };
+        let tag = progress.language.as_deref().unwrap_or(browser_language);
+        self.app.set_language(Language::from_tag(tag));
+        self.app.set_progress(progress);
+        Ok(())
+    }
+
+    fn resume(&mut self, text: &str, rewind_seconds: Option<u64>) -> Result<(), String> {
+        let mut attempt = Attempt::parse("the stored attempt", text)?;
+        if let Some(seconds) = rewind_seconds {
+            attempt.pause_at(attempt.duration().saturating_sub(SimDuration::from_secs(seconds)));
+        }
+        self.app.load(attempt, Opening::Continued)
+    }
+
+    fn merge_progress(&mut self, file: &str, text: &str) -> Result<(), String> {
+        let other = Progress::from_json(text).map_err(|error| format!("{file}: {error}"))?;
+        let mut progress = self.app.lesson_list().progress.clone();
+        progress.merge(&other);
+        self.app.set_progress(progress);
         Ok(())
     }
 
@@ -208,12 +212,14 @@ impl Runtime {
         self.app.load(attempt, Opening::New)
     }
 
+    /// The progress as JSON, if the page has not been given it yet.
     fn changed_progress(&mut self) -> Option<String> {
         let progress = &self.app.lesson_list().progress;
-        (*progress != self.stored_progress).then(|| {
-            self.stored_progress = progress.clone();
-            progress.to_json()
-        })
+        if *progress == self.stored_progress {
+            return None;
+        }
+        self.stored_progress = progress.clone();
+        Some(progress.to_json())
     }
 
     fn solution_history(&self, name: &str, solution: usize) -> Result<Vec<String>, String> {
