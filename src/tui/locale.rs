@@ -113,8 +113,13 @@ mod tests {
     #[test]
     fn every_text_exists_in_every_language() {
         for language in [Language::TraditionalChinese, Language::SimplifiedChinese] {
-            let missing: Vec<_> =
-                ids(Language::English).symmetric_difference(&ids(language)).copied().collect();
+            let english = ids(Language::English);
+            let translated = ids(language);
+            let missing: Vec<_> = english
+                .difference(&translated)
+                .chain(translated.difference(&english))
+                .copied()
+                .collect();
             assert_eq!(missing, Vec::<&str>::new(), "{language}");
         }
     }

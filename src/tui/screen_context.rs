@@ -2,6 +2,7 @@
 
 use ratatui::layout::Rect;
 use ratatui::style::Style;
+use ratatui::text::{Line, Span};
 
 use podlab_engine::SimTime;
 use podlab_model::{Kind, Object};
@@ -78,6 +79,30 @@ impl<'a> ScreenContext<'a> {
     #[must_use]
     pub fn text(&self, id: &str) -> String {
         self.locale.text(id)
+    }
+
+    /// The text `id` with its variables filled in.
+    pub(crate) fn sentence(&self, id: &str, variables: &[(&'static str, &str)]) -> String {
+        let variables: Vec<_> =
+            variables.iter().map(|&(name, value)| (name, value.into())).collect();
+        self.locale.with(id, &variables)
+    }
+
+    /// A line in one style.
+    pub(crate) fn line(&self, text: impl Into<String>, meaning: Meaning) -> Line<'static> {
+        Line::from(Span::styled(text.into(), self.style(meaning)))
+    }
+
+    /// The text `id` as the heading of a section.
+    pub(crate) fn heading(&self, id: &str) -> Line<'static> {
+        self.line(self.text(id), Meaning::Accent)
+    }
+
+    /// A line made of pieces, each in its own style.
+    pub(crate) fn spans(&self, pieces: Vec<(String, Meaning)>) -> Line<'static> {
+        let spans =
+            pieces.into_iter().map(|(text, meaning)| Span::styled(text, self.style(meaning)));
+        Line::from(spans.collect::<Vec<_>>())
     }
 
     /// An instant as time since the learner's arrival: `1:23.456`; with `-` before it.

@@ -55,20 +55,31 @@ pub struct Theme {
     pub glyphs: Glyphs,
 }
 
-/// Foreground as RGB, its nearest of 256, its nearest of 16.
-type Shade = ((u8, u8, u8), u8, Color);
+/// One colour, for each colour depth of a terminal.
+#[derive(Clone, Copy)]
+struct Shade {
+    rgb: Color,
+    /// The nearest of the 256 colours.
+    indexed: u8,
+    /// The nearest of the 16 colours.
+    sixteen: Color,
+}
 
 /// With sixteen colours, text has the foreground colour of the terminal.
-const INK: Shade = ((215, 218, 224), 253, Color::Reset);
-const GREY: Shade = ((128, 136, 152), 246, Color::DarkGray);
-const BLUE: Shade = ((97, 175, 239), 75, Color::Blue);
-const GREEN: Shade = ((152, 195, 121), 114, Color::Green);
-const YELLOW: Shade = ((229, 192, 123), 180, Color::Yellow);
-const ORANGE: Shade = ((222, 146, 84), 173, Color::LightYellow);
-const RED: Shade = ((240, 113, 120), 203, Color::Red);
-const VIOLET: Shade = ((198, 160, 246), 183, Color::Magenta);
-const NIGHT: Shade = ((32, 36, 50), 235, Color::Black);
-const LINE: Shade = ((68, 76, 96), 239, Color::DarkGray);
+const INK: Shade = Shade { rgb: Color::Rgb(215, 218, 224), indexed: 253, sixteen: Color::Reset };
+const GREY: Shade =
+    Shade { rgb: Color::Rgb(128, 136, 152), indexed: 246, sixteen: Color::DarkGray };
+const BLUE: Shade = Shade { rgb: Color::Rgb(97, 175, 239), indexed: 75, sixteen: Color::Blue };
+const GREEN: Shade = Shade { rgb: Color::Rgb(152, 195, 121), indexed: 114, sixteen: Color::Green };
+const YELLOW: Shade =
+    Shade { rgb: Color::Rgb(229, 192, 123), indexed: 180, sixteen: Color::Yellow };
+const ORANGE: Shade =
+    Shade { rgb: Color::Rgb(222, 146, 84), indexed: 173, sixteen: Color::LightYellow };
+const RED: Shade = Shade { rgb: Color::Rgb(240, 113, 120), indexed: 203, sixteen: Color::Red };
+const VIOLET: Shade =
+    Shade { rgb: Color::Rgb(198, 160, 246), indexed: 183, sixteen: Color::Magenta };
+const NIGHT: Shade = Shade { rgb: Color::Rgb(32, 36, 50), indexed: 235, sixteen: Color::Black };
+const LINE: Shade = Shade { rgb: Color::Rgb(68, 76, 96), indexed: 239, sixteen: Color::DarkGray };
 
 impl Theme {
     /// Chooses a theme by the environment variables `NO_COLOR`, `COLORTERM`, `TERM` and
@@ -96,24 +107,21 @@ impl Theme {
 
     #[must_use]
     pub fn style(&self, meaning: Meaning) -> Style {
-        let fg = |shade: Shade| {
-            self.colour(shade).map_or(Style::new(), |colour| Style::new().fg(colour))
-        };
         match meaning {
-            Meaning::Text | Meaning::Input => fg(INK),
-            Meaning::Muted => fg(GREY),
-            Meaning::Accent => fg(BLUE).add_modifier(Modifier::BOLD),
-            Meaning::Good => fg(GREEN),
-            Meaning::Busy => fg(YELLOW),
-            Meaning::Warning => fg(ORANGE),
-            Meaning::Bad => fg(RED).add_modifier(Modifier::BOLD),
+            Meaning::Text | Meaning::Input => self.foreground(INK),
+            Meaning::Muted => self.foreground(GREY),
+            Meaning::Accent => self.foreground(BLUE).add_modifier(Modifier::BOLD),
+            Meaning::Good => self.foreground(GREEN),
+            Meaning::Busy => self.foreground(YELLOW),
+            Meaning::Warning => self.foreground(ORANGE),
+            Meaning::Bad => self.foreground(RED).add_modifier(Modifier::BOLD),
             // With sixteen colours, dimmed grey is unreadable.
-            Meaning::Gone if self.colours == Colours::Sixteen => fg(GREY),
-            Meaning::Gone => fg(GREY).add_modifier(Modifier::DIM),
-            Meaning::Key => fg(VIOLET).add_modifier(Modifier::BOLD),
+            Meaning::Gone if self.colours == Colours::Sixteen => self.foreground(GREY),
+            Meaning::Gone => self.foreground(GREY).add_modifier(Modifier::DIM),
+            Meaning::Key => self.foreground(VIOLET).add_modifier(Modifier::BOLD),
             Meaning::Selected => self.selected(),
-            Meaning::Frame => fg(LINE),
-            Meaning::FocusFrame => fg(BLUE),
+            Meaning::Frame => self.foreground(LINE),
+            Meaning::FocusFrame => self.foreground(BLUE),
             Meaning::Bar => self.bar(),
         }
     }
@@ -126,6 +134,10 @@ impl Theme {
             Colours::True | Colours::Indexed => style.patch(Style { fg: style.fg, ..selected }),
             Colours::Sixteen | Colours::None => selected,
         }
+    }
+
+    fn foreground(&self, shade: Shade) -> Style {
+        self.colour(shade).map_or(Style::new(), |colour| Style::new().fg(colour))
     }
 
     fn selected(&self) -> Style {
@@ -146,11 +158,11 @@ impl Theme {
         }
     }
 
-    fn colour(&self, ((red, green, blue), indexed, sixteen): Shade) -> Option<Color> {
+    fn colour(&self, shade: Shade) -> Option<Color> {
         match self.colours {
-            Colours::True => Some(Color::Rgb(red, green, blue)),
-            Colours::Indexed => Some(Color::Indexed(indexed)),
-            Colours::Sixteen => Some(sixteen),
+            Colours::True => Some(shade.rgb),
+            Colours::Indexed => Some(Color::Indexed(shade.indexed)),
+            Colours::Sixteen => Some(shade.sixteen),
             Colours::None => None,
         }
     }
@@ -170,7 +182,7 @@ impl Theme {
         self.pick(unicode, ascii)
     }
 
-    /// What stands where a text was shortened.
+    /// The mark for a shortened text.
     pub(crate) fn ellipsis(self) -> &'static str {
         self.pick("…", "~")
     }

@@ -6,7 +6,7 @@ use ratatui::layout::Rect;
 use ratatui::text::Line;
 
 use podlab_scenario::goal::{Breakdown, Part, PartValue};
-use podlab_scenario::{Scenario, Severity, lint, load};
+use podlab_scenario::{Lesson, Scenario, Severity, lint, load};
 
 use super::ui::Ui;
 use crate::screen::ScreenName;
@@ -31,7 +31,7 @@ pub(super) struct AuthorPane {
     version: usize,
     /// Why the saved file is not the one that runs.
     load_error: Option<String>,
-    /// The gravest finding of the lint, with the number of all if there are more.
+    /// The most serious finding of the lint, with their total number if there are more.
     finding: Option<(String, Meaning)>,
     /// By step; empty for a step without a goal.
     goals: Vec<Breakdown>,
@@ -46,7 +46,7 @@ impl AuthorPane {
             mode,
             version: previous.map_or(1, |pane| pane.version + 1),
             load_error: None,
-            finding: gravest_finding(scenario),
+            finding: worst_finding(scenario),
             goals: goals.collect(),
         }
     }
@@ -97,25 +97,20 @@ impl AuthorPane {
         let id =
             if self.mode == AuthorMode::Record { "author-recording" } else { "author-watching" };
         let mut caption = ui.locale.with(id, &[("version", self.version.into())]);
-        // The goal of the present step, or the last one once the lesson is solved.
-        let steps = || lesson.goals().map(|(step, ..)| step);
-        if let Some(step) =
-            steps().find(|step| *step >= lesson.current()).or_else(|| steps().last())
-        {
-            caption += &format!(
-                " {} {}",
-                ui.theme.pick("·", "-"),
-                ui.locale.with("author-goal", &[("step", (step + 1).into())])
-            );
+        if let Some(step) = shown_goal(lesson) {
+            let goal = ui.locale.with("author-goal", &[("step", (step + 1).into())]);
+            caption += &format!(" {} {goal}", ui.theme.pick("·", "-"));
+
             let parts = self
                 .goals
                 .get(step)
                 .map(|goal| goal.evaluate(session.cluster(), lesson))
                 .unwrap_or_default();
-            let parts = most_telling(parts, rows.saturating_sub(lines.len()));
+            let parts = failing_first(parts, rows.saturating_sub(lines.len()));
             lines.extend(parts.iter().map(|part| part_line(ui, part, columns)));
         }
 
+        // The last row says how many lines are left out.
         if rows > 0 && lines.len() > rows {
             let more = ui.locale.with("author-more", &[("count", (lines.len() - rows + 1).into())]);
             lines[rows - 1] = text::line(more, ui.theme.style(Meaning::Muted));
@@ -144,7 +139,13 @@ impl AuthorPane {
     }
 }
 
-fn gravest_finding(scenario: &Scenario) -> Option<(String, Meaning)> {
+/// The step whose goal is shown: the present one, or the last one once the lesson is solved.
+fn shown_goal(lesson: &Lesson) -> Option<usize> {
+    let steps: Vec<usize> = lesson.goals().map(|(step, ..)| step).collect();
+    steps.iter().find(|step| **step >= lesson.current()).or(steps.last()).copied()
+}
+
+fn worst_finding(scenario: &Scenario) -> Option<(String, Meaning)> {
     // The lesson is still being written, and rows are scarce.
     let mut findings = lint(scenario);
     findings.retain(|finding| !finding.is_about_unwritten_part());
@@ -183,8 +184,8 @@ fn part_line(ui: &Ui, part: &Part<'_>, columns: usize) -> Line<'static> {
     text::spans(vec![(value, ui.theme.style(meaning)), (source, style)])
 }
 
-/// When rows are short, the conditions that hold go last, without their details.
-fn most_telling(parts: Vec<Part<'_>>, rows: usize) -> Vec<Part<'_>> {
+/// When rows are scarce, the conditions that hold come last, without their details.
+fn failing_first(parts: Vec<Part<'_>>, rows: usize) -> Vec<Part<'_>> {
     if parts.len() <= rows {
         return parts;
     }

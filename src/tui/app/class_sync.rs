@@ -31,9 +31,10 @@ pub(super) fn sync(ui: &mut Ui, wall_micros: u64) {
     let has_news = class.receive();
     ui.is_dirty |= has_news || class.loading_percent.take().is_some();
 
-    if let Some((id, update)) =
-        class.attempt().and_then(|attempt| Some((attempt.id(), attempt.update()?)))
+    if let Some(attempt) = class.attempt()
+        && let Some(update) = attempt.update()
     {
+        let id = attempt.id();
         apply_update(ui, id, update);
     }
     if let Role::Teacher(teacher) = &mut link(ui).role
@@ -44,6 +45,7 @@ pub(super) fn sync(ui: &mut Ui, wall_micros: u64) {
 
     while let Some(instruction) = link(ui).attempt().and_then(AttemptCopy::take_instruction) {
         follow_instruction(ui, instruction);
+        // At once, so that the server learns of the instruction's effect and its end together.
         if let Some(class) = &mut ui.class {
             class.record_now(ui.active.as_ref().map(|active| &active.session));
         }
@@ -101,6 +103,7 @@ fn apply_update(ui: &mut Ui, id: AttemptId, update: Update) {
 /// Takes over a session, to be played here.
 fn play(ui: &mut Ui, id: AttemptId, mut session: Session) {
     link(ui).begin_playing(id);
+    // The clients that had requests open in the replayed session are gone.
     session.cancel_all_requests();
     session.pace_mut().resume();
     ui.attach(session, Opening::Continued);

@@ -99,9 +99,8 @@ fn draw_screens(ui: &Ui, context: &ScreenContext<'_>, buffer: &mut Buffer) -> Op
     let front_cover = ui.stack.front().cover(context);
 
     // Drawing begins with the last screen that covers everything behind it.
-    let is_whole =
-        |cover| cover == Cover::Whole || cover == Cover::Beside && context.body.width < BESIDE_MIN;
-    let first = screens.iter().rposition(|screen| is_whole(screen.cover(context))).unwrap_or(0);
+    let first = screens.iter().rposition(|screen| covers_all(screen.cover(context), context.body));
+    let first = first.unwrap_or(0);
 
     // The screen behind a bottom pane gets the rows above it, so that both are visible.
     let mut above = context.body;
@@ -126,6 +125,10 @@ fn draw_screens(ui: &Ui, context: &ScreenContext<'_>, buffer: &mut Buffer) -> Op
     cursor
 }
 
+fn covers_all(cover: Cover, body: Rect) -> bool {
+    cover == Cover::Whole || cover == Cover::Beside && body.width < BESIDE_MIN
+}
+
 fn draw_bars(ui: &Ui, context: &ScreenContext<'_>, buffer: &mut Buffer) {
     let area = ui.area;
     if let Some(session) = ui.session() {
@@ -138,6 +141,7 @@ fn draw_bars(ui: &Ui, context: &ScreenContext<'_>, buffer: &mut Buffer) {
         time_bar::draw(context, Rect { y: area.bottom() - 2, height: 1, ..area }, buffer);
     }
 
+    // A short message takes the place of the key hints; a long one has rows of its own.
     let last_line = Rect { y: area.bottom() - 1, height: 1, ..area };
     let own_rows = ui.layout().message;
     if ui.notifier.shown().is_none() || !own_rows.is_empty() {

@@ -19,6 +19,7 @@ pub(super) struct Layout {
 
 impl Layout {
     pub(super) fn new(area: Rect, has_session: bool, message_rows: usize) -> Self {
+        // A session has two rows of tabs above, and the time bar and the key hints below.
         let (top, bottom) = if has_session { (2, 2) } else { (0, 1) };
         let height = area.height.saturating_sub(top + bottom);
 

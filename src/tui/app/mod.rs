@@ -90,6 +90,7 @@ impl App {
         let is_loading = self.ui.loading.is_some();
         match event.into() {
             Event::Resize(width, height) => self.ui.area = Rect::new(0, 0, width, height),
+            // During a replay, esc and any ctrl key cancel it, and all other input is dropped.
             Event::Key(key) if is_loading && (key.code == KeyCode::Esc || key.modifiers.ctrl) => {
                 self.ui.loading = None;
                 self.ui.attempts.cancel_replay();
@@ -462,7 +463,13 @@ impl App {
 
         let greeting = ui.locale.text("shell-greeting");
         let started = ui.host.start_api_server().and_then(|_| ui.host.start_shell(&greeting));
-        started.map_err(|error| ui.notifier.show(error, Meaning::Bad)).ok()
+        match started {
+            Ok(shell) => Some(shell),
+            Err(error) => {
+                ui.notifier.show(error, Meaning::Bad);
+                None
+            }
+        }
     }
 
     // A class.

@@ -95,7 +95,7 @@ impl Notifier {
         let is_assessment = lesson.assessment().is_some();
         let has_more_to_read = news.meaning == Meaning::Good || is_assessment;
 
-        // With the lesson right behind the front screen, the way to the debrief is another.
+        // When the lesson is right behind the front screen, another key leads to the debrief.
         if has_more_to_read
             && lesson.is_finished()
             && !is_assessment

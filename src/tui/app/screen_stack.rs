@@ -81,7 +81,7 @@ impl ScreenStack {
         self.truncate(VIEW_DEPTH);
     }
 
-    /// Sends typed text to the screen that has this many others in front of it.
+    /// Sends typed text to a screen: 0 is the one in front, 1 the one behind it.
     pub(super) fn send_text(&mut self, text: &str, in_front: usize) {
         if let Some(screen) = self.screens.iter_mut().nth_back(in_front) {
             screen.receive_text(text);

@@ -150,6 +150,7 @@ impl Ui {
             _ if !commands.is_empty() => {}
             Action::OwnShell => self.shell_requested = self.active.is_some(),
             Action::Serve => self.serve(),
+            // A paste outside the prompt is most likely a command, so it opens the prompt.
             Action::Paste(_) if keymap::has_prompt(name) => {
                 self.stack.open_prompt("");
                 self.dispatch(action);
@@ -294,7 +295,8 @@ impl Ui {
                 self.begin_loading(loading);
                 return Ok(());
             }
-            other => other.err(),
+            Ok(None) => None,
+            Err(error) => Some(error),
         };
 
         // A damaged attempt must not keep the learner from the lesson.
@@ -336,6 +338,7 @@ impl Ui {
 
     fn leave(&mut self) {
         let session = self.active.as_ref().map(|active| &active.session);
+        // A seat has no home to go to, so it gets its menu.
         if self.class.as_mut().is_some_and(|link| !link.leave_session(session)) {
             return class_command::execute(self, ClassCommand::Menu);
         }

@@ -1,6 +1,7 @@
 //! A screen as SVG or plain text.
 
 use std::fmt::Write;
+use std::ops::Range;
 
 use ratatui::buffer::{Buffer, Cell};
 use ratatui::style::{Color, Modifier};
@@ -75,44 +76,52 @@ fn row_cells(buffer: &Buffer, row: u16) -> impl Iterator<Item = (u16, &Cell)> {
     })
 }
 
-fn colours(cell: &Cell) -> (String, Option<String>) {
-    let foreground = colour(cell.fg).unwrap_or_else(|| FOREGROUND.to_owned());
-    let background = colour(cell.bg);
-    if cell.modifier.contains(Modifier::REVERSED) {
-        return (background.unwrap_or_else(|| BACKGROUND.to_owned()), Some(foreground));
+/// The colours that a cell is drawn with, after reversing.
+struct Paint {
+    foreground: String,
+    /// `None` leaves the picture's own background.
+    background: Option<String>,
+}
+
+impl Paint {
+    fn of(cell: &Cell) -> Self {
+        let foreground = colour(cell.fg).unwrap_or_else(|| FOREGROUND.to_owned());
+        let background = colour(cell.bg);
+        if cell.modifier.contains(Modifier::REVERSED) {
+            let text = background.unwrap_or_else(|| BACKGROUND.to_owned());
+            return Self { foreground: text, background: Some(foreground) };
+        }
+        Self { foreground, background }
     }
-    (foreground, background)
+}
+
+/// Neighbouring cells with the same background, which become one rectangle.
+struct Run {
+    columns: Range<u32>,
+    colour: String,
 }
 
 fn backgrounds(out: &mut String, buffer: &Buffer, row: u16) {
-    let mut run: Option<(u32, u32, String)> = None;
-    let y = u32::from(row) * CELL_HEIGHT;
-    let mut flush = |run: &mut Option<(u32, u32, String)>| {
-        if let Some((from, to, colour)) = run.take() {
-            let x = from * CELL_WIDTH;
-            let width = (to - from) * CELL_WIDTH;
-            let _ = writeln!(
-                out,
-                r#"<rect x="{x}" y="{y}" width="{width}" height="{}" fill="{colour}"/>"#,
-                CELL_HEIGHT
-            );
-        }
-    };
-
+    let mut runs: Vec<Run> = Vec::new();
     for (column, cell) in row_cells(buffer, row) {
+        let Some(colour) = Paint::of(cell).background else { continue };
         let from = u32::from(column);
         let to = from + cell.symbol().width().max(1) as u32;
-        match (colours(cell).1, &mut run) {
-            (Some(colour), Some((_, end, held))) if *held == colour && *end == from => *end = to,
-            (Some(colour), _) => {
-                flush(&mut run);
-                run = Some((from, to, colour));
-            }
-            (None, _) => flush(&mut run),
+        match runs.last_mut() {
+            Some(run) if run.colour == colour && run.columns.end == from => run.columns.end = to,
+            _ => runs.push(Run { columns: from..to, colour }),
         }
     }
 
-    flush(&mut run);
+    let y = u32::from(row) * CELL_HEIGHT;
+    for Run { columns, colour } in runs {
+        let x = columns.start * CELL_WIDTH;
+        let width = (columns.end - columns.start) * CELL_WIDTH;
+        let _ = writeln!(
+            out,
+            r#"<rect x="{x}" y="{y}" width="{width}" height="{CELL_HEIGHT}" fill="{colour}"/>"#
+        );
+    }
 }
 
 fn characters(out: &mut String, buffer: &Buffer, row: u16) {
@@ -139,7 +148,7 @@ fn characters(out: &mut String, buffer: &Buffer, row: u16) {
         }
 
         let x = u32::from(column) * CELL_WIDTH;
-        let fill = colours(cell).0;
+        let fill = Paint::of(cell).foreground;
         let _ = writeln!(
             out,
             r#"<text x="{x}" y="{y}" fill="{fill}"{style}>{}</text>"#,

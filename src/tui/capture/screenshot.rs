@@ -73,14 +73,8 @@ const WAIT_STEP_MICROS: u64 = 50_000;
 /// Presses the keys and returns the last frame. Wall time passes only during `wait:`.
 pub fn run_keys(app: &mut App, keys: Keys, (width, height): (u16, u16)) -> Buffer {
     let area = Rect::new(0, 0, width, height);
-    let draw = |app: &mut App| {
-        let mut buffer = Buffer::empty(area);
-        app.draw(area, &mut buffer);
-        buffer
-    };
-
     app.on(Event::Resize(width, height));
-    let mut frame = draw(app);
+    let mut frame = draw(app, area);
     for step in keys.0 {
         match step {
             KeyStep::Key(key) => app.on(Event::Key(key)),
@@ -96,9 +90,15 @@ pub fn run_keys(app: &mut App, keys: Keys, (width, height): (u16, u16)) -> Buffe
             break;
         }
         // The editor scrolls while it is drawn, so every key gets its frame.
-        frame = draw(app);
+        frame = draw(app, area);
     }
     frame
+}
+
+fn draw(app: &mut App, area: Rect) -> Buffer {
+    let mut buffer = Buffer::empty(area);
+    app.draw(area, &mut buffer);
+    buffer
 }
 
 /// A list of keys and waiting times.
@@ -121,21 +121,19 @@ impl Keys {
         let mut steps = Vec::new();
         let mut rest = text.trim_start();
         while let Some(first) = rest.chars().next() {
-            let (word, tail) = match first {
-                '\'' | '"' if rest[1..].contains(first) => {
-                    let (word, tail) = rest[1..].split_once(first).unwrap_or_default();
-                    steps.extend(
-                        word.chars().map(|letter| KeyStep::Key(plain(KeyCode::Char(letter)))),
-                    );
-                    ("", tail)
-                }
-                _ => rest.split_once(char::is_whitespace).unwrap_or((rest, "")),
-            };
-            if !word.is_empty() {
-                steps.push(
-                    step(word).ok_or_else(|| ScreenshotError::Key { word: word.to_owned() })?,
+            // A quote without its partner is an ordinary key.
+            if matches!(first, '\'' | '"')
+                && let Some((quoted, tail)) = rest[1..].split_once(first)
+            {
+                steps.extend(
+                    quoted.chars().map(|letter| KeyStep::Key(plain(KeyCode::Char(letter)))),
                 );
+                rest = tail.trim_start();
+                continue;
             }
+
+            let (word, tail) = rest.split_once(char::is_whitespace).unwrap_or((rest, ""));
+            steps.push(step(word).ok_or_else(|| ScreenshotError::Key { word: word.to_owned() })?);
             rest = tail.trim_start();
         }
         Ok(Self(steps))
@@ -150,9 +148,11 @@ fn step(word: &str) -> Option<KeyStep> {
     if let Some(span) = word.strip_prefix("wait:") {
         return SimDuration::parse(span).map(KeyStep::Wait);
     }
+
     if let Some(letter) = word.strip_prefix("ctrl-").and_then(single_char) {
         return Some(KeyStep::Key(KeyEvent::new(KeyCode::Char(letter), KeyModifiers::CONTROL)));
     }
+
     let code = match word {
         "enter" => KeyCode::Enter,
         "esc" => KeyCode::Esc,

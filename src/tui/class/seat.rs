@@ -16,8 +16,9 @@ pub(crate) struct Seat {
     pub(crate) hides_screen: bool,
     save: SaveSeat,
     save_error: Option<String>,
-    /// The version of the last message that was put away.
+    /// The version of the last message that the learner has dismissed.
     read_message: u64,
+    /// Whether the teacher had paused the seat at the last sync.
     is_paused: bool,
 }
 
@@ -58,7 +59,8 @@ impl Seat {
         if let Some(session) = session.filter(|_| is_playing) {
             let is_paused = self.client.state.is_paused || self.shared_screen().is_some();
             // Only a pause of the teacher is lifted; the learner's own stays.
-            match (std::mem::replace(&mut self.is_paused, is_paused), is_paused) {
+            let was_paused = std::mem::replace(&mut self.is_paused, is_paused);
+            match (was_paused, is_paused) {
                 (_, true) => session.pace_mut().pause(),
                 (true, false) => session.pace_mut().resume(),
                 (false, false) => {}
@@ -79,6 +81,7 @@ impl Seat {
             .as_ref()
             .is_some_and(|attempt| attempt.is_finished() && attempt.is_handed_in());
 
+        // The first case that applies wins.
         let (id, meaning) = match () {
             () if state.name.is_empty() => ("class-connecting", Meaning::Muted),
             () if state.has_ended => ("class-seat-ended", Meaning::Warning),
@@ -92,10 +95,12 @@ impl Seat {
             () => ("class-seat", Meaning::Muted),
         };
 
-        let message = state.message.iter().filter(|(version, _)| *version != self.read_message);
-        let mut lines: Vec<_> = message
-            .map(|(_, text)| (locale.with("class-says", &[("text", text.into())]), Meaning::Key))
-            .collect();
+        let mut lines = Vec::new();
+        if let Some((version, text)) = &state.message
+            && *version != self.read_message
+        {
+            lines.push((locale.with("class-says", &[("text", text.into())]), Meaning::Key));
+        }
         lines.extend(self.save_error.clone().map(|error| (error, Meaning::Bad)));
         lines.push((locale.with(id, &[("name", state.name.as_str().into())]), meaning));
         lines

@@ -38,10 +38,14 @@ impl Teacher {
         self.client.attempt.as_ref().is_some_and(|attempt| attempt.is_playing())
     }
 
-    /// `None` is the whole class.
+    /// The seats that orders go to: the open one, or else the marked ones. `None` is the whole
+    /// class.
     pub(crate) fn targets(&self) -> Option<Vec<SeatId>> {
-        let marked = (!self.marked.is_empty()).then(|| self.marked.iter().copied().collect());
-        self.client.watched().map(|seat| vec![seat]).or(marked)
+        match self.client.watched() {
+            Some(seat) => Some(vec![seat]),
+            None if self.marked.is_empty() => None,
+            None => Some(self.marked.iter().copied().collect()),
+        }
     }
 
     pub(crate) fn first_target(&self) -> Option<&SeatRow> {
@@ -124,9 +128,7 @@ impl Teacher {
             None => ("class-orders-to", if hands > 0 { Meaning::Busy } else { Meaning::Muted }),
         };
 
-        (
-            locale.with(id, &[("name", self.targets_text(locale).into()), ("hands", hands.into())]),
-            meaning,
-        )
+        let values = [("name", self.targets_text(locale).into()), ("hands", hands.into())];
+        (locale.with(id, &values), meaning)
     }
 }

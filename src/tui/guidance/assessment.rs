@@ -3,7 +3,7 @@
 use podlab_engine::SimDuration;
 use podlab_scenario::GoalState;
 use podlab_scenario::assessment::AssessmentKind;
-use podlab_session::{LoadStats, Session};
+use podlab_session::Session;
 
 use crate::action::Action;
 use crate::screen_context::{ScreenContext, minutes_and_seconds};
@@ -40,23 +40,29 @@ pub fn time_left(context: &ScreenContext<'_>, session: &Session) -> Option<Strin
     Some(context.locale.with("exam-time-left", &[("time", minutes_and_seconds(left).into())]))
 }
 
+#[derive(Default)]
+struct Requests {
+    lost: u64,
+    total: u64,
+}
+
 /// The requests of a task's customers, from the arrival to the end of the assessment.
-fn requests(session: &Session, step: usize) -> Option<(u64, u64)> {
+fn requests(session: &Session, step: usize) -> Option<Requests> {
     let lesson = session.lesson();
     let name = session.scenario().spec().steps[step].task.as_ref()?.load.as_ref()?;
     let load = session.cluster().loads().iter().find(|load| *load.spec.name == **name)?;
     let seconds =
         lesson.arrived_at().as_secs()..lesson.ended_at().unwrap_or(session.now()).as_secs();
-    let sum = |count: fn(&LoadStats) -> u64| {
-        load.seconds()
-            .filter(|(second, _)| seconds.contains(second))
-            .map(|(_, stats)| count(&stats))
-            .sum()
-    };
-    Some((sum(LoadStats::lost), sum(LoadStats::total)))
+
+    let mut requests = Requests::default();
+    for (_, stats) in load.seconds().filter(|(second, _)| seconds.contains(second)) {
+        requests.lost += stats.lost();
+        requests.total += stats.total();
+    }
+    Some(requests)
 }
 
-/// When a page came, how it stands, and what it has cost.
+/// When an incident paged, its state, and how many requests it has cost.
 #[must_use]
 pub fn incident_state(context: &ScreenContext<'_>, session: &Session, step: usize) -> String {
     let state = &session.lesson().steps()[step];
@@ -70,7 +76,7 @@ pub fn incident_state(context: &ScreenContext<'_>, session: &Session, step: usiz
     let values = [
         ("paged", minutes_and_seconds(paged_at.since(session.arrived_at())).into()),
         ("time", minutes_and_seconds(until.since(paged_at)).into()),
-        ("lost", requests(session, step).map_or(0, |(lost, _)| lost).into()),
+        ("lost", requests(session, step).map_or(0, |requests| requests.lost).into()),
     ];
     context.locale.with(id, &values)
 }
@@ -113,14 +119,11 @@ pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
         .iter()
         .filter(|lesson| review.iter().any(|name| *name == lesson.name()));
     let review: String = lessons
-        .map(|it| format!("- {} (`{}`)\n", it.spec().title.get(language), it.name()))
+        .map(|lesson| format!("- {} (`{}`)\n", lesson.spec().title.get(language), lesson.name()))
         .collect();
 
-    let section = |id: &str, list: String| {
-        if list.is_empty() { list } else { format!("## {}\n\n{list}\n", context.text(id)) }
-    };
-    let review = section("exam-review", review);
-    let reached = section("exam-reached", reached);
+    let review = section(context, "exam-review", &review);
+    let reached = section(context, "exam-reached", &reached);
     format!(
         "**{}**\n\n{review}{reached}{details}{}",
         verdict(context, session),
@@ -128,12 +131,22 @@ pub fn report(context: &ScreenContext<'_>, session: &Session) -> String {
     )
 }
 
+/// A list under its heading; nothing if the list is empty.
+fn section(context: &ScreenContext<'_>, heading: &str, list: &str) -> String {
+    if list.is_empty() {
+        return String::new();
+    }
+    format!("## {}\n\n{list}\n", context.text(heading))
+}
+
 fn verdict(context: &ScreenContext<'_>, session: &Session) -> String {
     let lesson = session.lesson();
     let score = session.lesson().score();
     let assessment = lesson.assessment().expect("only assessments have a report");
-    let all = (0..lesson.steps().len()).filter_map(|step| requests(session, step));
-    let (lost, total) = all.fold((0, 0), |sum, (lost, total)| (sum.0 + lost, sum.1 + total));
+    let all: Vec<Requests> =
+        (0..lesson.steps().len()).filter_map(|step| requests(session, step)).collect();
+    let lost: u64 = all.iter().map(|requests| requests.lost).sum();
+    let total: u64 = all.iter().map(|requests| requests.total).sum();
     let took = lesson.ended_at().map_or(SimDuration::ZERO, |at| at.since(lesson.arrived_at()));
 
     let id = match assessment.kind {

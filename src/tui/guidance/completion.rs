@@ -1,8 +1,6 @@
 //! Completion at the prompt: kubectl commands, the learner's files, and the commands of the prompt
 //! itself.
 
-use std::sync::Arc;
-
 use podlab_engine::Sort;
 use podlab_model::{Kind, Meta, Object, Pod};
 use podlab_session::complete;
@@ -19,18 +17,9 @@ pub const OWN_WORDS: [&str; 9] =
 pub fn completions(before: &str, context: &ScreenContext<'_>) -> (String, Vec<String>) {
     let typed = before.rsplit(char::is_whitespace).next().unwrap_or_default().to_owned();
     let words: Vec<&str> = before[..before.len() - typed.len()].split_whitespace().collect();
-    let lister = |kind: Kind, namespace: &str| {
-        let near = context
-            .objects(kind)
-            .iter()
-            .filter(|object| namespace.is_empty() || object.namespace() == namespace);
-        near.map(|object| object.name().to_owned()).collect()
-    };
 
     let namespace = context.cluster().map_or("", |cluster| cluster.namespace());
     let flag = typed.split_once('=').map_or("", |(flag, _)| flag);
-    let of_flag =
-        |values: Vec<String>| values.iter().map(|value| format!("{flag}={value}")).collect();
 
     let mut completions = match words.as_slice() {
         // What follows `--` is the container's command, of which nothing is known.
@@ -41,18 +30,21 @@ pub fn completions(before: &str, context: &ScreenContext<'_>) -> (String, Vec<St
             .flat_map(|cluster| cluster.nodes())
             .map(|node| node.name.to_string())
             .collect(),
+        // For `logs`, `-f` means follow.
         ["cat" | "vi"] | [.., "-f" | "--filename"] if !words.contains(&"logs") => files(context),
         [.., "-c" | "--container"] => containers(context, &words),
         [.., "-l" | "--selector"] => labels(context, &words),
-        _ if matches!(flag, "--filename" | "--from-file") => of_flag(files(context)),
-        _ if flag == "--container" => of_flag(containers(context, &words)),
-        _ if flag == "--image" => of_flag(images(context)),
+        _ if matches!(flag, "--filename" | "--from-file") => with_flag(flag, &files(context)),
+        _ if flag == "--container" => with_flag(flag, &containers(context, &words)),
+        _ if flag == "--image" => with_flag(flag, &images(context)),
         ["set", "image", target @ ..]
             if !typed.starts_with('-') && target.join("/").contains('/') =>
         {
             containers(context, target).iter().map(|name| format!("{name}=")).collect()
         }
-        _ => complete(before, before.len(), namespace, &lister),
+        _ => complete(before, before.len(), namespace, &|kind, namespace| {
+            names(context, kind, namespace)
+        }),
     };
 
     // `docker` is only answered with an explanation, so it is not offered.
@@ -64,6 +56,17 @@ pub fn completions(before: &str, context: &ScreenContext<'_>) -> (String, Vec<St
     completions.stable_sort();
     completions.dedup();
     (typed, completions)
+}
+
+fn with_flag(flag: &str, values: &[String]) -> Vec<String> {
+    values.iter().map(|value| format!("{flag}={value}")).collect()
+}
+
+/// The names of the objects in a namespace, or with an empty one in all.
+fn names(context: &ScreenContext<'_>, kind: Kind, namespace: &str) -> Vec<String> {
+    let objects = context.objects(kind).iter();
+    let objects = objects.filter(|object| namespace.is_empty() || object.namespace() == namespace);
+    objects.map(|object| object.name().to_owned()).collect()
 }
 
 fn files(context: &ScreenContext<'_>) -> Vec<String> {
@@ -84,22 +87,21 @@ fn objects<'a>(context: &ScreenContext<'a>, kind: Kind, words: &[&str]) -> Vec<&
 
 /// The containers of the Pod, or of the Pods of the workload, that one of `words` names.
 fn containers(context: &ScreenContext<'_>, words: &[&str]) -> Vec<String> {
-    let names = words.iter().filter_map(|word| word.rsplit('/').next());
-    // The Pods of a workload begin with its name and a dash.
-    let is_named = |pod: &&Arc<Pod>| {
-        names
-            .clone()
-            .any(|name| format!("{}-", pod.metadata.name()).starts_with(&format!("{name}-")))
-    };
-
     let pods = objects(context, Kind::Pod, words)
         .into_iter()
         .filter_map(Object::get::<Pod>)
-        .filter(is_named);
+        .filter(|pod| words.iter().any(|word| names_pod(word, pod)));
     let all = pods.flat_map(|pod| {
         pod.spec.containers.iter().chain(pod.spec.init_containers.iter().flatten())
     });
     all.map(|container| container.name.clone()).collect()
+}
+
+/// Whether `word` is the Pod or its workload, whose name and a dash begin that of the Pod.
+fn names_pod(word: &str, pod: &Pod) -> bool {
+    let name = word.rsplit_once('/').map_or(word, |(_, name)| name);
+    let rest = pod.metadata.name().strip_prefix(name);
+    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('-'))
 }
 
 fn labels(context: &ScreenContext<'_>, words: &[&str]) -> Vec<String> {
@@ -123,12 +125,10 @@ fn images(context: &ScreenContext<'_>) -> Vec<String> {
 #[must_use]
 pub fn common_prefix(completions: &[String]) -> String {
     let Some(first) = completions.first() else { return String::new() };
-    let shared =
-        |end: &usize| completions.iter().all(|offer| offer.get(..*end) == first.get(..*end));
     let end = (0..=first.len())
         .rev()
         .filter(|end| first.is_char_boundary(*end))
-        .find(shared)
+        .find(|end| completions.iter().all(|offer| offer.get(..*end) == first.get(..*end)))
         .unwrap_or(0);
     first[..end].to_owned()
 }

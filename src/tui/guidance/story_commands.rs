@@ -20,13 +20,13 @@ const READ_ONLY_IN_CONTAINER: [&str; 6] = [" ls", " cat", " env", " wget", " cur
 pub fn all(context: &ScreenContext<'_>) -> Vec<String> {
     let Some(lesson) = context.session().map(Session::lesson) else { return Vec::new() };
     let steps = &lesson.scenario().spec().steps;
-    let mut commands = lesson
-        .shown()
-        .checked_sub(1)
-        .map_or_else(Vec::new, |before| skipped_commands(context, &steps[before]));
-
-    commands
-        .extend(steps.get(lesson.shown()).into_iter().flat_map(|step| commands_of(context, step)));
+    let mut commands = Vec::new();
+    if let Some(before) = lesson.shown().checked_sub(1) {
+        commands.extend(skipped_commands(context, &steps[before]));
+    }
+    if let Some(step) = steps.get(lesson.shown()) {
+        commands.extend(commands_of(context, step));
+    }
 
     let hints = lesson.steps().get(lesson.shown()).into_iter().flat_map(|state| &state.hints);
     commands.extend(hints.flat_map(|hint| {
@@ -46,7 +46,6 @@ pub fn all(context: &ScreenContext<'_>) -> Vec<String> {
 #[must_use]
 pub fn next(context: &ScreenContext<'_>, typed: &str) -> Option<usize> {
     let commands = all(context);
-    let is_next = |command: &String| command.len() > typed.len() && command.starts_with(typed);
 
     let last = context
         .active
@@ -54,18 +53,22 @@ pub fn next(context: &ScreenContext<'_>, typed: &str) -> Option<usize> {
     let behind =
         commands.iter().position(|command| Some(command.trim_end()) == last).map(|place| place + 1);
     let again = behind.filter(|place| {
-        commands.get(*place).is_some_and(|next| is_next(next) && !is_read_only(next))
+        commands.get(*place).is_some_and(|next| extends(next, typed) && !is_read_only(next))
     });
 
     again.or_else(|| {
-        commands.iter().position(|command| is_next(command) && !has_run(context, command))
+        commands.iter().position(|command| extends(command, typed) && !has_run(context, command))
     })
+}
+
+fn extends(command: &str, typed: &str) -> bool {
+    command.len() > typed.len() && command.starts_with(typed)
 }
 
 fn has_run(context: &ScreenContext<'_>, command: &str) -> bool {
     let command = command.trim_end();
-    context.active.is_some_and(|it| {
-        it.console.has_run(command) || it.console.queued().any(|line| line == command)
+    context.active.is_some_and(|active| {
+        active.console.has_run(command) || active.console.queued().any(|line| line == command)
     })
 }
 
@@ -98,10 +101,11 @@ fn skipped_commands(context: &ScreenContext<'_>, step: &Step) -> Vec<String> {
 }
 
 fn is_read_only(command: &str) -> bool {
-    let inside = command.strip_prefix("exec ").and_then(|rest| rest.split_once(" --"));
-    let is_safe = |inside: &str| READ_ONLY_IN_CONTAINER.iter().any(|word| inside.starts_with(word));
-    let is_dry = command.contains(" --dry-run");
-    is_dry
-        || READ_ONLY.iter().chain(&READ_ONLY_DCIM).any(|word| command.starts_with(word))
-        || inside.is_some_and(|(_, inside)| is_safe(inside))
+    if command.contains(" --dry-run") {
+        return true;
+    }
+    match command.strip_prefix("exec ").and_then(|rest| rest.split_once(" --")) {
+        Some((_, inside)) => READ_ONLY_IN_CONTAINER.iter().any(|word| inside.starts_with(word)),
+        None => READ_ONLY.iter().chain(&READ_ONLY_DCIM).any(|word| command.starts_with(word)),
+    }
 }

@@ -22,27 +22,32 @@ pub fn lease(
     context: &ScreenContext<'_>,
     states: &[ComponentState],
 ) -> Option<(ComponentName, u64)> {
-    [ComponentName::KubeControllerManager, ComponentName::KubeScheduler].into_iter().find_map(
-        |component| {
-            let running = states.iter().filter(|state| state.component == component && state.is_up);
-            if running.clone().any(|state| state.is_leader) {
-                return None;
-            }
+    [ComponentName::KubeControllerManager, ComponentName::KubeScheduler]
+        .into_iter()
+        .find_map(|component| Some((component, seconds_to_takeover(context, states, component)?)))
+}
 
-            let started = running.map(|state| state.since).min()?;
-            let mut leases = context.objects(Kind::Lease).iter().filter_map(Lease::of);
-            let spec =
-                leases.find(|lease| lease.metadata.name() == component.as_str())?.spec.as_ref()?;
+/// `None` if the component has a leader, does not run, or should have taken the lease by now.
+fn seconds_to_takeover(
+    context: &ScreenContext<'_>,
+    states: &[ComponentState],
+    component: ComponentName,
+) -> Option<u64> {
+    let running = states.iter().filter(|state| state.component == component && state.is_up);
+    if running.clone().any(|state| state.is_leader) {
+        return None;
+    }
 
-            // A candidate does not trust the clock of another machine: it counts from when it first
-            // saw the last renewal.
-            let seen = started.max(time::sim_time(spec.renew_time.as_ref()?.0));
-            let duration =
-                SimDuration::from_secs(u64::try_from(spec.lease_duration_seconds?).ok()?);
-            let seconds = seconds_until(context, seen + duration + RETRY_MAX);
-            (seconds > 0).then_some((component, seconds))
-        },
-    )
+    let started = running.map(|state| state.since).min()?;
+    let mut leases = context.objects(Kind::Lease).iter().filter_map(Lease::of);
+    let spec = leases.find(|lease| lease.metadata.name() == component.as_str())?.spec.as_ref()?;
+
+    // A candidate does not trust the clock of another machine: it counts from when it first saw the
+    // last renewal.
+    let seen = started.max(time::sim_time(spec.renew_time.as_ref()?.0));
+    let duration = SimDuration::from_secs(u64::try_from(spec.lease_duration_seconds?).ok()?);
+    let seconds = seconds_until(context, seen + duration + RETRY_MAX);
+    (seconds > 0).then_some(seconds)
 }
 
 /// The seconds that are left of the grace period of the Pods that `kubectl delete` has reported in

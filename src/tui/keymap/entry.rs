@@ -32,7 +32,7 @@ pub struct Entry {
     /// The text id of the hint in the footer and in the help.
     pub hint: &'static str,
     pub scope: Scope,
-    /// Whether it may cost something.
+    /// Whether it changes the cluster; such keys are shown as warnings.
     pub danger: Danger,
     /// The order in the footer, which ends where there is no more space: 0 first; 9 is in the help
     /// only.
@@ -40,6 +40,7 @@ pub struct Entry {
 }
 
 impl Entry {
+    /// Whether the key has this meaning on `screen`.
     #[must_use]
     pub fn holds_on(&self, screen: ScreenName) -> bool {
         // On screens that take text, letters are text.

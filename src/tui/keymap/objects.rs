@@ -8,7 +8,7 @@ use crate::screen_name::ScreenName as S;
 
 pub(super) fn objects() -> Vec<Entry> {
     let table = Scope::On(&[S::Table]);
-    let some = Scope::On(&[
+    let selection = Scope::On(&[
         S::Topology,
         S::Rack,
         S::Server,
@@ -49,16 +49,16 @@ pub(super) fn objects() -> Vec<Entry> {
         entry(key(KeyCode::Enter), Action::Enter, "key-become", Scope::On(&[S::Users]), 0),
         entry(key(KeyCode::Enter), Action::Enter, "key-open", Scope::On(&[S::Hall, S::Rack]), 0),
         entry(key(KeyCode::Tab), Action::Cycle, "key-next-layer", Scope::On(&[S::Hall]), 0),
-        entry(letter('d'), Action::Describe, "key-describe", some, 2),
-        entry(letter('y'), Action::Yaml, "key-yaml", some, 2),
-        entry(letter('l'), Action::Logs, "key-logs", some, 2),
-        entry(letter('p'), Action::PreviousLogs, "key-previous", some, 6),
-        risky(letter('e'), Action::Edit, "key-edit", some, 3),
-        risky(ctrl('d'), Action::Delete, "key-delete", some, 4),
-        entry(letter('s'), Action::Shell, "key-shell", some, 5),
-        entry(letter('o'), Action::OwnerTree, "key-tree", some, 5),
-        entry(letter('i'), Action::Inspect, "key-inside", some, 3),
-        entry(letter('c'), Action::Decision, "key-decision", some, 6),
+        entry(letter('d'), Action::Describe, "key-describe", selection, 2),
+        entry(letter('y'), Action::Yaml, "key-yaml", selection, 2),
+        entry(letter('l'), Action::Logs, "key-logs", selection, 2),
+        entry(letter('p'), Action::PreviousLogs, "key-previous", selection, 6),
+        risky(letter('e'), Action::Edit, "key-edit", selection, 3),
+        risky(ctrl('d'), Action::Delete, "key-delete", selection, 4),
+        entry(letter('s'), Action::Shell, "key-shell", selection, 5),
+        entry(letter('o'), Action::OwnerTree, "key-tree", selection, 5),
+        entry(letter('i'), Action::Inspect, "key-inside", selection, 3),
+        entry(letter('c'), Action::Decision, "key-decision", selection, 6),
         entry(
             letter('/'),
             Action::Filter,

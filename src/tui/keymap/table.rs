@@ -26,6 +26,7 @@ pub fn entries() -> Vec<Entry> {
     all
 }
 
+/// What a key does on a screen. A screen that takes text also gets the keys without an entry.
 #[must_use]
 pub fn action(screen: ScreenName, event: &KeyEvent) -> Option<Action> {
     let chord = Chord::of(event);
@@ -55,13 +56,13 @@ pub fn is_of_the_past(entry: &Entry) -> bool {
     time.contains(&entry.action) || entry.action == Action::Back
 }
 
-/// The entries of a screen, by rank.
+/// The entries that hold on a screen, in the order of the footer.
 #[must_use]
 pub fn on(screen: ScreenName) -> Vec<Entry> {
-    let mut held: Vec<Entry> =
+    let mut entries_here: Vec<Entry> =
         entries().into_iter().filter(|entry| entry.holds_on(screen)).collect();
-    held.stable_sort_by_key(|entry| entry.rank);
-    held
+    entries_here.stable_sort_by_key(|entry| entry.rank);
+    entries_here
 }
 
 #[cfg(test)]

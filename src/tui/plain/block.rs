@@ -45,10 +45,19 @@ impl fmt::Display for Block {
             Self::Choice { line, label } => format!("  {line}: {label}"),
             Self::Echo(line) => format!("$ {line}"),
         };
-        let is_control =
-            |character: char| character.is_control() && !matches!(character, '\n' | '\t');
-        writeln!(f, "{}", text.trim_end_matches('\n').replace(is_control, ""))
+        let text = text.trim_end_matches('\n').replace(is_unsafe_to_print, "");
+        writeln!(f, "{text}")
     }
+}
+
+fn is_unsafe_to_print(character: char) -> bool {
+    character.is_control() && !matches!(character, '\n' | '\t')
+}
+
+/// Empties `text`, and returns it as a paragraph unless it is blank.
+fn take_paragraph(text: &mut String) -> Option<Block> {
+    let paragraph = std::mem::take(text);
+    (!paragraph.trim().is_empty()).then(|| Block::Text(paragraph.trim().to_owned()))
 }
 
 /// A row of a table becomes a paragraph, and a command in a code block becomes a choice.
@@ -57,11 +66,6 @@ pub(super) fn from_markdown(markdown: &str) -> Vec<Block> {
     let mut text = String::new();
     // The next numbers of the open lists; `None` for bullets.
     let mut lists: Vec<Option<u64>> = Vec::new();
-
-    let flush = |text: &mut String| {
-        let paragraph = std::mem::take(text);
-        (!paragraph.trim().is_empty()).then(|| Block::Text(paragraph.trim().to_owned()))
-    };
 
     for event in
         Parser::new_ext(&with_separators(markdown), Options::ENABLE_TABLES).map(without_separators)
@@ -78,7 +82,7 @@ pub(super) fn from_markdown(markdown: &str) -> Vec<Block> {
             }
             Event::Start(Tag::TableCell) if !text.is_empty() => text += " | ",
             Event::Start(Tag::List(first)) => {
-                blocks.extend(flush(&mut text));
+                blocks.extend(take_paragraph(&mut text));
                 lists.push(first);
             }
             Event::End(TagEnd::List(_)) => drop(lists.pop()),
@@ -102,7 +106,7 @@ pub(super) fn from_markdown(markdown: &str) -> Vec<Block> {
                 | TagEnd::TableRow
                 | TagEnd::HtmlBlock,
             ) => {
-                blocks.extend(flush(&mut text));
+                blocks.extend(take_paragraph(&mut text));
             }
             _ => {}
         }
@@ -111,6 +115,7 @@ pub(super) fn from_markdown(markdown: &str) -> Vec<Block> {
     blocks
 }
 
+/// Each command becomes a choice; the lines between commands stay together.
 fn from_code(code: &str) -> Vec<Block> {
     let mut blocks = Vec::new();
     for line in code.lines() {

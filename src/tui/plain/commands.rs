@@ -33,8 +33,8 @@ impl PlainMode {
         let terminal =
             app.ui.active.as_ref().and_then(|active| active.console.at_terminal(&active.session));
 
-        let stays_on_screen =
-            std::mem::replace(&mut self.is_on_screen, word == "keys") && word == "keys";
+        let was_on_screen = std::mem::replace(&mut self.is_on_screen, word == "keys");
+        let stays_on_screen = was_on_screen && self.is_on_screen;
         // Every line starts from the lesson, except that `keys` goes on where `keys` has left off.
         if app.ui.active.is_some() && !stays_on_screen {
             app.ui.show(View::Lesson);
@@ -56,6 +56,7 @@ impl PlainMode {
                 } else {
                     UiCommand::NextLanguage
                 });
+                // Everything is printed anew, in the new language or at home.
                 self.place = None;
             }
             ("hand", "") if app.ui.class.is_some() => {
@@ -68,6 +69,7 @@ impl PlainMode {
                 blocks.extend(seat.shared_screen().map(shared_screen::plain_text).map(Block::Code))
             }
             ("keys", keys) if app.ui.class.is_some() => blocks.push(press_keys(app, keys)),
+            // A seat that waits for its lesson has only the screen that says so.
             _ if app.ui.active.is_none() && app.ui.class.is_some() => {
                 blocks.push(press_keys(app, ""))
             }
@@ -137,30 +139,29 @@ fn session_command(app: &mut App, word: &str, rest: &str) -> Option<String> {
         ("stop", "") if app.is_command_running() => app.ui.execute(UiCommand::Interrupt),
         ("stop", "") => {}
         _ if change_time(app, word, rest) => return Some(clock(app)),
-        _ => {
-            // A command that never ends, such as `get pods -w`, gives way to the next one.
-            let is_queued = app
-                .ui
-                .active
-                .as_ref()
-                .is_some_and(|active| active.console.is_busy(&active.session));
-            if app.is_command_running() && !is_queued {
-                app.ui.execute(UiCommand::Interrupt);
-            }
-
-            // The line goes through the prompt, so that `ls`, `cat` and `vi` work as on the
-            // screens.
-            app.ui.stack.open_prompt("");
-            app.ui.dispatch(&Action::Paste(format!("{word} {rest}")));
-            app.ui.dispatch(&Action::Enter);
-
-            if is_queued {
-                return Some(app.ui.locale.text("plain-queued"));
-            }
-            return (!app.is_running()).then(|| clock(app));
-        }
+        _ => return run_at_prompt(app, &format!("{word} {rest}")),
     }
     None
+}
+
+/// Returns a message if the command cannot have its effect now.
+fn run_at_prompt(app: &mut App, line: &str) -> Option<String> {
+    // A command that never ends, such as `get pods -w`, gives way to the next one.
+    let is_queued =
+        app.ui.active.as_ref().is_some_and(|active| active.console.is_busy(&active.session));
+    if app.is_command_running() && !is_queued {
+        app.ui.execute(UiCommand::Interrupt);
+    }
+
+    // The line goes through the prompt, so that `ls`, `cat` and `vi` work as on the screens.
+    app.ui.stack.open_prompt("");
+    app.ui.dispatch(&Action::Paste(line.to_owned()));
+    app.ui.dispatch(&Action::Enter);
+
+    if is_queued {
+        return Some(app.ui.locale.text("plain-queued"));
+    }
+    (!app.is_running()).then(|| clock(app))
 }
 
 /// Returns whether the line is a command about time. `wait` without a duration is kubectl's.
@@ -196,13 +197,9 @@ fn press_keys(app: &mut App, keys: &str) -> Block {
             // A screen reader would name every piece of a frame.
             let text = picture::text(&run_keys(app, keys, SCREEN_SIZE))
                 .replace(|sign| ('─'..='╿').contains(&sign), " ");
-            Block::Code(
-                text.lines()
-                    .map(str::trim_end)
-                    .filter(|line| !line.is_empty())
-                    .collect::<Vec<_>>()
-                    .join("\n"),
-            )
+            let lines: Vec<&str> =
+                text.lines().map(str::trim_end).filter(|line| !line.is_empty()).collect();
+            Block::Code(lines.join("\n"))
         }
         Err(error) => Block::Text(error.to_string()),
     }
@@ -241,6 +238,8 @@ fn inject_fault(app: &mut App, words: &str) -> Vec<Block> {
             app.ui.execute(UiCommand::InjectFault(option.fault));
             return Vec::new();
         }
+
+        // Without a search, each kind of fault is offered once, without its targets.
         let offer =
             Block::command(format!("fault {}", if words.is_empty() { caption } else { name }));
         if !names.contains(&offer) {

@@ -27,13 +27,20 @@ pub struct PlainMode {
     /// `None` before the first output.
     place: Option<Place>,
     printed_parts: SortedSet<Part>,
-    /// The number of the console entry that is being printed, and how many bytes of its output are.
-    printed_output: Option<(usize, usize)>,
+    printed_output: Option<PrintedOutput>,
     /// Whether the last command was `keys`: then the screen that it opened gets the next keys.
     is_on_screen: bool,
     printed_class_status: Vec<String>,
     /// How many of the limits that the cluster has met are printed.
     printed_limits: usize,
+}
+
+/// How far the console has been printed.
+#[derive(Clone, Copy)]
+struct PrintedOutput {
+    /// The number of the last entry that has begun.
+    entry: usize,
+    bytes: usize,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -68,12 +75,9 @@ impl PlainMode {
 
         let context = app.ui.context(ScreenName::Lesson);
         let Some(active) = &app.ui.active else {
-            blocks.extend(
-                (is_new && app.ui.class.is_none())
-                    .then(|| story::home(&context))
-                    .into_iter()
-                    .flatten(),
-            );
+            if is_new && app.ui.class.is_none() {
+                blocks.extend(story::home(&context));
+            }
             return blocks;
         };
 
@@ -116,23 +120,20 @@ impl PlainMode {
 
     fn new_output(&mut self, active: &ActiveSession) -> Vec<Block> {
         let mut blocks = Vec::new();
-        let first = self.printed_output.map_or(0, |(number, _)| number);
+        let first = self.printed_output.map_or(0, |printed| printed.entry);
         for (number, entry) in active.console.numbered().skip_while(|(number, _)| *number < first) {
             let (command, output) = match &entry.output {
                 ConsoleOutput::Text(text) => ("", text.as_str()),
                 ConsoleOutput::Undone(_) => continue,
-                ConsoleOutput::Invocation(invocation) => (
-                    if podlab_session::is_ssh(&entry.line) { "" } else { "kubectl " },
-                    active
-                        .session
-                        .cluster()
-                        .invocation(*invocation)
-                        .map_or("", |running| running.output()),
-                ),
+                ConsoleOutput::Invocation(invocation) => {
+                    let program = if podlab_session::is_ssh(&entry.line) { "" } else { "kubectl " };
+                    let running = active.session.cluster().invocation(*invocation);
+                    (program, running.map_or("", |running| running.output()))
+                }
             };
 
             let printed = match self.printed_output {
-                Some((last, bytes)) if last == number => bytes,
+                Some(printed) if printed.entry == number => printed.bytes,
                 _ => {
                     blocks.push(Block::Echo(format!("{command}{}", entry.line)));
                     0
@@ -149,7 +150,7 @@ impl PlainMode {
                 }
                 new => blocks.push(Block::Output(new.to_owned())),
             }
-            self.printed_output = Some((number, output.len()));
+            self.printed_output = Some(PrintedOutput { entry: number, bytes: output.len() });
         }
         blocks
     }

@@ -2,6 +2,7 @@
 
 use podlab_classroom::handout::is_withheld;
 use podlab_scenario::assessment::AssessmentKind;
+use podlab_scenario::spec::Predict;
 use podlab_scenario::{GoalState, Lesson, Miss};
 
 use super::block::{Block, from_markdown};
@@ -76,7 +77,7 @@ pub(super) fn parts(lesson: &Lesson) -> Vec<Part> {
     }
     parts.extend(lesson.solved_at().filter(|_| lesson.is_finished()).map(|_| Part::Debrief));
 
-    // In a class these are printed when they have come.
+    // In a class, these texts are withheld at first, and are printed once the server sends them.
     parts.retain(|part| match *part {
         Part::Explanation(step) => {
             !spec.steps[step].predict.iter().any(|question| is_withheld(&question.because))
@@ -93,25 +94,7 @@ pub(super) fn blocks(part: Part, lesson: &Lesson, context: &ScreenContext<'_>) -
     let spec = lesson.scenario().spec();
     let language = context.language();
 
-    let section = |heading: String, markdown: &str| {
-        [vec![Block::Heading(heading)], from_markdown(markdown)].concat()
-    };
-    let question =
-        |step: usize| spec.steps[step].predict.as_ref().expect("`parts` has seen the question");
-    let about_goal = |id: &str, step: usize| {
-        let title = spec.steps[step].goal.as_ref()?.title.get(language);
-        Some(Block::Text(context.locale.with(id, &[("title", title.into())])))
-    };
     let session = context.session().expect("a lesson is open");
-    let task_title = |step: usize| {
-        format!(
-            "{}. {}",
-            step + 1,
-            spec.steps[step].goal.as_ref().map_or("", |goal| goal.title.get(language))
-        )
-    };
-    let choice =
-        |line: &str, id: &str| Block::Choice { line: line.to_owned(), label: context.text(id) };
 
     match part {
         Part::Title => section(spec.title.get(language).to_owned(), &context.text("plain-lesson")),
@@ -128,15 +111,15 @@ pub(super) fn blocks(part: Part, lesson: &Lesson, context: &ScreenContext<'_>) -
             blocks
         }
         Part::Options(step) => {
-            let labels =
-                question(step).options.iter().map(|option| option.get(language).replace('`', ""));
+            let options = &question(lesson, step).options;
+            let labels = options.iter().map(|option| option.get(language).replace('`', ""));
             labels
                 .zip(1..)
                 .map(|(label, number)| Block::Choice { line: format!("{number}"), label })
                 .collect()
         }
         Part::Explanation(step) => {
-            let question = question(step);
+            let question = question(lesson, step);
             let id = match lesson.steps()[step].answer {
                 Some(answer) if answer.is_right => "plain-right",
                 Some(_) => "plain-wrong",
@@ -147,16 +130,16 @@ pub(super) fn blocks(part: Part, lesson: &Lesson, context: &ScreenContext<'_>) -
             let verdict = Block::Text(context.locale.with(id, &[("answer", right.into())]));
             [vec![verdict], from_markdown(question.because.get(language))].concat()
         }
-        Part::Goal(step) => about_goal("plain-goal", step).into_iter().collect(),
-        Part::Next(_) => vec![choice("next", "plain-next")],
+        Part::Goal(step) => about_goal(context, lesson, "plain-goal", step),
+        Part::Next(_) => vec![choice(context, "next", "plain-next")],
         Part::Hint(step, hint) => section(
             format!("{} {}", context.text("lesson-hint"), hint + 1),
             lesson.steps()[step].hints[hint].get(language),
         ),
-        Part::Reached(step) => about_goal("said-goal", step).into_iter().collect(),
+        Part::Reached(step) => about_goal(context, lesson, "said-goal", step),
         Part::Missed(step) => match &lesson.steps()[step].goal {
             GoalState::Missed { why: Miss::Broken(error), .. } => vec![Block::Text(error.clone())],
-            _ => about_goal("plain-missed", step).into_iter().collect(),
+            _ => about_goal(context, lesson, "plain-missed", step),
         },
         Part::Mistake(index) => {
             section(context.text("lesson-mistake"), spec.wrong[index].because.get(language))
@@ -166,19 +149,48 @@ pub(super) fn blocks(part: Part, lesson: &Lesson, context: &ScreenContext<'_>) -
             spec.summary.get(language),
             context.text("plain-hand-in")
         )),
-        Part::Task(step) => section(task_title(step), spec.steps[step].say.get(language)),
-        Part::Resolved(step) => {
-            section(task_title(step), &assessment::incident_state(context, session, step))
+        Part::Task(step) => {
+            section(task_title(context, lesson, step), spec.steps[step].say.get(language))
         }
+        Part::Resolved(step) => section(
+            task_title(context, lesson, step),
+            &assessment::incident_state(context, session, step),
+        ),
         Part::Report => section(context.text("exam-report"), &assessment::report(context, session)),
         Part::Debrief => {
-            let home = context.class.is_none().then(|| choice("home", "home-title"));
-            section(solved_sentence(context, lesson), spec.debrief.get(language))
-                .into_iter()
-                .chain(home)
-                .collect()
+            let mut blocks = section(solved_sentence(context, lesson), spec.debrief.get(language));
+            if context.class.is_none() {
+                blocks.push(choice(context, "home", "home-title"));
+            }
+            blocks
         }
     }
+}
+
+fn section(heading: String, markdown: &str) -> Vec<Block> {
+    [vec![Block::Heading(heading)], from_markdown(markdown)].concat()
+}
+
+fn choice(context: &ScreenContext<'_>, line: &str, label: &str) -> Block {
+    Block::Choice { line: line.to_owned(), label: context.text(label) }
+}
+
+fn question(lesson: &Lesson, step: usize) -> &Predict {
+    lesson.scenario().spec().steps[step].predict.as_ref().expect("`parts` has seen the question")
+}
+
+fn goal_title<'l>(context: &ScreenContext<'_>, lesson: &'l Lesson, step: usize) -> Option<&'l str> {
+    Some(lesson.scenario().spec().steps[step].goal.as_ref()?.title.get(context.language()))
+}
+
+/// The text `id` with the title of the step's goal; nothing for a step without one.
+fn about_goal(context: &ScreenContext<'_>, lesson: &Lesson, id: &str, step: usize) -> Vec<Block> {
+    let Some(title) = goal_title(context, lesson, step) else { return Vec::new() };
+    vec![Block::Text(context.locale.with(id, &[("title", title.into())]))]
+}
+
+fn task_title(context: &ScreenContext<'_>, lesson: &Lesson, step: usize) -> String {
+    format!("{}. {}", step + 1, goal_title(context, lesson, step).unwrap_or(""))
 }
 
 pub(super) fn home(context: &ScreenContext<'_>) -> Vec<Block> {

@@ -43,16 +43,17 @@ fn rules(context: &ScreenContext<'_>, monitor: &Monitor, width: usize) -> Vec<Li
         );
         let expression = rule.text.split_whitespace().collect::<Vec<_>>().join(" ");
         let available = width.saturating_sub(text::width(&head) + NAME + 1);
+        // Only the first row of a wrapped expression has the state and the name.
         for (row, part) in text::wrap(&expression, available).into_iter().enumerate() {
             let (head, name) = if row == 0 {
                 (head.clone(), &*rule.name)
             } else {
                 (" ".repeat(text::width(&head)), "")
             };
-            lines.push(text::spans(vec![
-                (head, context.style(meaning)),
-                (text::fit(name, NAME, "~"), context.style(Meaning::Text)),
-                (format!(" {part}"), context.style(Meaning::Muted)),
+            lines.push(context.spans(vec![
+                (head, meaning),
+                (text::fit(name, NAME, "~"), Meaning::Text),
+                (format!(" {part}"), Meaning::Muted),
             ]));
         }
     }
@@ -60,36 +61,37 @@ fn rules(context: &ScreenContext<'_>, monitor: &Monitor, width: usize) -> Vec<Li
 }
 
 /// An alert that was sent: when, for how long, and its summary.
-fn call(context: &ScreenContext<'_>, alert: &AlertInstance, width: usize) -> Line<'static> {
+fn sent_alert(context: &ScreenContext<'_>, alert: &AlertInstance, width: usize) -> Line<'static> {
     let fired = alert.fired_at.unwrap_or(alert.since);
     let lasted = alert.ended_at.unwrap_or_else(|| context.now()).since(fired).as_secs();
     let meaning = if alert.is_firing() { Meaning::Bad } else { Meaning::Gone };
     let head =
         format!("  {} {:>9} {:>5}s  ", context.theme.symbol(meaning), context.clock(fired), lasted);
     let available = width.saturating_sub(text::width(&head) + NAME + 1);
-    text::spans(vec![
-        (head, context.style(meaning)),
-        (text::fit(&alert.name, NAME, "~"), context.style(Meaning::Text)),
+    context.spans(vec![
+        (head, meaning),
+        (text::fit(&alert.name, NAME, "~"), Meaning::Text),
         (
             format!(" {}", text::cut(&alert.summary, available, context.theme.ellipsis())),
-            context.style(Meaning::Muted),
+            Meaning::Muted,
         ),
     ])
 }
 
+fn note(context: &ScreenContext<'_>, id: &str) -> Line<'static> {
+    context.line(format!("  {}", context.text(id)), Meaning::Muted)
+}
+
 fn lines(context: &ScreenContext<'_>, width: usize) -> Vec<Line<'static>> {
     let Some(cluster) = context.cluster() else { return Vec::new() };
-    let muted =
-        |id: &str| text::line(format!("  {}", context.text(id)), context.style(Meaning::Muted));
-    let headed = |id: &str| text::line(context.text(id), context.style(Meaning::Accent));
 
     let mut lines = Vec::new();
     for monitor in cluster.monitors() {
         let known =
             context.locale.with("alerts-series", &[("count", monitor.series_count().into())]);
-        lines.push(text::spans(vec![
-            (context.text("alerts-rules"), context.style(Meaning::Accent)),
-            (format!("  {known}"), context.style(Meaning::Muted)),
+        lines.push(context.spans(vec![
+            (context.text("alerts-rules"), Meaning::Accent),
+            (format!("  {known}"), Meaning::Muted),
         ]));
 
         if let Some(error) = monitor.config_error() {
@@ -97,27 +99,27 @@ fn lines(context: &ScreenContext<'_>, width: usize) -> Vec<Line<'static>> {
             let text = text::wrap(&text, width.saturating_sub(5)).into_iter().enumerate();
             lines.extend(text.map(|(row, part)| {
                 let symbol = if row == 0 { context.theme.symbol(Meaning::Bad) } else { " " };
-                text::line(format!("  {symbol} {part}"), context.style(Meaning::Bad))
+                context.line(format!("  {symbol} {part}"), Meaning::Bad)
             }));
         }
 
         let rules = rules(context, monitor, width);
-        lines.extend(if rules.is_empty() { vec![muted("alerts-no-rules")] } else { rules });
+        lines.extend(if rules.is_empty() { vec![note(context, "alerts-no-rules")] } else { rules });
         lines.push(Line::default());
     }
 
     if lines.is_empty() && cluster.pages().is_empty() {
         return text::wrap(&context.text("alerts-none"), width.saturating_sub(4))
             .into_iter()
-            .map(|line| text::line(format!("  {line}"), context.style(Meaning::Muted)))
+            .map(|line| context.line(format!("  {line}"), Meaning::Muted))
             .collect();
     }
 
-    lines.push(headed("alerts-calls"));
+    lines.push(context.heading("alerts-calls"));
     if cluster.pages().is_empty() {
-        lines.push(muted("alerts-no-calls"));
+        lines.push(note(context, "alerts-no-calls"));
     }
-    lines.extend(cluster.pages().iter().rev().map(|alert| call(context, alert, width)));
+    lines.extend(cluster.pages().iter().rev().map(|alert| sent_alert(context, alert, width)));
     lines
 }
 
@@ -133,10 +135,11 @@ impl Screen for AlertsScreen {
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let count = lines(context, usize::from(context.body.width).saturating_sub(2)).len();
         let height = usize::from(context.body.height).saturating_sub(2);
-        scroll::scrolled(self.top, action, count, height).map_or_else(Vec::new, |top| {
-            self.top = top;
-            vec![UiCommand::Handled]
-        })
+        let Some(top) = scroll::scrolled(self.top, action, count, height) else {
+            return Vec::new();
+        };
+        self.top = top;
+        vec![UiCommand::Handled]
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {

@@ -2,13 +2,12 @@
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
-use ratatui::text::Line;
 
 use podlab_engine::{Sort, SortedMap};
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 use podlab_printers::{cells, columns};
-use podlab_session::{Cluster, Session};
+use podlab_session::Cluster;
 
 use super::ui_command::{TimeCommand, UiCommand};
 use super::{Screen, ScreenName};
@@ -23,7 +22,13 @@ pub struct Compare {
     top: usize,
 }
 
+/// What each row says in one branch, by its name.
 type States = SortedMap<String, (String, Meaning)>;
+
+struct Row {
+    name: String,
+    differs: bool,
+}
 
 /// Kinds that change all the time, or whose state is shown by another row.
 const IGNORED_KINDS: &[Kind] = &[
@@ -95,67 +100,55 @@ fn states(cluster: &Cluster) -> States {
     states
 }
 
-impl Compare {
-    /// The names of all rows, those that differ first.
-    fn rows(here: &States, there: &States) -> Vec<(String, bool)> {
-        let mut names: Vec<&String> = here.keys().chain(there.keys()).collect();
-        names.stable_sort();
-        names.dedup();
-        let mut rows: Vec<(String, bool)> = names
-            .into_iter()
-            .map(|name| {
-                let differs = here.get(name).map(|(state, _)| state)
-                    != there.get(name).map(|(state, _)| state);
-                (name.clone(), differs)
-            })
-            .collect();
+/// The rows of both branches, those that differ first.
+fn rows(here: &States, there: &States) -> Vec<Row> {
+    let mut names: Vec<&String> = here.keys().chain(there.keys()).collect();
+    names.stable_sort();
+    names.dedup();
+
+    let mut rows = Vec::new();
+    for name in names {
+        let own = here.get(name);
+        let other = there.get(name);
+        let differs = own.map(|(state, _)| state) != other.map(|(state, _)| state);
 
         // Equal rows are left out, except those of Pods, nodes and clients.
-        let has_no_status = |name: &String| {
-            here.get(name).or(there.get(name)).is_some_and(|(_, meaning)| *meaning == Meaning::Text)
-        };
-        rows.retain(|(name, differs)| *differs || !has_no_status(name));
-        rows.stable_sort_by_key(|(_, differs)| !differs);
-        rows
+        let has_status = own.or(other).is_some_and(|(_, meaning)| *meaning != Meaning::Text);
+        if differs || has_status {
+            rows.push(Row { name: name.clone(), differs });
+        }
     }
+    rows.stable_sort_by_key(|row| !row.differs);
+    rows
 }
 
-fn column(
+/// Draws the states of one branch.
+fn draw_rows(
     context: &ScreenContext<'_>,
-    caption: &str,
-    (rows, own): (&[(String, bool)], &States),
-    (top, focus): (usize, pane::Focus),
-    area: Rect,
+    rows: &[Row],
+    own: &States,
+    inside: Rect,
     buffer: &mut Buffer,
 ) {
-    let inside = pane::frame(buffer, area, context.theme, caption, focus);
-    for (row, (name, differs)) in (0..inside.height).zip(rows.iter().skip(top)) {
+    let ellipsis = context.theme.ellipsis();
+    for (row, Row { name, differs }) in (0..inside.height).zip(rows) {
         let (state, meaning) = own
             .get(name)
             .cloned()
             .unwrap_or_else(|| (context.text("compare-absent"), Meaning::Gone));
-        let symbol = if *differs { context.theme.pick("≠", "!") } else { " " };
-        let ellipsis = context.theme.ellipsis();
+        let mark = if *differs { context.theme.pick("≠", "!") } else { " " };
+        let symbol = if meaning == Meaning::Text { " " } else { context.theme.symbol(meaning) };
 
         // The name gets at least half of the line.
         let state = text::cut(&state, usize::from(inside.width / 2).max(10), ellipsis);
         let state_width = text::width(&state) + 2;
         let available = usize::from(inside.width).saturating_sub(state_width + 4);
-        let name_meaning = if *differs { Meaning::Text } else { Meaning::Muted };
+        let name = text::fit(&text::squeeze(name, available, ellipsis), available, "");
 
-        let line: Line<'_> = text::spans(vec![
-            (format!("{symbol} "), context.style(Meaning::Warning)),
-            (
-                text::fit(&text::squeeze(name, available, ellipsis), available, ""),
-                context.style(name_meaning),
-            ),
-            (
-                format!(
-                    " {} {state}",
-                    if meaning == Meaning::Text { " " } else { context.theme.symbol(meaning) }
-                ),
-                context.style(meaning),
-            ),
+        let line = context.spans(vec![
+            (format!("{mark} "), Meaning::Warning),
+            (name, if *differs { Meaning::Text } else { Meaning::Muted }),
+            (format!(" {symbol} {state}"), meaning),
         ]);
         text::put(buffer, inside, row, &line);
     }
@@ -175,7 +168,7 @@ impl Screen for Compare {
             .active
             .and_then(|active| Some((active.session.cluster(), active.other.as_ref()?.cluster())))
         {
-            Some((here, there)) => Self::rows(&states(here), &states(there)).len(),
+            Some((here, there)) => rows(&states(here), &states(there)).len(),
             None => 0,
         };
 
@@ -202,8 +195,8 @@ impl Screen for Compare {
 
         let here = states(active.session.cluster());
         let there = states(other.cluster());
-        let rows = Self::rows(&here, &there);
-        let differs = rows.iter().filter(|(_, differs)| *differs).count();
+        let rows = rows(&here, &there);
+        let differs = rows.iter().filter(|row| row.differs).count();
         let text = context.locale.with("compare-count", &[("count", differs.into())]);
         text::put_at(buffer, area, (1, 0), &text, context.style(Meaning::Accent));
 
@@ -213,14 +206,16 @@ impl Screen for Compare {
         let left = Rect { width: area.width / 2, ..area };
         let right = Rect { x: left.right(), width: area.width - left.width, ..area };
 
-        let caption =
-            |name: &str, session: &Session| format!("{name}  {}", context.clock(session.now()));
         // A stays on the left; the focus shows which branch gets the keys.
-        let a = caption("A", if active.is_fork { other } else { &active.session });
-        let b = caption("B", if active.is_fork { &active.session } else { other });
-        let (state_a, state_b) = if active.is_fork { (&there, &here) } else { (&here, &there) };
-        let focus = pane::Focus::here_if;
-        column(context, &a, (&rows, state_a), (top, focus(!active.is_fork)), left, buffer);
-        column(context, &b, (&rows, state_b), (top, focus(active.is_fork)), right, buffer);
+        for (name, half, is_in_front) in
+            [("A", left, !active.is_fork), ("B", right, active.is_fork)]
+        {
+            let (session, states) =
+                if is_in_front { (&active.session, &here) } else { (other, &there) };
+            let caption = format!("{name}  {}", context.clock(session.now()));
+            let focus = pane::Focus::here_if(is_in_front);
+            let inside = pane::frame(buffer, half, context.theme, &caption, focus);
+            draw_rows(context, &rows[top..], states, inside, buffer);
+        }
     }
 }

@@ -13,7 +13,7 @@ use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::widget::{pane, scroll, text};
 
-const NAME: usize = 28;
+const NAME_WIDTH: usize = 28;
 
 #[derive(Default)]
 pub struct DnsScreen {
@@ -34,16 +34,15 @@ fn server(
 
     let counters = &state.effort;
     let wait = state.wait.as_millis();
-    let share = |part: u64| part * 100 / counters.questions.max(1);
     let ellipsis = context.theme.ellipsis();
-    let name = text::fit(&text::pod_name(&state.pod.name, NAME, ellipsis), NAME, "");
+    let name = text::fit(&text::pod_name(&state.pod.name, NAME_WIDTH, ellipsis), NAME_WIDTH, "");
     let numbers = context.locale.with(
         "dns-numbers",
         &[
             ("questions", counters.questions.to_string().into()),
-            ("missing", share(counters.nxdomain).to_string().into()),
-            ("failed", share(counters.servfail).to_string().into()),
-            ("cached", share(counters.cache_hits).to_string().into()),
+            ("missing", percent(counters.nxdomain, counters.questions).into()),
+            ("failed", percent(counters.servfail, counters.questions).into()),
+            ("cached", percent(counters.cache_hits, counters.questions).into()),
         ],
     );
     // A few milliseconds are normal, and not worth a warning.
@@ -63,7 +62,11 @@ fn server(
         ),
         (waits, context.style(Meaning::Bad)),
     ]);
-    [status, text::line(format!("    {numbers}"), context.style(Meaning::Muted))]
+    [status, context.line(format!("    {numbers}"), Meaning::Muted)]
+}
+
+fn percent(part: u64, whole: u64) -> String {
+    (part * 100 / whole.max(1)).to_string()
 }
 
 /// The records of an answer in one line.
@@ -83,8 +86,7 @@ fn lines(
     servers: &[NameServerState],
     cursor: usize,
 ) -> Vec<Line<'static>> {
-    let caption = |id: &str| text::line(context.text(id), context.style(Meaning::Accent));
-    let mut lines = vec![caption("dns-servers")];
+    let mut lines = vec![context.heading("dns-servers")];
     lines.extend(
         servers
             .iter()
@@ -98,32 +100,29 @@ fn lines(
         lines.extend(
             text::wrap(&context.text(id), width)
                 .into_iter()
-                .map(|row| text::line(format!("  {row}"), context.style(meaning))),
+                .map(|row| context.line(format!("  {row}"), meaning)),
         );
     }
     lines.push(Line::default());
 
-    if let Some(selected) = servers.get(cursor).filter(|one| !one.effort.recent.is_empty()) {
-        lines.push(caption("dns-last"));
+    if let Some(selected) = servers.get(cursor).filter(|server| !server.effort.recent.is_empty()) {
+        lines.push(context.heading("dns-last"));
         for query in selected.effort.recent.iter().rev().take(8) {
             let meaning = if query.code == "NOERROR" { Meaning::Good } else { Meaning::Warning };
-            lines.push(text::spans(vec![
-                (format!("  {:<9}", query.code), context.style(meaning)),
-                (format!("{:<5}", query.record.as_str()), context.style(Meaning::Muted)),
-                (query.name.clone(), context.style(Meaning::Text)),
+            lines.push(context.spans(vec![
+                (format!("  {:<9}", query.code), meaning),
+                (format!("{:<5}", query.record.as_str()), Meaning::Muted),
+                (query.name.clone(), Meaning::Text),
             ]));
         }
         lines.push(Line::default());
     }
 
-    lines.push(caption("dns-names"));
+    lines.push(context.heading("dns-names"));
     for (name, outcome) in cluster.service_names() {
         let text = records_text(&outcome);
         let meaning = if text == "NXDOMAIN" { Meaning::Warning } else { Meaning::Muted };
-        lines.push(text::spans(vec![
-            (format!("  {name}  "), context.style(Meaning::Text)),
-            (text, context.style(meaning)),
-        ]));
+        lines.push(context.spans(vec![(format!("  {name}  "), Meaning::Text), (text, meaning)]));
     }
     lines
 }

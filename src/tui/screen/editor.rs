@@ -24,6 +24,7 @@ pub struct Editor {
     area: TextArea<'static>,
     /// The original text.
     opened: String,
+    /// The lines that the editor began with.
     before: Vec<String>,
     /// Whether the question about unsaved changes is shown.
     is_leaving: bool,
@@ -65,6 +66,7 @@ impl Editor {
         let text = before.trim_start_matches(' ');
         let is_element = text.starts_with("- ") && text.contains(':');
         let field = before.len() - text.len() + if is_element { LEVEL } else { 0 };
+        // These open a block in nginx's configuration, a shell script or YAML.
         let opens = ["{", " do", " then", "else", " |"].iter().any(|end| text.ends_with(end));
         let columns = if text.ends_with(':') {
             self.below_field(row, field)
@@ -107,13 +109,13 @@ impl Editor {
             }
             _ => {
                 // In the indentation, backspace deletes a whole level.
-                let column = self.column_below_blanks();
+                let column = self.column_in_indentation();
                 if key.code == KeyCode::Backspace
                     && column > 0
                     && column.is_multiple_of(LEVEL)
                     && !self.area.is_selecting()
-                // This deletes one space, and the key itself the other.
                 {
+                    // This deletes one space, and the key itself the other.
                     self.area.delete_char();
                 }
                 self.area.input(text_area_input(key));
@@ -135,7 +137,7 @@ impl Editor {
     }
 
     /// The column of the cursor if there are only spaces before it, else 0.
-    fn column_below_blanks(&self) -> usize {
+    fn column_in_indentation(&self) -> usize {
         let DataCursor(row, column) = self.area.cursor();
         let is_blank = self.area.lines()[row].chars().take(column).all(|letter| letter == ' ');
         if is_blank { column } else { 0 }
@@ -156,7 +158,6 @@ impl Editor {
 
     /// An empty file is opened as one empty line, which is no change.
     fn is_changed(&self) -> bool {
-        let is_empty = |lines: &[String]| lines.iter().all(String::is_empty);
         self.area.lines() != self.before && !(is_empty(&self.before) && is_empty(self.area.lines()))
     }
 
@@ -226,21 +227,27 @@ fn with_wrapped_comments(object: &str) -> Vec<String> {
 fn indented(pasted: &str, column: usize) -> String {
     // Terminals send the line breaks of a paste as carriage returns.
     let text = pasted.replace("\r\n", "\n").replace('\r', "\n");
-    let blanks = |line: &str| line.len() - line.trim_start_matches(' ').len();
     let rest = text.lines().skip(1).filter(|line| !line.trim().is_empty());
-    if rest.map(blanks).min().is_none_or(|least| least >= column) {
+    if rest.map(leading_spaces).min().is_none_or(|least| least >= column) {
         return text;
     }
 
     let indentation = " ".repeat(column);
     let last = text.matches('\n').count();
-    // An empty last line is indented too, because the cursor is there.
-    let is_moved = |(row, line): &(usize, &str)| *row > 0 && (!line.is_empty() || *row == last);
-    let lines = text.split('\n').enumerate();
-    let moved = lines.map(|line| {
-        if is_moved(&line) { format!("{indentation}{}", line.1) } else { line.1.to_owned() }
+    let lines = text.split('\n').enumerate().map(|(row, line)| {
+        // An empty last line is indented too, because the cursor is there.
+        let is_moved = row > 0 && (!line.is_empty() || row == last);
+        if is_moved { format!("{indentation}{line}") } else { line.to_owned() }
     });
-    moved.collect::<Vec<_>>().join("\n")
+    lines.collect::<Vec<_>>().join("\n")
+}
+
+fn leading_spaces(line: &str) -> usize {
+    line.len() - line.trim_start_matches(' ').len()
+}
+
+fn is_empty(lines: &[String]) -> bool {
+    lines.iter().all(String::is_empty)
 }
 
 impl Screen for Editor {
@@ -285,7 +292,7 @@ impl Screen for Editor {
             Action::Key(key) if self.page(key.code, context.body.height.saturating_sub(3)) => {}
             Action::Key(key) => self.key(key),
             Action::Paste(pasted) => {
-                self.area.insert_str(indented(pasted, self.column_below_blanks()));
+                self.area.insert_str(indented(pasted, self.column_in_indentation()));
             }
             _ => {}
         }

@@ -47,10 +47,8 @@ fn members(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
         ],
     );
 
-    let mut lines = vec![text::line(
-        format!("{} {text}", context.theme.symbol(meaning)),
-        context.style(meaning),
-    )];
+    let mut lines =
+        vec![context.line(format!("{} {text}", context.theme.symbol(meaning)), meaning)];
 
     let captions = [
         "etcd-member",
@@ -86,7 +84,7 @@ fn problems(context: &ScreenContext<'_>, cluster: &Cluster, columns: usize) -> V
     for sentence in control_plane_problem::sentences(context.locale, &problems) {
         for (row, part) in text::wrap(&sentence, columns).into_iter().enumerate() {
             let symbol = if row == 0 { context.theme.symbol(Meaning::Warning) } else { " " };
-            lines.push(text::line(format!("{symbol} {part}"), context.style(Meaning::Warning)));
+            lines.push(context.line(format!("{symbol} {part}"), Meaning::Warning));
         }
     }
     lines
@@ -137,90 +135,86 @@ fn member(
 }
 
 fn servers(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
-    let mut lines = vec![text::line(context.text("etcd-servers"), context.style(Meaning::Accent))];
+    let mut lines = vec![context.line(context.text("etcd-servers"), Meaning::Accent)];
     for (index, control_plane) in cluster.control_plane_nodes().iter().enumerate() {
         let (meaning, state) = if control_plane.is_server_running() {
             (Meaning::Good, "etcd-up")
         } else {
             (Meaning::Bad, "etcd-down")
         };
-        let balanced = if cluster.is_in_rotation(index) {
+        let (symbol, rotation, rotation_meaning) = if cluster.is_in_rotation(index) {
             (context.theme.pick("⇄", "<>"), "etcd-balanced", Meaning::Good)
         } else {
             (context.theme.symbol(Meaning::Gone), "etcd-not-balanced", Meaning::Warning)
         };
 
-        let version = cluster
-            .spec()
-            .version
-            .as_ref()
-            .map(|_| format!("{}  ", control_plane.server_version()));
-        lines.push(text::spans(vec![
-            (
-                format!("{} {:<14}", context.theme.symbol(meaning), control_plane.name),
-                context.style(meaning),
-            ),
-            (version.unwrap_or_default(), context.style(Meaning::Text)),
-            (text::fit(&context.text(state), 10, ""), context.style(meaning)),
-            (format!("{} {}", balanced.0, context.text(balanced.1)), context.style(balanced.2)),
+        // Versions matter only in a scenario that names one.
+        let version = match cluster.spec().version {
+            Some(_) => format!("{}  ", control_plane.server_version()),
+            None => String::new(),
+        };
+        lines.push(context.spans(vec![
+            (format!("{} {:<14}", context.theme.symbol(meaning), control_plane.name), meaning),
+            (version, Meaning::Text),
+            (text::fit(&context.text(state), 10, ""), meaning),
+            (format!("{symbol} {}", context.text(rotation)), rotation_meaning),
         ]));
     }
     lines
 }
 
 fn leases(context: &ScreenContext<'_>) -> Vec<Line<'static>> {
-    let mut lines = vec![text::line(context.text("etcd-leases"), context.style(Meaning::Accent))];
+    let mut lines = vec![context.line(context.text("etcd-leases"), Meaning::Accent)];
     let leases = context.objects(Kind::Lease).iter().filter_map(Lease::of);
     for lease in leases {
         let Some(spec) = &lease.spec else { continue };
         let renewed = spec.renew_time.as_ref().map(|at| context.now().since(time::sim_time(at.0)));
-        let most = SimDuration::from_secs(
-            u64::try_from(spec.lease_duration_seconds.unwrap_or(0)).unwrap_or(0),
-        );
+        let seconds = u64::try_from(spec.lease_duration_seconds.unwrap_or(0)).unwrap_or(0);
+        let duration = SimDuration::from_secs(seconds);
         let age = renewed.unwrap_or(SimDuration::ZERO);
-        let meaning = if age > most { Meaning::Bad } else { Meaning::Good };
+        let meaning = if age > duration { Meaning::Bad } else { Meaning::Good };
         let holder = spec.holder_identity.as_deref().unwrap_or("-");
         let ellipsis = context.theme.ellipsis();
 
-        lines.push(text::spans(vec![
-            (
-                format!(
-                    "{} {} ",
-                    context.theme.symbol(meaning),
-                    text::fit(lease.metadata.name(), 24, ellipsis)
-                ),
-                context.style(meaning),
-            ),
-            (text::fit(&text::squeeze(holder, 17, ellipsis), 18, ""), context.style(Meaning::Text)),
-            (
-                format!(
-                    "{:>5}.{}s / {}s",
-                    age.as_secs(),
-                    age.as_millis() % 1_000 / 100,
-                    most.as_secs()
-                ),
-                context.style(Meaning::Muted),
-            ),
+        let name = text::fit(lease.metadata.name(), 24, ellipsis);
+        let tenths = age.as_millis() % 1_000 / 100;
+        lines.push(context.spans(vec![
+            (format!("{} {name} ", context.theme.symbol(meaning)), meaning),
+            (text::fit(&text::squeeze(holder, 17, ellipsis), 18, ""), Meaning::Text),
+            (format!("{:>5}.{tenths}s / {seconds}s", age.as_secs()), Meaning::Muted),
         ]));
     }
     lines
 }
 
 impl EtcdScreen {
+    /// The node whose log is shown.
+    fn selected<'c>(&self, cluster: &'c Cluster) -> Option<&'c ControlPlaneNode> {
+        let nodes = cluster.control_plane_nodes();
+        nodes.get(self.member % nodes.len().max(1))
+    }
+
     fn log_caption(&self, context: &ScreenContext<'_>, cluster: &Cluster) -> String {
-        let control_planes = cluster.control_plane_nodes();
-        let name = control_planes
-            .get(self.member % control_planes.len().max(1))
-            .map_or("", |control_plane| &*control_plane.name);
+        let name = self.selected(cluster).map_or("", |node| &*node.name);
         format!("{} {name}", context.text("etcd-tail"))
     }
 
+    /// Draws a pane beside another. Both scroll together, and each stops at its own end.
+    fn draw_half(
+        &self,
+        context: &ScreenContext<'_>,
+        caption: &str,
+        lines: &[Line<'_>],
+        area: Rect,
+        buffer: &mut Buffer,
+    ) {
+        let inside = pane::frame(buffer, area, context.theme, caption, pane::Focus::Elsewhere);
+        let top = self.top.min(lines.len().saturating_sub(usize::from(inside.height)));
+        text::put_lines(buffer, inside, &lines[top..]);
+    }
+
     fn log(&self, context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
-        let control_planes = cluster.control_plane_nodes();
-        let Some(control_plane) = control_planes.get(self.member % control_planes.len().max(1))
-        else {
-            return Vec::new();
-        };
+        let Some(control_plane) = self.selected(cluster) else { return Vec::new() };
 
         let raft = control_plane.etcd.raft();
         let mut lines = Vec::new();
@@ -237,12 +231,9 @@ impl EtcdScreen {
                 Payload::Command(command) => command.summary().replace("/registry/", ""),
                 Payload::Configuration { .. } => context.text("etcd-entry-members"),
             };
-            lines.push(text::spans(vec![
-                (
-                    format!("{symbol} {:>7} t{:<3} ", entry.index, entry.term),
-                    context.style(Meaning::Muted),
-                ),
-                (text, context.style(meaning)),
+            lines.push(context.spans(vec![
+                (format!("{symbol} {:>7} t{:<3} ", entry.index, entry.term), Meaning::Muted),
+                (text, meaning),
             ]));
         }
         lines
@@ -290,38 +281,17 @@ impl Screen for EtcdScreen {
         left.extend(leases(context));
         let log = self.log(context, cluster);
 
+        // The log stands beside the leases if there is room, else below them.
         if area.width >= 110 {
             let half = Rect { width: rest.width / 2 + 2, ..rest };
-            let inside = pane::frame(
-                buffer,
-                half,
-                context.theme,
-                &context.text("etcd-who"),
-                pane::Focus::Elsewhere,
-            );
-            text::put_lines(
-                buffer,
-                inside,
-                &left[self.top.min(left.len().saturating_sub(usize::from(inside.height)))..],
-            );
             let right = Rect { x: half.right(), width: rest.width - half.width, ..rest };
-            let inside = pane::frame(
-                buffer,
-                right,
-                context.theme,
-                &self.log_caption(context, cluster),
-                pane::Focus::Elsewhere,
-            );
-            text::put_lines(
-                buffer,
-                inside,
-                &log[self.top.min(log.len().saturating_sub(usize::from(inside.height)))..],
-            );
+            self.draw_half(context, &context.text("etcd-who"), &left, half, buffer);
+            self.draw_half(context, &self.log_caption(context, cluster), &log, right, buffer);
             return;
         }
 
         left.push(Line::default());
-        left.push(text::line(self.log_caption(context, cluster), context.style(Meaning::Accent)));
+        left.push(context.line(self.log_caption(context, cluster), Meaning::Accent));
         left.extend(log);
         let inside = pane::frame(
             buffer,

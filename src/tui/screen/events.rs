@@ -17,9 +17,9 @@ use crate::widget::grid::{Cell, Grid};
 use crate::widget::{pane, scroll, text};
 use crate::wording::status;
 
-/// The index of the column with the source of an event, which is shown only on screens of the width
-/// below.
+/// The index of the column with the source of an event.
 const SOURCE: usize = 4;
+/// Narrower screens leave that column out.
 const WITH_SOURCE_MIN: u16 = 100;
 
 /// The list of events. It follows the newest one until the cursor is moved.
@@ -33,22 +33,12 @@ pub struct Events {
 impl Events {
     fn events<'a>(&self, context: &ScreenContext<'a>) -> Vec<&'a Event> {
         let wanted = self.filter.to_lowercase();
-        let holds =
-            |text: Option<&str>| text.is_some_and(|text| text.to_lowercase().contains(&wanted));
-        let passes = |event: &&Event| {
-            wanted.is_empty()
-                || holds(event.reason.as_deref())
-                || holds(event.message.as_deref())
-                || holds(event.involved_object.name.as_deref())
-                || holds(event.type_.as_deref())
-        };
-
         let mut events: Vec<&Event> = context
             .objects(Kind::Event)
             .iter()
             .filter_map(Event::of)
             .map(|event| &**event)
-            .filter(passes)
+            .filter(|event| matches_filter(event, &wanted))
             .collect();
         // Timestamps have whole seconds only, so the revision gives the order.
         events.stable_sort_by_key(|event| event.metadata.revision());
@@ -57,12 +47,15 @@ impl Events {
 
     fn row(context: &ScreenContext<'_>, event: &Event) -> Vec<Cell> {
         let meaning = status::event_meaning(event);
-        let about = about(event).map(|key| key.to_string()).unwrap_or_default();
-        let count = event
-            .count
-            .filter(|count| *count > 1)
-            .map(|count| format!("x{count}"))
-            .unwrap_or_default();
+        let about = involved_object(event).map(|key| key.to_string()).unwrap_or_default();
+        let count = match event.count {
+            Some(count @ 2..) => format!("x{count}"),
+            _ => String::new(),
+        };
+        let reason = event.reason.as_deref().unwrap_or_default();
+        let message = event.message.as_deref().unwrap_or_default();
+
+        // The two APIs of events name the source in different fields.
         let source = event
             .source
             .as_ref()
@@ -72,23 +65,20 @@ impl Events {
 
         vec![
             (context.clock(seen_at(context, event)), context.style(Meaning::Muted)),
-            (
-                format!(
-                    "{} {}",
-                    context.theme.symbol(meaning),
-                    event.reason.clone().unwrap_or_default()
-                ),
-                context.style(meaning),
-            ),
+            (format!("{} {reason}", context.theme.symbol(meaning)), context.style(meaning)),
             (about, context.style(Meaning::Text)),
             (count, context.style(Meaning::Busy)),
             (source, context.style(Meaning::Muted)),
-            (
-                event.message.clone().unwrap_or_default().replace('\n', " "),
-                context.style(Meaning::Text),
-            ),
+            (message.replace('\n', " "), context.style(Meaning::Text)),
         ]
     }
+}
+
+/// `wanted` is in lower case.
+fn matches_filter(event: &Event, wanted: &str) -> bool {
+    let fields = [&event.reason, &event.message, &event.involved_object.name, &event.type_];
+    wanted.is_empty()
+        || fields.into_iter().flatten().any(|text| text.to_lowercase().contains(wanted))
 }
 
 /// When an event was last written: from the trace, with milliseconds, else from its own timestamp.
@@ -109,7 +99,7 @@ fn last_seen(event: &Event) -> SimTime {
     at.map_or_else(|| event.metadata.created_at(), time::sim_time)
 }
 
-fn about(event: &Event) -> Option<ObjectKey> {
+fn involved_object(event: &Event) -> Option<ObjectKey> {
     let about = &event.involved_object;
     let kind = Kind::from_word(&about.kind.as_deref()?.to_lowercase())?;
     let namespace = if kind.is_namespaced() {
@@ -152,7 +142,7 @@ impl Screen for Events {
                 })
             }
             _ => {
-                let key = events.get(here).and_then(|event| about(event));
+                let key = events.get(here).and_then(|event| involved_object(event));
                 key.map_or_else(Vec::new, |key| object_actions::commands(action, &key, context))
             }
         }
@@ -196,16 +186,14 @@ impl Screen for Events {
         }
 
         let selected = (!events.is_empty()).then_some(cursor - first);
-        Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 1 }.draw(
-            context.theme,
-            inside,
-            buffer,
-        );
+        let grid = Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 1 };
+        grid.draw(context.theme, inside, buffer);
         scroll::bar(buffer, inside, context.theme, first, events.len());
 
+        // The table cuts messages short, so the selected one is shown in full below it.
         let below = Rect { y: list.bottom(), height: message_rows, ..area };
         if let Some(event) = events.get(cursor) {
-            let object = about(event).map(|key| format!("{key}: ")).unwrap_or_default();
+            let object = involved_object(event).map(|key| format!("{key}: ")).unwrap_or_default();
             let message = object + event.message.as_deref().unwrap_or_default();
             for (row, line) in
                 (0..).zip(text::wrap(&message, usize::from(below.width).saturating_sub(2)))

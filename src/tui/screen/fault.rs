@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
-use ratatui::text::{Line, Span};
+use ratatui::text::Line;
 
 use podlab_engine::Sort;
 use podlab_model::core::Node;
@@ -49,10 +49,26 @@ pub struct FaultPalette {
     target: Option<String>,
 }
 
+/// An entry of the palette.
 pub(crate) struct FaultOption {
     pub(crate) fault: Fault,
     pub(crate) target: String,
     pub(super) is_repair: bool,
+}
+
+impl FaultOption {
+    pub(super) fn fault(fault: Fault, target: impl ToString) -> Self {
+        Self { fault, target: target.to_string(), is_repair: false }
+    }
+
+    pub(super) fn repair(fault: Fault, target: impl ToString) -> Self {
+        Self { fault, target: target.to_string(), is_repair: true }
+    }
+
+    fn hits_control_plane(&self, cluster: &Cluster) -> bool {
+        let nodes = cluster.control_plane_nodes();
+        !self.is_repair && nodes.iter().any(|node| self.target.contains(&*node.name))
+    }
 }
 
 impl FaultPalette {
@@ -99,24 +115,17 @@ impl FaultPalette {
             wanted.split_whitespace().all(|word| shown.contains(word))
         });
 
-        let is_about = |option: &FaultOption| {
-            self.target.as_ref().is_some_and(|target| option.target.contains(target.as_str()))
-        };
-        let hits_control_plane = |option: &FaultOption| {
-            !option.is_repair
-                && cluster
-                    .control_plane_nodes()
-                    .iter()
-                    .any(|node| option.target.contains(&*node.name))
-        };
         // Repairs first, then the faults of the selected item, then by rank.
         options.stable_sort_by_key(|option| {
-            (rank(option) > 0, !is_about(option), rank(option), hits_control_plane(option))
+            let is_selected =
+                self.target.as_ref().is_some_and(|target| option.target.contains(target));
+            (rank(option) > 0, !is_selected, rank(option), option.hits_control_plane(cluster))
         });
 
         // `x` and enter, pressed out of curiosity, must not take kubectl away.
         if wanted.is_empty()
-            && let Some(first) = options.iter().position(|option| !hits_control_plane(option))
+            && let Some(first) =
+                options.iter().position(|option| !option.hits_control_plane(cluster))
         {
             options[..=first].rotate_right(1);
         }
@@ -152,33 +161,28 @@ fn control_plane(cluster: &Cluster, options: &mut Vec<FaultOption>) {
         faults.push((Fault::LoseEtcdData { node: node.clone() }, node));
     }
     let possible = faults.into_iter().filter(|(fault, _)| cluster.preview(fault).is_ok());
-    options.extend(possible.map(|(fault, target)| FaultOption { fault, target, is_repair: false }));
+    options.extend(possible.map(|(fault, target)| FaultOption::fault(fault, target)));
 }
 
 /// Faults of all image registries at once.
 fn registries(options: &mut Vec<FaultOption>) {
     let faults = [
-        (Fault::RegistryDown { registry: None }, false),
-        (Fault::RegistryTimesOut { registry: None }, false),
-        (Fault::RegistrySlow { registry: None, percent: SLOW_REGISTRY_PERCENT }, false),
-        (Fault::RegistryRateLimited { registry: None }, false),
-        (Fault::RegistryPrivate { registry: None }, false),
-        (Fault::RegistryUp { registry: None }, true),
+        Fault::RegistryDown { registry: None },
+        Fault::RegistryTimesOut { registry: None },
+        Fault::RegistrySlow { registry: None, percent: SLOW_REGISTRY_PERCENT },
+        Fault::RegistryRateLimited { registry: None },
+        Fault::RegistryPrivate { registry: None },
     ];
-    options.extend(faults.map(|(fault, is_repair)| FaultOption {
-        fault,
-        target: String::new(),
-        is_repair,
-    }));
+    options.extend(faults.map(|fault| FaultOption::fault(fault, "")));
+    options.push(FaultOption::repair(Fault::RegistryUp { registry: None }, ""));
 }
 
 /// Faults of the network of a node.
 fn network_faults(node: &str) -> [Fault; 5] {
-    let nodes = || vec![node.to_owned()];
     [
-        Fault::SlowNetwork { nodes: nodes(), millis: SLOW_NETWORK_MILLIS },
-        Fault::LossyNetwork { nodes: nodes(), percent: LOSS_PERCENT },
-        Fault::SmallPackets { nodes: nodes(), mtu: SMALL_MTU },
+        Fault::SlowNetwork { nodes: vec![node.to_owned()], millis: SLOW_NETWORK_MILLIS },
+        Fault::LossyNetwork { nodes: vec![node.to_owned()], percent: LOSS_PERCENT },
+        Fault::SmallPackets { nodes: vec![node.to_owned()], mtu: SMALL_MTU },
         Fault::LoseNetworkPlugin { node: node.to_owned() },
         Fault::BreakNetworkPlugin { node: node.to_owned() },
     ]
@@ -206,50 +210,60 @@ fn machines(
     let disturbed = cluster.degraded_links();
     if !cut_off.is_empty() || !disturbed.is_empty() {
         let target = cut_off.iter().cloned().chain(disturbed).collect::<Vec<_>>().join(", ");
-        options.push(FaultOption { fault: Fault::Heal, target, is_repair: true });
+        options.push(FaultOption::repair(Fault::Heal, target));
     }
 
     for name in names.iter().filter(|name| is_listed(name)) {
-        let node = name.to_string();
-        let mut push = |fault, is_repair| {
-            options.push(FaultOption { fault, target: name.to_string(), is_repair })
-        };
-        if cluster.is_on(name) {
-            push(Fault::NodeDown { node: node.clone() }, false);
-            push(Fault::NodeShutdown { node: node.clone() }, false);
-        } else {
-            push(Fault::NodeUp { node: node.clone() }, true);
-        }
+        machine(context, cluster, name, &cut_off, options);
+    }
+}
 
-        if !cluster.is_partitioned(name) {
-            // A new partition replaces the old one, so it names the nodes that are cut off already.
-            let nodes = cut_off.iter().cloned().chain([node.clone()]).collect();
-            push(Fault::Partition { nodes }, false);
-        }
+/// The faults and repairs of one machine. `cut_off` lists the machines behind the partition.
+fn machine(
+    context: &ScreenContext<'_>,
+    cluster: &Cluster,
+    name: &str,
+    cut_off: &[String],
+    options: &mut Vec<FaultOption>,
+) {
+    let node = || name.to_owned();
+    if cluster.is_on(name) {
+        options.push(FaultOption::fault(Fault::NodeDown { node: node() }, name));
+        options.push(FaultOption::fault(Fault::NodeShutdown { node: node() }, name));
+    } else {
+        options.push(FaultOption::repair(Fault::NodeUp { node: node() }, name));
+    }
 
-        if cluster.node(name).is_some() {
-            let known = context.objects(Kind::Node).iter().filter_map(Object::get::<Node>);
-            let is_cordoned = known
-                .into_iter()
-                .any(|object| object.metadata.name() == &**name && object.is_unschedulable());
+    if !cluster.is_partitioned(name) {
+        // A new partition replaces the old one, so it names the nodes that are cut off already.
+        let nodes = cut_off.iter().cloned().chain([node()]).collect();
+        options.push(FaultOption::fault(Fault::Partition { nodes }, name));
+    }
+
+    // A control-plane node need not have a kubelet.
+    if cluster.node(name).is_some() {
+        let mut nodes = context.objects(Kind::Node).iter().filter_map(Object::get::<Node>);
+        let is_cordoned =
+            nodes.any(|object| object.metadata.name() == name && object.is_unschedulable());
+        options.extend([
             if is_cordoned {
-                push(Fault::Uncordon { node: node.clone() }, true);
+                FaultOption::repair(Fault::Uncordon { node: node() }, name)
             } else {
-                push(Fault::Cordon { node: node.clone() }, false);
-            }
-            push(Fault::FillDisk { node: node.clone() }, false);
-            push(Fault::FillInodes { node: node.clone() }, false);
-            push(Fault::FreeDisk { node: node.clone() }, true);
-            for fault in network_faults(&node) {
-                push(fault, false);
-            }
-            push(Fault::MendNetworkPlugin { node: node.clone() }, true);
-        }
+                FaultOption::fault(Fault::Cordon { node: node() }, name)
+            },
+            FaultOption::fault(Fault::FillDisk { node: node() }, name),
+            FaultOption::fault(Fault::FillInodes { node: node() }, name),
+            FaultOption::repair(Fault::FreeDisk { node: node() }, name),
+        ]);
+        options.extend(network_faults(name).map(|fault| FaultOption::fault(fault, name)));
+        options.push(FaultOption::repair(Fault::MendNetworkPlugin { node: node() }, name));
+    }
 
-        if cluster.control_plane_nodes().iter().any(|control_plane| control_plane.name == *name) {
-            push(Fault::SlowDisk { node: node.clone(), millis: SLOW_DISK_MILLIS }, false);
-            push(Fault::SlowDisk { node, millis: DISK_MILLIS }, true);
-        }
+    if cluster.control_plane_nodes().iter().any(|control_plane| &*control_plane.name == name) {
+        options.extend([
+            FaultOption::fault(Fault::SlowDisk { node: node(), millis: SLOW_DISK_MILLIS }, name),
+            FaultOption::repair(Fault::SlowDisk { node: node(), millis: DISK_MILLIS }, name),
+        ]);
     }
 }
 
@@ -263,17 +277,9 @@ fn components(cluster: &Cluster, is_listed: impl Fn(&str) -> bool, options: &mut
         let node = Some(state.node.to_string());
         let target = format!("{} on {}", ComponentName::as_str(component), state.node);
         options.push(if state.is_up {
-            FaultOption {
-                fault: Fault::StopComponent { component, node },
-                target,
-                is_repair: false,
-            }
+            FaultOption::fault(Fault::StopComponent { component, node }, target)
         } else {
-            FaultOption {
-                fault: Fault::StartComponent { component, node },
-                target,
-                is_repair: true,
-            }
+            FaultOption::repair(Fault::StartComponent { component, node }, target)
         });
     }
 }
@@ -292,16 +298,12 @@ fn pods<'p>(pods: impl Iterator<Item = &'p Arc<Pod>>, options: &mut Vec<FaultOpt
                     pod: name.clone(),
                     container,
                 };
-                options.push(FaultOption { fault, target, is_repair: false });
+                options.push(FaultOption::fault(fault, target));
             }
         }
 
         let target = format!("{namespace}/{name}");
-        options.push(FaultOption {
-            fault: Fault::DeletePod { namespace, pod: name },
-            target,
-            is_repair: false,
-        });
+        options.push(FaultOption::fault(Fault::DeletePod { namespace, pod: name }, target));
     }
 }
 
@@ -364,58 +366,75 @@ impl Screen for FaultPalette {
         let list = Rect { height: inside.height.saturating_sub(PREVIEW_ROWS), ..inside };
         let first = scroll::first(cursor, options.len(), usize::from(list.height));
         for (row, (index, option)) in (0..list.height).zip(options.iter().enumerate().skip(first)) {
-            let (symbol, meaning) = if option.is_repair {
-                (context.theme.symbol(Meaning::Good), Meaning::Good)
-            } else {
-                (context.theme.pick("✂", "x"), Meaning::Warning)
-            };
-            let is_here = index == cursor;
-            let style = context.style(if is_here { Meaning::Selected } else { Meaning::Text });
-            let pointer = context.theme.pointer(is_here);
-            let name = context.text(caption(&option.fault));
-            // A long target moves to the left, since its end tells the machine.
-            let room = usize::from(list.width).saturating_sub(text::width(&option.target) + 4);
-            let name = text::fit(&name, room.min(NAME_WIDTH).max(text::width(&name) + 1), "");
-            let line = Line::from(vec![
-                Span::styled(format!("{pointer} "), style),
-                Span::styled(format!("{symbol} "), context.style(meaning)),
-                Span::styled(name, style),
-                Span::styled(
-                    option.target.clone(),
-                    if is_here { style } else { context.style(Meaning::Muted) },
-                ),
-            ]);
-            text::put(buffer, list, row, &line);
+            text::put(
+                buffer,
+                list,
+                row,
+                &option_line(context, option, index == cursor, list.width),
+            );
         }
 
         scroll::bar(buffer, list, context.theme, first, options.len());
-        let (Some(option), Some(cluster)) = (options.get(cursor), context.cluster()) else {
-            return;
-        };
 
-        let below = Rect { y: list.bottom(), height: inside.height - list.height, ..inside };
-        let rule = context.theme.pick("─", "-").repeat(usize::from(below.width));
-        text::put_at(buffer, below, (0, 0), &rule, context.style(Meaning::Frame));
-        let (text, meaning) = match cluster.preview(&option.fault) {
-            // A repair affects nothing.
-            Ok(_) if option.is_repair => return,
-            Ok(hit) => {
-                let effect = fault_effect::effect(context, &option.fault);
-                (
-                    effect.unwrap_or_else(|| format!("{} {hit}", context.text("fault-hits"))),
-                    Meaning::Warning,
-                )
-            }
-            Err(error) => (error.to_string(), Meaning::Bad),
-        };
-
-        let effect = text::wrap(&text, usize::from(below.width).saturating_sub(2))
-            .into_iter()
-            .map(|row| (row, meaning));
-        let undo =
-            fault_effect::undo(context.locale, &option.fault).map(|row| (row, Meaning::Muted));
-        for (row, (text, meaning)) in (1..).zip(effect.chain(undo)) {
-            text::put_at(buffer, below, (1, row), &text, context.style(meaning));
+        if let Some(option) = options.get(cursor) {
+            let below = Rect { y: list.bottom(), height: inside.height - list.height, ..inside };
+            draw_preview(context, option, below, buffer);
         }
+    }
+}
+
+fn option_line(
+    context: &ScreenContext<'_>,
+    option: &FaultOption,
+    is_selected: bool,
+    width: u16,
+) -> Line<'static> {
+    let (symbol, symbol_meaning) = if option.is_repair {
+        (context.theme.symbol(Meaning::Good), Meaning::Good)
+    } else {
+        (context.theme.pick("✂", "x"), Meaning::Warning)
+    };
+    let meaning = if is_selected { Meaning::Selected } else { Meaning::Text };
+
+    // A long target moves to the left, since its end tells the machine.
+    let name = context.text(caption(&option.fault));
+    let room = usize::from(width).saturating_sub(text::width(&option.target) + 4);
+    let name = text::fit(&name, room.min(NAME_WIDTH).max(text::width(&name) + 1), "");
+
+    context.spans(vec![
+        (format!("{} ", context.theme.pointer(is_selected)), meaning),
+        (format!("{symbol} "), symbol_meaning),
+        (name, meaning),
+        (option.target.clone(), if is_selected { meaning } else { Meaning::Muted }),
+    ])
+}
+
+/// Draws what the fault would affect and how to undo it, or why it is not possible.
+fn draw_preview(
+    context: &ScreenContext<'_>,
+    option: &FaultOption,
+    area: Rect,
+    buffer: &mut Buffer,
+) {
+    let Some(cluster) = context.cluster() else { return };
+    let rule = context.theme.pick("─", "-").repeat(usize::from(area.width));
+    text::put_at(buffer, area, (0, 0), &rule, context.style(Meaning::Frame));
+
+    let (text, meaning) = match cluster.preview(&option.fault) {
+        // A repair affects nothing.
+        Ok(_) if option.is_repair => return,
+        Ok(hit) => {
+            let effect = fault_effect::effect(context, &option.fault);
+            let text = effect.unwrap_or_else(|| format!("{} {hit}", context.text("fault-hits")));
+            (text, Meaning::Warning)
+        }
+        Err(error) => (error.to_string(), Meaning::Bad),
+    };
+
+    let rows = text::wrap(&text, usize::from(area.width).saturating_sub(2));
+    let effect = rows.into_iter().map(|row| (row, meaning));
+    let undo = fault_effect::undo(context.locale, &option.fault).map(|row| (row, Meaning::Muted));
+    for (row, (text, meaning)) in (1..).zip(effect.chain(undo)) {
+        text::put_at(buffer, area, (1, row), &text, context.style(meaning));
     }
 }

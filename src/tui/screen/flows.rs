@@ -32,7 +32,7 @@ fn row(context: &ScreenContext<'_>, cells: [String; 5], meaning: Meaning) -> Lin
         .zip(widths)
         .map(|(cell, width)| text::fit(cell, width, context.theme.ellipsis()))
         .collect();
-    text::line(format!(" {}", cells.join(" ")), context.style(meaning))
+    context.line(format!(" {}", cells.join(" ")), meaning)
 }
 
 fn levels(context: &ScreenContext<'_>, flow_control: &FlowControl) -> Vec<Line<'static>> {
@@ -52,16 +52,13 @@ fn levels(context: &ScreenContext<'_>, flow_control: &FlowControl) -> Vec<Line<'
             level.waiting().to_string(),
             level.rejected().to_string(),
         ];
-        lines.push(row(
-            context,
-            cells,
-            if level.waiting() > 0 { Meaning::Bad } else { Meaning::Text },
-        ));
+        let meaning = if level.waiting() > 0 { Meaning::Bad } else { Meaning::Text };
+        lines.push(row(context, cells, meaning));
     }
     lines
 }
 
-/// Those who were rejected first, then by seat time.
+/// The users of the API server: those with rejected requests first, then by seat time.
 fn users(context: &ScreenContext<'_>, flow_control: &FlowControl) -> Vec<Line<'static>> {
     let [user, time, list] =
         ["flows-user", "flows-seat-time", "flows-last-list"].map(|id| context.text(id));
@@ -80,11 +77,8 @@ fn users(context: &ScreenContext<'_>, flow_control: &FlowControl) -> Vec<Line<'s
             usage.last_list.to_string(),
             usage.rejected.to_string(),
         ];
-        lines.push(row(
-            context,
-            cells,
-            if usage.rejected > 0 { Meaning::Warning } else { Meaning::Text },
-        ));
+        let meaning = if usage.rejected > 0 { Meaning::Warning } else { Meaning::Text };
+        lines.push(row(context, cells, meaning));
     }
     lines
 }
@@ -93,14 +87,11 @@ fn lines(context: &ScreenContext<'_>) -> Vec<Line<'static>> {
     let mut lines = Vec::new();
     for node in context.cluster().iter().flat_map(|cluster| cluster.control_plane_nodes()) {
         let flow_control = node.server.flow_control();
-        lines.push(text::line(
-            format!(" kube-apiserver {}", node.name),
-            context.style(Meaning::Accent),
-        ));
+        lines.push(context.line(format!(" kube-apiserver {}", node.name), Meaning::Accent));
         if flow_control.levels().is_empty() {
             let why =
                 context.text(if node.is_server_running() { "flows-off" } else { "flows-down" });
-            lines.push(text::line(format!(" {why}"), context.style(Meaning::Muted)));
+            lines.push(context.line(format!(" {why}"), Meaning::Muted));
         } else {
             lines.extend(
                 [levels(context, flow_control), users(context, flow_control)]

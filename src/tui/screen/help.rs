@@ -14,8 +14,8 @@ use crate::typeset::markdown;
 use crate::widget::{pane, scroll, text};
 
 /// The width of an entry, and of its keys.
-const ENTRY: usize = 34;
-const KEY: usize = 8;
+const ENTRY_WIDTH: usize = 34;
+const KEY_WIDTH: usize = 8;
 
 /// The keys of one screen.
 pub struct Help {
@@ -40,12 +40,12 @@ impl Help {
             if !lines.is_empty() {
                 lines.push(Line::default());
             }
-            lines.push(text::line(context.text(topic.caption()), context.style(Meaning::Accent)));
+            lines.push(context.line(context.text(topic.caption()), Meaning::Accent));
             lines.extend(columns_of(context, &keys, columns));
         }
 
         lines.push(Line::default());
-        lines.push(text::line(context.text("help-signs"), context.style(Meaning::Accent)));
+        lines.push(context.line(context.text("help-signs"), Meaning::Accent));
         let symbols = [
             (Meaning::Good, "sign-good"),
             (Meaning::Busy, "sign-busy"),
@@ -89,22 +89,28 @@ fn columns_of(
     keys: &[(String, &Entry)],
     columns: usize,
 ) -> Vec<Line<'static>> {
-    let per_row = (columns / ENTRY).max(1);
+    let per_row = (columns / ENTRY_WIDTH).max(1);
     let rows = keys.len().div_ceil(per_row);
-    let line = |row: usize| {
-        let mut line = Line::default();
-        // The keys are read column by column.
-        for (captions, entry) in (0..per_row).filter_map(|column| keys.get(column * rows + row)) {
-            let meaning =
-                if entry.danger == Danger::Changes { Meaning::Warning } else { Meaning::Text };
-            line.push_span(Span::styled(format!("{captions:>KEY$} "), context.style(Meaning::Key)));
-            let hint =
-                text::fit(&context.text(entry.hint), ENTRY - KEY - 1, context.theme.ellipsis());
-            line.push_span(Span::styled(hint, context.style(meaning)));
-        }
-        line
-    };
-    (0..rows).map(line).collect()
+    let mut lines = vec![Line::default(); rows];
+
+    // The keys are read column by column.
+    for (index, (captions, entry)) in keys.iter().enumerate() {
+        let meaning =
+            if entry.danger == Danger::Changes { Meaning::Warning } else { Meaning::Text };
+        let hint = text::fit(
+            &context.text(entry.hint),
+            ENTRY_WIDTH - KEY_WIDTH - 1,
+            context.theme.ellipsis(),
+        );
+
+        let line = &mut lines[index % rows];
+        line.push_span(Span::styled(
+            format!("{captions:>KEY_WIDTH$} "),
+            context.style(Meaning::Key),
+        ));
+        line.push_span(Span::styled(hint, context.style(meaning)));
+    }
+    lines
 }
 
 impl Screen for Help {

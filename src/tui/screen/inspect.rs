@@ -44,10 +44,7 @@ impl InspectScreen {
         let Some(container) =
             inside.containers.get(self.container % inside.containers.len().max(1))
         else {
-            return vec![vec![text::line(
-                context.text("inside-none"),
-                context.style(Meaning::Muted),
-            )]];
+            return vec![vec![context.line(context.text("inside-none"), Meaning::Muted)]];
         };
 
         let is_wide = area.width >= TWO_COLUMNS;
@@ -74,13 +71,9 @@ impl InspectScreen {
 }
 
 fn section(context: &ScreenContext<'_>, id: &str, lines: Vec<Line<'static>>) -> Vec<Line<'static>> {
-    let mut all =
-        vec![Line::default(), text::line(context.text(id), context.style(Meaning::Accent))];
+    let mut all = vec![Line::default(), context.line(context.text(id), Meaning::Accent)];
     if lines.is_empty() {
-        all.push(text::line(
-            format!("  {}", context.text("inside-nothing")),
-            context.style(Meaning::Muted),
-        ));
+        all.push(context.line(format!("  {}", context.text("inside-nothing")), Meaning::Muted));
     }
     all.extend(lines);
     all
@@ -114,11 +107,12 @@ fn state(
     let symbol = context.theme.symbol(meaning);
     let image = text::squeeze(&container.image, width.saturating_sub(4), context.theme.ellipsis());
     vec![
-        text::line(format!("{symbol} {text}  {restarts}"), context.style(meaning)),
-        text::line(format!("  {image}"), context.style(Meaning::Muted)),
+        context.line(format!("{symbol} {text}  {restarts}"), meaning),
+        context.line(format!("  {image}"), Meaning::Muted),
     ]
 }
 
+/// With a decimal below 10Mi.
 fn mebibytes(bytes: u64) -> String {
     let tenths = u128::from(bytes) * 10 / (1 << 20);
     if tenths < 100 {
@@ -146,12 +140,20 @@ fn gauge_line(
         sparkline::bars(context.theme, &values[values.len().saturating_sub(available)..], most)
             .concat();
 
-    text::spans(vec![
-        (format!("  {}", text::fit(&context.text(id), LABEL, "")), context.style(Meaning::Muted)),
-        (bar, context.style(meaning)),
-        (format!(" {}", text::fit(text, 19, "")), context.style(meaning)),
-        (line, context.style(Meaning::Accent)),
+    context.spans(vec![
+        (format!("  {}", text::fit(&context.text(id), LABEL, "")), Meaning::Muted),
+        (bar, meaning),
+        (format!(" {}", text::fit(text, 19, "")), meaning),
+        (line, Meaning::Accent),
     ])
+}
+
+/// `120m / 500m`, or without a limit only what is used.
+fn usage_text((used, limit): (u64, Option<u64>), format: fn(u64) -> String) -> String {
+    match limit {
+        Some(limit) => format!("{} / {}", format(used), format(limit)),
+        None => format(used),
+    }
 }
 
 fn resource_usage(
@@ -166,12 +168,8 @@ fn resource_usage(
     let cpu: Vec<u64> = samples.iter().map(|sample| sample.cpu).collect();
     let memory: Vec<u64> = samples.iter().map(|sample| sample.memory).collect();
 
-    let of = |used: String, limit: Option<String>| {
-        limit.map_or(used.clone(), |limit| format!("{used} / {limit}"))
-    };
-    let cpu_text =
-        of(format!("{}m", container.cpu.0), container.cpu.1.map(|limit| format!("{limit}m")));
-    let memory_text = of(mebibytes(container.memory.0), container.memory.1.map(mebibytes));
+    let cpu_text = usage_text(container.cpu, |millis| format!("{millis}m"));
+    let memory_text = usage_text(container.memory, mebibytes);
 
     let lines = vec![
         gauge_line(context, "inside-cpu", container.cpu, &cpu_text, &cpu, width),
@@ -230,11 +228,11 @@ fn process_line(
     let meaning = if process.is_zombie { Meaning::Gone } else { Meaning::Text };
     let available = width.saturating_sub(8 + text::width(&branch) + text::width(&traps));
 
-    text::spans(vec![
-        (format!("  {:>4} ", process.pid), context.style(Meaning::Key)),
-        (branch, context.style(Meaning::Muted)),
-        (text::cut(&command, available.max(12), context.theme.ellipsis()), context.style(meaning)),
-        (traps, context.style(Meaning::Muted)),
+    context.spans(vec![
+        (format!("  {:>4} ", process.pid), Meaning::Key),
+        (branch, Meaning::Muted),
+        (text::cut(&command, available.max(12), context.theme.ellipsis()), meaning),
+        (traps, Meaning::Muted),
     ])
 }
 
@@ -258,10 +256,7 @@ fn signals(
             text::wrap(&description, width.saturating_sub(13)).into_iter().enumerate()
         {
             let head = if row == 0 { when.clone() } else { " ".repeat(text::width(&when)) };
-            lines.push(text::spans(vec![
-                (head, context.style(Meaning::Muted)),
-                (part, context.style(meaning)),
-            ]));
+            lines.push(context.spans(vec![(head, Meaning::Muted), (part, meaning)]));
         }
     }
     section(context, "inside-signals", lines)
@@ -277,22 +272,22 @@ fn ports_and_files(
             "inside-port",
             &[("port", port.to_string().into()), ("pid", pid.to_string().into())],
         );
-        text::line(format!("  {text}"), context.style(Meaning::Text))
+        context.line(format!("  {text}"), Meaning::Text)
     });
     let mut lines = section(context, "inside-ports", ports.collect());
 
     let available = width.saturating_sub(14);
     let ellipsis = context.theme.ellipsis();
-    let mut ports_and_files: Vec<Line<'static>> = Vec::new();
+    let mut files: Vec<Line<'static>> = Vec::new();
     for (path, is_read_only) in &container.mounts {
         let text = format!(
             "  {} {}",
             text::fit(&text::squeeze(path, available, ellipsis), available, ""),
             if *is_read_only { "ro" } else { "rw" }
         );
-        ports_and_files.push(text::spans(vec![
-            (text, context.style(Meaning::Text)),
-            (format!(" {}", context.text("inside-mount")), context.style(Meaning::Muted)),
+        files.push(context.spans(vec![
+            (text, Meaning::Text),
+            (format!(" {}", context.text("inside-mount")), Meaning::Muted),
         ]));
     }
 
@@ -301,9 +296,9 @@ fn ports_and_files(
             "  {} {size:>9}",
             text::fit(&text::squeeze(path, available, ellipsis), available, "")
         );
-        ports_and_files.push(text::line(text, context.style(Meaning::Text)));
+        files.push(context.line(text, Meaning::Text));
     }
-    lines.extend(section(context, "inside-files", ports_and_files));
+    lines.extend(section(context, "inside-files", files));
     lines
 }
 
@@ -312,19 +307,16 @@ fn log(
     container: &ContainerInspection,
     width: usize,
 ) -> Vec<Line<'static>> {
-    let line = |line: &podlab_session::LogLine| {
-        let text = text::cut(
-            &line.text.replace('\t', " "),
-            width.saturating_sub(13),
-            context.theme.ellipsis(),
-        );
-        text::spans(vec![
-            (format!("  {:>9} ", context.clock(line.at)), context.style(Meaning::Muted)),
-            (text, context.style(Meaning::Text)),
-        ])
-    };
     // The newest first, since only the top may fit on the screen.
-    section(context, "inside-log", container.log.iter().rev().map(line).collect())
+    let lines = container.log.iter().rev().map(|line| {
+        let text = line.text.replace('\t', " ");
+        let text = text::cut(&text, width.saturating_sub(13), context.theme.ellipsis());
+        context.spans(vec![
+            (format!("  {:>9} ", context.clock(line.at)), Meaning::Muted),
+            (text, Meaning::Text),
+        ])
+    });
+    section(context, "inside-log", lines.collect())
 }
 
 impl Screen for InspectScreen {
@@ -374,6 +366,7 @@ impl Screen for InspectScreen {
             return;
         };
 
+        // A tab for each container.
         let mut column = 1;
         for (number, container) in inspection.containers.iter().enumerate() {
             let is_selected = number == self.container % inspection.containers.len();

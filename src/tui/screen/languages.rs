@@ -8,12 +8,12 @@ use crate::locale::Locale;
 
 #[must_use]
 pub fn menu(locale: &Locale) -> Menu {
-    let item = |language| {
+    let items = Language::ALL.map(|language| {
         (format!("{} ({language})", own_name(language)), UiCommand::SetLanguage(language))
-    };
+    });
     let present =
         Language::ALL.iter().take_while(|language| **language != locale.language()).count();
-    Menu::new(locale.text("key-language"), Language::ALL.map(item).into()).with_cursor(present)
+    Menu::new(locale.text("key-language"), items.into()).with_cursor(present)
 }
 
 fn own_name(language: Language) -> &'static str {

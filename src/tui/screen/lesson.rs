@@ -45,6 +45,8 @@ impl LessonScreen {
         }
     }
 
+    /// The areas of the story and of the cluster. A narrow terminal has only the one with the
+    /// focus.
     fn halves(&self, area: Rect) -> (Option<Rect>, Option<Rect>) {
         if area.width >= BESIDE_MIN {
             let (story, cluster) = halves(area);
@@ -76,9 +78,10 @@ impl Screen for LessonScreen {
                 self.half = if self.half == Half::Story { Half::Cluster } else { Half::Story };
                 return vec![UiCommand::Handled];
             }
+            // In the past, esc returns to the present first.
             Action::Back
                 if self.half == Half::Cluster
-                    && !context.session().is_some_and(|it| it.is_in_the_past()) =>
+                    && !context.session().is_some_and(|session| session.is_in_the_past()) =>
             {
                 self.half = Half::Story;
                 return vec![UiCommand::Handled];
@@ -98,10 +101,8 @@ impl Screen for LessonScreen {
                 return vec![command];
             }
             Action::Click { column, row } => {
-                let is_in = |area: Option<Rect>| {
-                    area.is_some_and(|area| area.contains((*column, *row).into()))
-                };
-                self.half = if is_in(story) { Half::Story } else { Half::Cluster };
+                let is_in_story = story.is_some_and(|area| area.contains((*column, *row).into()));
+                self.half = if is_in_story { Half::Story } else { Half::Cluster };
             }
             _ => {}
         }
@@ -135,9 +136,8 @@ impl Screen for LessonScreen {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let (story, cluster) = self.halves(area);
-        let focus = |half: Half| pane::Focus::here_if(self.half == half);
         if let Some(area) = story {
-            self.story.draw(context, area, focus(Half::Story), buffer);
+            self.story.draw(context, area, pane::Focus::here_if(self.half == Half::Story), buffer);
             // On a narrow terminal, a strip in the frame stands in for the topology.
             if cluster.is_none() {
                 match context.hall() {
@@ -148,9 +148,10 @@ impl Screen for LessonScreen {
         }
 
         if let Some(area) = cluster {
+            let focus = pane::Focus::here_if(self.half == Half::Cluster);
             match context.hall() {
-                Some(_) => self.hall.draw_in(context, area, focus(Half::Cluster), buffer),
-                None => self.topology.draw_in(context, area, focus(Half::Cluster), buffer),
+                Some(_) => self.hall.draw_in(context, area, focus, buffer),
+                None => self.topology.draw_in(context, area, focus, buffer),
             }
         }
     }

@@ -15,8 +15,8 @@ use crate::widget::{pane, scroll, text};
 
 /// The smallest height of a client.
 const ROWS: u16 = 10;
-/// Rows below the bars: the time axis, the legend and three of numbers.
-const WORDS: u16 = 5;
+/// The rows below the bars: the time axis, the legend and three of numbers.
+const TEXT_ROWS: u16 = 5;
 /// The width of the scale at the left.
 const SCALE: u16 = 8;
 /// The time axis has a label every so many seconds.
@@ -65,7 +65,7 @@ fn draw_client(
     );
     let inside = pane::frame(buffer, area, context.theme, &caption, focus);
 
-    let available = inside.height.saturating_sub(WORDS).max(1);
+    let available = inside.height.saturating_sub(TEXT_ROWS).max(1);
     draw_chart(
         context,
         load,
@@ -85,14 +85,10 @@ fn draw_client(
     text::put(buffer, rows, 0, &counts(context, &context.text("load-since"), load.since(arrived)));
     text::put(buffer, rows, 1, &counts(context, &context.text("load-total"), load.total()));
 
-    let millis = |percent| {
-        let millis = load.percentile(percent).map(|span| span.as_micros().div_ceil(1_000));
-        millis.map_or_else(|| "-".to_owned(), |millis| format!("<{millis}ms"))
-    };
     let mut line = format!(
         "p50 {}  p99 {}  {} {}",
-        millis(50),
-        millis(99),
+        percentile_text(load, 50),
+        percentile_text(load, 99),
         context.text("load-open"),
         load.in_flight()
     );
@@ -111,6 +107,13 @@ fn draw_client(
         ));
     }
     text::put_at(buffer, rows, (0, 2), &line, context.style(Meaning::Muted));
+}
+
+fn percentile_text(load: &Load, percent: u64) -> String {
+    match load.percentile(percent) {
+        Some(span) => format!("<{}ms", span.as_micros().div_ceil(1_000)),
+        None => "-".to_owned(),
+    }
 }
 
 /// The signs of answered requests, of lost ones, and of an action of the learner.
@@ -158,10 +161,11 @@ fn draw_chart(context: &ScreenContext<'_>, load: &Load, area: Rect, buffer: &mut
     // Requests that were lost while the scenario started up are not the learner's concern.
     let arrival = context
         .session()
-        .and_then(|it| column_of(now.saturating_sub(it.arrived_at().as_secs()), bars));
+        .and_then(|session| column_of(now.saturating_sub(session.arrived_at().as_secs()), bars));
     for (column, good, lost) in seconds {
         let height = rows(good + lost);
         for row in 0..height {
+            // Rows count from the top of the bar.
             let (sign, meaning) = if row < rows(lost) { failed } else { answered };
             let meaning = if Some(column) < arrival { Meaning::Muted } else { meaning };
             text::put_at(
@@ -195,10 +199,8 @@ fn column_of(seconds_ago: u64, area: Rect) -> Option<u16> {
 
 /// The seconds before now, with a mark at each action of the learner.
 fn draw_time_axis(context: &ScreenContext<'_>, axis: Rect, buffer: &mut Buffer) {
-    let mut put = |column, words: &str, meaning| {
-        text::put_at(buffer, axis, (column, 0), words, context.style(meaning))
-    };
-    put(0, &context.theme.pick("─", "-").repeat(axis.width.into()), Meaning::Frame);
+    let rule = context.theme.pick("─", "-").repeat(axis.width.into());
+    text::put_at(buffer, axis, (0, 0), &rule, context.style(Meaning::Frame));
 
     let now = context.now().as_secs();
     let actions = context.session().into_iter().flat_map(podlab_session::Session::learner_actions);
@@ -209,13 +211,13 @@ fn draw_time_axis(context: &ScreenContext<'_>, axis: Rect, buffer: &mut Buffer) 
         let label = format!("{} -{ago}s ", context.theme.pick("┴", "+"));
         // A label gives way to the mark of an action.
         if !marks.iter().any(|mark| (column..column + text::width(&label) as u16).contains(mark)) {
-            put(column, &label, Meaning::Muted);
+            text::put_at(buffer, axis, (column, 0), &label, context.style(Meaning::Muted));
         }
     }
 
     let [.., (sign, meaning)] = signs(context);
     for column in marks {
-        put(column, sign, meaning);
+        text::put_at(buffer, axis, (column, 0), sign, context.style(meaning));
     }
 }
 

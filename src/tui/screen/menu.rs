@@ -12,7 +12,7 @@ use crate::widget::{pane, scroll, text};
 
 pub struct Menu {
     title: String,
-    /// Below the items.
+    /// A text below the items.
     note: String,
     items: Vec<(String, UiCommand)>,
     cursor: usize,
@@ -58,27 +58,26 @@ impl Screen for Menu {
 
         match action {
             Action::Enter if !self.items.is_empty() => {
-                vec![UiCommand::Close, self.items.remove(self.cursor).1]
+                let (_, command) = self.items.remove(self.cursor);
+                vec![UiCommand::Close, command]
             }
             _ => Vec::new(),
         }
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        let item = |(index, (label, _)): (usize, &(String, UiCommand))| {
+        let mut lines = Vec::new();
+        for (index, (label, _)) in self.items.iter().enumerate() {
             let pointer = context.theme.pointer(index == self.cursor);
             let meaning = if index == self.cursor { Meaning::Selected } else { Meaning::Text };
-            text::line(format!(" {pointer} {label} "), context.style(meaning))
-        };
-        let mut lines: Vec<_> = self.items.iter().enumerate().map(item).collect();
+            lines.push(context.line(format!(" {pointer} {label} "), meaning));
+        }
 
         if !self.note.is_empty() {
             let note = [String::new()]
                 .into_iter()
                 .chain(text::wrap(&self.note, area.width.saturating_sub(4).into()));
-            lines.extend(
-                note.map(|line| text::line(format!(" {line}"), context.style(Meaning::Muted))),
-            );
+            lines.extend(note.map(|line| context.line(format!(" {line}"), Meaning::Muted)));
         }
 
         let area = Rect { height: usize::from(area.height).min(lines.len() + 2) as u16, ..area };

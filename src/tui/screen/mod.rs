@@ -24,7 +24,6 @@ pub mod hall;
 pub mod help;
 pub mod home;
 pub mod inspect;
-
 pub mod languages;
 pub mod lesson;
 pub mod load;

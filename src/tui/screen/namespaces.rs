@@ -16,6 +16,7 @@ pub struct Namespaces {
 }
 
 impl Namespaces {
+    /// The namespaces, after an empty name that stands for all.
     fn items(context: &ScreenContext<'_>) -> Vec<String> {
         let known = context
             .active

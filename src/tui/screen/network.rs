@@ -22,7 +22,7 @@ pub struct NetworkScreen {
 }
 
 /// The state of a node's network in words.
-fn wire(
+fn link_state(
     context: &ScreenContext<'_>,
     cluster: &Cluster,
     name: &str,
@@ -44,6 +44,7 @@ fn wire(
             context.locale.with("network-loss", &[("percent", network.loss.to_string().into())]),
         );
     }
+    // The node sends packets that are larger than its link can carry.
     if network.link_mtu < network.mtu {
         flaws.push(
             context.locale.with("network-small", &[("bytes", network.link_mtu.to_string().into())]),
@@ -70,10 +71,12 @@ fn wire(
 fn row(context: &ScreenContext<'_>, cluster: &Cluster, node: &Node) -> Vec<Cell> {
     let name = node.metadata.name();
     let network = cluster.network_of(name);
-    let (text, meaning) = wire(context, cluster, name, &network);
+    let (text, meaning) = link_state(context, cluster, name, &network);
     let addresses = node.status.iter().filter_map(|status| status.addresses.as_ref()).flatten();
-    let address =
-        addresses.filter(|one| one.type_ == "InternalIP").map(|one| one.address.clone()).next();
+    let address = addresses
+        .filter(|address| address.type_ == "InternalIP")
+        .map(|address| address.address.clone())
+        .next();
     let range = node.spec.as_ref().and_then(|spec| spec.pod_cidr.clone());
     vec![
         (name.to_owned(), context.style(Meaning::Text)),
@@ -85,9 +88,13 @@ fn row(context: &ScreenContext<'_>, cluster: &Cluster, node: &Node) -> Vec<Cell>
     ]
 }
 
+/// With two decimals.
+fn millis(micros: u64) -> String {
+    format!("{}.{:02}", micros / 1_000, micros % 1_000 / 10)
+}
+
 fn proxy_cost(context: &ScreenContext<'_>, cluster: &Cluster) -> String {
     let cost = cluster.network().proxy_cost();
-    let millis = |micros: u64| format!("{}.{:02}", micros / 1_000, micros % 1_000 / 10);
     let values = [
         ("mode", cost.method.into()),
         ("rules", cost.rule_count.to_string().into()),
@@ -99,10 +106,23 @@ fn proxy_cost(context: &ScreenContext<'_>, cluster: &Cluster) -> String {
 
 /// Network policies, DNS, and how requests from outside get in.
 fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
+    let rows = [
+        ("network-names", dns_state(context, cluster)),
+        ("network-proxy", (proxy_cost(context, cluster), Meaning::Text)),
+        ("network-policies", policy_state(context, cluster)),
+        ("network-doors", (entry_points(context), Meaning::Text)),
+    ];
+    let lines = rows.map(|(id, value)| {
+        context.spans(vec![(text::fit(&context.text(id), 12, ""), Meaning::Muted), value])
+    });
+    lines.into()
+}
+
+fn policy_state(context: &ScreenContext<'_>, cluster: &Cluster) -> (String, Meaning) {
     let policies = context.objects(Kind::NetworkPolicy).len();
     let enforced =
         cluster.nodes().iter().any(|node| cluster.network_of(&node.name).enforces_policies);
-    let (policy, meaning) = match (policies, enforced) {
+    match (policies, enforced) {
         (0, true) => (context.text("network-no-policies"), Meaning::Muted),
         (0, false) => (context.text("network-cannot-hold"), Meaning::Muted),
         (_, true) => (
@@ -116,32 +136,31 @@ fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
                 .with("network-policies-ignored", &[("count", policies.to_string().into())]),
             Meaning::Warning,
         ),
-    };
+    }
+}
 
-    let services = context.objects(Kind::Service).iter().filter_map(Service::of);
-    let is_open = |service: &&std::sync::Arc<Service>| {
-        let kind = service.spec.as_ref().and_then(|spec| spec.type_.as_deref());
-        matches!(kind, Some("NodePort" | "LoadBalancer"))
-    };
-    let open: Vec<String> =
-        services.filter(is_open).map(|service| service.metadata.name().to_owned()).collect();
+/// The Services and Ingresses that can be reached from outside.
+fn entry_points(context: &ScreenContext<'_>) -> String {
+    let mut open = Vec::new();
+    for service in context.objects(Kind::Service).iter().filter_map(Service::of) {
+        let type_ = service.spec.as_ref().and_then(|spec| spec.type_.as_deref());
+        if matches!(type_, Some("NodePort" | "LoadBalancer")) {
+            open.push(service.metadata.name());
+        }
+    }
+
     let ingresses = context.objects(Kind::Ingress).len();
-    let entry_points = match (open.is_empty(), ingresses) {
+    match (open.is_empty(), ingresses) {
         (true, 0) => context.text("network-no-doors"),
         (_, 0) => open.join(", "),
         (_, count) => format!("{} + {count} Ingress", open.join(", ")),
-    };
+    }
+}
 
-    let line = |id: &str, text: String, meaning: Meaning| {
-        text::spans(vec![
-            (text::fit(&context.text(id), 12, ""), context.style(Meaning::Muted)),
-            (text, context.style(meaning)),
-        ])
-    };
-
+fn dns_state(context: &ScreenContext<'_>, cluster: &Cluster) -> (String, Meaning) {
     let servers = cluster.name_servers();
-    let ready = servers.iter().filter(|one| one.is_ready).count();
-    let (names, names_meaning) = match (servers.len(), ready) {
+    let ready = servers.iter().filter(|server| server.is_ready).count();
+    match (servers.len(), ready) {
         (0, _) if cluster.uses_built_in_dns() => {
             (context.text("network-built-in-dns"), Meaning::Muted)
         }
@@ -152,14 +171,7 @@ fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
             let meaning = if ready == all { Meaning::Good } else { Meaning::Warning };
             (format!("{program} {ready}/{all}"), meaning)
         }
-    };
-
-    vec![
-        line("network-names", names, names_meaning),
-        line("network-proxy", proxy_cost(context, cluster), Meaning::Text),
-        line("network-policies", policy, meaning),
-        line("network-doors", entry_points, Meaning::Text),
-    ]
+    }
 }
 
 impl Screen for NetworkScreen {
@@ -219,11 +231,8 @@ impl Screen for NetworkScreen {
 
         let captions = ["NODE", "ADDRESS", "PODS", "PLUGIN", "MTU", "WIRE"].map(str::to_owned);
         let selected = Some(cursor - first);
-        Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 0 }.draw(
-            context.theme,
-            list,
-            buffer,
-        );
+        let grid = Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 0 };
+        grid.draw(context.theme, list, buffer);
         scroll::bar(buffer, list, context.theme, first, nodes.len());
     }
 }

@@ -21,7 +21,6 @@ use crate::screen_context::ScreenContext;
 #[must_use]
 pub fn commands(action: &Action, key: &ObjectKey, context: &ScreenContext<'_>) -> Vec<UiCommand> {
     let is_pod = key.kind == Kind::Pod;
-    let open = |screen: Box<dyn super::Screen>| vec![UiCommand::Open(screen)];
     match action {
         Action::Enter | Action::Describe => {
             open(Box::new(TextScreen::new(Source::Describe(key.clone()))))
@@ -64,6 +63,10 @@ pub fn commands(action: &Action, key: &ObjectKey, context: &ScreenContext<'_>) -
         }
         _ => Vec::new(),
     }
+}
+
+fn open(screen: Box<dyn super::Screen>) -> Vec<UiCommand> {
+    vec![UiCommand::Open(screen)]
 }
 
 fn in_namespace(key: &ObjectKey) -> String {

@@ -51,7 +51,7 @@ impl Prompt {
     /// The text before the line being typed: `kubectl`, nothing for commands of the prompt itself,
     /// or an ellipsis when the line is scrolled.
     fn head(&self, context: &ScreenContext<'_>, columns: usize) -> &'static str {
-        let start = text::split(self.input.as_str(), columns).0;
+        let (start, _) = text::split(self.input.as_str(), columns);
         let typed = start.to_owned() + &self.suggested_rest(context).unwrap_or_default();
         let is_own = typed
             .split_whitespace()
@@ -129,6 +129,7 @@ impl Prompt {
         let transcript = Transcript::new(context, usize::from(inside.width).saturating_sub(1));
         let height = usize::from(inside.height).saturating_sub(1);
         let usual = transcript.top(height);
+        // Back at the usual place, the view follows new output again.
         self.top =
             scroll::scrolled(self.top.unwrap_or(usual), action, transcript.lines.len(), height)
                 .filter(|top| *top != usual);
@@ -193,16 +194,16 @@ impl Prompt {
                 ]
             }
             _ => {
-                let command = |line: String| {
-                    line.strip_prefix(PROMPT).unwrap_or(&line).trim_start().to_owned()
-                };
-                let first = UiCommand::Kubectl(command(line.clone()));
-                std::iter::once(first)
-                    .chain(lines.map(|next| UiCommand::QueueKubectl(command(next))))
-                    .collect()
+                let first = UiCommand::Kubectl(without_kubectl(&line));
+                let queued = lines.map(|next| UiCommand::QueueKubectl(without_kubectl(&next)));
+                std::iter::once(first).chain(queued).collect()
             }
         }
     }
+}
+
+fn without_kubectl(line: &str) -> String {
+    line.strip_prefix(PROMPT).unwrap_or(line).trim_start().to_owned()
 }
 
 /// The columns that remain for the typed text after `$ `, the head and the cursor.
@@ -287,9 +288,10 @@ impl Screen for Prompt {
             Action::Complete => self.complete(context),
             Action::Wide => return vec![UiCommand::ClearConsole],
             Action::Key(key)
-                if key.code == KeyCode::Right && self.suggested_rest(context).is_some() =>
+                if key.code == KeyCode::Right
+                    && let Some(rest) = self.suggested_rest(context) =>
             {
-                self.input.insert(&self.suggested_rest(context).unwrap_or_default());
+                self.input.insert(&rest);
             }
             // Space in an empty line resumes time, as on other screens.
             Action::Key(key)
@@ -348,15 +350,11 @@ impl Screen for Prompt {
                 &context.text("prompt-empty"),
                 usize::from(available.width).saturating_sub(2),
             );
-            lines.extend(
-                hint.into_iter().map(|line| text::line(line, context.style(Meaning::Muted))),
-            );
+            lines.extend(hint.into_iter().map(|line| context.line(line, Meaning::Muted)));
         }
 
         lines.extend(
-            self.completion_rows(columns)
-                .into_iter()
-                .map(|row| text::line(row, context.style(Meaning::Key))),
+            self.completion_rows(columns).into_iter().map(|row| context.line(row, Meaning::Key)),
         );
 
         let last = lines.len().saturating_sub(height);

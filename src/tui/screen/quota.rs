@@ -25,7 +25,7 @@ pub struct QuotaScreen {
     cursor: usize,
 }
 
-/// A quantity in thousandths; 0 if there is none.
+/// A quantity in thousandths; 0 if it is absent, invalid or negative.
 pub(super) fn milli(quantity: Option<&WireQuantity>) -> u64 {
     let read = quantity.and_then(|wire| Quantity::try_from(wire).ok());
     read.map_or(0, |quantity| u64::try_from(quantity.milli_value()).unwrap_or(0))
@@ -46,18 +46,15 @@ fn lines(
     let used = quota.status.as_ref().and_then(|status| status.used.as_ref());
     for (resource, limit) in hard.into_iter().flatten() {
         let spent = used.and_then(|used| used.get(resource));
-        let have = milli(spent);
-        let most = milli(Some(limit));
-        let meaning = gauge::meaning(have, most);
+        let used_milli = milli(spent);
+        let hard_milli = milli(Some(limit));
+        let meaning = gauge::meaning(used_milli, hard_milli);
         let width = columns.saturating_sub(NAME + 2 * AMOUNT + 9).clamp(4, 50);
-        lines.push(text::spans(vec![
-            (format!("    {}", text::fit(resource, NAME, "~")), context.style(Meaning::Text)),
-            (gauge::bar(context.theme, have, most, width), context.style(meaning)),
-            (
-                format!(" {:>AMOUNT$}", spent.map_or("?", |spent| spent.0.as_str())),
-                context.style(meaning),
-            ),
-            (format!(" / {:<AMOUNT$}", limit.0), context.style(Meaning::Muted)),
+        lines.push(context.spans(vec![
+            (format!("    {}", text::fit(resource, NAME, "~")), Meaning::Text),
+            (gauge::bar(context.theme, used_milli, hard_milli, width), meaning),
+            (format!(" {:>AMOUNT$}", spent.map_or("?", |spent| spent.0.as_str())), meaning),
+            (format!(" / {:<AMOUNT$}", limit.0), Meaning::Muted),
         ]));
     }
 
@@ -65,7 +62,7 @@ fn lines(
         let text = text::wrap(&format!("{workload}: {refused}"), columns.saturating_sub(6));
         for (row, part) in text.into_iter().enumerate() {
             let symbol = if row == 0 { context.theme.symbol(Meaning::Bad) } else { " " };
-            lines.push(text::line(format!("  {symbol} {part}"), context.style(Meaning::Bad)));
+            lines.push(context.line(format!("  {symbol} {part}"), Meaning::Bad));
         }
     }
 
@@ -77,12 +74,12 @@ fn lines(
 fn refused(context: &ScreenContext<'_>, quota: &ResourceQuota) -> Vec<(String, String)> {
     let Some(cluster) = context.cluster() else { return Vec::new() };
     // The comma keeps the quota `a` from matching the message of `ab`.
-    let by_it = format!("exceeded quota: {},", quota.metadata.name());
+    let marker = format!("exceeded quota: {},", quota.metadata.name());
     let kinds = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
     let in_namespace = kinds.into_iter().flat_map(|kind| context.objects(kind)).map(Object::key);
     let in_namespace = in_namespace.filter(|key| *key.namespace == *quota.metadata.namespace());
     let refused_workloads = in_namespace.filter_map(|key| match cluster.rollout_status(&key) {
-        Some(RolloutStatus::CreateFailed(text)) if text.contains(&by_it) => {
+        Some(RolloutStatus::CreateFailed(text)) if text.contains(&marker) => {
             Some((key.to_string(), text))
         }
         _ => None,

@@ -5,7 +5,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::Line;
 
-use podlab_model::{Kind, Meta};
+use podlab_model::{Kind, Meta, ObjectKey};
 use podlab_session::releases::releases;
 use podlab_session::{Release, RolloutStatus, Version};
 
@@ -20,7 +20,7 @@ use crate::wording::{explanation, status};
 /// The smallest width of a release.
 const WIDTH_MIN: u16 = 36;
 /// The number of lines reserved for text.
-const WORDS: usize = 10;
+const TEXT_ROWS: usize = 10;
 
 #[derive(Default)]
 pub struct ReleasesScreen {
@@ -48,7 +48,7 @@ fn lines(
     let most =
         release.versions.iter().map(|version| version.pods.len()).sum::<usize>().max(1) as u64;
     // The charts get the rows that the text does not need.
-    let rows = (height.saturating_sub(WORDS) / count).saturating_sub(2).clamp(1, 5) as u64;
+    let rows = (height.saturating_sub(TEXT_ROWS) / count).saturating_sub(2).clamp(1, 5) as u64;
     for (place, version) in release.versions.iter().enumerate() {
         let meaning = meaning(place, count);
         let ready = format!(" {}/{}", version.ready(), version.pods.len());
@@ -57,41 +57,31 @@ fn lines(
             columns.saturating_sub(text::width(&ready)),
             context.theme.ellipsis(),
         );
-        lines.push(text::spans(vec![
-            (name, context.style(meaning)),
-            (ready, context.style(meaning)),
-        ]));
+        lines.push(context.spans(vec![(name, meaning), (ready, meaning)]));
         lines.push(pods(context, version, columns));
         let ready = context.session().map(|session| {
             session.releases().ready(&release.service, &version.id, context.now(), columns)
         });
         let drawn = sparkline::bar_rows(context.theme, &ready.unwrap_or_default(), most, rows);
-        lines.extend(drawn.into_iter().map(|row| text::line(row, context.style(meaning))));
+        lines.extend(drawn.into_iter().map(|row| context.line(row, meaning)));
     }
 
     lines.push(Line::default());
-    let mut add = |sentence: &str, meaning: Meaning| {
-        lines.extend(
-            text::wrap(sentence, columns)
-                .into_iter()
-                .map(|line| text::line(line, context.style(meaning))),
-        );
-    };
-
     for key in &release.workloads {
         let rollout = context.cluster().and_then(|cluster| cluster.rollout_status(key));
         let Some(rollout) = rollout.filter(|status| *status != RolloutStatus::Complete) else {
             continue;
         };
         for sentence in explanation::rollout_status(context, &rollout) {
-            add(&sentence, Meaning::Warning);
+            lines.extend(text::paragraph(&sentence, columns, context.style(Meaning::Warning)));
         }
     }
 
     if let Some((lost, total)) = requests(context, release) {
         let text =
             context.locale.with("releases-lost", &[("lost", lost.into()), ("total", total.into())]);
-        add(&text, if lost == 0 { Meaning::Good } else { Meaning::Bad });
+        let meaning = if lost == 0 { Meaning::Good } else { Meaning::Bad };
+        lines.extend(text::paragraph(&text, columns, context.style(meaning)));
     }
     lines
 }
@@ -108,16 +98,13 @@ fn counted_by(
     });
     let named = text::cut(&named.collect::<Vec<_>>().join(" "), columns, context.theme.ellipsis());
 
-    let counts =
-        |kind: Kind| matches!(kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet);
-    let is_counted =
-        release.workloads.len() == 1 && release.workloads.iter().all(|key| counts(key.kind));
+    let is_counted = matches!(
+        &release.workloads[..],
+        [only] if matches!(only.kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet)
+    );
     let who =
         context.text(if is_counted { "releases-cluster-counts" } else { "releases-hand-counts" });
-    vec![
-        text::line(named, context.style(Meaning::Text)),
-        text::line(who, context.style(Meaning::Muted)),
-    ]
+    vec![context.line(named, Meaning::Text), context.line(who, Meaning::Muted)]
 }
 
 /// One symbol for each Pod.
@@ -133,19 +120,23 @@ fn pods(context: &ScreenContext<'_>, version: &Version, columns: usize) -> Line<
 /// Lost and total requests to the Service since the learner arrived.
 fn requests(context: &ScreenContext<'_>, release: &Release) -> Option<(u64, u64)> {
     let arrived = context.session()?.arrived_at();
-    let is_meant = |host: &str, namespace: &str| {
-        // `web`, `web.shop` and `web.shop.svc.cluster.local` name the same Service.
-        let mut parts = host.split('.');
-        parts.next() == Some(&*release.service.name)
-            && *parts.next().unwrap_or(namespace) == *release.service.namespace
-    };
+    let mut sums = None;
+    for load in context.cluster()?.loads() {
+        if names_service(&load.spec.host, &load.spec.namespace, &release.service) {
+            let stats = load.since(arrived);
+            let (lost, total) = sums.get_or_insert((0, 0));
+            *lost += stats.lost();
+            *total += stats.total();
+        }
+    }
+    sums
+}
 
-    let loads = context.cluster()?.loads().iter();
-    let own: Vec<_> =
-        loads.filter(|load| is_meant(&load.spec.host, &load.spec.namespace)).collect();
-    let stats = own.iter().map(|load| load.since(arrived));
-    (!own.is_empty())
-        .then(|| stats.fold((0, 0), |(lost, total), one| (lost + one.lost(), total + one.total())))
+/// From the namespace `shop`, `web`, `web.shop` and `web.shop.svc.cluster.local` are the same.
+fn names_service(host: &str, own_namespace: &str, service: &ObjectKey) -> bool {
+    let mut parts = host.split('.');
+    parts.next() == Some(&*service.name)
+        && *parts.next().unwrap_or(own_namespace) == *service.namespace
 }
 
 impl Screen for ReleasesScreen {
@@ -188,6 +179,7 @@ impl Screen for ReleasesScreen {
         for (column, (index, release)) in
             (0..).zip(releases.iter().enumerate().skip(first).take(shown))
         {
+            // The last pane takes the columns that the division has left over.
             let is_last = usize::from(column) + 1 == shown;
             let x = area.x + column * width;
             let pane = Rect { x, width: if is_last { area.right() - x } else { width }, ..area };

@@ -37,21 +37,9 @@ impl SchedulerScreen {
 
     /// The Pods with a decision of the scheduler, pending ones first.
     fn pods<'a>(&self, context: &ScreenContext<'a>) -> Vec<&'a Pod> {
-        let decided = |pod: &&Pod| {
-            context.cluster().is_some_and(|cluster| {
-                cluster.decision(pod.metadata.namespace(), pod.metadata.name()).is_some()
-            })
-        };
         let pods =
             context.objects(Kind::Pod).iter().filter_map(Object::get::<Pod>).map(|pod| &**pod);
-        let wanted = |pod: &&Pod| match &self.pod {
-            Some(key) => {
-                pod.metadata.name() == &*key.name && pod.metadata.namespace() == &*key.namespace
-            }
-            None => decided(pod),
-        };
-
-        let mut pods: Vec<&Pod> = pods.filter(wanted).collect();
+        let mut pods: Vec<&Pod> = pods.filter(|pod| self.is_listed(context, pod)).collect();
         // Within each group, the newest first.
         pods.stable_sort_by_key(|pod| {
             (!pod.node_name().is_empty(), std::cmp::Reverse(pod.metadata.created_at()))
@@ -59,10 +47,21 @@ impl SchedulerScreen {
         pods
     }
 
+    fn is_listed(&self, context: &ScreenContext<'_>, pod: &Pod) -> bool {
+        let namespace = pod.metadata.namespace();
+        let name = pod.metadata.name();
+        match &self.pod {
+            Some(key) => name == &*key.name && namespace == &*key.namespace,
+            None => {
+                context.cluster().is_some_and(|cluster| cluster.decision(namespace, name).is_some())
+            }
+        }
+    }
+
     fn lines(&self, context: &ScreenContext<'_>, pod: &Pod, columns: usize) -> Vec<Line<'static>> {
         let Some(cluster) = context.cluster() else { return Vec::new() };
         let Some(decision) = cluster.decision(pod.metadata.namespace(), pod.metadata.name()) else {
-            return vec![text::line(context.text("scheduler-none"), context.style(Meaning::Muted))];
+            return vec![context.line(context.text("scheduler-none"), Meaning::Muted)];
         };
         let attempts: Vec<&Attempt> = decision.attempts().collect();
         let Some(attempt) =
@@ -76,7 +75,7 @@ impl SchedulerScreen {
             let name = format!("{}/{}", pod.metadata.namespace(), pod.metadata.name());
             let description = explanation::preemption(context.locale, &name, info);
             let wrapped = description.iter().flat_map(|sentence| text::wrap(sentence, columns));
-            lines.extend(wrapped.map(|line| text::line(line, context.style(Meaning::Busy))));
+            lines.extend(wrapped.map(|line| context.line(line, Meaning::Busy)));
         }
 
         lines.push(Line::default());
@@ -104,7 +103,7 @@ fn score_table(
     });
     let mut lines = vec![
         Line::default(),
-        text::line(context.text("scheduler-scores"), context.style(Meaning::Accent)),
+        context.line(context.text("scheduler-scores"), Meaning::Accent),
         head(context, name_width, heads.chain([context.text("scheduler-total")])),
     ];
 
@@ -134,13 +133,12 @@ fn remedies(
         return Vec::new();
     }
 
-    let mut lines =
-        vec![Line::default(), text::line(context.text("why-if"), context.style(Meaning::Accent))];
+    let mut lines = vec![Line::default(), context.line(context.text("why-if"), Meaning::Accent)];
     for counterfactual in counterfactuals {
         let sentence = explanation::counterfactual(context.locale, counterfactual);
         for (row, part) in text::wrap(&sentence, columns.saturating_sub(3)).iter().enumerate() {
             let head = if row == 0 { context.theme.pick("• ", "* ") } else { "  " };
-            lines.push(text::line(format!("{head}{part}"), context.style(Meaning::Good)));
+            lines.push(context.line(format!("{head}{part}"), Meaning::Good));
         }
     }
     lines
@@ -167,14 +165,12 @@ fn outcome(context: &ScreenContext<'_>, attempt: &Attempt, columns: usize) -> Ve
     );
     let counts = text::wrap(&format!("{}  {counts}", context.clock(attempt.at)), columns);
     let mut lines: Vec<_> =
-        counts.into_iter().map(|line| text::line(line, context.style(Meaning::Muted))).collect();
+        counts.into_iter().map(|line| context.line(line, Meaning::Muted)).collect();
 
     let text = format!("{} {text}", context.theme.symbol(meaning));
-    lines.extend(
-        text::wrap(&text, columns).into_iter().map(|line| text::line(line, context.style(meaning))),
-    );
+    lines.extend(text::wrap(&text, columns).into_iter().map(|line| context.line(line, meaning)));
     if let Some(answer) = &attempt.pre_filter {
-        lines.push(text::line(reasons(answer), context.style(Meaning::Warning)));
+        lines.push(context.line(reasons(answer), Meaning::Warning));
     }
     lines
 }
@@ -230,18 +226,23 @@ fn reasons(answer: &FilterRejection) -> String {
 /// The plugins with a column, in order: all that rejected a node, and as many others as there is
 /// space for.
 fn shown(attempt: &Attempt, nodes: usize, available: usize) -> Vec<&'static str> {
-    let rejects_a_node = |plugin: &str| {
-        (0..nodes).any(|node| matches!(attempt.verdict(plugin, node), Verdict::Rejected(_)))
-    };
-    let rejects: Vec<bool> = attempt.plugins.iter().map(|plugin| rejects_a_node(plugin)).collect();
+    let rejects: Vec<bool> = attempt
+        .plugins
+        .iter()
+        .map(|plugin| {
+            (0..nodes).any(|node| matches!(attempt.verdict(plugin, node), Verdict::Rejected(_)))
+        })
+        .collect();
     let mut spare =
         available.max(1).saturating_sub(rejects.iter().filter(|rejects| **rejects).count());
 
     let mut shown = Vec::new();
     for (plugin, rejects) in attempt.plugins.iter().zip(rejects) {
-        if rejects || spare > 0 {
+        if rejects {
             shown.push(*plugin);
-            spare = if rejects { spare } else { spare - 1 };
+        } else if spare > 0 {
+            shown.push(*plugin);
+            spare -= 1;
         }
     }
     shown.truncate(available.max(1));
@@ -251,8 +252,8 @@ fn shown(attempt: &Attempt, nodes: usize, available: usize) -> Vec<&'static str>
 /// A table of nodes and plugins: passed, rejected, not asked.
 fn matrix(context: &ScreenContext<'_>, attempt: &Attempt, columns: usize) -> Vec<Line<'static>> {
     let nodes = attempt.node_names();
-    let mut lines =
-        vec![text::line(context.text("scheduler-filters"), context.style(Meaning::Accent))];
+    let mut lines = vec![context.line(context.text("scheduler-filters"), Meaning::Accent)];
+    // Without results for single nodes, there are only the counts of each reason.
     if nodes.is_empty() {
         lines.extend(attempt.answers.iter().map(|answer| {
             let text = format!(
@@ -261,7 +262,7 @@ fn matrix(context: &ScreenContext<'_>, attempt: &Attempt, columns: usize) -> Vec
                 answer.plugin.unwrap_or("framework"),
                 reasons(answer)
             );
-            text::line(text, context.style(Meaning::Text))
+            context.line(text, Meaning::Text)
         }));
         return lines;
     }
@@ -289,7 +290,7 @@ fn matrix(context: &ScreenContext<'_>, attempt: &Attempt, columns: usize) -> Vec
             let wrapped = text::wrap(&text, columns.saturating_sub(4));
             lines.extend(wrapped.into_iter().enumerate().map(|(row, part)| {
                 let head = if row == 0 { context.theme.pick("└", "`") } else { " " };
-                text::line(format!("  {head} {part}"), context.style(Meaning::Warning))
+                context.line(format!("  {head} {part}"), Meaning::Warning)
             }));
         }
     }

@@ -32,11 +32,10 @@ impl ServicesScreen {
         let selected =
             self.selected.as_ref().and_then(|selected| keys.iter().position(|key| key == selected));
         // Initially the first Service of the learner is selected.
-        let own = || {
-            keys.iter()
-                .position(|key| &*key.namespace != "kube-system" && &*key.name != "kubernetes")
-        };
-        selected.or_else(own).unwrap_or(0)
+        let own = keys
+            .iter()
+            .position(|key| &*key.namespace != "kube-system" && &*key.name != "kubernetes");
+        selected.or(own).unwrap_or(0)
     }
 }
 
@@ -61,7 +60,7 @@ fn row(context: &ScreenContext<'_>, service: &Service) -> Vec<Cell> {
         (false, false) => Meaning::Bad,
     };
 
-    let ready = backends.pods.iter().filter(|one| one.is_healthy()).count();
+    let ready = backends.pods.iter().filter(|backend| backend.is_healthy()).count();
     let pods = if backends.selector.is_empty() {
         "-".to_owned()
     } else {
@@ -84,34 +83,31 @@ fn row(context: &ScreenContext<'_>, service: &Service) -> Vec<Cell> {
     ]
 }
 
+fn port_text(context: &ScreenContext<'_>, state: &PortState) -> String {
+    let mut open_ports = String::new();
+    let (id, port) = match state {
+        PortState::Listening(port) => ("services-listens", port.to_string()),
+        PortState::LoopbackOnly(port) => ("services-only-inside", port.to_string()),
+        PortState::UnknownPortName(name) => ("services-unnamed", name.clone()),
+        PortState::NotListening(port, open) if open.is_empty() => {
+            ("services-silent", port.to_string())
+        }
+        PortState::NotListening(port, open) => {
+            open_ports = open.iter().map(u16::to_string).collect::<Vec<_>>().join(", ");
+            ("services-other-port", port.to_string())
+        }
+    };
+    context.locale.with(id, &[("port", port.into()), ("open", open_ports.into())])
+}
+
 /// A backend with the states of its ports; they are below its name if there is no space beside it.
-fn pod_lines(context: &ScreenContext<'_>, one: &Backend) -> Vec<Line<'static>> {
-    let meaning = if one.is_healthy() { Meaning::Good } else { Meaning::Bad };
+fn pod_lines(context: &ScreenContext<'_>, backend: &Backend) -> Vec<Line<'static>> {
+    let meaning = if backend.is_healthy() { Meaning::Good } else { Meaning::Bad };
     let mut words = Vec::new();
-    if !one.is_ready {
+    if !backend.is_ready {
         words.push(context.text("services-not-ready"));
     }
-    for port in &one.ports {
-        let with = |id: &str, port: String, open: String| {
-            context.locale.with(id, &[("port", port.into()), ("open", open.into())])
-        };
-        words.push(match port {
-            PortState::Listening(port) => with("services-listens", port.to_string(), String::new()),
-            PortState::LoopbackOnly(port) => {
-                with("services-only-inside", port.to_string(), String::new())
-            }
-            PortState::UnknownPortName(name) => {
-                with("services-unnamed", name.clone(), String::new())
-            }
-            PortState::NotListening(port, open) if open.is_empty() => {
-                with("services-silent", port.to_string(), String::new())
-            }
-            PortState::NotListening(port, open) => {
-                let open = open.iter().map(u16::to_string).collect::<Vec<_>>().join(", ");
-                with("services-other-port", port.to_string(), open)
-            }
-        });
-    }
+    words.extend(backend.ports.iter().map(|port| port_text(context, port)));
 
     let ellipsis = context.theme.ellipsis();
     let words = words.join(" · ");
@@ -119,10 +115,10 @@ fn pod_lines(context: &ScreenContext<'_>, one: &Backend) -> Vec<Line<'static>> {
     let mut first = vec![
         (format!(" {} ", context.theme.symbol(meaning)), context.style(meaning)),
         (
-            text::fit(&text::pod_name(&one.pod.name, 26, ellipsis), 27, ""),
+            text::fit(&text::pod_name(&backend.pod.name, 26, ellipsis), 27, ""),
             context.style(Meaning::Text),
         ),
-        (text::fit(&one.ip, 14, ""), context.style(Meaning::Muted)),
+        (text::fit(&backend.ip, 14, ""), context.style(Meaning::Muted)),
     ];
 
     // Minus four columns for frame and margins.
@@ -137,33 +133,34 @@ fn pod_lines(context: &ScreenContext<'_>, one: &Backend) -> Vec<Line<'static>> {
     std::iter::once(text::spans(first)).chain(below).collect()
 }
 
+fn labelled(
+    context: &ScreenContext<'_>,
+    label: &str,
+    value: String,
+    meaning: Meaning,
+) -> Line<'static> {
+    context.spans(vec![(text::fit(&context.text(label), 11, ""), Meaning::Muted), (value, meaning)])
+}
+
 fn details(context: &ScreenContext<'_>, service: &Service) -> Vec<Line<'static>> {
     let Some(backends) = backends_of(context, service) else { return Vec::new() };
-    let caption = |id: &str| (text::fit(&context.text(id), 11, ""), context.style(Meaning::Muted));
     let selector: Vec<String> =
         backends.selector.iter().map(|(key, value)| format!("{key}={value}")).collect();
     let selector =
         if selector.is_empty() { context.text("services-no-selector") } else { selector.join(",") };
 
     let mut lines = vec![
-        text::spans(vec![
-            caption("services-selector"),
-            (selector.clone(), context.style(Meaning::Accent)),
-        ]),
-        text::spans(vec![
-            caption("services-ports"),
-            (backends.ports.join(", "), context.style(Meaning::Text)),
-        ]),
+        labelled(context, "services-selector", selector.clone(), Meaning::Accent),
+        labelled(context, "services-ports", backends.ports.join(", "), Meaning::Text),
         Line::default(),
     ];
 
-    lines.extend(backends.pods.iter().flat_map(|one| pod_lines(context, one)));
+    lines.extend(backends.pods.iter().flat_map(|backend| pod_lines(context, backend)));
     if backends.pods.is_empty() && !backends.selector.is_empty() {
         let text = context.locale.with("services-nobody", &[("selector", selector.into())]);
-        lines.push(text::line(
-            format!(" {} {text}", context.theme.symbol(Meaning::Bad)),
-            context.style(Meaning::Bad),
-        ));
+        lines.push(
+            context.line(format!(" {} {text}", context.theme.symbol(Meaning::Bad)), Meaning::Bad),
+        );
     }
 
     if let Some((pod, label)) = &backends.nearest {
@@ -171,7 +168,7 @@ fn details(context: &ScreenContext<'_>, service: &Service) -> Vec<Line<'static>>
             "services-nearest",
             &[("pod", pod.name.to_string().into()), ("label", label.clone().into())],
         );
-        lines.push(text::line(format!("   {text}"), context.style(Meaning::Warning)));
+        lines.push(context.line(format!("   {text}"), Meaning::Warning));
     }
     lines
 }
@@ -230,11 +227,8 @@ impl Screen for ServicesScreen {
             .collect();
         let captions = ["NAME", "TYPE", "ADDRESS", "PODS", "PORTS"].map(str::to_owned);
         let selected = Some(cursor - first);
-        Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 0 }.draw(
-            context.theme,
-            inside,
-            buffer,
-        );
+        let grid = Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 0 };
+        grid.draw(context.theme, inside, buffer);
         scroll::bar(buffer, inside, context.theme, first, services.len());
 
         let Some(service) = services.get(cursor) else { return };

@@ -58,42 +58,49 @@ fn meaning(problem: &VolumeProblem) -> Meaning {
 }
 
 fn sentence(context: &ScreenContext<'_>, problem: &VolumeProblem) -> String {
-    let with = |id: &str, name: &str| context.locale.with(id, &[("name", name.into())]);
-    match problem {
-        VolumeProblem::Unscheduled => context.text("storage-unscheduled"),
-        VolumeProblem::ClaimMissing => context.text("storage-claim-missing"),
-        VolumeProblem::ClaimTerminating => context.text("storage-claim-terminating"),
-        VolumeProblem::NoVolume => context.text("storage-no-volume"),
-        VolumeProblem::ClassMissing(class) => with("storage-class-missing", class),
-        VolumeProblem::AwaitsConsumer => context.text("storage-awaits-consumer"),
-        VolumeProblem::Provisioning(driver) => with("storage-provisioning", driver),
-        VolumeProblem::Resizing => context.text("storage-resizing"),
-        VolumeProblem::Released => context.text("storage-released"),
+    // Each of these texts has at most one value.
+    let (id, name): (&str, &str) = match problem {
+        VolumeProblem::Unscheduled => ("storage-unscheduled", ""),
+        VolumeProblem::ClaimMissing => ("storage-claim-missing", ""),
+        VolumeProblem::ClaimTerminating => ("storage-claim-terminating", ""),
+        VolumeProblem::NoVolume => ("storage-no-volume", ""),
+        VolumeProblem::ClassMissing(class) => ("storage-class-missing", class),
+        VolumeProblem::AwaitsConsumer => ("storage-awaits-consumer", ""),
+        VolumeProblem::Provisioning(driver) => ("storage-provisioning", driver),
+        VolumeProblem::Resizing => ("storage-resizing", ""),
+        VolumeProblem::Released => ("storage-released", ""),
         VolumeProblem::Removed(removed) => {
-            let successor = match removed.successor {
-                Successor::CsiDriver(driver) => with("storage-use-driver", driver),
-                Successor::InitContainer => context.text("storage-use-init-container"),
-                Successor::OtherStorage => context.text("storage-use-other"),
-            };
             let values = [
                 ("name", removed.name.into()),
                 ("since", removed.since.into()),
-                ("successor", successor.into()),
+                ("successor", successor_text(context, &removed.successor).into()),
             ];
-            context.locale.with("storage-removed", &values)
+            return context.locale.with("storage-removed", &values);
         }
-        VolumeProblem::DriverMissing(driver) => with("storage-driver-missing", driver),
-        VolumeProblem::DiskMissing => context.text("storage-disk-missing"),
-        VolumeProblem::Full => context.text("storage-full"),
-        VolumeProblem::Pinned(nodes) if nodes.is_empty() => context.text("storage-unreachable"),
+        VolumeProblem::DriverMissing(driver) => ("storage-driver-missing", driver),
+        VolumeProblem::DiskMissing => ("storage-disk-missing", ""),
+        VolumeProblem::Full => ("storage-full", ""),
+        VolumeProblem::Pinned(nodes) if nodes.is_empty() => ("storage-unreachable", ""),
         VolumeProblem::Pinned(nodes) => {
-            with("storage-pinned", &text::cut(&nodes.join(", "), 60, "..."))
+            ("storage-pinned", &text::cut(&nodes.join(", "), 60, "..."))
         }
-        VolumeProblem::OtherZone(zone) => with("storage-other-zone", zone),
-        VolumeProblem::HeldBy(node) => with("storage-held", node),
-        VolumeProblem::HeldByUnhealthy(node) => with("storage-held-by-unhealthy", node),
-        VolumeProblem::Attaching => context.text("storage-attaching"),
-        VolumeProblem::Mounting => context.text("storage-mounting"),
+        VolumeProblem::OtherZone(zone) => ("storage-other-zone", zone),
+        VolumeProblem::HeldBy(node) => ("storage-held", node),
+        VolumeProblem::HeldByUnhealthy(node) => ("storage-held-by-unhealthy", node),
+        VolumeProblem::Attaching => ("storage-attaching", ""),
+        VolumeProblem::Mounting => ("storage-mounting", ""),
+    };
+    context.locale.with(id, &[("name", name.into())])
+}
+
+/// What to use instead of a type of volume that Kubernetes has removed.
+fn successor_text(context: &ScreenContext<'_>, successor: &Successor) -> String {
+    match *successor {
+        Successor::CsiDriver(driver) => {
+            context.locale.with("storage-use-driver", &[("name", driver.into())])
+        }
+        Successor::InitContainer => context.text("storage-use-init-container"),
+        Successor::OtherStorage => context.text("storage-use-other"),
     }
 }
 
@@ -111,9 +118,10 @@ fn row(
     let mut pieces = vec![(theme.pointer(is_selected).to_owned(), Style::new())];
     for stage in Stage::ALL {
         let is_broken = problem.as_ref().is_some_and(|problem| problem.stage() == stage);
-        pieces.push(match is_broken || stage == Stage::Pod {
-            true => (format!(" {} ", theme.symbol(overall)), context.style(overall)),
-            false => (theme.pick(" → ", " > ").to_owned(), context.style(Meaning::Muted)),
+        pieces.push(if is_broken || stage == Stage::Pod {
+            (format!(" {} ", theme.symbol(overall)), context.style(overall))
+        } else {
+            (theme.pick(" → ", " > ").to_owned(), context.style(Meaning::Muted))
         });
         let name = chain.link(stage).map_or_else(|| "-".to_owned(), |link| link.name);
         pieces.push((
@@ -134,7 +142,7 @@ fn usage_line(context: &ScreenContext<'_>, (used, size): (u64, u64)) -> Line<'st
     let (shift, unit) = if size < 10 << 20 { (10, "Ki") } else { (20, "Mi") };
     let bar = gauge::bar(context.theme, used, size, GAUGE);
     let line = format!("{:CAPTION$}   {bar} {}{unit} / {}{unit}", "", used >> shift, size >> shift);
-    text::line(line, context.style(gauge::meaning(used, size)))
+    context.line(line, gauge::meaning(used, size))
 }
 
 fn link_line(
@@ -153,21 +161,18 @@ fn link_line(
         .map_or_else(|| ("-".to_owned(), String::new()), |link| (link.name, link.facts.join("  ")));
     let room = columns.saturating_sub(CAPTION + 5 + text::width(&facts)).max(GAUGE);
 
-    text::spans(vec![
+    context.spans(vec![
         (
             format!("{} ", broken.map_or(" ", |meaning| context.theme.symbol(meaning))),
-            context.style(broken.unwrap_or(Meaning::Text)),
+            broken.unwrap_or(Meaning::Text),
         ),
-        (
-            text::fit(&caption(context, stage), CAPTION, ""),
-            context.style(broken.unwrap_or(Meaning::Muted)),
-        ),
-        (context.theme.pointer(is_selected).to_owned(), context.style(Meaning::Accent)),
+        (text::fit(&caption(context, stage), CAPTION, ""), broken.unwrap_or(Meaning::Muted)),
+        (context.theme.pointer(is_selected).to_owned(), Meaning::Accent),
         (
             text::squeeze(&name, room, context.theme.ellipsis()),
-            context.style(if is_selected { Meaning::Accent } else { Meaning::Text }),
+            if is_selected { Meaning::Accent } else { Meaning::Text },
         ),
-        (format!("  {facts}"), context.style(Meaning::Muted)),
+        (format!("  {facts}"), Meaning::Muted),
     ])
 }
 
@@ -189,27 +194,25 @@ impl StorageScreen {
         let selected = self.selected_object(chain);
         for stage in Stage::ALL {
             lines.push(link_line(context, chain, stage, selected.as_ref(), columns));
-            lines.extend(
-                chain
-                    .usage()
-                    .filter(|_| stage == Stage::Disk)
-                    .map(|usage| usage_line(context, usage)),
-            );
+            if stage == Stage::Disk
+                && let Some(usage) = chain.usage()
+            {
+                lines.push(usage_line(context, usage));
+            }
         }
 
         let Some(problem) = chain.problem() else { return lines };
-        let event = chain
-            .last_event(context.objects(Kind::Event))
-            .map(|event| (event.replace('\n', " "), Meaning::Muted));
+        let style = context.style(meaning(&problem));
         lines.push(Line::default());
-        for (paragraph, meaning) in
-            [(sentence(context, &problem), meaning(&problem))].into_iter().chain(event)
-        {
-            lines.extend(
-                text::wrap(&paragraph, columns)
-                    .into_iter()
-                    .map(|row| text::line(row, context.style(meaning))),
-            );
+        lines.extend(text::paragraph(&sentence(context, &problem), columns, style));
+
+        // The event has Kubernetes' own words for it.
+        if let Some(event) = chain.last_event(context.objects(Kind::Event)) {
+            lines.extend(text::paragraph(
+                &event.replace('\n', " "),
+                columns,
+                context.style(Meaning::Muted),
+            ));
         }
         lines
     }

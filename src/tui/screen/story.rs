@@ -38,6 +38,7 @@ pub struct RenderedStory {
 }
 
 impl RenderedStory {
+    /// Returns where the lines are now.
     fn add(&mut self, lines: Vec<Line<'static>>) -> Range<usize> {
         let start = self.lines.len();
         self.lines.extend(lines);
@@ -51,6 +52,7 @@ impl RenderedStory {
         self.add(lines)
     }
 
+    /// Forgets where the parts of the previous step are, so that those of the last one remain.
     fn begin_step(&mut self, task: Vec<Line<'static>>) {
         *self = Self {
             task: self.add_paragraph(task),
@@ -95,7 +97,7 @@ impl Story<'_> {
     /// A text in one style behind `head`. Code in it is not marked.
     fn item(&self, head: &str, item: &str, meaning: Meaning) -> Vec<Line<'static>> {
         let rows = text::hanging(head, &item.replace('`', ""), self.columns);
-        rows.into_iter().map(|row| text::line(row, self.context.style(meaning))).collect()
+        rows.into_iter().map(|row| self.context.line(row, meaning)).collect()
     }
 
     fn section(&self, heading: &str, meaning: Meaning, body: &str) -> Vec<Line<'static>> {
@@ -105,8 +107,10 @@ impl Story<'_> {
     fn task(&self, index: usize, step: &Step, state: &StepProgress) -> Vec<Line<'static>> {
         let context = self.context;
         let lesson = self.lesson;
-        let mut lines =
-            Vec::from_iter((!lesson.is_sandbox()).then(|| self.rule(index, lesson.steps().len())));
+        let mut lines = Vec::new();
+        if !lesson.is_sandbox() {
+            lines.push(self.rule(index, lesson.steps().len()));
+        }
         lines.extend(self.markdown(step.say.get(context.language())));
 
         if let Some(goal) = &step.goal {
@@ -164,18 +168,22 @@ impl Story<'_> {
         ));
 
         for (number, option) in predict.options.iter().enumerate() {
-            let marked = |meaning| (context.theme.symbol(meaning), meaning);
-            let (symbol, meaning) = match answer {
+            let meaning = match answer {
                 // In a class the right answer comes from the server, and is not known yet.
                 Some(given) if given.option == number && is_withheld(&predict.because) => {
-                    marked(Meaning::Busy)
+                    Meaning::Busy
                 }
-                Some(given) if given.option == number && !given.is_right => marked(Meaning::Bad),
-                _ if is_revealed && number == predict.answer => marked(Meaning::Good),
-                _ if is_revealed => (context.theme.symbol(Meaning::Gone), Meaning::Muted),
-                _ if self.option == Some(number) => marked(Meaning::Selected),
-                _ => marked(Meaning::Text),
+                Some(given) if given.option == number && !given.is_right => Meaning::Bad,
+                _ if is_revealed && number == predict.answer => Meaning::Good,
+                _ if is_revealed => Meaning::Muted,
+                _ if self.option == Some(number) => Meaning::Selected,
+                _ => Meaning::Text,
             };
+            let symbol = context.theme.symbol(if meaning == Meaning::Muted {
+                Meaning::Gone
+            } else {
+                meaning
+            });
             let rows = story.add(self.item(&format!(" {symbol} "), option.get(language), meaning));
             story.options.push(rows);
         }
@@ -209,10 +217,7 @@ impl Story<'_> {
             ));
         }
         if !lines.is_empty() {
-            lines.insert(
-                0,
-                text::line(context.text("lesson-goals"), context.style(Meaning::Accent)),
-            );
+            lines.insert(0, context.line(context.text("lesson-goals"), Meaning::Accent));
         }
         lines
     }
@@ -234,10 +239,8 @@ impl Story<'_> {
         let lesson = self.lesson;
         let solved = solved_sentence(context, lesson);
         let mut lines = vec![
-            text::line(
-                format!("{} {solved}", context.theme.symbol(Meaning::Good)),
-                context.style(Meaning::Good),
-            ),
+            context
+                .line(format!("{} {solved}", context.theme.symbol(Meaning::Good)), Meaning::Good),
             Line::default(),
         ];
         let debrief = lesson.scenario().spec().debrief.get(context.language());
@@ -272,6 +275,7 @@ pub fn caption(context: &ScreenContext<'_>, lesson: &Lesson, columns: usize) -> 
     if lesson.goals().next().is_none() {
         return lesson.scenario().spec().title.get(context.language()).to_owned();
     }
+
     let symbols: String =
         lesson.goals().map(|(_, _, state)| format!(" {}", symbol(context, state).0)).collect();
     let step = (lesson.shown() + 1).min(lesson.steps().len());
@@ -281,6 +285,7 @@ pub fn caption(context: &ScreenContext<'_>, lesson: &Lesson, columns: usize) -> 
         context.text("lesson-step"),
         context.text("lesson-goals")
     );
+
     let goal = lesson.goals().find(|(index, ..)| *index == lesson.shown());
     let long = goal.map(|(_, goal, _)| {
         format!("{short}  {}", goal.title.get(context.language()).replace('`', ""))

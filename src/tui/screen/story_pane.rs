@@ -74,24 +74,28 @@ impl Page {
         context: &ScreenContext<'_>,
         lesson: &Lesson,
     ) -> Option<Range<usize>> {
-        context.active?.console.shown().last().filter(|entry| entry.step == lesson.shown())?;
+        let last_entry = context.active?.console.shown().last()?;
+        if last_entry.step != lesson.shown() {
+            return None;
+        }
 
         let task = &self.story.task;
         let command = story_commands::next(context, "")
             .map(|next| story_commands::all(context).swap_remove(next));
-        let begins_command = |row: &usize| {
-            let line = self.story.lines[*row].to_string();
-            let code = line
-                .strip_prefix(context.theme.pick("▏ ", "| "))
-                .map(|code| code.trim_start_matches("kubectl "));
-            code.and_then(|code| code.split('…').next())
-                .zip(command.as_ref())
-                .is_some_and(|(code, command)| command.starts_with(code))
-        };
-
-        let row = task.clone().find(begins_command).unwrap_or(task.end);
+        let row = command.and_then(|command| {
+            task.clone()
+                .find(|row| begins_command(context, &self.story.lines[*row].to_string(), &command))
+        });
+        let row = row.unwrap_or(task.end);
         Some(row..task.end.min(row + self.height / 2))
     }
+}
+
+/// Whether a rendered line is the first of this command's block of code.
+fn begins_command(context: &ScreenContext<'_>, line: &str, command: &str) -> bool {
+    let Some(code) = line.strip_prefix(context.theme.pick("▏ ", "| ")) else { return false };
+    let code = code.trim_start_matches("kubectl ");
+    command.starts_with(code.split_once('…').map_or(code, |(start, _)| start))
 }
 
 /// The area of the text: the last row is for the instruction.
@@ -107,6 +111,7 @@ pub fn text_area(area: Rect) -> Rect {
 }
 
 impl StoryPane {
+    /// The pane as it is, or a new one if the story has something new to show.
     fn refreshed(self, lesson: &Lesson, area: Rect) -> Self {
         let mistakes = lesson.mistakes().filter(|(_, mistake)| mistake.is_present).count();
         let remarks = lesson.hints_taken() + mistakes + usize::from(lesson.is_lost());

@@ -5,7 +5,7 @@ use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
 use podlab_engine::Sort;
-use podlab_model::{Kind, Object, ObjectKey};
+use podlab_model::{Kind, Meta, Object, ObjectKey};
 use podlab_printers::{cells, columns};
 
 use super::filter::Filter;
@@ -70,22 +70,14 @@ impl Table {
 
     fn objects<'a>(&self, context: &ScreenContext<'a>) -> Vec<&'a Object> {
         let namespace = self.namespace(context);
-        let now = context.now();
         let wanted = self.filter.to_lowercase();
-        let passes = |object: &&Object| {
-            let is_near = namespace.is_empty()
-                || !self.kind.is_namespaced()
-                || object.namespace() == namespace;
-            let is_found = || {
-                let own = [object.name(), object.namespace()]
-                    .iter()
-                    .any(|text| text.to_lowercase().contains(&wanted));
-                own || cells(object, now).iter().any(|cell| cell.to_lowercase().contains(&wanted))
-            };
-            is_near && (wanted.is_empty() || is_found())
-        };
+        let is_everywhere = namespace.is_empty() || !self.kind.is_namespaced();
 
-        let mut objects: Vec<&Object> = context.objects(self.kind).iter().filter(passes).collect();
+        let mut objects: Vec<&Object> = context.objects(self.kind).iter().collect();
+        objects.retain(|object| is_everywhere || object.namespace() == namespace);
+        if !wanted.is_empty() {
+            objects.retain(|object| mentions(object, &wanted, context));
+        }
         if let Some(column) = self.sort {
             objects.stable_sort_by_key(|object| sort_key(object, column, context));
         }
@@ -107,13 +99,7 @@ impl Table {
         let object_meaning = object_meaning(object);
         for (column, cell) in shown {
             let meaning = match column.name {
-                "Name" => {
-                    if object_meaning == Meaning::Bad {
-                        Meaning::Bad
-                    } else {
-                        Meaning::Text
-                    }
-                }
+                "Name" if object_meaning == Meaning::Bad => Meaning::Bad,
                 "Status" | "Type" | "Reason" => status_meaning(object_meaning, &cell),
                 "Age" => Meaning::Muted,
                 _ => Meaning::Text,
@@ -129,34 +115,36 @@ impl Table {
     }
 
     fn captions(&self, context: &ScreenContext<'_>) -> Vec<String> {
-        let sorted = |index: usize, name: &str| {
-            let symbol = if self.is_reversed {
-                context.theme.pick("↓", "v")
-            } else {
-                context.theme.pick("↑", "^")
-            };
-            if self.sort == Some(index) {
-                format!("{}{symbol}", name.to_uppercase())
-            } else {
-                name.to_uppercase()
-            }
-        };
+        let mut captions = Vec::new();
+        if self.shows_namespace(context) {
+            captions.push("NAMESPACE".to_owned());
+        }
 
-        let named = columns(self.kind)
-            .iter()
-            .enumerate()
-            .filter(|(_, column)| self.is_wide || !column.wide);
-        let own = named.map(|(index, column)| sorted(index, column.name));
-        let namespace = self.shows_namespace(context).then(|| "NAMESPACE".to_owned());
-        namespace.into_iter().chain(own).collect()
+        let arrow = if self.is_reversed {
+            context.theme.pick("↓", "v")
+        } else {
+            context.theme.pick("↑", "^")
+        };
+        for (index, column) in columns(self.kind).iter().enumerate() {
+            if self.is_wide || !column.wide {
+                let arrow = if self.sort == Some(index) { arrow } else { "" };
+                captions.push(column.name.to_uppercase() + arrow);
+            }
+        }
+        captions
     }
+}
+
+/// Whether the name, the namespace or any cell contains this text, which is in lower case.
+fn mentions(object: &Object, wanted: &str, context: &ScreenContext<'_>) -> bool {
+    [object.name(), object.namespace()].iter().any(|text| text.to_lowercase().contains(wanted))
+        || cells(object, context.now()).iter().any(|cell| cell.to_lowercase().contains(wanted))
 }
 
 /// Numbers are sorted as numbers, ages as times, everything else as text.
 fn sort_key(object: &Object, column: usize, context: &ScreenContext<'_>) -> (u64, String) {
     let is_age = columns(object.kind()).get(column).is_some_and(|column| column.name == "Age");
     if is_age {
-        use podlab_model::Meta;
         // The youngest first, as the numbers in the column suggest.
         return (u64::MAX - object.created_at().as_micros(), String::new());
     }
@@ -204,6 +192,7 @@ impl Screen for Table {
             Action::Wide => self.is_wide = !self.is_wide,
             Action::SortReverse => self.is_reversed = !self.is_reversed,
             Action::Sort => {
+                // After the last column comes the usual order again.
                 let next = self.sort.map_or(0, |column| column + 1);
                 self.sort = (next < columns(self.kind).len()).then_some(next);
             }
@@ -287,26 +276,18 @@ impl Screen for Table {
         let captions = self.captions(context);
         let keep = usize::from(self.shows_namespace(context));
         let selected = (!objects.is_empty()).then_some(cursor - first);
-        Grid { captions: &captions, rows: &rows, selected, shift: self.shift, keep }.draw(
-            context.theme,
-            inside,
-            buffer,
-        );
+        let grid = Grid { captions: &captions, rows: &rows, selected, shift: self.shift, keep };
+        grid.draw(context.theme, inside, buffer);
 
         if objects.is_empty() {
             // A list that the user may not read is empty too, and has to say so.
-            let error = context
-                .cluster()
-                .and_then(|it| access::list_error(it, self.kind, self.namespace(context)));
+            let error = context.cluster().and_then(|cluster| {
+                access::list_error(cluster, self.kind, self.namespace(context))
+            });
             let id = if self.filter.is_empty() { "table-empty" } else { "filter-no-match" };
-            pane::placeholder(
-                buffer,
-                inside,
-                context.theme,
-                &error.unwrap_or_else(|| {
-                    context.locale.with(id, &[("kind", self.kind.plural().into())])
-                }),
-            );
+            let message = error
+                .unwrap_or_else(|| context.locale.with(id, &[("kind", self.kind.plural().into())]));
+            pane::placeholder(buffer, inside, context.theme, &message);
         }
 
         scroll::bar(buffer, inside, context.theme, first, objects.len());

@@ -67,15 +67,12 @@ fn exam_lines(
         let points =
             context.locale.with("exam-points", &[("points", spec.steps[index].points().into())]);
         let title = text::fit(goal.title.get(language), 44, context.theme.ellipsis());
-        lines.push(text::line(
-            format!("{pointer} {:>2}. {title} {points} ", index + 1),
-            context.style(meaning),
-        ));
+        lines.push(context.line(format!("{pointer} {:>2}. {title} {points} ", index + 1), meaning));
     }
 
     lines.push(Line::default());
     let rules = text::wrap(spec.summary.get(language), columns);
-    lines.extend(rules.into_iter().map(|line| text::line(line, context.style(Meaning::Muted))));
+    lines.extend(rules.into_iter().map(|line| context.line(line, Meaning::Muted)));
     lines
 }
 
@@ -87,7 +84,6 @@ fn pager_lines(
     let session = &active.session;
     let language = context.language();
     let spec = session.scenario().spec();
-    let render = |text: &str| markdown::lines(text, columns, context.theme);
     let mut pages: Vec<_> =
         session.lesson().goals().filter(|(_, _, state)| **state != GoalState::Ahead).collect();
     // Pages that still fire come first.
@@ -100,31 +96,29 @@ fn pager_lines(
             GoalState::Holding { .. } => Meaning::Busy,
             _ => Meaning::Bad,
         };
-        lines.push(text::line(
+        lines.push(context.line(
             format!("{} {}", context.theme.symbol(meaning), goal.title.get(language)),
-            context.style(meaning),
+            meaning,
         ));
-        lines.push(text::line(
-            assessment::incident_state(context, session, *index),
-            context.style(Meaning::Muted),
-        ));
+        lines.push(
+            context.line(assessment::incident_state(context, session, *index), Meaning::Muted),
+        );
         if meaning == Meaning::Bad {
-            lines.extend(render(spec.steps[*index].say.get(language)));
+            lines.extend(markdown::lines(
+                spec.steps[*index].say.get(language),
+                columns,
+                context.theme,
+            ));
         }
         lines.push(Line::default());
     }
 
-    match pages.first() {
-        Some((_, _, GoalState::Open)) => lines.extend(render(&context.text("night-tools"))),
-        Some(_) => lines.extend(render(&context.text("night-quiet"))),
-        None => {
-            lines = render(&format!(
-                "{}\n\n{}",
-                spec.summary.get(language),
-                context.text("night-quiet")
-            ))
-        }
-    }
+    let closing = match pages.first() {
+        Some((_, _, GoalState::Open)) => context.text("night-tools"),
+        Some(_) => context.text("night-quiet"),
+        None => format!("{}\n\n{}", spec.summary.get(language), context.text("night-quiet")),
+    };
+    lines.extend(markdown::lines(&closing, columns, context.theme));
     lines
 }
 
@@ -159,13 +153,12 @@ impl Screen for TasksScreen {
             && !matches!(action, Action::PageUp | Action::PageDown)
         {
             self.top = 0;
-            let undone = (*action == Action::UndoMove).then_some(self.previous_task);
-            self.previous_task = active.task;
-            return undone
-                .or(scroll::moved(active.task, action, tasks, tasks))
-                .map(UiCommand::SelectTask)
-                .into_iter()
-                .collect();
+            let previous = std::mem::replace(&mut self.previous_task, active.task);
+            let task = match action {
+                Action::UndoMove => Some(previous),
+                _ => scroll::moved(active.task, action, tasks, tasks),
+            };
+            return Vec::from_iter(task.map(UiCommand::SelectTask));
         }
 
         let count = lines(context, active, context.body).len();

@@ -25,6 +25,7 @@ pub fn bytes(action: &Action) -> Option<Vec<u8>> {
 fn key_bytes(key: &KeyEvent) -> Option<Vec<u8>> {
     Some(match key.code {
         KeyCode::Char(letter) if key.modifiers.ctrl => {
+            // Ctrl clears the upper bits of a letter's code.
             vec![u8::try_from(letter).ok()? & 0x1f]
         }
         KeyCode::Char(letter) => letter.to_string().into_bytes(),

@@ -38,6 +38,12 @@ struct Side {
     now: SimTime,
 }
 
+impl Side {
+    fn new(branch: &'static str, termination: &PodTermination, now: SimTime) -> Self {
+        Self { branch, termination: termination.clone(), now }
+    }
+}
+
 struct Shown {
     sides: Vec<Side>,
     /// The position of the selected termination among all, of which there are `count`.
@@ -52,14 +58,10 @@ impl TerminationScreen {
     }
 
     fn index(&self, terminations: &[PodTermination]) -> Option<usize> {
-        let is_pod = |termination: &PodTermination| {
+        terminations.iter().position(|termination| {
             self.pod.as_ref().is_none_or(|pod| *pod == termination.pod)
-        };
-        let is_selected = |termination: &PodTermination| {
-            is_pod(termination)
                 && self.started_at.is_none_or(|started_at| started_at == termination.started_at)
-        };
-        terminations.iter().position(is_selected)
+        })
     }
 
     fn shown(&self, context: &ScreenContext<'_>) -> Option<Shown> {
@@ -70,27 +72,22 @@ impl TerminationScreen {
 
         let (mine, theirs) = if active.is_fork { ("B", "A") } else { ("A", "B") };
         let now = context.now();
-        let side = |branch, termination: &PodTermination, now| Side {
-            branch,
-            termination: termination.clone(),
-            now,
-        };
         let mut sides = Vec::new();
         match (&active.other, self.beside) {
             (Some(other), None) => {
-                sides.push(side(mine, selected, now));
+                sides.push(Side::new(mine, selected, now));
                 let there = pod_terminations(other.cluster());
                 let second = counterpart(&there, &selected.pod);
-                sides.extend(second.map(|second| side(theirs, second, other.now())));
+                sides.extend(second.map(|second| Side::new(theirs, second, other.now())));
                 // A stands on the left, whichever branch is in front.
                 sides.stable_sort_by_key(|side| side.branch);
             }
             (_, Some(beside)) => {
-                sides.push(side("", selected, now));
+                sides.push(Side::new("", selected, now));
                 let second = terminations.get((index + 1 + beside) % terminations.len());
-                sides.extend(second.map(|second| side("", second, now)));
+                sides.extend(second.map(|second| Side::new("", second, now)));
             }
-            (None, None) => sides.push(side("", selected, now)),
+            (None, None) => sides.push(Side::new("", selected, now)),
         }
 
         Some(Shown { sides, index, count: terminations.len() })
@@ -118,24 +115,23 @@ fn offset(termination: &PodTermination, at: SimTime) -> String {
 
 /// An event in words.
 fn sentence(context: &ScreenContext<'_>, what: &TerminationEvent) -> (String, Meaning) {
-    let with = |id: &str, values: &[(&'static str, &str)]| {
-        let values: Vec<_> = values.iter().map(|(name, value)| (*name, (*value).into())).collect();
-        context.locale.with(id, &values)
-    };
     match what {
-        TerminationEvent::Deleted { by } => (with("ending-deleted", &[("who", by)]), Meaning::Key),
+        TerminationEvent::Deleted { by } => {
+            (context.sentence("ending-deleted", &[("who", by)]), Meaning::Key)
+        }
         TerminationEvent::EndedByKubelet(why) => {
-            (with("ending-ends", &[("why", why)]), Meaning::Key)
+            (context.sentence("ending-ends", &[("why", why)]), Meaning::Key)
         }
         TerminationEvent::Stopping { message, .. } => (message.to_string(), Meaning::Busy),
         TerminationEvent::EndpointRemoved { service, by } if by.is_empty() => {
-            (with("ending-slice", &[("service", service)]), Meaning::Accent)
+            (context.sentence("ending-slice", &[("service", service)]), Meaning::Accent)
         }
-        TerminationEvent::EndpointRemoved { service, by } => {
-            (with("ending-proxy", &[("service", service), ("node", by)]), Meaning::Accent)
-        }
+        TerminationEvent::EndpointRemoved { service, by } => (
+            context.sentence("ending-proxy", &[("service", service), ("node", by)]),
+            Meaning::Accent,
+        ),
         TerminationEvent::PreStopStarted(container) => {
-            (with("ending-hook", &[("container", container)]), Meaning::Busy)
+            (context.sentence("ending-hook", &[("container", container)]), Meaning::Busy)
         }
         TerminationEvent::PreStopEnded(container, how) => {
             let (id, meaning) = match *how {
@@ -143,7 +139,7 @@ fn sentence(context: &ScreenContext<'_>, what: &TerminationEvent) -> (String, Me
                 "preStop failed" => ("ending-hook-failed", Meaning::Bad),
                 _ => ("ending-hook-cut", Meaning::Warning),
             };
-            (with(id, &[("container", container)]), meaning)
+            (context.sentence(id, &[("container", container)]), meaning)
         }
         TerminationEvent::Signalled(_, signal) => {
             (signal_outcome::describe(context.locale, signal), Meaning::Text)
@@ -155,7 +151,10 @@ fn sentence(context: &ScreenContext<'_>, what: &TerminationEvent) -> (String, Me
             let pid = pid.to_string();
             let code = code.to_string();
             (
-                with("ending-process", &[("pid", &pid), ("code", &code), ("command", command)]),
+                context.sentence(
+                    "ending-process",
+                    &[("pid", &pid), ("code", &code), ("command", command)],
+                ),
                 Meaning::Muted,
             )
         }
@@ -168,7 +167,7 @@ fn sentence(context: &ScreenContext<'_>, what: &TerminationEvent) -> (String, Me
             };
             let code = code.to_string();
             (
-                with(
+                context.sentence(
                     "ending-exited",
                     &[("container", container), ("code", &code), ("reason", reason)],
                 ),
@@ -198,6 +197,7 @@ fn lines(
     width: usize,
 ) -> Vec<Line<'static>> {
     let mut lines = Vec::new();
+    // Of a series of like events, only the first is written out.
     for alike in termination.moments.chunk_by(|one, next| one.what.is_repeat_of(&next.what)) {
         let [event, .., last] = alike else {
             lines.extend(
@@ -210,11 +210,11 @@ fn lines(
         let values =
             [("count", (alike.len() - 1).into()), ("at", offset(termination, last.at).into())];
         let again = format!("{:>11}{}", "", context.locale.with("ending-again", &values));
-        lines.push(text::line(again, context.style(Meaning::Muted)));
+        lines.push(context.line(again, Meaning::Muted));
     }
 
     if termination.ended_at.is_none() {
-        lines.push(text::line(context.text("ending-goes-on"), context.style(Meaning::Busy)));
+        lines.push(context.line(context.text("ending-goes-on"), Meaning::Busy));
     }
     lines
 }
@@ -230,11 +230,11 @@ fn event_lines(
     let meaning = event_meaning(event, meaning);
     let when = format!("{:>8} {} ", offset(termination, event.at), context.theme.symbol(meaning));
     let parts = text::wrap(&text, width.saturating_sub(text::width(&when))).into_iter().enumerate();
-    let line = |(row, part)| {
+    let lines = parts.map(|(row, part)| {
         let head = if row == 0 { when.clone() } else { " ".repeat(text::width(&when)) };
-        text::spans(vec![(head, context.style(Meaning::Muted)), (part, context.style(meaning))])
-    };
-    parts.map(line).collect()
+        context.spans(vec![(head, Meaning::Muted), (part, meaning)])
+    });
+    lines.collect()
 }
 
 /// The length of the time axis for a termination.

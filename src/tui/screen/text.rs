@@ -39,7 +39,8 @@ pub struct TextScreen {
     shift: usize,
     follows: bool,
     wraps: bool,
-    found: String,
+    /// The text that is searched for.
+    search: String,
 }
 
 impl TextScreen {
@@ -47,7 +48,7 @@ impl TextScreen {
     #[must_use]
     pub fn new(source: Source) -> Self {
         let follows = matches!(source, Source::Logs { .. });
-        Self { source, top: 0, shift: 0, follows, wraps: follows, found: String::new() }
+        Self { source, top: 0, shift: 0, follows, wraps: follows, search: String::new() }
     }
 
     fn key(&self) -> &ObjectKey {
@@ -63,41 +64,31 @@ impl TextScreen {
 
     fn painted(&self, context: &ScreenContext<'_>) -> Vec<Vec<Piece>> {
         let Some(cluster) = context.cluster() else { return Vec::new() };
-        let gone = || {
-            vec![vec![(
-                context.locale.with("text-gone", &[("object", self.key().to_string().into())]),
-                context.style(Meaning::Warning),
-            )]]
-        };
-        match &self.source {
+        let painted = match &self.source {
             Source::Describe(key) => cluster
                 .object(key)
-                .map_or_else(gone, |object| paint_describe(&described(context, &object), context)),
-            Source::Yaml(key) => cluster.object(key).map_or_else(gone, |object| {
-                paint_yaml(&yaml::write(&manifest::value(&object)), context.theme)
-            }),
+                .map(|object| paint_describe(&described(context, &object), context)),
+            Source::Yaml(key) => cluster
+                .object(key)
+                .map(|object| paint_yaml(&yaml::write(&manifest::value(&object)), context.theme)),
             Source::Logs { pod, is_previous } => {
-                let style = |meaning| context.style(meaning);
-                match cluster.logs(pod, *is_previous) {
-                    Ok(log) if log.is_empty() => {
-                        vec![vec![(context.text("text-no-log"), style(Meaning::Muted))]]
-                    }
-                    Ok(log) => log
-                        .lines()
-                        .map(|line| vec![(text::untabbed(line).into_owned(), style(Meaning::Text))])
-                        .collect(),
-                    Err(why) => vec![vec![(why, style(Meaning::Warning))]],
-                }
+                Some(paint_log(cluster.logs(pod, *is_previous), context))
             }
-        }
+        };
+
+        painted.unwrap_or_else(|| {
+            let gone =
+                context.locale.with("text-gone", &[("object", self.key().to_string().into())]);
+            vec![vec![(gone, context.style(Meaning::Warning))]]
+        })
     }
 
     fn find(&mut self, rows: &[Vec<Piece>], from: usize) {
-        let wanted = self.found.to_lowercase();
-        let holds = |row: &Vec<Piece>| contains(row, &wanted);
+        let wanted = self.search.to_lowercase();
+
         // The search wraps around to the beginning.
-        let after = (from..rows.len()).find(|index| holds(&rows[*index]));
-        if let Some(index) = after.or_else(|| rows.iter().position(holds)) {
+        let mut order = (from..rows.len()).chain(0..rows.len());
+        if let Some(index) = order.find(|index| contains(&rows[*index], &wanted)) {
             self.top = index;
             self.follows = false;
         }
@@ -122,32 +113,43 @@ pub fn described(context: &ScreenContext<'_>, object: &Object) -> String {
 
 /// Highlights field names, and status words in their colours.
 fn paint_describe(text: &str, context: &ScreenContext<'_>) -> Vec<Vec<Piece>> {
-    let paint = |line: &str| {
-        // A colon within a value, as in an image or a URL, is not followed by a space.
-        let (name, rest) = match line.split_once(':') {
-            Some((name, rest)) if rest.is_empty() || rest.starts_with(' ') => (name, Some(rest)),
-            _ => ("", None),
-        };
+    text.lines().map(|line| paint_describe_line(line, context)).collect()
+}
 
-        let mut pieces = Vec::new();
-        if rest.is_some() {
-            pieces.push((
-                format!("{name}:"),
-                context.style(Meaning::Accent).remove_modifier(Modifier::BOLD),
-            ));
-        }
+fn paint_describe_line(line: &str, context: &ScreenContext<'_>) -> Vec<Piece> {
+    // A colon within a value, as in an image or a URL, is not followed by a space.
+    let field = line.split_once(':').filter(|(_, rest)| rest.is_empty() || rest.starts_with(' '));
+    let value = field.map_or(line, |(_, value)| value);
 
-        let value = rest.unwrap_or(line);
-        let first = value.split_whitespace().next().unwrap_or_default();
-        let meaning = match status::word_meaning(first) {
-            Meaning::Bad | Meaning::Warning => status::word_meaning(first),
-            other if rest.is_some() => other,
-            _ => Meaning::Text,
-        };
-        pieces.push((value.to_owned(), context.style(meaning)));
-        pieces
+    // A line that is no field is coloured only if its first word is alarming.
+    let meaning = match status::word_meaning(value.split_whitespace().next().unwrap_or("")) {
+        alarming @ (Meaning::Bad | Meaning::Warning) => alarming,
+        other if field.is_some() => other,
+        _ => Meaning::Text,
     };
-    text.lines().map(paint).collect()
+
+    let mut pieces = Vec::new();
+    if let Some((name, _)) = field {
+        pieces.push((
+            format!("{name}:"),
+            context.style(Meaning::Accent).remove_modifier(Modifier::BOLD),
+        ));
+    }
+    pieces.push((value.to_owned(), context.style(meaning)));
+    pieces
+}
+
+fn paint_log(log: Result<String, String>, context: &ScreenContext<'_>) -> Vec<Vec<Piece>> {
+    match log {
+        Ok(log) if log.is_empty() => {
+            vec![vec![(context.text("text-no-log"), context.style(Meaning::Muted))]]
+        }
+        Ok(log) => {
+            let style = context.style(Meaning::Text);
+            log.lines().map(|line| vec![(text::untabbed(line).into_owned(), style)]).collect()
+        }
+        Err(why) => vec![vec![(why, context.style(Meaning::Warning))]],
+    }
 }
 
 impl Screen for TextScreen {
@@ -183,7 +185,7 @@ impl Screen for TextScreen {
             Action::Wrap => self.wraps = !self.wraps,
             Action::Follow => self.follows = !self.follows,
             Action::FindNext => self.find(&rows, here + 1),
-            Action::Filter => return vec![UiCommand::Open(Box::new(Filter::new(&self.found)))],
+            Action::Filter => return vec![UiCommand::Open(Box::new(Filter::new(&self.search)))],
             Action::Why => return object_actions::commands(action, self.key(), context),
             _ => return Vec::new(),
         }
@@ -191,7 +193,7 @@ impl Screen for TextScreen {
     }
 
     fn receive_text(&mut self, word: &str) {
-        word.clone_into(&mut self.found);
+        word.clone_into(&mut self.search);
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
@@ -200,10 +202,8 @@ impl Screen for TextScreen {
         let rows = self.rows(context, usize::from(inside.width).saturating_sub(1));
         let height = usize::from(inside.height);
         let last = rows.len().saturating_sub(height);
-
-        let found = self.found.to_lowercase();
-
         let top = if self.follows { last } else { self.top.min(last) };
+        let wanted = self.search.to_lowercase();
 
         for (number, row) in (0..inside.height).zip(rows.iter().skip(top)) {
             let mut skip = if self.wraps { 0 } else { self.shift };
@@ -214,7 +214,7 @@ impl Screen for TextScreen {
                 line.push_span(Span::styled(shown, *style));
             }
             text::put(buffer, inside, number, &line);
-            if !found.is_empty() && contains(row, &found) {
+            if !wanted.is_empty() && contains(row, &wanted) {
                 let marked = Rect { y: inside.y + number, height: 1, ..inside };
                 buffer.set_style(marked, context.style(Meaning::Selected));
             }

@@ -51,24 +51,9 @@ impl Transcript {
             .chain(queued_lines(context, active, columns))
             .collect();
 
-        let mut words = active
-            .console
-            .last_run()
-            .unwrap_or_default()
-            .split(' ')
-            // What follows `--` belongs to the command in the container.
-            .take_while(|word| *word != "--");
-        let is_help = words.any(|word| matches!(word, "--help" | "-h" | "help" | "explain"));
-        let is_table = active.console.shown().last().is_some_and(|entry| match entry.output {
-            ConsoleOutput::Invocation(number) => active
-                .session
-                .cluster()
-                .outcome_of(number)
-                .is_some_and(|(code, output)| code == 0 && output.starts_with("NAME")),
-            _ => false,
-        });
+        let is_read_from_top = last_command_is_help(active) || last_output_is_table(active);
 
-        Self { lines, last, is_read_from_top: is_help || is_table }
+        Self { lines, last, is_read_from_top }
     }
 
     /// The number of lines from the last command on.
@@ -92,8 +77,22 @@ impl Transcript {
     }
 }
 
+fn last_command_is_help(active: &ActiveSession) -> bool {
+    let Some(line) = active.console.last_run() else { return false };
+    // What follows `--` belongs to the command in the container.
+    let mut words = line.split(' ').take_while(|word| *word != "--");
+    words.any(|word| matches!(word, "--help" | "-h" | "help" | "explain"))
+}
+
+fn last_output_is_table(active: &ActiveSession) -> bool {
+    let Some(entry) = active.console.shown().last() else { return false };
+    let ConsoleOutput::Invocation(number) = entry.output else { return false };
+    let outcome = active.session.cluster().outcome_of(number);
+    outcome.is_some_and(|(code, output)| code == 0 && output.starts_with("NAME"))
+}
+
 fn styled(context: &ScreenContext<'_>, rows: Vec<String>, meaning: Meaning) -> Vec<Line<'static>> {
-    rows.into_iter().map(|row| text::line(row, context.style(meaning))).collect()
+    rows.into_iter().map(|row| context.line(row, meaning)).collect()
 }
 
 fn queued_lines(
@@ -132,7 +131,7 @@ fn entry_lines(
             .session
             .cluster()
             .invocation(*number)
-            .map_or(("", None), |it| (it.output(), it.exit_code())),
+            .map_or(("", None), |invocation| (invocation.output(), invocation.exit_code())),
     };
 
     let has_terminal = code.is_none() && active.console.at_terminal(&active.session).is_some();
@@ -145,23 +144,20 @@ fn entry_lines(
     } else {
         output::fitted(printed, columns, context.locale)
     };
-    lines.extend(styled(
-        context,
-        rows,
-        if code.is_some_and(|code| code != 0) { Meaning::Warning } else { Meaning::Text },
-    ));
+    let has_failed = code.is_some_and(|code| code != 0);
+    lines.extend(styled(context, rows, if has_failed { Meaning::Warning } else { Meaning::Text }));
 
     if code.is_none() && !has_terminal {
         let status = match waits::grace_period(context, printed) {
             Some(seconds) => context.locale.with("prompt-grace", &[("seconds", seconds.into())]),
             None => context.text("prompt-running"),
         };
-        lines.push(text::line(status, context.style(Meaning::Busy)));
+        lines.push(context.line(status, Meaning::Busy));
     }
     lines
 }
 
-/// What the prompt has taken off the front of a line.
+/// The `kubectl ` that the prompt removed from the start of a line, if any.
 fn program(line: &str) -> &'static str {
     if podlab_session::is_ssh(line) { "" } else { PROMPT }
 }

@@ -63,24 +63,30 @@ impl Tree {
         }
 
         let mut items = Vec::new();
-        grow(root, 0, &all, &mut items);
+        add_subtree(root, 0, &all, &mut items);
         items
     }
 
     fn cursor(&self, items: &[Item<'_>]) -> usize {
-        let own = || items.iter().position(|item| item.object.key() == self.key).unwrap_or(0);
-        self.cursor.unwrap_or_else(own).min(items.len().saturating_sub(1))
+        let cursor =
+            self.cursor.or_else(|| items.iter().position(|item| item.object.key() == self.key));
+        cursor.unwrap_or(0).min(items.len().saturating_sub(1))
     }
 }
 
-fn grow<'a>(object: &'a Object, depth: usize, all: &[&'a Object], items: &mut Vec<Item<'a>>) {
+fn add_subtree<'a>(
+    object: &'a Object,
+    depth: usize,
+    all: &[&'a Object],
+    items: &mut Vec<Item<'a>>,
+) {
     items.push(Item { depth, object });
     if depth >= DEPTH_MAX {
         return;
     }
     let uid = object.uid();
     for child in all.iter().filter(|child| child.owners().iter().any(|owner| owner.uid == uid)) {
-        grow(child, depth + 1, all, items);
+        add_subtree(child, depth + 1, all, items);
     }
 }
 
@@ -122,12 +128,12 @@ impl Screen for Tree {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let items = self.items(context);
-        let here = self.cursor(&items);
-        if let Some(cursor) = scroll::moved(here, action, items.len(), 10) {
+        let selected = self.cursor(&items);
+        if let Some(cursor) = scroll::moved(selected, action, items.len(), 10) {
             self.cursor = Some(cursor);
             return vec![UiCommand::Handled];
         }
-        items.get(here).map_or_else(Vec::new, |item| {
+        items.get(selected).map_or_else(Vec::new, |item| {
             object_actions::commands(action, &item.object.key(), context)
         })
     }
@@ -144,8 +150,7 @@ impl Screen for Tree {
             let style =
                 context.style(if index == cursor { Meaning::Selected } else { Meaning::Text });
             let joint = if item.depth == 0 { "" } else { context.theme.pick("└─ ", "`- ") };
-            let node =
-                item.object.get::<Pod>().map(|pod| pod.node_name().to_owned()).unwrap_or_default();
+            let node = item.object.get::<Pod>().map_or("", |pod| pod.node_name());
             let line = Line::from(vec![
                 Span::raw(" ".repeat(item.depth.saturating_sub(1) * 3 + 1)),
                 Span::styled(joint, context.style(Meaning::Frame)),

@@ -22,14 +22,14 @@ pub enum UiCommand {
     /// Send the text typed so far to the screen behind.
     SendText(String),
     View(View),
-    /// Go on with the unfinished attempt at a scenario, or else begin one.
+    /// Resume the unfinished attempt at a scenario, or else begin one.
     Play(Arc<Scenario>),
     Begin(Arc<Scenario>),
-    /// Go on with the unfinished attempt at the scenario of this name.
+    /// Resume the unfinished attempt at the scenario of this name.
     Resume(String),
     /// Show this task of an exam.
     SelectTask(usize),
-    /// Order home by this path, or by track.
+    /// Order the home screen by this path, or by track.
     SelectPath(Option<&'static LearningPath>),
     Class(ClassCommand),
     Restart,

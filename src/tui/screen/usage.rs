@@ -41,44 +41,54 @@ struct Row {
     memory_capacity: u64,
 }
 
-fn nodes(context: &ScreenContext<'_>, session: &Session) -> Vec<Row> {
-    let row = |node: &Node| {
-        let capacity = node.status.as_ref().and_then(|status| status.capacity.as_ref());
-        let of = |name: &str| milli(capacity.and_then(|capacity| capacity.get(name)));
-        Row {
-            key: ObjectKey::new(Kind::Node, "", node.metadata.name()),
-            samples: session.usage().of_node(node.metadata.name(), session.now()),
-            cpu_capacity: of("cpu"),
-            memory_capacity: of("memory") / 1_000,
+impl Row {
+    fn cpu(&self) -> Vec<u64> {
+        self.samples.iter().map(|sample| sample.cpu).collect()
+    }
+
+    fn memory(&self) -> Vec<u64> {
+        self.samples.iter().map(|sample| sample.memory).collect()
+    }
+}
+
+fn node_row(node: &Node, session: &Session) -> Row {
+    let capacity = node.status.as_ref().and_then(|status| status.capacity.as_ref());
+    Row {
+        key: ObjectKey::new(Kind::Node, "", node.metadata.name()),
+        samples: session.usage().of_node(node.metadata.name(), session.now()),
+        cpu_capacity: milli(capacity.and_then(|capacity| capacity.get("cpu"))),
+        memory_capacity: milli(capacity.and_then(|capacity| capacity.get("memory"))) / 1_000,
+    }
+}
+
+/// The usage of a Pod: the sum of its containers at each instant.
+fn pod_samples(pod: &Pod, session: &Session) -> Vec<Sample> {
+    let namespace = pod.metadata.namespace();
+    let name = pod.metadata.name();
+    let mut sums: Vec<Sample> = Vec::new();
+    for container in pod.container_statuses() {
+        for sample in session.usage().of_container(namespace, name, &container.name, session.now())
+        {
+            match sums.iter_mut().find(|sum| sum.at == sample.at) {
+                Some(sum) => {
+                    sum.cpu += sample.cpu;
+                    sum.memory += sample.memory;
+                }
+                None => sums.push(sample),
+            }
         }
-    };
-    context.objects(Kind::Node).iter().filter_map(Node::of).map(|node| row(node)).collect()
+    }
+    sums
 }
 
 /// Pods, sorted by memory usage.
-fn pods(context: &ScreenContext<'_>, session: &Session) -> Vec<Row> {
+fn pod_rows(context: &ScreenContext<'_>, session: &Session) -> Vec<Row> {
     let mut rows: Vec<Row> = Vec::new();
     for pod in context.objects(Kind::Pod).iter().filter_map(Pod::of) {
-        let namespace = pod.metadata.namespace();
-        let name = pod.metadata.name();
-        let mut samples: Vec<Sample> = Vec::new();
-        // The usage of a Pod is the sum of its containers at each instant.
-        for container in pod.container_statuses() {
-            for sample in
-                session.usage().of_container(namespace, name, &container.name, session.now())
-            {
-                match samples.iter_mut().find(|sum| sum.at == sample.at) {
-                    Some(sum) => {
-                        sum.cpu += sample.cpu;
-                        sum.memory += sample.memory;
-                    }
-                    None => samples.push(sample),
-                }
-            }
-        }
+        let samples = pod_samples(pod, session);
         if !samples.is_empty() {
             rows.push(Row {
-                key: ObjectKey::new(Kind::Pod, namespace, name),
+                key: ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name()),
                 samples,
                 cpu_capacity: 0,
                 memory_capacity: 0,
@@ -94,9 +104,17 @@ fn pods(context: &ScreenContext<'_>, session: &Session) -> Vec<Row> {
 
 fn rows(context: &ScreenContext<'_>) -> Vec<Row> {
     let Some(session) = context.session() else { return Vec::new() };
-    let mut rows = nodes(context, session);
-    rows.extend(pods(context, session));
+    let nodes = context.objects(Kind::Node).iter().filter_map(Node::of);
+    let mut rows: Vec<Row> = nodes.map(|node| node_row(node, session)).collect();
+    rows.extend(pod_rows(context, session));
     rows
+}
+
+/// The latest values as bars, scaled to `capacity` or to the largest value if that is more.
+fn history(context: &ScreenContext<'_>, values: &[u64], capacity: u64, columns: usize) -> String {
+    let max = capacity.max(values.iter().copied().max().unwrap_or(0));
+    let latest = &values[values.len().saturating_sub(columns)..];
+    text::fit(&sparkline::bars(context.theme, latest, max).concat(), columns, "")
 }
 
 fn line(context: &ScreenContext<'_>, row: &Row, is_selected: bool, width: usize) -> Line<'static> {
@@ -108,41 +126,28 @@ fn line(context: &ScreenContext<'_>, row: &Row, is_selected: bool, width: usize)
     };
 
     let available = (width.saturating_sub(3 + NAME + 2 * (NUMBER + 2)) / 2).max(4);
-    let drawn = |value: fn(&Sample) -> u64, most: u64| {
-        let values: Vec<u64> = row.samples.iter().map(value).collect();
-        let most = most.max(values.iter().copied().max().unwrap_or(0));
-        let symbols =
-            sparkline::bars(context.theme, &values[values.len().saturating_sub(available)..], most);
-        text::fit(&symbols.concat(), available, "")
-    };
+    let cpu = history(context, &row.cpu(), row.cpu_capacity, available);
+    let memory = history(context, &row.memory(), row.memory_capacity, available);
 
     let last = row.samples.last().copied().unwrap_or_default();
-    let style = context.style(if is_selected { Meaning::Selected } else { Meaning::Text });
+    let meaning = if is_selected { Meaning::Selected } else { Meaning::Text };
     let symbol = context.theme.pointer(is_selected);
-    text::spans(vec![
-        (
-            format!("{symbol} {} ", text::fit(&text::squeeze(&name, NAME, ellipsis), NAME, "")),
-            style,
-        ),
-        (format!("{:>NUMBER$} ", format!("{}m", last.cpu)), context.style(Meaning::Text)),
-        (drawn(|sample| sample.cpu, row.cpu_capacity), context.style(Meaning::Accent)),
-        (
-            format!(" {:>NUMBER$} ", format!("{}Mi", last.memory >> 20)),
-            context.style(Meaning::Text),
-        ),
-        (drawn(|sample| sample.memory, row.memory_capacity), context.style(Meaning::Good)),
+    let name = text::fit(&text::squeeze(&name, NAME, ellipsis), NAME, "");
+    context.spans(vec![
+        (format!("{symbol} {name} "), meaning),
+        (format!("{:>NUMBER$} ", format!("{}m", last.cpu)), Meaning::Text),
+        (cpu, Meaning::Accent),
+        (format!(" {:>NUMBER$} ", format!("{}Mi", last.memory >> 20)), Meaning::Text),
+        (memory, Meaning::Good),
     ])
 }
 
 /// Plots of CPU and memory of the selected row.
 fn plots(context: &ScreenContext<'_>, row: &Row, area: Rect, buffer: &mut Buffer) {
-    let cpu: Vec<u64> = row.samples.iter().map(|sample| sample.cpu).collect();
-    let memory: Vec<u64> = row.samples.iter().map(|sample| sample.memory).collect();
     let half = Rect { width: area.width / 2, ..area };
-    let of = |id: &str| format!("{} {}", row.key.name, context.text(id));
     let plot = Plot {
-        caption: of("inside-cpu"),
-        values: &cpu,
+        caption: format!("{} {}", row.key.name, context.text("inside-cpu")),
+        values: &row.cpu(),
         most: row.cpu_capacity,
         shown: |milli| format!("{milli}m"),
         meaning: Meaning::Accent,
@@ -150,8 +155,8 @@ fn plots(context: &ScreenContext<'_>, row: &Row, area: Rect, buffer: &mut Buffer
     plot.draw(context, Rect { width: half.width.saturating_sub(1), ..half }, buffer);
 
     let plot = Plot {
-        caption: of("inside-memory"),
-        values: &memory,
+        caption: format!("{} {}", row.key.name, context.text("inside-memory")),
+        values: &row.memory(),
         most: row.memory_capacity,
         shown: |bytes| format!("{}Mi", bytes >> 20),
         meaning: Meaning::Good,

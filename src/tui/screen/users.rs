@@ -1,4 +1,4 @@
-//! Users: whom the learner can become, what each may do, and which authoriser decides.
+//! The users that the learner can act as, their permissions, and the authorizer that decides.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
@@ -73,22 +73,22 @@ fn subjects(cluster: &Cluster) -> SortedMap<String, String> {
     let local = cluster.all::<RoleBinding>();
     let bindings = global
         .iter()
-        .map(|it| (&it.subjects, "default"))
-        .chain(local.iter().map(|it| (&it.subjects, it.metadata.namespace())));
+        .map(|binding| (&binding.subjects, "default"))
+        .chain(local.iter().map(|binding| (&binding.subjects, binding.metadata.namespace())));
 
     let mut found = SortedMap::new();
     for (subjects, namespace) in bindings {
         let users = subjects
             .iter()
             .flatten()
-            .filter(|it| it.kind == "User" && !it.name.starts_with("system:"));
+            .filter(|subject| subject.kind == "User" && !subject.name.starts_with("system:"));
         found.extend(users.map(|user| (user.name.clone(), namespace.to_owned())));
     }
 
     for account in cluster
         .all::<ServiceAccount>()
         .iter()
-        .filter(|it| !it.metadata.namespace().starts_with("kube-"))
+        .filter(|account| !account.metadata.namespace().starts_with("kube-"))
     {
         let namespace = account.metadata.namespace();
         let name = account.metadata.name();
@@ -137,16 +137,13 @@ impl Identity {
             Some(_) => "users-no-credentials",
         });
         let symbol = context.theme.pointer(is_selected);
-        text::spans(vec![
+        context.spans(vec![
             (
                 format!("{symbol} {}", text::fit(&self.name, 44, "~")),
-                context.style(if is_selected { Meaning::Selected } else { Meaning::Text }),
+                if is_selected { Meaning::Selected } else { Meaning::Text },
             ),
-            (format!(" {}", text::fit(&method, 20, "~")), context.style(Meaning::Muted)),
-            (
-                if is_current { context.text("users-you") } else { String::new() },
-                context.style(Meaning::Accent),
-            ),
+            (format!(" {}", text::fit(&method, 20, "~")), Meaning::Muted),
+            (if is_current { context.text("users-you") } else { String::new() }, Meaning::Accent),
         ])
     }
 
@@ -156,13 +153,6 @@ impl Identity {
         cluster: &Cluster,
         columns: usize,
     ) -> Vec<Line<'static>> {
-        let line = |text: String, meaning| {
-            text::line(
-                text::cut(&format!(" {text}"), columns, context.theme.ellipsis()),
-                context.style(meaning),
-            )
-        };
-
         let credentials = self
             .login
             .as_ref()
@@ -170,10 +160,8 @@ impl Identity {
         let user = match cluster.identify(&credentials) {
             Ok(user) => user,
             Err(message) => {
-                return vec![line(
-                    format!("{} {message}", context.text("users-rejected")),
-                    Meaning::Bad,
-                )];
+                let text = format!("{} {message}", context.text("users-rejected"));
+                return vec![detail_line(context, &text, Meaning::Bad, columns)];
             }
         };
 
@@ -189,42 +177,50 @@ impl Identity {
             ("namespace", self.namespace.as_str().into()),
             ("modes", modes.join(context.theme.pick(" → ", " > ")).into()),
         ];
+        let who = format!("{} [{}]", user.name, user.groups.join(" "));
         let mut lines = vec![
-            line(format!("{} [{}]", user.name, user.groups.join(" ")), Meaning::Accent),
-            line(context.locale.with("users-chain", &chain), Meaning::Muted),
+            detail_line(context, &who, Meaning::Accent, columns),
+            detail_line(
+                context,
+                &context.locale.with("users-chain", &chain),
+                Meaning::Muted,
+                columns,
+            ),
         ];
 
         for (verb, kind) in QUESTIONS {
-            let (meaning, why) = verdict(
-                context,
-                &user,
-                &cluster.opinions(&user, Permission { verb, kind, namespace: &self.namespace }),
-            );
-            lines.push(line(
-                format!(
-                    "{} {:<22}{why}",
-                    context.theme.symbol(meaning),
-                    format!("{verb} {}", kind.plural())
-                ),
-                meaning,
-            ));
+            let permission = Permission { verb, kind, namespace: &self.namespace };
+            let (meaning, reason) = verdict(context, &user, &cluster.opinions(&user, permission));
+            let request = format!("{verb} {}", kind.plural());
+            let text = format!("{} {request:<22}{reason}", context.theme.symbol(meaning));
+            lines.push(detail_line(context, &text, meaning, columns));
         }
         lines
     }
 }
 
-fn verdict(context: &ScreenContext<'_>, user: &User, opinions: &[Opinion]) -> (Meaning, String) {
-    let because = |opinion: &Opinion| match opinion.reason.trim_start_matches("RBAC: allowed by ") {
-        "" => opinion.mode.as_str().to_owned(),
-        reason => {
-            format!(
-                "{}: {}",
-                opinion.mode.as_str(),
-                reason.split("\" to ").next().unwrap_or(reason).replace('"', "")
-            )
-        }
-    };
+fn detail_line(
+    context: &ScreenContext<'_>,
+    text: &str,
+    meaning: Meaning,
+    columns: usize,
+) -> Line<'static> {
+    context.line(text::cut(&format!(" {text}"), columns, context.theme.ellipsis()), meaning)
+}
 
+/// The authorizer and its reason. An RBAC reason is cut before its subject, which is the user.
+fn short_reason(opinion: &Opinion) -> String {
+    let mode = opinion.mode.as_str();
+    let reason = opinion.reason.trim_start_matches("RBAC: allowed by ");
+    if reason.is_empty() {
+        return mode.to_owned();
+    }
+
+    let grant = reason.split_once("\" to ").map_or(reason, |(grant, _)| grant);
+    format!("{mode}: {}", grant.replace('"', ""))
+}
+
+fn verdict(context: &ScreenContext<'_>, user: &User, opinions: &[Opinion]) -> (Meaning, String) {
     match opinions.last() {
         // The group `system:masters` is allowed before any authorizer is asked.
         _ if user.is_in(User::MASTERS) => (Meaning::Good, context.text("users-superuser")),
@@ -234,8 +230,8 @@ fn verdict(context: &ScreenContext<'_>, user: &User, opinions: &[Opinion]) -> (M
         _ if opinions.iter().any(|opinion| opinion.decision.is_none()) => {
             (Meaning::Warning, context.text("users-not-asked"))
         }
-        Some(last) if last.decision == Some(Decision::Allow) => (Meaning::Good, because(last)),
-        Some(last) if last.decision == Some(Decision::Deny) => (Meaning::Bad, because(last)),
+        Some(last) if last.decision == Some(Decision::Allow) => (Meaning::Good, short_reason(last)),
+        Some(last) if last.decision == Some(Decision::Deny) => (Meaning::Bad, short_reason(last)),
         _ => (Meaning::Bad, context.text("users-not-allowed")),
     }
 }
@@ -283,8 +279,11 @@ impl Screen for UsersScreen {
             .enumerate()
             .skip(scroll::first(cursor, identities.len(), height))
             .take(height);
-        let mut lines: Vec<_> =
-            shown.map(|(index, it)| it.row(context, index == cursor, it.name == current)).collect();
+        let mut lines: Vec<_> = shown
+            .map(|(index, identity)| {
+                identity.row(context, index == cursor, identity.name == current)
+            })
+            .collect();
 
         lines.push(Line::default());
         lines.extend(identities[cursor].details(context, cluster, usize::from(inside.width)));

@@ -46,7 +46,7 @@ impl WhyScreen {
         page.section(
             "why-if",
             Meaning::Good,
-            sentences(&why.counterfactuals, |one| explanation::counterfactual(locale, one)),
+            sentences(&why.counterfactuals, |change| explanation::counterfactual(locale, change)),
         );
         let preemption = why
             .room
@@ -77,9 +77,11 @@ impl WhyScreen {
     fn head(&self, why: &Why, context: &ScreenContext<'_>, columns: usize) -> Vec<Line<'static>> {
         let object = context.cluster().and_then(|cluster| cluster.object(&self.key));
         let pod = object.as_ref().and_then(Object::get::<Pod>);
-        let default_meaning = if why.state.is_empty() { Meaning::Text } else { Meaning::Warning };
-        let meaning = pod.map_or(default_meaning, |pod| status::pod_status(pod).1);
-        let status = pod.map(|pod| status::pod_status(pod).0).unwrap_or_default();
+        let (status, meaning) = match pod {
+            Some(pod) => status::pod_status(pod),
+            None if why.state.is_empty() => (String::new(), Meaning::Text),
+            None => (String::new(), Meaning::Warning),
+        };
 
         let mut lines = vec![Line::from(vec![
             Span::styled(
@@ -91,8 +93,9 @@ impl WhyScreen {
 
         // A summary that only repeats the status in the first line is left out.
         let says_nothing = why.state == status || pod.is_some_and(|pod| why.state == pod.phase());
-        let state = if says_nothing { Vec::new() } else { text::wrap(&why.state, columns) };
-        lines.extend(state.into_iter().map(|line| text::line(line, context.style(meaning))));
+        if !says_nothing {
+            lines.extend(text::paragraph(&why.state, columns, context.style(meaning)));
+        }
         lines
     }
 
@@ -106,8 +109,7 @@ impl WhyScreen {
             .order
             .iter()
             .position(|(pod, _)| **pod == *self.key.name && self.key.kind == Kind::Pod);
-        let shown = |place: &usize| *place < ORDER_MAX || Some(*place) == own;
-        let places = (0..why.order.len()).filter(shown);
+        let places = (0..why.order.len()).filter(|&place| place < ORDER_MAX || Some(place) == own);
         let entries = places.map(|place| {
             let (pod, criterion) = &why.order[place];
             let mark = if Some(place) == own { context.theme.pick(" ◂", " <") } else { "" };
@@ -146,7 +148,7 @@ struct Page<'a> {
 impl Page<'_> {
     fn head(&mut self, title: &str) {
         self.lines.push(Line::default());
-        self.lines.push(text::line(self.context.text(title), self.context.style(Meaning::Accent)));
+        self.lines.push(self.context.heading(title));
     }
 
     /// Adds a list under a title, unless it is empty.
@@ -163,7 +165,7 @@ impl Page<'_> {
                 let is_numbered = part.starts_with(|first: char| first.is_ascii_digit());
                 let bullet = if is_numbered { "" } else { self.context.theme.pick("• ", "* ") };
                 let head = if row == 0 { bullet } else { "  " };
-                text::line(format!("{head}{part}"), self.context.style(meaning))
+                self.context.line(format!("{head}{part}"), meaning)
             }));
         }
     }
@@ -173,8 +175,7 @@ impl Page<'_> {
         let columns = self.columns;
         self.head("why-chain");
         if chain.is_empty() {
-            self.lines
-                .push(text::line(context.text("why-no-chain"), context.style(Meaning::Muted)));
+            self.lines.push(context.line(context.text("why-no-chain"), Meaning::Muted));
         }
 
         let mut entries: Vec<_> = chain
@@ -202,10 +203,7 @@ impl Page<'_> {
         }
 
         if let Some(root) = chain.last() {
-            self.lines.push(text::line(
-                context.text(origin(context, root)),
-                context.style(Meaning::Muted),
-            ));
+            self.lines.push(context.line(context.text(origin(context, root)), Meaning::Muted));
         }
     }
 }
@@ -220,14 +218,12 @@ fn timestamped(
     let when = format!("{joint} {:>10}  ", context.clock(at));
     let indent = text::width(&when);
     let parts = text::wrap(sentence, columns.saturating_sub(indent)).into_iter().enumerate();
-    let line = |(row, part)| {
-        let head = if row == 0 { when.clone() } else { " ".repeat(indent) };
-        text::spans(vec![
-            (head, context.style(Meaning::Muted)),
-            (part, context.style(Meaning::Text)),
-        ])
-    };
-    parts.map(line).collect()
+    parts
+        .map(|(row, part)| {
+            let head = if row == 0 { when.clone() } else { " ".repeat(indent) };
+            context.spans(vec![(head, Meaning::Muted), (part, Meaning::Text)])
+        })
+        .collect()
 }
 
 /// The text id for the origin of a causal chain.
@@ -269,11 +265,9 @@ impl Screen for WhyScreen {
             Action::Rewind
                 if context.session().is_some_and(|session| !session.is_in_the_past()) =>
             {
-                let chain = context
-                    .cluster()
-                    .map(|cluster| why(cluster, &self.key).chain)
-                    .unwrap_or_default();
-                chain.last().map_or_else(Vec::new, |link| {
+                let first_cause =
+                    context.cluster().and_then(|cluster| why(cluster, &self.key).chain.pop());
+                first_cause.map_or_else(Vec::new, |link| {
                     vec![UiCommand::Time(TimeCommand::LookAt(link.at))]
                 })
             }

@@ -11,8 +11,8 @@ use super::autosave::Autosave;
 use super::lesson_list::LessonList;
 use super::loading::Loading;
 
-/// An app that is cut off has not saved up to 0.4 s. They are replayed too, so that if they are
-/// what ended it, the store sees that.
+/// A killed app loses up to 0.4 s of simulated time. That time is replayed too, so that the store
+/// notices if something in it killed the app.
 const UNSAVED_TIME: SimDuration = SimDuration::from_millis(500);
 
 /// Where a session comes from.
@@ -21,8 +21,8 @@ pub enum Opening {
     New,
     /// The learner's latest attempt at its lesson.
     Continued,
-    /// Somebody's attempt, shown at this instant or at its end. It is not stored and is no
-    /// progress.
+    /// Somebody's attempt, shown at this instant or at its end. It is not stored and does not count
+    /// as progress.
     Viewed(Option<SimDuration>),
 }
 
@@ -42,7 +42,7 @@ struct StoredAttempt {
 }
 
 impl Attempts {
-    /// Uses this store from now on, and tells the list of the attempts in it.
+    /// Uses this store from now on, and adds its attempts to the lesson list.
     pub(crate) fn keep_in(&mut self, store: Box<dyn AttemptStore>, lesson_list: &mut LessonList) {
         for lesson in store.lessons().into_iter().rev() {
             // A damaged attempt gets its message when the lesson is opened.
@@ -62,11 +62,11 @@ impl Attempts {
         // An author who has edited a file wants to see the change. An update of podlab must not
         // cost a learner anything.
         let is_built_in = catalog::FILES.iter().any(|(_, text)| **text == *scenario.text);
-        let fits = |attempt: &Attempt| {
-            attempt.header.seed == seed && (is_built_in || attempt.scenario.text == scenario.text)
-        };
-
-        let stored = self.unfinished(scenario.name())?.filter(|stored| fits(&stored.attempt));
+        let stored =
+            self.unfinished(scenario.name())?.filter(|StoredAttempt { attempt, .. }| {
+                attempt.header.seed == seed
+                    && (is_built_in || attempt.scenario.text == scenario.text)
+            });
         stored.map(|stored| self.replay(scenario.name(), stored)).transpose()
     }
 
@@ -157,7 +157,7 @@ impl Attempts {
             Summary { at: session.elapsed(), step: lesson.shown(), finished: lesson.is_finished() };
         lesson_list.set_attempt(session.scenario().name(), Some(summary));
 
-        // A new `Autosave` writes the whole attempt anew, without its outdated lines.
+        // A new `Autosave` rewrites the whole attempt, without its outdated lines.
         let error = Autosave::default().save(session, &mut **store, 0);
         store.end();
         error

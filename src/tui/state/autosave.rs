@@ -5,8 +5,7 @@ use podlab_session::attempt::{AttemptStore, Header, Recorder};
 
 /// Inputs are written at once, the passing of time this often.
 const CLOCK_INTERVAL_MICROS: u64 = 400_000;
-/// The attempt is written anew when its outdated clock lines are longer than this and than all the
-/// rest.
+/// The attempt is rewritten when its outdated clock lines are longer than this and than the rest.
 const OUTDATED_BYTES_MIN: usize = 16 * 1024;
 
 #[derive(Default)]
@@ -39,7 +38,7 @@ impl Autosave {
         self.text += &change.inputs;
         self.unsaved_micros = 0;
 
-        // After a failed write the store may hold a part of a line, so appending is no option.
+        // After a failed write the store may end in a partial line, so appending is not safe.
         let is_wasteful = self.outdated_bytes > self.text.len().max(OUTDATED_BYTES_MIN);
         let written = if change.is_from_start || self.has_failed || is_wasteful {
             self.outdated_bytes = 0;

@@ -152,8 +152,9 @@ impl Console {
     /// The last line that was run and not undone by a rewind.
     #[must_use]
     pub fn last_run(&self) -> Option<&str> {
-        let done = |entry: &&ConsoleEntry| !matches!(entry.output, ConsoleOutput::Undone(_));
-        self.entries.iter().rev().find(done).map(|entry| entry.line.as_str())
+        let entry =
+            self.entries.iter().rfind(|entry| !matches!(entry.output, ConsoleOutput::Undone(_)))?;
+        Some(&entry.line)
     }
 
     /// Whether a shell in a container has the terminal.
@@ -175,9 +176,7 @@ impl Console {
         let is_running = match session.cluster().invocation(invocation) {
             Some(running) => running.exit_code().is_none(),
             // It is about to start, unless it was typed in the other branch of a fork.
-            None => session
-                .learner_inputs()
-                .any(|entry| matches!(entry.input, Input::AtTerminal { invocation: own, .. } if own == invocation)),
+            None => session.learner_inputs().any(|entry| starts(&entry.input, invocation)),
         };
         is_running.then_some(invocation)
     }
@@ -210,6 +209,10 @@ impl Console {
             }
         }
     }
+}
+
+fn starts(input: &Input, invocation: u64) -> bool {
+    matches!(input, Input::AtTerminal { invocation: started, .. } if *started == invocation)
 }
 
 fn is_endless(line: &str) -> bool {

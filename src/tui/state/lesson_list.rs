@@ -13,7 +13,7 @@ pub struct LessonList {
     /// In the order of tracks and numbers.
     pub scenarios: Vec<Arc<Scenario>>,
     pub progress: Progress,
-    /// What home orders the lessons by; `None` is by track.
+    /// The order of the lessons on the home screen; `None` is by track.
     pub path: Option<&'static LearningPath>,
     /// The latest kept attempt of each lesson, the most recent last.
     attempts: Vec<(String, Summary)>,
@@ -115,12 +115,14 @@ impl LessonList {
         (!summary.finished).then_some(name)
     }
 
-    /// The name of the first exam or night that is not over.
+    /// The name of the first exam or on-call night that is not finished.
     pub fn next_draw(&self, name_of: impl Fn(u64) -> String) -> String {
-        let is_open = |name: &String| {
-            !self.progress.scenarios.contains_key(name) || self.unfinished(name).is_some()
-        };
-        (1..).map(name_of).find(is_open).expect("the numbers do not end")
+        (1..)
+            .map(name_of)
+            .find(|name| {
+                !self.progress.scenarios.contains_key(name) || self.unfinished(name).is_some()
+            })
+            .expect("the range is unbounded")
     }
 
     /// The language that the learner chose last.
@@ -181,12 +183,12 @@ impl LessonList {
 
     /// Records which scenario was opened last; returns whether that has changed.
     pub fn open_at(&mut self, name: &str) -> bool {
-        let is_ours = self.scenarios.iter().any(|scenario| scenario.name() == name);
-        let is_news = is_ours && self.progress.last.as_deref() != Some(name);
-        if is_news {
+        let is_listed = self.scenarios.iter().any(|scenario| scenario.name() == name);
+        let has_changed = is_listed && self.progress.last.as_deref() != Some(name);
+        if has_changed {
             self.progress.last = Some(name.to_owned());
         }
-        is_news
+        has_changed
     }
 
     /// Records the progress of a lesson; returns whether that has changed.
@@ -210,7 +212,7 @@ impl LessonList {
         self.store.as_ref().map_or(Ok(()), |store| store.save(&self.progress))
     }
 
-    /// Takes over what another podlab has saved meanwhile, and saves.
+    /// Merges what another podlab process has saved in the meantime, and saves.
     pub(crate) fn merge_and_save(&mut self) {
         let Some(store) = &self.store else { return };
         let saved = store.load().and_then(|stored| {

@@ -61,9 +61,9 @@ impl ObjectCache {
     #[must_use]
     pub fn objects(&self, kind: Kind, cluster: &Cluster) -> &[Object] {
         self.lists.get(&kind).map_or(&[], |list| {
-            list.get_or_init(|| (cluster.visible_revision(kind), cluster.visible_objects(kind)))
-                .1
-                .as_slice()
+            let (_, objects) = list
+                .get_or_init(|| (cluster.visible_revision(kind), cluster.visible_objects(kind)));
+            objects.as_slice()
         })
     }
 

@@ -9,7 +9,6 @@ const SEPARATOR: &str = "\u{200b}";
 /// CommonMark does not close `**` between punctuation and a letter, where Chinese has no space:
 /// `**注意。**然後`. This puts separators around such marks, which [`without_separators`] removes again.
 pub(crate) fn with_separators(text: &str) -> String {
-    let is_wide = |letter: char| letter.width() == Some(2);
     let mut parts = text.split("**");
     let mut out = parts.next().unwrap_or_default().to_owned();
     for part in parts {
@@ -18,6 +17,11 @@ pub(crate) fn with_separators(text: &str) -> String {
         out.extend([separator, "**", separator, part]);
     }
     out
+}
+
+/// Whether a character takes two columns, as Chinese characters do.
+pub(super) fn is_wide(letter: char) -> bool {
+    letter.width() == Some(2)
 }
 
 pub(crate) fn without_separators(event: Event<'_>) -> Event<'_> {

@@ -11,8 +11,8 @@ const CLOSING: &str = "，。、；：？！」』）》】〉”’…,.!?;:)]}
 /// Characters that must not end a line.
 const OPENING: &str = "「『（《【〈“‘([{";
 
-/// Breaks styled text into lines of at most `columns`: between words, between Chinese characters,
-/// never before a closing sign or behind an opening one.
+/// Breaks styled text into lines of at most `columns`: between words and between Chinese
+/// characters, but never before closing or after opening punctuation.
 #[must_use]
 pub fn wrap(pieces: &[Piece], columns: usize) -> Vec<Vec<Piece>> {
     let columns = columns.max(2);
@@ -97,8 +97,11 @@ fn atoms(pieces: &[Piece]) -> Vec<Vec<Piece>> {
     atoms
 }
 
+fn is_blank(text: &str) -> bool {
+    text.trim().is_empty()
+}
+
 fn holds_together(before: &str, next: &str) -> bool {
-    let is_blank = |text: &str| text.trim().is_empty();
     if is_blank(before) || is_blank(next) {
         return is_blank(before) && is_blank(next);
     }

@@ -3,11 +3,11 @@
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 use ratatui::style::{Modifier, Style};
 use ratatui::text::{Line, Span};
-use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
+use unicode_width::UnicodeWidthStr;
 
 use podlab_model::yaml;
 
-use super::chinese_emphasis::{with_separators, without_separators};
+use super::chinese_emphasis::{is_wide, with_separators, without_separators};
 use super::line_wrap::{Piece, wrap};
 use super::markdown_table::MarkdownTable;
 use crate::theme::{Meaning, Theme};
@@ -101,11 +101,10 @@ impl Writer {
 
     /// Removes the space of a line break in the source between two Chinese characters.
     fn join_chinese(&mut self, next: &str) {
-        let is_wide = |letter: Option<char>| letter.and_then(UnicodeWidthChar::width) == Some(2);
         if let [.., (before, _), (gap, _)] = self.pieces.as_slice()
             && gap == " "
-            && is_wide(before.chars().next_back())
-            && is_wide(next.chars().next())
+            && before.ends_with(is_wide)
+            && next.starts_with(is_wide)
         {
             self.pieces.pop();
         }
@@ -279,23 +278,25 @@ impl Writer {
     }
 }
 
-/// YAML with syntax highlighting, line by line.
-#[must_use]
-pub fn paint_yaml(text: &str, theme: Theme) -> Vec<Vec<Piece>> {
-    let plain = theme.style(Meaning::Text);
-    let style = |class: yaml::Class| match class {
+fn yaml_style(class: yaml::Class, theme: Theme) -> Style {
+    match class {
         yaml::Class::Key => theme.style(Meaning::Accent).remove_modifier(Modifier::BOLD),
         yaml::Class::Number | yaml::Class::Keyword => theme.style(Meaning::Warning),
         yaml::Class::String => theme.style(Meaning::Good),
         yaml::Class::Anchor => theme.style(Meaning::Key),
         yaml::Class::Comment | yaml::Class::Punctuation => theme.style(Meaning::Muted),
-    };
+    }
+}
 
+/// YAML with syntax highlighting, line by line.
+#[must_use]
+pub fn paint_yaml(text: &str, theme: Theme) -> Vec<Vec<Piece>> {
+    let plain = theme.style(Meaning::Text);
     let mut pieces: Vec<Piece> = Vec::new();
     let mut at = 0;
     for piece in yaml::highlight(text) {
         pieces.push((text[at..piece.bytes.start].to_owned(), plain));
-        pieces.push((text[piece.bytes.clone()].to_owned(), style(piece.class)));
+        pieces.push((text[piece.bytes.clone()].to_owned(), yaml_style(piece.class, theme)));
         at = piece.bytes.end;
     }
     pieces.push((text[at..].to_owned(), plain));

@@ -48,7 +48,9 @@ impl MarkdownTable {
     fn paragraphs(&self, columns: usize, theme: Theme) -> Vec<Line<'static>> {
         let mut lines = Vec::new();
         for row in self.rows.iter().skip(1) {
-            lines.extend((!lines.is_empty()).then(Line::default));
+            if !lines.is_empty() {
+                lines.push(Line::default());
+            }
             for (caption, cell) in self.rows[0].iter().zip(row) {
                 let caption: String = caption.iter().map(|(text, _)| text.as_str()).collect();
                 let head = (!caption.is_empty())
@@ -67,16 +69,15 @@ impl MarkdownTable {
     /// `None` if the columns do not fit without breaking a word.
     fn widths(&self, columns: usize) -> Option<Vec<usize>> {
         let count = self.rows.iter().map(Vec::len).max().unwrap_or(0);
-        let cell =
-            |row: &Vec<Vec<Piece>>, column: usize| row.get(column).map_or(0, |cell| width(cell));
-        let natural = |column| self.rows.iter().map(|row| cell(row, column)).max().unwrap_or(0);
-        let mut widths: Vec<usize> = (0..count).map(natural).collect();
-
+        let mut widths = vec![0; count];
+        let mut least = vec![WIDTH_MIN; count];
+        for row in &self.rows {
+            for (column, cell) in row.iter().enumerate() {
+                widths[column] = widths[column].max(width(cell));
+                least[column] = least[column].max(longest_word(cell));
+            }
+        }
         let available = columns.saturating_sub(count.saturating_sub(1) * GAP);
-        let cells = |column: usize| self.rows.iter().filter_map(move |row| row.get(column));
-        let least: Vec<usize> = (0..count)
-            .map(|column| cells(column).map(|cell| longest_word(cell)).fold(WIDTH_MIN, usize::max))
-            .collect();
 
         // The widest column gives up one cell at a time.
         while widths.iter().sum::<usize>() > available {

@@ -30,10 +30,14 @@ pub fn bar(theme: Theme, used: u64, hard: u64, columns: usize) -> String {
 /// From 80 % on a warning, from 100 % on bad.
 #[must_use]
 pub fn meaning(used: u64, hard: u64) -> Meaning {
-    match hard {
-        _ if used >= hard && used > 0 => Meaning::Bad,
-        _ if used.saturating_mul(10) >= hard.saturating_mul(8) && used > 0 => Meaning::Warning,
-        _ => Meaning::Good,
+    if used == 0 {
+        Meaning::Good
+    } else if used >= hard {
+        Meaning::Bad
+    } else if used.saturating_mul(10) >= hard.saturating_mul(8) {
+        Meaning::Warning
+    } else {
+        Meaning::Good
     }
 }
 

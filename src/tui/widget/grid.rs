@@ -80,33 +80,32 @@ impl Grid<'_> {
 
     /// The visible columns with their widths.
     fn columns(&self, available: usize) -> Vec<(usize, usize)> {
-        let natural = |column: usize| {
-            let cells = self
-                .rows
-                .iter()
-                .filter_map(|row| row.get(column))
-                .map(|(content, _)| text::width(content));
-            cells.max().unwrap_or(0).max(text::width(&self.captions[column]))
-        };
-
         let shown = (0..self.captions.len())
             .filter(|column| *column <= self.keep || *column > self.keep + self.shift);
         let mut columns: Vec<(usize, usize)> =
-            shown.map(|column| (column, natural(column))).collect();
-        let total = |columns: &[(usize, usize)]| {
-            columns.iter().map(|(_, width)| width + GAP).sum::<usize>().saturating_sub(GAP)
-        };
+            shown.map(|column| (column, self.natural_width(column))).collect();
 
         // Shortens long columns first, then the main column, and then drops whole columns.
-        let over = total(&columns).saturating_sub(available);
+        let over = total_width(&columns).saturating_sub(available);
         shrink(&mut columns, over, WIDTH_MIN, |column| column != self.keep);
-        let over = total(&columns).saturating_sub(available);
+        let over = total_width(&columns).saturating_sub(available);
         shrink(&mut columns, over, KEEP_MIN, |column| column == self.keep);
-        while total(&columns) > available && columns.len() > 2 {
+        while total_width(&columns) > available && columns.len() > 2 {
             columns.pop();
         }
         columns
     }
+
+    fn natural_width(&self, column: usize) -> usize {
+        let cells = self.rows.iter().filter_map(|row| row.get(column));
+        let widest = cells.map(|(content, _)| text::width(content)).max();
+        widest.unwrap_or(0).max(text::width(&self.captions[column]))
+    }
+}
+
+/// The width of the columns with the gaps between them.
+fn total_width(columns: &[(usize, usize)]) -> usize {
+    columns.iter().map(|(_, width)| width + GAP).sum::<usize>().saturating_sub(GAP)
 }
 
 /// Makes the widest columns narrower by `over` in total, each down to `least`.

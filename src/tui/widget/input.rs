@@ -135,7 +135,8 @@ impl Input {
     /// Whether the beginning of the line is scrolled away.
     #[must_use]
     pub fn is_scrolled(&self, columns: usize) -> bool {
-        self.start(columns).0 > 0
+        let (first_visible, _) = self.start(columns);
+        first_visible > 0
     }
 
     /// The visible part of the line, and the column of the cursor in it.

@@ -57,10 +57,9 @@ impl<'t> Table<'t> {
             return None;
         }
 
-        let begins_cell = |at: &usize| {
-            !header[*at..].starts_with(' ') && (*at == 0 || header[..*at].ends_with(GAP))
-        };
-        let starts: Vec<usize> = (0..header.len()).filter(begins_cell).collect();
+        let starts: Vec<usize> = (0..header.len())
+            .filter(|at| !header[*at..].starts_with(' ') && follows_gap(header, *at))
+            .collect();
         if starts.len() < 2 {
             return None;
         }
@@ -73,6 +72,11 @@ impl<'t> Table<'t> {
         self.rows.iter().map(|row| text::width(row[column])).max().unwrap_or(0)
     }
 
+    /// Whether the column has nothing but `<none>`. The first column never counts as empty.
+    fn is_empty(&self, column: usize) -> bool {
+        column > 0 && self.rows[1..].iter().all(|row| row[column] == "<none>")
+    }
+
     /// The width of these columns, each with the gap behind it.
     fn offset(&self, part: &[usize]) -> usize {
         part.iter().map(|column| self.width(*column) + GAP.len()).sum()
@@ -83,11 +87,8 @@ impl<'t> Table<'t> {
         let mut shown = Vec::from_iter(0..header.len());
         let mut hidden = Vec::new();
 
-        let is_empty = |column: &usize| {
-            *column > 0 && self.rows[1..].iter().all(|row| row[*column] == "<none>")
-        };
         while self.offset(&shown) > columns + GAP.len()
-            && let Some(place) = shown.iter().rposition(is_empty)
+            && let Some(place) = shown.iter().rposition(|column| self.is_empty(*column))
         {
             hidden.insert(0, header[shown.remove(place)]);
         }
@@ -128,28 +129,24 @@ impl<'t> Table<'t> {
         let widths: Vec<usize> =
             others.iter().map(|column| self.width(*column) + GAP.len()).collect();
 
-        let lines = |row: &Vec<&str>| {
-            let head: String = others
-                .iter()
-                .zip(&widths)
-                .map(|(column, width)| text::fit(row[*column], *width, ""))
-                .collect();
+        let mut lines = Vec::new();
+        for row in &self.rows {
+            let cells = others.iter().zip(&widths);
+            let head: String =
+                cells.map(|(column, width)| text::fit(row[*column], *width, "")).collect();
             let room = columns.saturating_sub(text::width(&head));
-            if text::width(row[*last]) > room && room >= SENTENCE_MIN {
+            lines.extend(if text::width(row[*last]) > room && room >= SENTENCE_MIN {
                 text::hanging(&head, row[*last], columns)
             } else {
                 wrapped(&(head + row[*last]), columns)
-            }
-        };
-        self.rows.iter().flat_map(lines).collect()
+            });
+        }
+        lines
     }
 }
 
 /// The cells of a line whose columns begin at `starts`; `None` if it is no row of that table.
 fn cells<'t>(line: &'t str, starts: &[usize]) -> Option<Vec<&'t str>> {
-    let is_edge = |at: &usize| {
-        *at == 0 || *at >= line.len() || line.get(..*at).is_some_and(|head| head.ends_with(GAP))
-    };
     let spaced: Vec<&str> =
         line.split(GAP).map(str::trim).filter(|cell| !cell.is_empty()).collect();
     // The rows that a watch adds are not aligned with the header.
@@ -157,11 +154,23 @@ fn cells<'t>(line: &'t str, starts: &[usize]) -> Option<Vec<&'t str>> {
         return Some(spaced);
     }
 
+    let is_aligned = starts.iter().all(|at| *at >= line.len() || follows_gap(line, *at));
+    if spaced.len() < 2 || !is_aligned {
+        return None;
+    }
+
+    // Some cells are empty or hold a gap, so the line is cut where the header's columns begin.
     let ends = starts[1..].iter().copied().chain([line.len()]);
-    let cell =
-        |(start, end): (&usize, usize)| line[line.len().min(*start)..line.len().min(end)].trim();
-    (spaced.len() > 1 && starts.iter().all(is_edge))
-        .then(|| starts.iter().zip(ends).map(cell).collect())
+    let cells = starts
+        .iter()
+        .zip(ends)
+        .map(|(start, end)| &line[line.len().min(*start)..line.len().min(end)]);
+    Some(cells.map(str::trim).collect())
+}
+
+/// Whether a cell can begin at this byte.
+fn follows_gap(line: &str, at: usize) -> bool {
+    at == 0 || line.get(..at).is_some_and(|head| head.ends_with(GAP))
 }
 
 #[cfg(test)]

@@ -48,9 +48,10 @@ impl Plot<'_> {
             text::put_at(buffer, area, (SIDE, row + 1), &line, context.style(self.meaning));
         }
 
-        let side =
-            |value: u64| format!("{:>width$} ", (self.shown)(value), width = usize::from(SIDE) - 1);
-        text::put_at(buffer, area, (0, 1), &side(most), context.style(Meaning::Muted));
-        text::put_at(buffer, area, (0, rows), &side(0), context.style(Meaning::Muted));
+        let width = usize::from(SIDE) - 1;
+        for (row, value) in [(1, most), (rows, 0)] {
+            let label = format!("{:>width$} ", (self.shown)(value));
+            text::put_at(buffer, area, (0, row), &label, context.style(Meaning::Muted));
+        }
     }
 }

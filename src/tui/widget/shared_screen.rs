@@ -2,7 +2,7 @@
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
-use ratatui::style::{Modifier, Style};
+use ratatui::style::{Color, Modifier, Style};
 
 use podlab_classroom::protocol::{SharedScreen, StyledText};
 
@@ -12,47 +12,54 @@ use super::text;
 pub(crate) const AREA: Rect = Rect::new(0, 0, 80, 23);
 
 pub(crate) fn capture(area: Rect, buffer: &Buffer) -> SharedScreen {
-    let row = |y: u16| {
-        let mut pieces = Vec::<StyledText>::new();
-        let mut x = area.x;
-        while x < area.right() {
-            let cell = &buffer[(x, y)];
-            let piece = StyledText(
-                cell.symbol().to_owned(),
-                cell.fg.to_string(),
-                cell.bg.to_string(),
-                cell.modifier.bits(),
-            );
-            // Cells of the same style are joined, since every seat downloads every frame.
-            match pieces.last_mut() {
-                Some(last) if (&last.1, &last.2, last.3) == (&piece.1, &piece.2, piece.3) => {
-                    last.0 += &piece.0
-                }
-                _ => pieces.push(piece),
+    (area.y..area.bottom()).map(|y| capture_row(area, y, buffer)).collect()
+}
+
+fn capture_row(area: Rect, y: u16, buffer: &Buffer) -> Vec<StyledText> {
+    let mut pieces = Vec::new();
+    let mut x = area.x;
+    while x < area.right() {
+        let cell = &buffer[(x, y)];
+        let foreground = cell.fg.to_string();
+        let background = cell.bg.to_string();
+        let modifier = cell.modifier.bits();
+
+        // Cells of the same style are joined, since every seat downloads every frame.
+        match pieces.last_mut() {
+            Some(StyledText(text, fg, bg, bits))
+                if *fg == foreground && *bg == background && *bits == modifier =>
+            {
+                *text += cell.symbol();
             }
-            // A wide character covers the next cell too.
-            x += text::width(cell.symbol()).max(1) as u16;
+            _ => {
+                pieces.push(StyledText(cell.symbol().to_owned(), foreground, background, modifier))
+            }
         }
-        pieces
-    };
-    (area.y..area.bottom()).map(row).collect()
+
+        // A wide character covers the next cell too.
+        x += text::width(cell.symbol()).max(1) as u16;
+    }
+    pieces
 }
 
 pub(crate) fn draw(screen: &SharedScreen, area: Rect, buffer: &mut Buffer) {
-    let span = |StyledText(text, foreground, background, modifier): &StyledText| {
-        let style = Style::new()
-            .fg(foreground.parse().unwrap_or_default())
-            .bg(background.parse().unwrap_or_default());
-        (text.clone(), style.add_modifier(Modifier::from_bits_truncate(*modifier)))
-    };
     let lines: Vec<_> =
-        screen.iter().map(|row| text::spans(row.iter().map(span).collect())).collect();
+        screen.iter().map(|row| text::spans(row.iter().map(styled).collect())).collect();
     text::put_lines(buffer, area, &lines);
 }
 
+/// The colours come from the network. One that cannot be read is the terminal's default.
+fn styled(StyledText(text, foreground, background, modifier): &StyledText) -> (String, Style) {
+    let style = Style::new()
+        .fg(foreground.parse().unwrap_or(Color::Reset))
+        .bg(background.parse().unwrap_or(Color::Reset));
+    (text.clone(), style.add_modifier(Modifier::from_bits_truncate(*modifier)))
+}
+
 pub(crate) fn plain_text(screen: &SharedScreen) -> String {
-    let row = |row: &Vec<StyledText>| {
-        row.iter().map(|piece| piece.0.replace(char::is_control, " ")).collect::<String>()
-    };
-    screen.iter().map(row).collect::<Vec<_>>().join("\n")
+    screen.iter().map(|row| plain_row(row)).collect::<Vec<_>>().join("\n")
+}
+
+fn plain_row(row: &[StyledText]) -> String {
+    row.iter().map(|StyledText(text, ..)| text.replace(char::is_control, " ")).collect()
 }

@@ -20,15 +20,15 @@ pub fn bar_rows(theme: Theme, values: &[u64], most: u64, rows: u64) -> Vec<Strin
 /// One row of several, counted from the bottom.
 fn row(theme: Theme, values: &[u64], most: u64, rows: u64, number: u64) -> Vec<&'static str> {
     let bars = if theme.glyphs == Glyphs::Ascii { ASCII } else { BARS };
-    let symbol = |value: &u64| {
+    let symbols = values.iter().map(|value| {
         // Rounded up, so that only zero is blank.
         let height = if most == 0 { 0 } else { (value.min(&most) * 8 * rows).div_ceil(most) };
         match height.saturating_sub(8 * number).min(8) as usize {
             0 => " ",
             eighths => bars[eighths - 1],
         }
-    };
-    values.iter().map(symbol).collect()
+    });
+    symbols.collect()
 }
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
+use ratatui::style::Style;
 
 use podlab_engine::{SimDuration, SimTime};
 use podlab_explain::{PodTermination, TerminationEvent};
@@ -30,19 +31,13 @@ impl Lane {
         (u128::from(at.since(self.started_at).as_micros()).min(whole) * width / whole) as u16
     }
 
-    fn bar(
-        &self,
-        buffer: &mut Buffer,
-        (from, to): (SimTime, SimTime),
-        symbol: &str,
-        style: ratatui::style::Style,
-    ) {
+    fn bar(&self, buffer: &mut Buffer, (from, to): (SimTime, SimTime), symbol: &str, style: Style) {
         for column in self.column(from)..=self.column(to) {
             text::put_at(buffer, self.area, (column, 0), symbol, style);
         }
     }
 
-    fn mark(&self, buffer: &mut Buffer, at: SimTime, symbol: &str, style: ratatui::style::Style) {
+    fn mark(&self, buffer: &mut Buffer, at: SimTime, symbol: &str, style: Style) {
         text::put_at(buffer, self.area, (self.column(at), 0), symbol, style);
     }
 }
@@ -101,6 +96,7 @@ fn draw_axis(context: &ScreenContext<'_>, lane: &Lane, buffer: &mut Buffer) {
         } else {
             format!("{}s", at / 1_000)
         };
+        // Each label ends at its instant.
         let column = lane.column(lane.started_at + SimDuration::from_millis(at)) + 1;
         text::put_at(
             buffer,
@@ -130,27 +126,15 @@ fn draw_endpoints(
         .iter()
         .any(|event| matches!(event.what, TerminationEvent::EndpointRemoved { .. }));
 
+    let full = context.theme.pick("█", "#");
+    let style = context.style(Meaning::Warning);
+    let start = termination.started_at;
     match (removals.first(), removals.last()) {
         (Some(first), Some(last)) => {
-            lane.bar(
-                buffer,
-                (termination.started_at, *last),
-                context.theme.pick("▒", ":"),
-                context.style(Meaning::Warning),
-            );
-            lane.bar(
-                buffer,
-                (termination.started_at, *first),
-                context.theme.pick("█", "#"),
-                context.style(Meaning::Warning),
-            );
+            lane.bar(buffer, (start, *last), context.theme.pick("▒", ":"), style);
+            lane.bar(buffer, (start, *first), full, style);
         }
-        _ if is_behind_service => lane.bar(
-            buffer,
-            (termination.started_at, until),
-            context.theme.pick("█", "#"),
-            context.style(Meaning::Warning),
-        ),
+        _ if is_behind_service => lane.bar(buffer, (start, until), full, style),
         _ => text::put_at(buffer, lane.area, (0, 0), "-", context.style(Meaning::Muted)),
     }
 }

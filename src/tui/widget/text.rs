@@ -110,6 +110,8 @@ pub fn pod_name(name: &str, columns: usize, ellipsis: &str) -> String {
     }
 }
 
+/// Writes a line into a row of an area. What does not fit is cut off.
+
 pub fn put(buffer: &mut Buffer, area: Rect, row: u16, line: &Line<'_>) {
     let area = area.intersection(buffer.area);
     if row < area.height && area.width > 0 {
@@ -187,6 +189,11 @@ pub fn wrap(text: &str, columns: usize) -> Vec<String> {
         .lines()
         .flat_map(|line| crate::typeset::line_wrap::wrap(&[(line.to_owned(), plain)], columns));
     lines.map(|line| line.into_iter().map(|(text, _)| text).collect()).collect()
+}
+
+/// Wraps plain text into lines of one style.
+pub(crate) fn paragraph(text: &str, columns: usize, style: Style) -> Vec<Line<'static>> {
+    wrap(text, columns).into_iter().map(|row| line(row, style)).collect()
 }
 
 /// Wraps a text behind `head`; further lines are indented to its width.

@@ -73,49 +73,34 @@ fn state(context: &ScreenContext<'_>, session: &Session) -> (&'static str, &'sta
     }
 }
 
-fn draw_track(context: &ScreenContext<'_>, session: &Session, track: Rect, buffer: &mut Buffer) {
+/// The column of an instant on a time line that runs from the arrival to the present.
+fn column_of(at: SimTime, session: &Session, width: u16) -> u16 {
     let from = session.arrived_at();
-    let to = session.present();
-    let column = |at: SimTime| {
-        let whole = to.since(from).as_micros().max(1);
-        let part = at.since(from).as_micros().min(whole);
-        (u128::from(part) * u128::from(track.width - 1) / u128::from(whole)) as u16
-    };
+    let whole = session.present().since(from).as_micros().max(1);
+    let part = at.since(from).as_micros().min(whole);
+    (u128::from(part) * u128::from(width - 1) / u128::from(whole)) as u16
+}
 
-    let here = column(session.now());
+fn draw_track(context: &ScreenContext<'_>, session: &Session, track: Rect, buffer: &mut Buffer) {
+    let theme = context.theme;
+    let now = column_of(session.now(), session, track.width);
     for x in 0..track.width {
-        let (symbol, meaning) = if x <= here {
-            (context.theme.pick("━", "="), Meaning::Accent)
+        let (symbol, meaning) = if x <= now {
+            (theme.pick("━", "="), Meaning::Accent)
         } else {
-            (context.theme.pick("─", "-"), Meaning::Frame)
+            (theme.pick("─", "-"), Meaning::Frame)
         };
-        text::put_at(buffer, track, (x, 0), symbol, context.style(meaning));
+        text::put_at(buffer, track, (x, 0), symbol, theme.style(meaning));
     }
 
-    for at in session.learner_actions().filter(|at| *at >= from) {
-        text::put_at(
-            buffer,
-            track,
-            (column(at), 0),
-            context.theme.pick("╋", "+"),
-            context.style(Meaning::Key),
-        );
+    // Later marks cover earlier ones in the same column.
+    for at in session.learner_actions().filter(|at| *at >= session.arrived_at()) {
+        let x = column_of(at, session, track.width);
+        text::put_at(buffer, track, (x, 0), theme.pick("╋", "+"), theme.style(Meaning::Key));
     }
     for (at, _) in session.bookmarks() {
-        text::put_at(
-            buffer,
-            track,
-            (column(*at), 0),
-            context.theme.pick("◆", "o"),
-            context.style(Meaning::Key),
-        );
+        let x = column_of(*at, session, track.width);
+        text::put_at(buffer, track, (x, 0), theme.pick("◆", "o"), theme.style(Meaning::Key));
     }
-
-    text::put_at(
-        buffer,
-        track,
-        (here, 0),
-        context.theme.pick("●", "O"),
-        context.style(Meaning::Accent),
-    );
+    text::put_at(buffer, track, (now, 0), theme.pick("●", "O"), theme.style(Meaning::Accent));
 }

@@ -12,6 +12,9 @@ use crate::screen_context::ScreenContext;
 use crate::state::access;
 use crate::theme::Meaning;
 
+/// The most columns for the name of a tab.
+const TAB_NAME_MAX: usize = 24;
+
 /// Draws the path of the open screens into the first line and the tabs into the second.
 pub fn draw(
     context: &ScreenContext<'_>,
@@ -62,18 +65,22 @@ pub fn draw(
     }
 }
 
+/// The columns of a path, with a separator of three columns before each part.
+fn path_width(path: &[String]) -> usize {
+    path.iter().map(|part| text::width(part) + 3).sum()
+}
+
 /// Shortens the path: its last part is kept longest.
 fn shortened(path: &[String], columns: usize, ellipsis: &str) -> Vec<String> {
     let mut path = path.to_vec();
-    let width = |path: &[String]| path.iter().map(|part| text::width(part) + 3).sum::<usize>();
     for number in (0..path.len().saturating_sub(1)).rev() {
-        if width(&path) > columns {
+        if path_width(&path) > columns {
             ellipsis.clone_into(&mut path[number]);
         }
     }
     path.dedup_by(|later, earlier| later == ellipsis && earlier == ellipsis);
 
-    let before = width(&path[..path.len().saturating_sub(1)]);
+    let before = path_width(&path[..path.len().saturating_sub(1)]);
     if let Some(last) = path.last_mut() {
         *last = text::cut(last, columns.saturating_sub(before + 3), ellipsis);
     }
@@ -85,10 +92,13 @@ fn health(context: &ScreenContext<'_>) -> Option<(String, Meaning)> {
     let cluster = context.cluster()?;
     let states = cluster.components();
     // In a hall some server is always down, and its view counts them.
-    let is_server =
-        |node: &str| cluster.hall().is_some_and(|hall| hall.find_server(node).is_some());
-    let down =
-        states.iter().filter(|component| !component.is_up && !is_server(&component.node)).count();
+    let down = states
+        .iter()
+        .filter(|component| !component.is_up)
+        .filter(|component| {
+            cluster.hall().is_none_or(|hall| hall.find_server(&component.node).is_none())
+        })
+        .count();
     let has_leader = cluster
         .control_plane_nodes()
         .iter()
@@ -136,35 +146,55 @@ fn tab_of(view: Option<View>) -> Option<View> {
     })
 }
 
-/// The tabs with their captions, shortened so that all of them fit.
-fn captions(context: &ScreenContext<'_>, view: Option<View>, width: u16) -> Vec<(View, String)> {
-    let name = |tab: View| match (tab, view) {
+fn tab_name(context: &ScreenContext<'_>, tab: View, view: Option<View>) -> String {
+    match (tab, view) {
         (View::Table(_), Some(View::Table(kind))) | (View::Table(kind), _) => {
             kind.plural().to_owned()
         }
         (View::Topology, _) if context.hall().is_some() => context.text("view-hall"),
         _ => context.text(tab.caption()),
-    };
+    }
+}
 
-    let is_shown = |(number, tab): &(usize, View)| {
-        // The open view always has its tab, even if the lesson does not offer it.
-        tab_of(view) == Some(*tab) || tabs::is_offered(context, *tab, *number)
-    };
-    let shown: Vec<(usize, View)> = (1..).zip(View::TABS).filter(is_shown).collect();
+/// A tab that is shown.
+struct Tab {
+    /// The key that opens it.
+    number: usize,
+    view: View,
+    name: String,
+}
 
-    let cut = |(most, tail): (usize, &str)| {
-        let tabs = shown.iter().copied();
-        let caption =
-            |(number, tab)| (tab, format!(" {number} {}{tail}", text::cut(&name(tab), most, "")));
-        tabs.map(caption).collect::<Vec<_>>()
-    };
-    let fits = |tabs: &Vec<(View, String)>| {
-        tabs.iter().map(|(_, caption)| text::width(caption)).sum::<usize>() <= usize::from(width)
-    };
+/// The captions of the tabs, each name cut to `columns` and followed by `padding`.
+fn cut_captions(shown: &[Tab], columns: usize, padding: &str) -> Vec<(View, String)> {
+    shown
+        .iter()
+        .map(|tab| {
+            (tab.view, format!(" {} {}{padding}", tab.number, text::cut(&tab.name, columns, "")))
+        })
+        .collect()
+}
 
-    // Drops the spaces first, then shortens the longest names.
-    let tries = [(24, " ")].into_iter().chain((1..=24).rev().map(|most| (most, "")));
-    tries.map(cut).find(fits).unwrap_or_else(|| cut((0, "")))
+/// The tabs with their captions, shortened so that all of them fit.
+fn captions(context: &ScreenContext<'_>, view: Option<View>, width: u16) -> Vec<(View, String)> {
+    // The open view always has its tab, even if the lesson does not offer it.
+    let shown: Vec<Tab> = (1..)
+        .zip(View::TABS)
+        .filter(|&(number, tab)| {
+            tab_of(view) == Some(tab) || tabs::is_offered(context, tab, number)
+        })
+        .map(|(number, tab)| Tab { number, view: tab, name: tab_name(context, tab, view) })
+        .collect();
+
+    // Drop the padding first, then shorten the longest names.
+    let unpadded = (1..=TAB_NAME_MAX).rev().map(|columns| (columns, ""));
+    for (columns, padding) in [(TAB_NAME_MAX, " ")].into_iter().chain(unpadded) {
+        let captions = cut_captions(&shown, columns, padding);
+        let used: usize = captions.iter().map(|(_, caption)| text::width(caption)).sum();
+        if used <= usize::from(width) {
+            return captions;
+        }
+    }
+    cut_captions(&shown, 0, "")
 }
 
 /// The tab at a column of the second line.

@@ -50,52 +50,50 @@ pub fn absent_component(locale: &Locale, absent: &AbsentComponent) -> String {
 #[must_use]
 pub fn rollout_status(context: &ScreenContext<'_>, rollout: &RolloutStatus) -> Vec<String> {
     let locale = context.locale;
-    let one = |id: &str, values: &[(&'static str, FluentValue<'_>)]| vec![locale.with(id, values)];
 
-    match rollout {
-        RolloutStatus::NotObserved => one("standing-not-observed", &[]),
-        RolloutStatus::Complete => one("standing-complete", &[]),
-        RolloutStatus::Paused => one("standing-paused", &[]),
-        RolloutStatus::Progressing => one("standing-moving", &[]),
+    let sentence = match rollout {
+        RolloutStatus::NotObserved => locale.text("standing-not-observed"),
+        RolloutStatus::Complete => locale.text("standing-complete"),
+        RolloutStatus::Paused => locale.text("standing-paused"),
+        RolloutStatus::Progressing => locale.text("standing-moving"),
         RolloutStatus::CreateFailed(text) => {
-            one("standing-refused", &[("text", text.as_str().into())])
+            context.sentence("standing-refused", &[("text", text)])
         }
-        RolloutStatus::Failed(text) => one("standing-given-up", &[("text", text.as_str().into())]),
+        RolloutStatus::Failed(text) => context.sentence("standing-given-up", &[("text", text)]),
         RolloutStatus::WaitsForOldPods(pods) => {
-            one("standing-old-pods", &[("pods", join_names(locale, pods).into())])
+            context.sentence("standing-old-pods", &[("pods", &join_names(locale, pods))])
         }
         RolloutStatus::WaitsForDeletion(pods) => {
-            one("standing-deletion", &[("pods", join_names(locale, pods).into())])
+            context.sentence("standing-deletion", &[("pods", &join_names(locale, pods))])
         }
         RolloutStatus::KeptByPartition(number) => {
-            one("standing-partition", &[("number", (*number).into())])
+            locale.with("standing-partition", &[("number", (*number).into())])
         }
         RolloutStatus::SleepsUntil(at) => {
-            one("standing-sleeps", &[("at", context.clock(*at).into())])
+            context.sentence("standing-sleeps", &[("at", &context.clock(*at))])
         }
-        RolloutStatus::BacksOff(failures, at) => one(
+        RolloutStatus::BacksOff(failures, at) => locale.with(
             "standing-back-off",
             &[("failures", (*failures).into()), ("at", context.clock(*at).into())],
         ),
-        RolloutStatus::WaitsForPod(blocking) => {
-            let values = [
-                ("pod", blocking.pod.as_str().into()),
-                ("reason", blocking.reason.as_str().into()),
-            ];
-            one("standing-pod", &values)
-        }
-        RolloutStatus::WaitsForNewPods(waiting) => new_pods(locale, waiting),
-    }
+        RolloutStatus::WaitsForPod(blocking) => context
+            .sentence("standing-pod", &[("pod", &blocking.pod), ("reason", &blocking.reason)]),
+        RolloutStatus::WaitsForNewPods(waiting) => return new_pods(locale, waiting),
+    };
+    vec![sentence]
 }
 
 fn new_pods(locale: &Locale, waiting: &RollingUpdateStatus) -> Vec<String> {
+    let (updated, wanted) = waiting.updated;
+    let (total, max_total) = waiting.total;
+    let (available, min_available) = waiting.available;
     let values = [
-        ("updated", waiting.updated.0.into()),
-        ("wanted", waiting.updated.1.into()),
-        ("total", waiting.total.0.into()),
-        ("most", waiting.total.1.into()),
-        ("available", waiting.available.0.into()),
-        ("least", waiting.available.1.into()),
+        ("updated", updated.into()),
+        ("wanted", wanted.into()),
+        ("total", total.into()),
+        ("most", max_total.into()),
+        ("available", available.into()),
+        ("least", min_available.into()),
     ];
 
     let mut sentences = vec![locale.with("standing-new-pods", &values)];
@@ -128,20 +126,21 @@ pub fn deletion_order_reason(locale: &Locale, criterion: DeletionCriterion) -> S
     })
 }
 
+/// The victims of a preemption, each with its priority.
+fn victim_list(locale: &Locale, victims: &[(String, i32)]) -> String {
+    let names: Vec<String> =
+        victims.iter().map(|(pod, priority)| format!("{pod} ({priority})")).collect();
+    join_names(locale, &names)
+}
+
 /// Which Pods were preempted, and why other nodes were not chosen.
 #[must_use]
 pub fn preemption(locale: &Locale, preemptor: &str, info: &PreemptionInfo) -> Vec<String> {
-    let victims = |victims: &[(String, i32)]| {
-        let sentences: Vec<String> =
-            victims.iter().map(|(pod, priority)| format!("{pod} ({priority})")).collect();
-        join_names(locale, &sentences)
-    };
-
     let values = [
         ("preemptor", preemptor.into()),
         ("priority", info.priority.into()),
         ("node", (*info.node).into()),
-        ("victims", victims(&info.victims).into()),
+        ("victims", victim_list(locale, &info.victims).into()),
     ];
     let mut sentences = vec![locale.with("room-made", &values)];
 
@@ -156,7 +155,7 @@ pub fn preemption(locale: &Locale, preemptor: &str, info: &PreemptionInfo) -> Ve
         });
         let values = [
             ("node", (*rival.node).into()),
-            ("victims", victims(&rival.victims).into()),
+            ("victims", victim_list(locale, &rival.victims).into()),
             ("measure", measure.into()),
         ];
         locale.with("room-rival", &values)
@@ -166,58 +165,56 @@ pub fn preemption(locale: &Locale, preemptor: &str, info: &PreemptionInfo) -> Ve
 
 /// A change that would let a Pod be scheduled.
 #[must_use]
-pub fn counterfactual(locale: &Locale, one: &Counterfactual) -> String {
-    let with = |id: &str, nodes: String, values: &[(&'static str, String)]| {
-        let mut all = vec![("nodes", FluentValue::from(nodes))];
-        all.extend(values.iter().map(|(name, value)| (*name, FluentValue::from(value.clone()))));
-        locale.with(id, &all)
-    };
-
-    match one {
+pub fn counterfactual(locale: &Locale, change: &Counterfactual) -> String {
+    let (id, nodes, details) = match change {
         Counterfactual::WithoutGates { gates } => {
-            with("if-no-gates", String::new(), &[("gates", join_names(locale, gates))])
+            ("if-no-gates", String::new(), vec![("gates", join_names(locale, gates))])
         }
         Counterfactual::RequestAtMost { node, amounts } => {
             let amounts: Vec<_> =
                 amounts.iter().map(|(name, amount)| format!("{name} ≤ {amount}")).collect();
-            with("if-smaller", node.to_string(), &[("amounts", join_names(locale, &amounts))])
+            ("if-smaller", node.to_string(), vec![("amounts", join_names(locale, &amounts))])
         }
-        Counterfactual::Tolerating { taints, nodes } => with(
+        Counterfactual::Tolerating { taints, nodes } => (
             "if-tolerating",
             join_names(locale, nodes),
-            &[("taints", join_names(locale, taints))],
+            vec![("taints", join_names(locale, taints))],
         ),
-        Counterfactual::Uncordoned { node } => with("if-uncordoned", node.to_string(), &[]),
+        Counterfactual::Uncordoned { node } => ("if-uncordoned", node.to_string(), Vec::new()),
         Counterfactual::Labelled { node, labels } => {
-            with("if-labelled", node.to_string(), &[("labels", join_names(locale, labels))])
+            ("if-labelled", node.to_string(), vec![("labels", join_names(locale, labels))])
         }
         Counterfactual::WithoutSelector { nodes } => {
-            with("if-no-selector", join_names(locale, nodes), &[])
+            ("if-no-selector", join_names(locale, nodes), Vec::new())
         }
-        Counterfactual::MaxSkewAtLeast { key, skew, nodes } => with(
+        Counterfactual::MaxSkewAtLeast { key, skew, nodes } => (
             "if-skewed",
             join_names(locale, nodes),
-            &[("key", key.clone()), ("skew", skew.to_string())],
+            vec![("key", key.clone()), ("skew", skew.to_string())],
         ),
         Counterfactual::WithoutPodAffinity { is_anti, key, nodes } => {
             let id = if *is_anti { "if-no-anti-affinity" } else { "if-no-affinity" };
-            with(id, join_names(locale, nodes), &[("key", key.clone())])
+            (id, join_names(locale, nodes), vec![("key", key.clone())])
         }
         Counterfactual::WithoutHostPorts { ports, nodes } => {
-            with("if-no-ports", join_names(locale, nodes), &[("ports", join_names(locale, ports))])
+            ("if-no-ports", join_names(locale, nodes), vec![("ports", join_names(locale, ports))])
         }
         Counterfactual::AfterDeleting { pod, node } => {
-            with("if-deleted", node.to_string(), &[("pod", pod.clone())])
+            ("if-deleted", node.to_string(), vec![("pod", pod.clone())])
         }
         Counterfactual::PriorityAbove { priority, node, victims } => {
-            let values =
-                [("priority", priority.to_string()), ("victims", join_names(locale, victims))];
-            with("if-more-important", node.to_string(), &values)
+            let details =
+                vec![("priority", priority.to_string()), ("victims", join_names(locale, victims))];
+            ("if-more-important", node.to_string(), details)
         }
         Counterfactual::WithClaimsBound { reason, nodes } => {
-            with("if-claims-bound", join_names(locale, nodes), &[("reason", reason.clone())])
+            ("if-claims-bound", join_names(locale, nodes), vec![("reason", reason.clone())])
         }
-    }
+    };
+
+    let mut values = vec![("nodes", FluentValue::from(nodes))];
+    values.extend(details.into_iter().map(|(name, value)| (name, value.into())));
+    locale.with(id, &values)
 }
 
 #[cfg(test)]

@@ -9,7 +9,7 @@ use crate::locale::Locale;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 
-/// So many Pods are named; the rest are counted.
+/// The number of Pods that are named; the rest are counted.
 const NAMED_MAX: usize = 2;
 
 /// The write latency of a stalling disk: longer than any election timeout of etcd.
@@ -89,9 +89,9 @@ fn control_plane_loss(cluster: &Cluster, node: &str) -> Option<&'static str> {
     members.retain(|state| state.component == ComponentName::Etcd);
     members.iter().find(|member| *member.node == *node)?;
 
-    let left = members
-        .iter()
-        .filter(|it| it.is_up && *it.node != *node && !cluster.is_partitioned(&it.node));
+    let left = members.iter().filter(|member| {
+        member.is_up && *member.node != *node && !cluster.is_partitioned(&member.node)
+    });
     // etcd needs a majority of all its members, running or not.
     Some(if left.count() > members.len() / 2 { "effect-quorum-kept" } else { "effect-quorum-lost" })
 }

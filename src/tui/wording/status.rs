@@ -46,37 +46,45 @@ pub fn word_meaning(status: &str) -> Meaning {
 #[must_use]
 pub fn event_meaning(event: &Event) -> Meaning {
     let reason = event.reason.as_deref().unwrap_or_default();
-    let has = |parts: &[&str]| parts.iter().any(|part| reason.contains(part));
     match event.type_.as_deref().unwrap_or_default() {
         // `NodeHasNoDiskPressure` contains `Pressure`, but is good news.
-        "Normal" if has(&["HasNo"]) => Meaning::Good,
+        "Normal" if reason.contains("HasNo") => Meaning::Good,
         "Normal"
             if is_failure(reason)
-                || has(&["Not", "NoPods", "Pressure", "Insufficient", "Evict", "Preempt"]) =>
+                || contains_any(
+                    reason,
+                    &["Not", "NoPods", "Pressure", "Insufficient", "Evict", "Preempt"],
+                ) =>
         {
             Meaning::Warning
         }
-        "Normal" if has(&["Killing", "Delet", "Removing", "Shutdown"]) => Meaning::Gone,
-        "Normal" if has(&["Pulling", "WaitFor", "External"]) => Meaning::Busy,
+        "Normal" if contains_any(reason, &["Killing", "Delet", "Removing", "Shutdown"]) => {
+            Meaning::Gone
+        }
+        "Normal" if contains_any(reason, &["Pulling", "WaitFor", "External"]) => Meaning::Busy,
         other => word_meaning(other),
     }
 }
 
+fn contains_any(text: &str, parts: &[&str]) -> bool {
+    parts.iter().any(|part| text.contains(part))
+}
+
 fn is_failure(status: &str) -> bool {
-    [
-        "Err",
-        "BackOff",
-        "Fail",
-        "OOMKilled",
-        "Error",
-        "Evicted",
-        "Signal:",
-        "ExitCode:",
-        "Invalid",
-        "NodeLost",
-    ]
-    .iter()
-    .any(|part| status.contains(part))
+    contains_any(
+        status,
+        &[
+            "Err",
+            "BackOff",
+            "Fail",
+            "OOMKilled",
+            "Evicted",
+            "Signal:",
+            "ExitCode:",
+            "Invalid",
+            "NodeLost",
+        ],
+    )
 }
 
 /// The STATUS column of a node: `Ready` or `NotReady`, followed by `SchedulingDisabled` when it is

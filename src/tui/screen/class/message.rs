@@ -13,7 +13,7 @@ use crate::theme::Meaning;
 use crate::widget::input::Input;
 use crate::widget::{pane, text};
 
-/// Three rows of a seat's bar.
+/// As much as fits into three rows of a seat's bar.
 const COLUMNS_MAX: usize = 200;
 
 pub(crate) struct MessageLine {
@@ -26,6 +26,7 @@ impl MessageLine {
         Self { recipients, input: Input::default() }
     }
 
+    /// The visible text, and the column of the cursor in it.
     fn window(&self, area: Rect) -> (String, usize) {
         self.input.window(area.width.saturating_sub(5).into())
     }
@@ -66,10 +67,12 @@ impl Screen for MessageLine {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let inside = pane::popup(buffer, area, context.theme, &self.title(context));
-        text::put_at(buffer, inside, (1, 0), &self.window(area).0, context.style(Meaning::Input));
+        let (shown, _) = self.window(area);
+        text::put_at(buffer, inside, (1, 0), &shown, context.style(Meaning::Input));
     }
 
     fn cursor(&self, _context: &ScreenContext<'_>, area: Rect) -> Option<Position> {
-        Some(Position::new(area.x + 2 + self.window(area).1 as u16, area.y + 1))
+        let (_, column) = self.window(area);
+        Some(Position::new(area.x + 2 + column as u16, area.y + 1))
     }
 }

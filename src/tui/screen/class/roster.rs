@@ -60,11 +60,9 @@ fn cells(context: &ScreenContext<'_>, teacher: &Teacher, (id, need): (SeatId, Ne
         .filter_map(|index| Some(lesson?.spec().wrong.get(*index)?.name.as_str()));
     let idle = minutes_and_seconds(SimDuration::from_secs(client.seconds_without_progress(seat)));
 
+    let mark = if teacher.marked.contains(&id) { "*" } else { " " };
     let cells = [
-        (
-            format!("{} {}", if teacher.marked.contains(&id) { "*" } else { " " }, seat.name),
-            Meaning::Text,
-        ),
+        (format!("{mark} {}", seat.name), Meaning::Text),
         (context.text(state), meaning),
         (format!("{}/{steps}", (seat.steps_done + 1).min(steps)), Meaning::Text),
         (if seat.is_finished { String::new() } else { idle }, meaning),
@@ -113,14 +111,16 @@ impl Screen for Roster {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         let loading = context.class.and_then(|link| link.loading_percent);
-        let teacher = context
-            .class
-            .and_then(ClassLink::teacher)
-            .filter(|teacher| !teacher.client.lessons.is_empty());
-        let Some(teacher) = teacher.filter(|_| loading.is_none()) else {
-            let waiting = loading
-                .map_or_else(|| context.text("class-connecting"), |percent| format!("{percent} %"));
-            return text::put_at(buffer, area, (2, 1), &waiting, context.style(Meaning::Muted));
+        let teacher = match context.class.and_then(ClassLink::teacher) {
+            Some(teacher) if loading.is_none() && !teacher.client.lessons.is_empty() => teacher,
+            // A seat, or a teacher who waits for the server or for a replay.
+            _ => {
+                let waiting = match loading {
+                    Some(percent) => format!("{percent} %"),
+                    None => context.text("class-connecting"),
+                };
+                return text::put_at(buffer, area, (2, 1), &waiting, context.style(Meaning::Muted));
+            }
         };
 
         let client = &teacher.client;
@@ -156,15 +156,11 @@ impl Screen for Roster {
             .collect();
 
         let mut captions = CAPTIONS.map(|id| context.text(id));
+        // The names are indented by their marks.
         captions[0].insert_str(0, "  ");
-        Grid {
-            captions: &captions,
-            rows: &rows,
-            selected: cursor.checked_sub(first),
-            shift: 0,
-            keep: 0,
-        }
-        .draw(context.theme, table, buffer);
+        let selected = cursor.checked_sub(first);
+        let grid = Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 0 };
+        grid.draw(context.theme, table, buffer);
         scroll::bar(buffer, table, context.theme, first, ranking.len() + 1);
     }
 }

@@ -33,59 +33,66 @@ pub(crate) fn main(
     session: Option<&Session>,
     is_on_own_copy: bool,
 ) -> Menu {
-    let confirmed = |id: &str, command| {
-        let question = locale.with(id, &[("name", teacher.targets_text(locale).into())]);
-        UiCommand::Open(Box::new(Confirm::new(question, command)))
-    };
-
     let is_watching = teacher.watched().is_some();
     let is_taken = teacher.has_taken_over();
     let is_sharing = teacher.sharing.is_some() || teacher.client.class.is_screen_shared;
-    let own_lesson = teacher
-        .client
-        .lessons
-        .get(present_lesson(teacher))
-        .filter(|_| session.is_none() && !is_watching);
     let pause = if teacher.are_targets_paused() { "class-resume" } else { "class-pause" };
 
-    let items = [
-        is_sharing.then_some(("class-stop-sharing", UiCommand::Class(ClassCommand::ToggleSharing))),
-        is_on_own_copy
-            .then_some(("class-follow-again", UiCommand::Class(ClassCommand::FollowAgain))),
-        is_watching.then(|| {
-            (
-                if is_taken { "class-give-back" } else { "class-take-over" },
-                order(Order::TakeOver(!is_taken)),
-            )
-        }),
-        own_lesson.map(|lesson| ("class-play-own", UiCommand::Begin(Arc::clone(lesson)))),
-        (!is_sharing).then_some(("class-share", UiCommand::Class(ClassCommand::ToggleSharing))),
-        Some(("class-write", UiCommand::Class(ClassCommand::WriteMessage))),
-        Some((pause, UiCommand::Class(ClassCommand::TogglePause))),
-        Some(("class-break", UiCommand::Class(ClassCommand::ChooseFault))),
-        Some((
-            "class-restart-step",
-            confirmed("class-confirm-set-back", order(Order::Instruct(Instruction::RestartStep))),
-        )),
-        Some(("class-send-lesson", UiCommand::Class(ClassCommand::ChooseLesson))),
-        Some(("class-language", UiCommand::Open(Box::new(languages::menu(locale))))),
-        Some(match teacher.targets() {
-            _ if session.is_some() || is_watching => ("class-back", UiCommand::Leave),
-            Some(_) => ("class-remove", confirmed("class-confirm-remove", order(Order::Remove))),
-            None => {
-                ("class-end", confirmed("class-confirm-end", UiCommand::Class(ClassCommand::End)))
-            }
-        }),
-    ];
+    let mut items = Vec::new();
+    if is_sharing {
+        items.push(("class-stop-sharing", UiCommand::Class(ClassCommand::ToggleSharing)));
+    }
+    if is_on_own_copy {
+        items.push(("class-follow-again", UiCommand::Class(ClassCommand::FollowAgain)));
+    }
+    if is_watching {
+        let id = if is_taken { "class-give-back" } else { "class-take-over" };
+        items.push((id, order(Order::TakeOver(!is_taken))));
+    } else if session.is_none()
+        && let Some(lesson) = teacher.client.lessons.get(present_lesson(teacher))
+    {
+        items.push(("class-play-own", UiCommand::Begin(Arc::clone(lesson))));
+    }
+    if !is_sharing {
+        items.push(("class-share", UiCommand::Class(ClassCommand::ToggleSharing)));
+    }
 
-    let items =
-        items.into_iter().flatten().map(|(id, command)| (locale.text(id), command)).collect();
-    let code = teacher.watched().filter(|_| !is_sharing).map(|seat| grouped(&seat.secret));
-    let note = code.map(|code| locale.with("class-seat-code", &[("code", code.into())]));
-    Menu::new(titled("class-title", teacher, locale), items).with_note(note.unwrap_or_default())
+    let restart = order(Order::Instruct(Instruction::RestartStep));
+    items.extend([
+        ("class-write", UiCommand::Class(ClassCommand::WriteMessage)),
+        (pause, UiCommand::Class(ClassCommand::TogglePause)),
+        ("class-break", UiCommand::Class(ClassCommand::ChooseFault)),
+        ("class-restart-step", confirmed("class-confirm-set-back", restart, teacher, locale)),
+        ("class-send-lesson", UiCommand::Class(ClassCommand::ChooseLesson)),
+        ("class-language", UiCommand::Open(Box::new(languages::menu(locale)))),
+    ]);
+    items.push(if session.is_some() || is_watching {
+        ("class-back", UiCommand::Leave)
+    } else if teacher.targets().is_some() {
+        ("class-remove", confirmed("class-confirm-remove", order(Order::Remove), teacher, locale))
+    } else {
+        let end = UiCommand::Class(ClassCommand::End);
+        ("class-end", confirmed("class-confirm-end", end, teacher, locale))
+    });
+
+    // A seat's code is its secret, so it is not shown while the class sees this screen.
+    let note = match teacher.watched() {
+        Some(seat) if !is_sharing => {
+            locale.with("class-seat-code", &[("code", grouped(&seat.secret).into())])
+        }
+        _ => String::new(),
+    };
+    let items = items.into_iter().map(|(id, command)| (locale.text(id), command)).collect();
+    Menu::new(titled("class-title", teacher, locale), items).with_note(note)
 }
 
-/// The next lesson is selected.
+/// Asks the question with this text id before `command` is executed.
+fn confirmed(id: &str, command: UiCommand, teacher: &Teacher, locale: &Locale) -> UiCommand {
+    let question = locale.with(id, &[("name", teacher.targets_text(locale).into())]);
+    UiCommand::Open(Box::new(Confirm::new(question, command)))
+}
+
+/// The lessons of the programme, with the cursor on the next one.
 pub(crate) fn lessons(teacher: &Teacher, locale: &Locale) -> Menu {
     let titles = teacher
         .client
@@ -134,12 +141,10 @@ pub(crate) fn faults(teacher: &Teacher, locale: &Locale, session: Option<&Sessio
         ]);
     }
 
-    let item = |fault: Fault| {
-        (
-            format!("{} {}", locale.text(fault::caption(&fault)), fault.target()),
-            order(Order::Instruct(Instruction::Fault(fault))),
-        )
-    };
-    Menu::new(titled("class-break", teacher, locale), faults.into_iter().map(item).collect())
+    let items = faults.into_iter().map(|fault| {
+        let label = format!("{} {}", locale.text(fault::caption(&fault)), fault.target());
+        (label, order(Order::Instruct(Instruction::Fault(fault))))
+    });
+    Menu::new(titled("class-break", teacher, locale), items.collect())
         .with_note(locale.text("class-fault-note"))
 }

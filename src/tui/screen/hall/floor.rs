@@ -106,15 +106,17 @@ impl<'h> Floor<'h> {
         layer: Layer,
         rack: &Rack,
     ) -> Vec<(String, Meaning)> {
-        let symbol = |meaning| (context.theme.symbol(meaning).to_owned(), meaning);
+        // A wide cell has a symbol for each server.
         if layer == Layer::Health && 2 * rack.servers.len() + 1 < usize::from(self.width) {
-            let symbols = rack.servers.clone().map(|server| symbol(readings.health(server)));
-            return symbols.map(|(symbol, meaning)| (symbol + " ", meaning)).collect();
+            let healths = rack.servers.clone().map(|server| readings.health(server));
+            return healths
+                .map(|health| (format!("{} ", context.theme.symbol(health)), health))
+                .collect();
         }
 
         vec![match readings.of_rack(layer, rack) {
             (Some(figure), meaning) if figure.len() < usize::from(self.width) => (figure, meaning),
-            (_, meaning) => symbol(meaning),
+            (_, meaning) => (context.theme.symbol(meaning).to_owned(), meaning),
         }]
     }
 }

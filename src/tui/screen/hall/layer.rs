@@ -10,7 +10,7 @@ use podlab_session::hall::{Hall, Rack, ServerState, Thermal, Unit};
 
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
-use crate::widget::{gauge, text};
+use crate::widget::gauge;
 
 /// A cell has two digits.
 const FIGURE_MAX: u32 = 99;
@@ -25,23 +25,28 @@ pub(super) enum Layer {
 }
 
 impl Layer {
-    const ALL: [(Self, &str); 4] = [
-        (Self::Health, "hall-health"),
-        (Self::Load, "hall-load"),
-        (Self::Heat, "hall-heat"),
-        (Self::Versions, "hall-versions"),
-    ];
+    const ALL: [Self; 4] = [Self::Health, Self::Load, Self::Heat, Self::Versions];
 
     pub(super) fn next(self) -> Self {
-        Self::ALL[(self as usize + 1) % Self::ALL.len()].0
+        Self::ALL[(self as usize + 1) % Self::ALL.len()]
+    }
+
+    /// The text id of its tab.
+    fn caption(self) -> &'static str {
+        match self {
+            Self::Health => "hall-health",
+            Self::Load => "hall-load",
+            Self::Heat => "hall-heat",
+            Self::Versions => "hall-versions",
+        }
     }
 
     pub(super) fn tabs(self, context: &ScreenContext<'_>) -> Line<'static> {
-        let tab = |(layer, id)| {
+        let tabs = Self::ALL.map(|layer| {
             let meaning = if layer == self { Meaning::Selected } else { Meaning::Muted };
-            (format!(" {} ", context.text(id)), context.style(meaning))
-        };
-        text::spans(Self::ALL.map(tab).into())
+            (format!(" {} ", context.text(layer.caption())), meaning)
+        });
+        context.spans(tabs.into())
     }
 }
 
@@ -94,7 +99,8 @@ impl<'a> Readings<'a> {
         }
     }
 
-    /// Without a figure, the symbol of the meaning is shown.
+    /// The figure for a rack's cell, and its meaning. Without a figure, the meaning's symbol is
+    /// shown.
     pub(super) fn of_rack(&self, layer: Layer, rack: &Rack) -> (Option<String>, Meaning) {
         match layer {
             Layer::Health => self.rack_health(rack),
@@ -106,6 +112,7 @@ impl<'a> Readings<'a> {
                     Thermal::Normal if self.hall.works(Unit::Cooling(rack.cooling_zone)) => {
                         Meaning::Good
                     }
+                    // The cooling has failed, but the rack is not hot yet.
                     Thermal::Normal => Meaning::Busy,
                     Thermal::Throttled => Meaning::Warning,
                     Thermal::ShutDown => Meaning::Bad,
@@ -113,6 +120,7 @@ impl<'a> Readings<'a> {
                 (Some(rack.celsius().to_string()), meaning)
             }
             Layer::Versions => {
+                // Each kernel version has a letter, which the legend explains.
                 let used: SortedSet<&str> =
                     self.hall.servers_in(rack).iter().map(|server| &*server.kernel).collect();
                 let letters = ('A'..='Z')
@@ -130,7 +138,7 @@ impl<'a> Readings<'a> {
             rack.servers.clone().map(|server| self.health(server)).collect();
         let worst = [Meaning::Bad, Meaning::Warning, Meaning::Busy]
             .into_iter()
-            .find(|it| healths.contains(it));
+            .find(|meaning| healths.contains(meaning));
         let worst = worst.unwrap_or(Meaning::Good);
 
         let count = healths.iter().filter(|health| **health == worst).count();

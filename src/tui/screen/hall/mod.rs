@@ -38,7 +38,7 @@ pub struct HallScreen {
     layer: Layer,
 }
 
-/// In a low pane the racks get all the space.
+/// The area of the racks. In a low pane they get all of it.
 fn floor_area(inside: Rect) -> Rect {
     match inside.height.checked_sub(HEADER_ROWS + FOOTER_ROWS) {
         Some(height @ 3..) => Rect { y: inside.y + HEADER_ROWS, height, ..inside },
@@ -72,10 +72,7 @@ impl HallScreen {
         text::put_lines(buffer, inside, &header);
 
         let footer = [
-            text::line(
-                format!(" {}", readings.legend(context, self.layer)),
-                context.style(Meaning::Muted),
-            ),
+            context.line(format!(" {}", readings.legend(context, self.layer)), Meaning::Muted),
             summary::rack(context, hall, &hall.racks[self.cursor]),
             summary::equipment(context, hall),
             summary::repairs(context, hall),
@@ -125,7 +122,9 @@ impl HallScreen {
             Action::Bottom | Action::PageDown => hall.racks.len() - 1,
             Action::Click { column, row } => {
                 let floor = Floor::new(hall, self.cursor, floor_area(pane::inside(area)));
-                floor.cells().find(|(_, cell)| cell.contains((*column, *row).into()))?.0
+                let (position, _) =
+                    floor.cells().find(|(_, cell)| cell.contains((*column, *row).into()))?;
+                position
             }
             _ => return None,
         };

@@ -42,14 +42,14 @@ pub(super) fn server_line(context: &ScreenContext<'_>, server: &Server) -> Line<
     let object = context.cluster().and_then(|cluster| cluster.object(&node_key(server)));
     let status = object.as_ref().and_then(Node::of).map(|node| status::node_status(node));
     let (status, meaning) = status.unwrap_or_else(|| ("<none>".to_owned(), Meaning::Gone));
-    text::spans(vec![
-        (format!(" {:<9}", server.name), context.style(Meaning::Text)),
+    context.spans(vec![
+        (format!(" {:<9}", server.name), Meaning::Text),
         (
             text::fit(&summary::state_text(context, server.state), 12, ""),
-            context.style(state_meaning(server.state)),
+            state_meaning(server.state),
         ),
-        (format!("CPU {:>3}%  {:<17}", server.load, server.kernel), context.style(Meaning::Muted)),
-        (status, context.style(meaning)),
+        (format!("CPU {:>3}%  {:<17}", server.load, server.kernel), Meaning::Muted),
+        (status, meaning),
     ])
 }
 

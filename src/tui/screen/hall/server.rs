@@ -45,9 +45,9 @@ fn pod_line(context: &ScreenContext<'_>, pod: &Pod) -> Line<'static> {
     let (status, meaning) = status::pod_status(pod);
     let name = format!("{}/{}", pod.metadata.namespace(), pod.metadata.name());
     let name = text::squeeze(&name, NAME_WIDTH, context.theme.ellipsis());
-    text::spans(vec![
-        (format!(" {name:NAME_WIDTH$} "), context.style(Meaning::Text)),
-        (format!("{} {status}", context.theme.symbol(meaning)), context.style(meaning)),
+    context.spans(vec![
+        (format!(" {name:NAME_WIDTH$} "), Meaning::Text),
+        (format!("{} {status}", context.theme.symbol(meaning)), meaning),
     ])
 }
 

@@ -16,12 +16,8 @@ fn line(
     context: &ScreenContext<'_>,
     pieces: impl IntoIterator<Item = (String, Meaning)>,
 ) -> Line<'static> {
-    text::spans(
-        pieces
-            .into_iter()
-            .map(|(piece, meaning)| (format!(" {piece} "), context.style(meaning)))
-            .collect(),
-    )
+    context
+        .spans(pieces.into_iter().map(|(piece, meaning)| (format!(" {piece} "), meaning)).collect())
 }
 
 pub(super) fn state_text(context: &ScreenContext<'_>, state: ServerState) -> String {
@@ -36,6 +32,7 @@ pub(super) fn servers(context: &ScreenContext<'_>, hall: &Hall) -> Line<'static>
     line(context, [(context.text("hall-servers"), Meaning::Muted)].into_iter().chain(counts))
 }
 
+/// Whether the node has a taint that evicts its Pods.
 fn evicts(node: &Node) -> bool {
     node.spec
         .iter()
@@ -70,9 +67,11 @@ pub(super) fn rack(context: &ScreenContext<'_>, hall: &Hall, rack: &Rack) -> Lin
         pieces.push((format!("{} {}%", context.text("hall-loss"), rack.loss), Meaning::Warning));
     }
 
-    let masters =
-        (1..).zip(&hall.spec.control_plane_racks).filter(|(_, number)| **number == rack.number);
-    pieces.extend(masters.map(|(number, _)| (format!("master-{number}"), Meaning::Key)));
+    for (number, rack_number) in (1..).zip(&hall.spec.control_plane_racks) {
+        if *rack_number == rack.number {
+            pieces.push((format!("master-{number}"), Meaning::Key));
+        }
+    }
     line(context, pieces)
 }
 

@@ -15,13 +15,11 @@ type Paragraph = (String, Meaning);
 
 pub(super) fn draw(context: &ScreenContext<'_>, row: &Row<'_>, area: Rect, buffer: &mut Buffer) {
     let name = super::scenario_name(context.lesson_list, row);
-    let unfinished = context.lesson_list.unfinished(&name).map(|summary| {
-        (
-            context.locale.with("home-kept", &[("time", minutes_and_seconds(summary.at).into())]),
-            Meaning::Busy,
-        )
-    });
-    let mut paragraphs: Vec<Paragraph> = unfinished.into_iter().collect();
+    let mut paragraphs = Vec::new();
+    if let Some(summary) = context.lesson_list.unfinished(&name) {
+        let values = [("time", minutes_and_seconds(summary.at).into())];
+        paragraphs.push((context.locale.with("home-kept", &values), Meaning::Busy));
+    }
     match row {
         Row::Exam(_) => paragraphs.push((context.text("home-exam-about"), Meaning::Text)),
         Row::Night => paragraphs.push((context.text("home-night-about"), Meaning::Text)),
@@ -30,9 +28,9 @@ pub(super) fn draw(context: &ScreenContext<'_>, row: &Row<'_>, area: Rect, buffe
         }
         _ => {}
     }
-    paragraphs.extend(
-        context.lesson_list.get(&name).into_iter().flat_map(|lesson| about_lesson(context, lesson)),
-    );
+    if let Some(lesson) = context.lesson_list.get(&name) {
+        paragraphs.extend(about_lesson(context, lesson));
+    }
 
     let inside = pane::frame(
         buffer,
@@ -45,7 +43,7 @@ pub(super) fn draw(context: &ScreenContext<'_>, row: &Row<'_>, area: Rect, buffe
     let lines = paragraphs.iter().flat_map(|(paragraph, meaning)| {
         text::wrap(paragraph, inside.width.into())
             .into_iter()
-            .map(|line| text::line(line, context.style(*meaning)))
+            .map(|line| context.line(line, *meaning))
     });
     text::put_lines(buffer, inside, &lines.collect::<Vec<_>>());
 }

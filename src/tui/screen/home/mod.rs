@@ -47,10 +47,12 @@ impl Home {
 
         let last = list.last_unfinished().or(list.progress.last.as_deref());
         let last = names.iter().position(|name| Some(name.as_str()) == last).unwrap_or(0);
-        let is_open = |place: &usize| {
-            !list.is_solved(&names[*place]) || list.last_unfinished() == Some(&names[*place])
-        };
-        Self { cursor: (last..names.len()).chain(0..last).find(is_open).unwrap_or(last) }
+        let mut places = (last..names.len()).chain(0..last);
+        let open = places.find(|place| {
+            let name = &names[*place];
+            !list.is_solved(name) || list.last_unfinished() == Some(name)
+        });
+        Self { cursor: open.unwrap_or(last) }
     }
 
     /// The index of the selected row.
@@ -58,6 +60,7 @@ impl Home {
         (0..rows.len()).filter(|index| rows[*index].is_selectable()).nth(self.cursor).unwrap_or(0)
     }
 
+    /// Draws the banner; returns its height.
     fn banner(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) -> u16 {
         let tagline = context.text("home-tagline");
         let version = format!("Kubernetes {KUBERNETES_VERSION}");
@@ -105,7 +108,7 @@ impl Home {
         let selected = self.selected(rows);
         let first = scroll::first(selected, rows.len(), usize::from(inside.height));
         for (row, (index, entry)) in (0..inside.height).zip(rows.iter().enumerate().skip(first)) {
-            let Row::Heading(_, solved, count) = entry else {
+            let Row::Heading { solved, count, .. } = entry else {
                 draw_entry(context, entry, index == selected, row, inside, buffer);
                 continue;
             };
@@ -120,6 +123,7 @@ impl Home {
     }
 }
 
+/// The tabs of home. `None` is the list by track.
 fn paths() -> impl Iterator<Item = Option<&'static LearningPath>> {
     [None].into_iter().chain(learning_path::all().iter().map(Some))
 }
@@ -129,27 +133,21 @@ fn is_shown(list: &LessonList, path: Option<&LearningPath>) -> bool {
 }
 
 fn path_tabs(context: &ScreenContext<'_>) -> Line<'static> {
-    let tab = |path: Option<&LearningPath>| {
-        let title = path.map_or_else(
-            || context.text("home-scenarios"),
-            |path| path.title.get(context.language()).to_owned(),
-        );
-        (
-            format!(" {title} "),
-            context.style(if is_shown(context.lesson_list, path) {
-                Meaning::Selected
-            } else {
-                Meaning::Muted
-            }),
-        )
-    };
-    text::spans(paths().map(tab).collect())
+    let tabs = paths().map(|path| {
+        let title = match path {
+            Some(path) => path.title.get(context.language()).to_owned(),
+            None => context.text("home-scenarios"),
+        };
+        let is_selected = is_shown(context.lesson_list, path);
+        (format!(" {title} "), if is_selected { Meaning::Selected } else { Meaning::Muted })
+    });
+    context.spans(tabs.collect())
 }
 
-/// Empty for a heading.
+/// The name of the scenario that a row opens; empty for a heading.
 fn scenario_name(list: &LessonList, row: &Row<'_>) -> String {
     match row {
-        Row::Heading(..) => String::new(),
+        Row::Heading { .. } => String::new(),
         Row::Continue(name) => (*name).to_owned(),
         Row::Lesson(scenario, _) => scenario.name().to_owned(),
         Row::Exam(path) => list.next_draw(|seed| draw::exam_name(path, seed)),
@@ -160,11 +158,11 @@ fn scenario_name(list: &LessonList, row: &Row<'_>) -> String {
 fn row_title(context: &ScreenContext<'_>, row: &Row<'_>) -> String {
     let language = context.language();
     match row {
-        Row::Heading(Heading::Track(name), ..) => track_title(context, name),
-        Row::Heading(Heading::Section(section), ..) => {
-            section.title.get(language).to_owned()
-                + &section.weight.map(|weight| format!(" ({weight} %)")).unwrap_or_default()
-        }
+        Row::Heading { title: Heading::Track(name), .. } => track_title(context, name),
+        Row::Heading { title: Heading::Section(section), .. } => match section.weight {
+            Some(weight) => format!("{} ({weight} %)", section.title.get(language)),
+            None => section.title.get(language).to_owned(),
+        },
         Row::Continue(name) => {
             let title = context
                 .lesson_list
@@ -184,7 +182,7 @@ fn row_title(context: &ScreenContext<'_>, row: &Row<'_>) -> String {
 pub(crate) fn other_entries(context: &ScreenContext<'_>) -> Vec<(String, String)> {
     let rows = rows(context.lesson_list, None)
         .into_iter()
-        .filter(|row| !matches!(row, Row::Heading(..) | Row::Lesson(..)));
+        .filter(|row| !matches!(row, Row::Heading { .. } | Row::Lesson(..)));
     rows.map(|row| (scenario_name(context.lesson_list, &row), row_title(context, &row))).collect()
 }
 
@@ -231,27 +229,22 @@ fn draw_entry(
         (false, false) => (context.theme.pick("○", "-"), Meaning::Muted),
     };
 
-    let base =
-        if is_selected { context.style(Meaning::Selected) } else { context.style(Meaning::Text) };
     if is_selected {
         let line = Rect { y: area.y + row, height: 1, ..area };
         buffer.set_style(line, context.style(Meaning::Selected));
     }
 
     let pointer = context.theme.pointer(is_selected);
-    let line = Line::from(vec![
-        Span::styled(format!(" {pointer} "), base),
-        Span::styled(format!("{symbol} "), if is_selected { base } else { context.style(meaning) }),
-        Span::styled(title, base),
-        Span::styled(
-            format!(" {stars}"),
-            if is_selected { base } else { context.style(Meaning::Busy) },
-        ),
-        Span::styled(
-            format!(" {minutes}"),
-            if is_selected { base } else { context.style(Meaning::Muted) },
-        ),
-    ]);
+    let pieces = [
+        (format!(" {pointer} "), Meaning::Text),
+        (format!("{symbol} "), meaning),
+        (title, Meaning::Text),
+        (format!(" {stars}"), Meaning::Busy),
+        (format!(" {minutes}"), Meaning::Muted),
+    ];
+    let pieces = pieces
+        .map(|(piece, meaning)| (piece, if is_selected { Meaning::Selected } else { meaning }));
+    let line = context.spans(pieces.into());
     text::put(buffer, area, row, &line);
 }
 
@@ -305,26 +298,16 @@ impl Screen for Home {
 
         let rows = rows(context.lesson_list, context.lesson_list.path);
         // The description stands beside the list if there is room, else below it.
-        if area.width >= 100 {
+        let (list, description) = if area.width >= 100 {
             let list = Rect { width: area.width * 3 / 5, ..rest };
-            self.draw_list(context, &rows, list, buffer);
-            about::draw(
-                context,
-                &rows[self.selected(&rows)],
-                Rect { x: list.right(), width: area.width - list.width, ..rest },
-                buffer,
-            );
+            (list, Rect { x: list.right(), width: area.width - list.width, ..rest })
         } else {
-            let about = 6.min(rest.height / 3);
-            let list = Rect { height: rest.height - about, ..rest };
-            self.draw_list(context, &rows, list, buffer);
-            about::draw(
-                context,
-                &rows[self.selected(&rows)],
-                Rect { y: list.bottom(), height: about, ..rest },
-                buffer,
-            );
-        }
+            let height = 6.min(rest.height / 3);
+            let list = Rect { height: rest.height - height, ..rest };
+            (list, Rect { y: list.bottom(), height, ..rest })
+        };
+        self.draw_list(context, &rows, list, buffer);
+        about::draw(context, &rows[self.selected(&rows)], description, buffer);
 
         let is_new = context.lesson_list.progress.scenarios.is_empty();
         let text = context.text(if is_new { "home-first" } else { "home-welcome" });

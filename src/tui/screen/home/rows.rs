@@ -4,13 +4,18 @@
 use std::sync::Arc;
 
 use podlab_scenario::Scenario;
+use podlab_scenario::learning_path;
 use podlab_scenario::learning_path::{LearningPath, Section};
 
 use crate::state::lesson_list::LessonList;
 
 pub(super) enum Row<'l> {
-    /// A heading, the number of its solved lessons, and the number of all.
-    Heading(Heading<'l>, usize, usize),
+    /// With how many of the lessons below it are solved, and how many there are.
+    Heading {
+        title: Heading<'l>,
+        solved: usize,
+        count: usize,
+    },
     /// The name of the lesson that was played last and is not finished.
     Continue(&'l str),
     Lesson(&'l Arc<Scenario>, Option<&'static Section>),
@@ -25,43 +30,54 @@ pub(super) enum Heading<'l> {
 
 impl Row<'_> {
     pub(super) fn is_selectable(&self) -> bool {
-        !matches!(self, Self::Heading(..))
+        !matches!(self, Self::Heading { .. })
     }
 }
 
-/// Without a path, by track.
+/// The rows along a path, or without one by track.
 pub(super) fn rows<'l>(list: &'l LessonList, path: Option<&'static LearningPath>) -> Vec<Row<'l>> {
-    let group = |heading, lessons: Vec<&'l Arc<Scenario>>, section| {
-        let solved = lessons.iter().filter(|lesson| list.is_solved(lesson.name())).count();
-        let heading = Row::Heading(heading, solved, lessons.len());
-        [heading]
-            .into_iter()
-            .chain(lessons.into_iter().map(move |lesson| Row::Lesson(lesson, section)))
-    };
+    match path {
+        Some(path) => along_path(list, path),
+        None => by_track(list),
+    }
+}
 
-    let Some(path) = path else {
-        let mut rows: Vec<Row<'l>> =
-            list.last_unfinished().map(Row::Continue).into_iter().collect();
-        for track in list.tracks() {
-            rows.extend(group(
-                Heading::Track(track.name),
-                track.scenarios.iter().map(|index| &list.scenarios[*index]).collect(),
-                None,
-            ));
-        }
+fn by_track(list: &LessonList) -> Vec<Row<'_>> {
+    let mut rows = Vec::from_iter(list.last_unfinished().map(Row::Continue));
+    for track in list.tracks() {
+        let lessons = track.scenarios.iter().map(|index| &list.scenarios[*index]).collect();
+        rows.extend(group(list, Heading::Track(track.name), lessons));
+    }
 
-        rows.push(Row::Heading(Heading::Track("practice"), 0, 0));
-        let certificates =
-            podlab_scenario::learning_path::all().iter().filter(|path| path.pass_mark.is_some());
-        rows.extend(certificates.map(Row::Exam).chain([Row::Night]));
-        return rows;
-    };
+    rows.push(Row::Heading { title: Heading::Track("practice"), solved: 0, count: 0 });
+    let certificates = learning_path::all().iter().filter(|path| path.pass_mark.is_some());
+    rows.extend(certificates.map(Row::Exam).chain([Row::Night]));
+    rows
+}
 
+fn along_path<'l>(list: &'l LessonList, path: &'static LearningPath) -> Vec<Row<'l>> {
     // Only a path to a certificate has an exam.
-    let mut rows: Vec<Row<'l>> = path.pass_mark.map(|_| Row::Exam(path)).into_iter().collect();
+    let mut rows = Vec::from_iter(path.pass_mark.map(|_| Row::Exam(path)));
     for section in &path.sections {
         let lessons = list.scenarios.iter().filter(|lesson| section.contains(lesson)).collect();
-        rows.extend(group(Heading::Section(section), lessons, Some(section)));
+        rows.extend(group(list, Heading::Section(section), lessons));
     }
+    rows
+}
+
+/// A heading and its lessons.
+fn group<'l>(
+    list: &LessonList,
+    title: Heading<'l>,
+    lessons: Vec<&'l Arc<Scenario>>,
+) -> Vec<Row<'l>> {
+    let section = match title {
+        Heading::Section(section) => Some(section),
+        Heading::Track(_) => None,
+    };
+    let solved = lessons.iter().filter(|lesson| list.is_solved(lesson.name())).count();
+
+    let mut rows = vec![Row::Heading { title, solved, count: lessons.len() }];
+    rows.extend(lessons.into_iter().map(|lesson| Row::Lesson(lesson, section)));
     rows
 }

@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
-use ratatui::style::Style;
 
 use podlab_session::{RequestTrace, Waypoint};
 
@@ -114,30 +113,36 @@ fn draw_waypoint(
     text::put_at(buffer, row, (2, 0), &name, context.style(Meaning::Text));
 }
 
-/// A connection between two boxes of the map.
+/// A connection between two boxes of the map, which are given by their indexes.
 struct Wire {
     from: usize,
     to: usize,
-    is_question: bool,
+    /// Whether it is the DNS query, and not the request itself.
+    is_dns_query: bool,
     arrives: bool,
 }
 
 /// The connections from the sender to the DNS server and to the end of the path.
 fn wires(trace: &RequestTrace, machines: &[Machine<'_>]) -> Vec<Wire> {
-    let place =
-        |waypoint: &Waypoint| machines.iter().position(|machine| *machine.name == waypoint.machine);
-    let Some(from) = trace.waypoints.first().and_then(place) else { return Vec::new() };
-    let last = trace.waypoints.iter().rfind(|waypoint| !waypoint.is_name_server);
-    let server = trace.waypoints.iter().find(|waypoint| waypoint.is_name_server);
-    let wire = |to: Option<usize>, is_question: bool| {
-        // Traffic within one machine gets no line.
-        let to = to.filter(|to| *to != from)?;
-        Some(Wire { from, to, is_question, arrives: is_question || trace.arrives })
+    let Some(from) = trace.waypoints.first().and_then(|first| box_of(first, machines)) else {
+        return Vec::new();
     };
-    [wire(server.and_then(place), true), wire(last.and_then(place), false)]
-        .into_iter()
-        .flatten()
-        .collect()
+    let server = trace.waypoints.iter().find(|waypoint| waypoint.is_name_server);
+    let last = trace.waypoints.iter().rfind(|waypoint| !waypoint.is_name_server);
+
+    let mut wires = Vec::new();
+    for end in server.into_iter().chain(last) {
+        // Traffic within one machine gets no line.
+        if let Some(to) = box_of(end, machines).filter(|to| *to != from) {
+            let is_dns_query = end.is_name_server;
+            wires.push(Wire { from, to, is_dns_query, arrives: is_dns_query || trace.arrives });
+        }
+    }
+    wires
+}
+
+fn box_of(waypoint: &Waypoint, machines: &[Machine<'_>]) -> Option<usize> {
+    machines.iter().position(|machine| *machine.name == waypoint.machine)
 }
 
 /// Draws a line from the lower edge of one box to that of another.
@@ -148,40 +153,40 @@ fn draw_wire(
     wire: &Wire,
     buffer: &mut Buffer,
 ) {
-    let meaning = match (wire.is_question, wire.arrives) {
+    let meaning = match (wire.is_dns_query, wire.arrives) {
         (true, _) => Meaning::Busy,
         (false, true) => Meaning::Good,
         (false, false) => Meaning::Bad,
     };
     let style = context.style(meaning);
-    let pick = |unicode: &'static str, ascii: &'static str| context.theme.pick(unicode, ascii);
+    let theme = context.theme;
 
-    let mut put = |x: u16, y: u16, symbol: &str, style: Style| {
+    let mut put = |x: u16, y: u16, symbol: &str| {
         if buffer.area.contains((x, y).into()) {
             buffer.set_string(x, y, symbol, style);
         }
     };
 
     for y in top..row {
-        put(from, y, pick("│", "|"), style);
-        put(to, y, pick("│", "|"), style);
+        put(from, y, theme.pick("│", "|"));
+        put(to, y, theme.pick("│", "|"));
     }
 
     let left = from.min(to);
     let right = from.max(to);
     for x in left..=right {
-        put(x, row, if wire.is_question { pick("╌", ".") } else { pick("─", "-") }, style);
+        put(x, row, if wire.is_dns_query { theme.pick("╌", ".") } else { theme.pick("─", "-") });
     }
-    put(left, row, pick("╰", "+"), style);
-    put(right, row, pick("╯", "+"), style);
+    put(left, row, theme.pick("╰", "+"));
+    put(right, row, theme.pick("╯", "+"));
 
     // The ends are drawn on the frames of the boxes.
-    put(to, top.saturating_sub(1), pick("▲", "^"), style);
-    put(from, top.saturating_sub(1), pick("┬", "+"), style);
+    put(to, top.saturating_sub(1), theme.pick("▲", "^"));
+    put(from, top.saturating_sub(1), theme.pick("┬", "+"));
 
-    let text = context.text(if wire.is_question { "route-question" } else { "route-request" });
+    let text = context.text(if wire.is_dns_query { "route-question" } else { "route-request" });
     let available = usize::from(right - left).saturating_sub(4);
     if text::width(&text) <= available {
-        put(left + 2, row, &format!(" {text} "), style);
+        put(left + 2, row, &format!(" {text} "));
     }
 }

@@ -42,8 +42,8 @@ impl RouteScreen {
     pub fn to_service(context: &ScreenContext<'_>, key: &ObjectKey) -> Self {
         let from = Self::default().sender(context);
         let services = context.objects(Kind::Service).iter().filter_map(Service::of);
-        let found = services.into_iter().find(|one| {
-            one.metadata.name() == &*key.name && one.metadata.namespace() == &*key.namespace
+        let found = services.into_iter().find(|service| {
+            service.metadata.name() == &*key.name && service.metadata.namespace() == &*key.namespace
         });
         Self { to: found.map(|service| target(service, &from)), ..Self::default() }
     }
@@ -71,8 +71,8 @@ impl RouteScreen {
 
     fn target(&self, context: &ScreenContext<'_>) -> String {
         let services = context.objects(Kind::Service).iter().filter_map(Service::of);
-        let mut own = services.filter(|one| {
-            one.metadata.name() != "kubernetes" && one.metadata.namespace() != "kube-system"
+        let mut own = services.filter(|service| {
+            service.metadata.name() != "kubernetes" && service.metadata.namespace() != "kube-system"
         });
         self.to
             .clone()
@@ -139,9 +139,7 @@ fn hops(context: &ScreenContext<'_>, trace: &RequestTrace, columns: usize) -> Ve
     lines.push(Line::default());
     let end = format!("{} {}", context.theme.symbol(meaning), trace.end);
     lines.extend(
-        text::wrap(&end, columns.max(20))
-            .into_iter()
-            .map(|row| text::line(row, context.style(meaning))),
+        text::wrap(&end, columns.max(20)).into_iter().map(|row| context.line(row, meaning)),
     );
     lines
 }
@@ -162,7 +160,8 @@ impl Screen for RouteScreen {
             }
             Action::Cycle => {
                 let senders = Self::senders(context);
-                let here = senders.iter().position(|one| *one == self.sender(context)).unwrap_or(0);
+                let here =
+                    senders.iter().position(|sender| *sender == self.sender(context)).unwrap_or(0);
                 self.from = senders.get((here + 1) % senders.len().max(1)).cloned();
                 return vec![UiCommand::Handled];
             }

@@ -203,6 +203,7 @@ fn node_state(context: &ScreenContext<'_>, cluster: &Cluster, name: &str) -> (St
     }
 }
 
+/// The list is sorted by name.
 fn find_node<'a>(context: &ScreenContext<'a>, name: &str) -> Option<&'a Arc<Node>> {
     let nodes = context.objects(Kind::Node);
     Node::of(&nodes[nodes.binary_search_by(|node| node.name().cmp(name)).ok()?])
@@ -212,7 +213,7 @@ fn find_node<'a>(context: &ScreenContext<'a>, name: &str) -> Option<&'a Arc<Node
 fn resources(context: &ScreenContext<'_>, node_box: &NodeBox<'_>, line: Rect, buffer: &mut Buffer) {
     let node = find_node(context, &node_box.name);
     let Some(status) = node.and_then(|node| node.status.as_ref()) else { return };
-    let has = Resources::of(status.allocatable.as_ref());
+    let allocatable = Resources::of(status.allocatable.as_ref());
     // Pods that have ended no longer hold their requests.
     let live = node_box.pods.iter().filter(|pod| !pod.is_terminal());
     let mut requested = Resources::default();
@@ -221,25 +222,33 @@ fn resources(context: &ScreenContext<'_>, node_box: &NodeBox<'_>, line: Rect, bu
     }
     let Resources { milli_cpu: cpu, memory, .. } = requested;
 
-    let amount = |value: i64| u64::try_from(value).unwrap_or(0);
-    let short = format!("{}/{}", cores(cpu), cores(has.milli_cpu));
+    let short = format!("{}/{}", cores(cpu), cores(allocatable.milli_cpu));
+    // The two gauges share what their labels and the figures leave.
     let bar = usize::from(line.width).saturating_sub(2 * 4 + text::width(&short) + 3) / 2;
     let bar = bar.clamp(2, 10);
 
-    let mut pieces = vec![
-        Span::styled("cpu ", context.style(Meaning::Muted)),
-        Span::styled(
-            gauge::bar(context.theme, amount(cpu), amount(has.milli_cpu), bar),
-            context.style(gauge::meaning(amount(cpu), amount(has.milli_cpu))),
-        ),
-        Span::styled(format!(" {short}"), context.style(Meaning::Muted)),
+    let pieces = vec![
+        ("cpu ".to_owned(), Meaning::Muted),
+        requests_gauge(context, cpu, allocatable.milli_cpu, bar),
+        (format!(" {short}"), Meaning::Muted),
+        ("  mem ".to_owned(), Meaning::Muted),
+        requests_gauge(context, memory, allocatable.memory, bar),
     ];
-    pieces.push(Span::styled("  mem ", context.style(Meaning::Muted)));
-    pieces.push(Span::styled(
-        gauge::bar(context.theme, amount(memory), amount(has.memory), bar),
-        context.style(gauge::meaning(amount(memory), amount(has.memory))),
-    ));
-    text::put(buffer, line, 0, &Line::from(pieces));
+    text::put(buffer, line, 0, &context.spans(pieces));
+}
+
+fn requests_gauge(
+    context: &ScreenContext<'_>,
+    requested: i64,
+    allocatable: i64,
+    columns: usize,
+) -> (String, Meaning) {
+    let requested = u64::try_from(requested).unwrap_or(0);
+    let allocatable = u64::try_from(allocatable).unwrap_or(0);
+    (
+        gauge::bar(context.theme, requested, allocatable, columns),
+        gauge::meaning(requested, allocatable),
+    )
 }
 
 /// Thousandths of a CPU as `1.5`, `0.25`, `4`.

@@ -52,6 +52,16 @@ pub enum PodDisplay {
     Symbols,
 }
 
+impl PodDisplay {
+    /// The rows that so many Pods take in a box of this width.
+    fn rows(self, pods: usize, box_width: u16) -> u16 {
+        match self {
+            Self::Lines => pods as u16,
+            Self::Symbols => (pods as u16 * 2).div_ceil(box_width.saturating_sub(2).max(2)),
+        }
+    }
+}
+
 /// The box of a node, or of the Pods without a node.
 pub struct NodeBox<'a> {
     /// The node; empty for Pods without one.
@@ -135,15 +145,14 @@ impl<'a> Layout<'a> {
     fn add_nodes(&mut self, context: &ScreenContext<'a>, cluster: &'a Cluster, area: Rect) {
         let width = area.width;
         let Some(active) = context.active else { return };
-        let is_control_plane =
-            |name: &str| cluster.control_plane_nodes().iter().any(|node| &*node.name == name);
         let (shown, pods_by_node): (Vec<&Arc<str>>, Vec<&[Arc<Pod>]>) = cluster
             .nodes()
             .iter()
             .map(|node| (&node.name, active.object_cache.pods_on(&node.name, cluster)))
             // A control-plane node with nothing but static Pods needs no box: it has a row above.
             .filter(|(name, pods)| {
-                !is_control_plane(name) || pods.iter().any(|pod| !status::is_static_pod(pod))
+                !is_control_plane(cluster, name)
+                    || pods.iter().any(|pod| !status::is_static_pod(pod))
             })
             .unzip();
 
@@ -163,14 +172,10 @@ impl<'a> Layout<'a> {
             // All boxes of a row have the same height and the same display.
             let has_lines = all_lines && row.iter().all(|pods| pods.len() <= lines_max);
             let pod_display = if has_lines { PodDisplay::Lines } else { PodDisplay::Symbols };
-            let size = |pods: &&[Arc<Pod>]| match pod_display {
-                PodDisplay::Lines => pods.len() as u16,
-                PodDisplay::Symbols => {
-                    (pods.len() as u16 * 2).div_ceil(box_width.saturating_sub(2).max(2))
-                }
-            };
-
-            let inner = 1 + row.iter().map(size).max().unwrap_or(0).max(1);
+            let inner = 1 + row
+                .iter()
+                .map(|pods| pod_display.rows(pods.len(), box_width))
+                .fold(1, u16::max);
             for (column, (name, pods)) in (0..).zip(names.iter().zip(row)) {
                 let area = Rect::new(
                     edge(column),
@@ -268,42 +273,42 @@ impl<'a> Layout<'a> {
 
     /// The next or previous node in reading order.
     fn adjacent_node(&self, here: Rect, is_next: bool) -> Option<TopologyItem> {
-        let place = |area: &Rect| (area.y, area.x);
         let mut nodes = self.items.iter().filter(|(item, _)| matches!(item, TopologyItem::Node(_)));
         let found = if is_next {
-            nodes.find(|(_, area)| place(area) > place(&here))
+            nodes.find(|(_, area)| (area.y, area.x) > (here.y, here.x))
         } else {
-            nodes.rfind(|(_, area)| place(area) < place(&here))
+            nodes.rfind(|(_, area)| (area.y, area.x) < (here.y, here.x))
         };
         found.map(|(item, _)| item.clone())
     }
 
-    /// The nearest item in a direction; a sideways offset counts more than the distance ahead.
+    /// The nearest item in a direction.
     fn nearest(&self, here: Rect, action: &Action) -> Option<TopologyItem> {
-        let gap = |a: (u16, u16), b: (u16, u16)| {
-            u32::from(b.0.saturating_sub(a.1).max(a.0.saturating_sub(b.1)))
-        };
-        let columns = |area: &Rect| (area.x, area.right());
-        let cost = |area: &Rect| {
-            let up = area.y < here.y;
-            let left = area.x < here.x;
-            let down = area.y > here.y;
-            let right = area.x > here.x;
-            let across = gap(columns(&here), columns(area));
-            let along = u32::from(area.y.abs_diff(here.y));
-            match action {
-                Action::Up if up => Some(along + across * 8),
-                Action::Down if down => Some(along + across * 8),
-                Action::Left if left => Some(u32::from(here.x.abs_diff(area.x)) + along * 20),
-                Action::Right if right => Some(u32::from(here.x.abs_diff(area.x)) + along * 20),
-                _ => None,
-            }
-        };
-
-        let costs =
-            self.items.iter().filter_map(|(item, area)| cost(area).map(|cost| (cost, item)));
+        let costs = self
+            .items
+            .iter()
+            .filter_map(|(item, area)| Some((distance(here, *area, action)?, item)));
         costs.min_by_key(|(cost, _)| *cost).map(|(_, item)| item.clone())
     }
+}
+
+/// How far `to` is for an arrow key; `None` if it lies in another direction. A sideways offset
+/// counts more than the distance ahead.
+fn distance(from: Rect, to: Rect, arrow: &Action) -> Option<u32> {
+    let rows = u32::from(to.y.abs_diff(from.y));
+    let columns = u32::from(to.x.abs_diff(from.x));
+    let gap = u32::from(to.x.saturating_sub(from.right()).max(from.x.saturating_sub(to.right())));
+    match arrow {
+        Action::Up if to.y < from.y => Some(rows + gap * 8),
+        Action::Down if to.y > from.y => Some(rows + gap * 8),
+        Action::Left if to.x < from.x => Some(columns + rows * 20),
+        Action::Right if to.x > from.x => Some(columns + rows * 20),
+        _ => None,
+    }
+}
+
+fn is_control_plane(cluster: &Cluster, name: &str) -> bool {
+    cluster.control_plane_nodes().iter().any(|node| &*node.name == name)
 }
 
 /// How many boxes stand side by side: so few that names stay whole, unless more are needed to show
@@ -318,12 +323,15 @@ fn column_count(nodes: &[&[Arc<Pod>]], width: u16, height: u16) -> u16 {
     let longest =
         nodes.iter().copied().flatten().map(|pod| pod.metadata.name().len()).max().unwrap_or(0);
     let wanted = (usize::from(width) / (longest + BESIDE_NAME)).max(1);
-    let row_height =
-        |row: &[&[Arc<Pod>]]| 3 + row.iter().map(|pods| pods.len()).fold(1, usize::max);
-    let fits = |columns: &usize| {
-        nodes.chunks(*columns).map(row_height).sum::<usize>() <= usize::from(height)
-    };
-    (wanted..most).find(fits).unwrap_or(most) as u16
+    let fitting =
+        (wanted..most).find(|columns| height_with_lines(nodes, *columns) <= usize::from(height));
+    fitting.unwrap_or(most) as u16
+}
+
+/// The height of all boxes, if every Pod has a line.
+fn height_with_lines(nodes: &[&[Arc<Pod>]], columns: usize) -> usize {
+    let rows = nodes.chunks(columns);
+    rows.map(|row| 3 + row.iter().map(|pods| pods.len()).fold(1, usize::max)).sum()
 }
 
 impl NodeBox<'_> {

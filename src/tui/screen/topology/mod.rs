@@ -62,9 +62,9 @@ impl Topology {
         if let Action::Click { column, row } = action {
             let top = layout.top(self.selected.as_ref(), inside.height);
             let is_inside = inside.contains((*column, *row).into());
-            let here =
+            let clicked =
                 is_inside.then(|| layout.at(column - inside.x, row - inside.y + top)).flatten();
-            if let Some(item) = here {
+            if let Some(item) = clicked {
                 self.selected = Some(item.clone());
                 return vec![UiCommand::Handled];
             }
