@@ -14,12 +14,12 @@ home-night = On-call night
 home-night-about = Three faults and no story: only the pager, the clock, and a report of what your customers lost. Each night is a new draw.
 track-own = Your lessons
 track-practice = Test yourself
-home-cluster = { $masters ->
-    [one] { $masters } master
-   *[other] { $masters } masters
+home-cluster = { $controlPlanes ->
+    [one] { $controlPlanes } control-plane node
+   *[other] { $controlPlanes } control-plane nodes
 }, { $nodes ->
-    [one] { $nodes } node
-   *[other] { $nodes } nodes
+    [one] { $nodes } worker
+   *[other] { $nodes } workers
 }
 home-steps = { $steps ->
     [one] { $steps } step
@@ -230,11 +230,11 @@ users-impersonation = impersonation
 users-no-credentials = no credentials
 users-rejected = The API server rejects these credentials:
 users-chain = In namespace { $namespace }, asking { $modes }:
-users-superuser = system:masters skips every authoriser
+users-superuser = system:masters skips every authorizer
 users-not-asked = the webhook has not been asked yet
 users-up-to-webhook = no, unless the webhook allows it
 users-forbidden = forbidden
-users-not-allowed = no authoriser allows it
+users-not-allowed = no authorizer allows it
 flows-level = PRIORITY LEVEL
 flows-seats = SEATS
 flows-waiting = WAITING

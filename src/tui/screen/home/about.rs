@@ -71,7 +71,7 @@ fn about_lesson(context: &ScreenContext<'_>, scenario: &Scenario) -> Vec<Paragra
         String::new(),
         locale.with(
             "home-cluster",
-            &[("masters", spec.cluster.control_planes.into()), ("nodes", nodes.into())],
+            &[("controlPlanes", spec.cluster.control_planes.into()), ("nodes", nodes.into())],
         ),
         locale.with("home-steps", &[("steps", spec.steps.len().into())]),
         spec.maps.join(", "),
