@@ -1,18 +1,14 @@
-//! The listener, and which address leads where.
+//! The listener and its routes.
 
-use std::convert::Infallible;
 use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::Body;
-use axum::http::{HeaderMap, HeaderValue, Method, Request, StatusCode, header};
+use axum::http::{HeaderMap, Method, Request, StatusCode, header};
 use axum::response::{IntoResponse, Redirect, Response};
-use hyper::body::Incoming;
-use hyper::service::service_fn;
-use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
+use hyper_util::rt::{TokioExecutor, TokioTimer};
 use hyper_util::server::conn::auto;
-use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::time::timeout;
 use tokio_rustls::TlsAcceptor;
@@ -21,6 +17,7 @@ use podlab_classroom::class::Settings;
 use podlab_classroom::protocol::{JOIN_PATH, Refusal, SEAT_PATH, TEACHER_PATH};
 use podlab_scenario::Language;
 use podlab_session::grade;
+use podlab_wire::http_server::{self, Handler, Stream};
 use podlab_wire::site::Site;
 
 use super::api::Limits;
@@ -55,6 +52,7 @@ pub struct Options {
     pub grader: Grader,
 }
 
+/// The state that all connections share.
 pub struct Server {
     pub(super) replica: Arc<Replica>,
     pub(super) settings: Settings,
@@ -76,17 +74,15 @@ impl Server {
         });
 
         loop {
-            match listener.accept().await {
-                Ok((stream, peer)) => {
-                    drop(tokio::spawn(Arc::clone(&server).accept(stream, peer.ip())))
-                }
-                // Out of descriptors, most likely.
-                Err(_) => tokio::time::sleep(Duration::from_millis(50)).await,
-            }
+            let (stream, peer) = http_server::accept(&listener).await;
+            let server = Arc::clone(&server);
+            // A broken connection concerns only its client.
+            http_server::spawn(Box::pin(
+                async move { drop(server.accept(stream, peer.ip()).await) },
+            ));
         }
     }
 
-    /// Errors of a connection concern only its client.
     async fn accept(self: Arc<Self>, stream: TcpStream, peer: IpAddr) -> std::io::Result<()> {
         stream.set_nodelay(true)?;
 
@@ -96,30 +92,23 @@ impl Server {
         match self.options.tls.clone() {
             Some(tls) if first == [TLS_HANDSHAKE] => {
                 let stream = timeout(CLIENT_TIMEOUT, tls.accept(stream)).await??;
-                self.serve(stream, peer, false).await;
+                self.serve(Box::new(stream), peer, false).await;
             }
             // People type the address without `https://`.
-            tls => self.serve(stream, peer, tls.is_some()).await,
+            tls => self.serve(Box::new(stream), peer, tls.is_some()).await,
         }
         Ok(())
     }
 
-    async fn serve(
-        self: Arc<Self>,
-        stream: impl AsyncRead + AsyncWrite + Unpin + 'static,
-        peer: IpAddr,
-        lacks_tls: bool,
-    ) {
-        let service = service_fn(move |request: Request<Incoming>| {
+    async fn serve(self: Arc<Self>, stream: Box<dyn Stream>, peer: IpAddr, lacks_tls: bool) {
+        let handler: Handler = Box::new(move |request| {
             let server = Arc::clone(&self);
-            async move {
+            Box::pin(async move {
                 if lacks_tls {
-                    return Ok::<_, Infallible>(
-                        Redirect::temporary(&server.options.url).into_response(),
-                    );
+                    return Redirect::temporary(&server.options.url).into_response();
                 }
-                Ok(server.route(peer, request.map(Body::new)).await.unwrap_or_else(refused))
-            }
+                server.route(peer, request).await.unwrap_or_else(refused)
+            })
         });
 
         let mut builder = auto::Builder::new(TokioExecutor::new());
@@ -133,7 +122,7 @@ impl Server {
             .timer(TokioTimer::new())
             .keep_alive_interval(CLIENT_TIMEOUT)
             .max_concurrent_streams(STREAMS_MAX);
-        drop(builder.serve_connection(TokioIo::new(stream), service).await);
+        http_server::serve_connection(builder, stream, handler).await;
     }
 
     async fn route(
@@ -186,7 +175,7 @@ impl Server {
             ["api", "attempts", file] => {
                 self.check_teacher(secret).and_then(|()| self.attempt_file(file))
             }
-            // The file of the site says that there is no class.
+            // The static site has a file of this name that says `false`.
             ["class-mode.js"] => {
                 Ok(private("text/javascript", "export default true;\n".to_owned()))
             }
@@ -209,26 +198,24 @@ impl Server {
         Ok(private("application/jsonl", text.ok_or_else(not_found)?))
     }
 
-    /// A proxy appends the address that it has seen; those before it are the client's own words.
+    /// The client's address. A proxy appends the one that it has seen to `X-Forwarded-For`; the
+    /// client may have made up those before it.
     fn address(&self, peer: IpAddr, headers: &HeaderMap) -> IpAddr {
-        let forwarded = last_header(headers, "x-forwarded-for")
-            .rsplit(',')
-            .next()
-            .and_then(|last| last.trim().parse().ok());
-        forwarded.filter(|_| self.options.is_behind_proxy).unwrap_or(peer)
+        if !self.options.is_behind_proxy {
+            return peer;
+        }
+        let last = last_header(headers, "x-forwarded-for").rsplit(',').next();
+        last.and_then(|last| last.trim().parse().ok()).unwrap_or(peer)
     }
 }
 
+/// The last value of a header; empty if there is none, or if it is not ASCII.
 fn last_header<'h>(headers: &'h HeaderMap, name: &str) -> &'h str {
-    headers
-        .get_all(name)
-        .iter()
-        .next_back()
-        .map(HeaderValue::to_str)
-        .and_then(Result::ok)
-        .unwrap_or_default()
+    let last = headers.get_all(name).iter().next_back();
+    last.and_then(|value| value.to_str().ok()).unwrap_or("")
 }
 
+/// A response that is not cached, and whose secret address does not leak as a referrer.
 fn private(content_type: &'static str, body: String) -> Response {
     let headers = [
         (header::CONTENT_TYPE, content_type),

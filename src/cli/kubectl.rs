@@ -1,21 +1,20 @@
 //! `podlab kubectl`: one command in a temporary cluster.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fs;
 use std::io::{IsTerminal, Write};
 use std::path::Path;
 
 use anyhow::Context;
 
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedSet};
 use podlab_model::limits::DOCUMENT_BYTES;
 use podlab_session::workspace::{self, Reading};
 use podlab_session::{Input, Session, StreamName, quoted};
 
-use super::args;
 use super::failure::Failure;
 use super::files::{read_bytes, read_stdin_text, too_large};
-use super::sources;
+use super::{args, sources};
 
 #[expect(deprecated, reason = "the released path has to resolve")]
 pub use super::compat::kubectl;
@@ -26,11 +25,12 @@ const COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(300);
 /// Whether the command prints stored data, not text for people, into a file or a pipe. Such output
 /// has to stay as it is.
 pub(super) fn redirects_data(args: &args::Kubectl) -> bool {
-    let asks_for_data = |word: &String| {
-        matches!(word.as_str(), "exec" | "logs" | "attach")
-            || ["jsonpath", "template", "--raw"].iter().any(|format| word.contains(format))
-    };
-    !std::io::stdout().is_terminal() && args.line.iter().any(asks_for_data)
+    !std::io::stdout().is_terminal() && args.line.iter().any(|word| asks_for_data(word))
+}
+
+fn asks_for_data(word: &str) -> bool {
+    matches!(word, "exec" | "logs" | "attach")
+        || ["jsonpath", "template", "--raw"].iter().any(|format| word.contains(format))
 }
 
 /// Runs one command; its exit code is the command's.
@@ -107,7 +107,7 @@ fn with_disk_files(
         !files.keys().any(|name| path == "." || name.starts_with(&format!("{path}/")))
     });
 
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     let mut total_bytes = 0;
     while let Some((name, reading)) = paths.pop() {
         let path = Path::new(&name);
@@ -124,6 +124,7 @@ fn with_disk_files(
             }
 
             let held = workspace::hold(bytes);
+            // A kustomization names further files.
             paths.extend(reading.paths_in(&name, &held));
             files.insert(name, held);
             continue;

@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
-use super::{NOT_MET, cleanup, terminal};
+use super::{NOT_MET, cleanup, terminal, threads};
 
 /// How long podlab may take to end by itself. A simulation that hangs never looks at the request.
 const GRACE: Duration = Duration::from_secs(6);
@@ -32,11 +32,9 @@ pub(crate) fn set_terminal_lent(is_lent: bool) {
 /// The signals are caught from when this returns.
 pub(crate) fn catch() -> io::Result<()> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    // Listeners can only be made inside a runtime.
     let listeners = runtime.block_on(async { Listeners::new() })?;
-    std::thread::Builder::new()
-        .name("podlab-signals".to_owned())
-        .spawn(move || runtime.block_on(listeners.run()))?;
-    Ok(())
+    threads::spawn("signals", Box::new(move || runtime.block_on(listeners.run())))
 }
 
 #[cfg(unix)]

@@ -1,11 +1,11 @@
 //! Routes for the OpenAPI documents.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use serde_json::Value;
 
+use podlab_engine::SortedMap;
 use podlab_model::{Kind, schema};
 
 use super::discovery::Resource;
@@ -49,14 +49,16 @@ impl SwaggerCache {
     fn get(&self, custom: &[Kind], build: fn(&CustomResources) -> openapi::Document) -> Arc<[u8]> {
         let resources = with_schemas(custom);
         let mut last = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+
         last.take_if(|(known, _)| *known != resources);
-        Arc::clone(&last.get_or_insert_with(|| (resources.clone(), build(&resources))).1.body)
+        let (_, document) = last.get_or_insert_with(|| (resources.clone(), build(&resources)));
+        Arc::clone(&document.body)
     }
 }
 
 /// The documents of the built-in API, and of custom resources.
 fn documents(custom: Vec<Kind>) -> Cow<'static, Documents> {
-    let mut groups: BTreeMap<String, Vec<Kind>> = BTreeMap::new();
+    let mut groups: SortedMap<String, Vec<Kind>> = SortedMap::new();
     for kind in custom {
         groups.entry(kind.api_version()).or_default().push(kind);
     }

@@ -6,8 +6,10 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use podlab_classroom::connection::{Call, Reply, Transport};
+use podlab_engine::Sort;
 use podlab_session::attempt::AttemptStore;
 
+/// A handle that the app holds as its store of attempts and as its transport.
 #[derive(Clone, Default)]
 pub(crate) struct Page(pub(crate) Rc<RefCell<PageState>>);
 
@@ -29,7 +31,8 @@ impl AttemptStore for Page {
     fn lessons(&self) -> Vec<String> {
         let state = self.0.borrow();
         let mut lessons: Vec<String> = state.attempts.keys().cloned().collect();
-        lessons.sort_by_key(|lesson| *lesson != state.lesson);
+        // The lesson that was played last comes first.
+        lessons.stable_sort_by_key(|lesson| *lesson != state.lesson);
         lessons
     }
 
