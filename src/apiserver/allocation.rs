@@ -5,10 +5,9 @@
 //! Source: `pkg/registry/core/service/ipallocator`, `portallocator`,
 //! `pkg/registry/core/service/storage/alloc.go`.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 
-use podlab_engine::{CauseId, SimTime, Stream};
+use podlab_engine::{CauseId, SimTime, SortedMap, SortedSet, Stream};
 use podlab_etcd::{Compare, Condition, Key, KeyRange, Op, Revision, Store, Txn};
 use podlab_model::core::{Service, ServiceSpec};
 use podlab_model::{Kind, Meta, Object, ObjectKey};
@@ -37,7 +36,7 @@ const RANDOM_ATTEMPTS: usize = 64;
 pub(super) struct AllocationChanges {
     allocated: Vec<Key>,
     /// Written under their keys, in place of a bare allocation record.
-    objects: BTreeMap<Key, Object>,
+    objects: SortedMap<Key, Object>,
     released: Vec<Key>,
 }
 
@@ -108,13 +107,13 @@ pub(super) fn allocate(
     }
 
     let after = allocated_keys(service);
-    let mut allocated = &after - &before;
+    let mut allocated = after.difference(&before).cloned().collect::<SortedSet<_>>();
 
     // A new cluster IP brings its API objects, which are written in the same transaction.
     let address = service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref());
     let new_address =
         address.filter(|address| allocated.contains(&storage_key::cluster_ip(address)));
-    let objects: BTreeMap<Key, Object> = new_address
+    let objects: SortedMap<Key, Object> = new_address
         .into_iter()
         .flat_map(|address| service_addresses::objects(service, address, now))
         .map(|object| (storage_key::for_object(object.kind(), "", object.name()), object))
@@ -129,8 +128,8 @@ pub(super) fn allocate(
     })
 }
 
-fn allocated_keys(service: &Service) -> BTreeSet<Key> {
-    let Some(spec) = &service.spec else { return BTreeSet::new() };
+fn allocated_keys(service: &Service) -> SortedSet<Key> {
+    let Some(spec) = &service.spec else { return SortedSet::new() };
     let address =
         spec.cluster_ip.as_deref().filter(|address| !address.is_empty() && *address != "None");
     let ports = spec
@@ -244,7 +243,7 @@ fn allocate_node_ports(
     let needs_node_ports = spec.needs_node_ports();
     let spec_may_have_ports = spec.may_have_node_ports();
 
-    let mut own_ports = BTreeSet::new();
+    let mut own_ports = SortedSet::new();
     for (index, port) in spec.ports.iter_mut().flatten().enumerate() {
         let field = format!("spec.ports[{index}].nodePort");
         let given = port.node_port.unwrap_or(0);
@@ -282,7 +281,7 @@ fn allocate_health_check_port(
     errors: &mut Errors,
 ) {
     let field = "spec.healthCheckNodePort";
-    let taken: BTreeSet<i32> =
+    let taken: SortedSet<i32> =
         spec.ports.iter().flatten().filter_map(|port| port.node_port).collect();
     match spec.health_check_node_port.filter(|given| *given != 0) {
         Some(given) => check_requested_port(given, taken.contains(&given), field, is_free, errors),

@@ -7,9 +7,9 @@
 //! Duplicate fields are detected during parsing ([`podlab_model::json_read`]) and passed in the
 //! request options.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::{Sort, SortedMap};
 use serde_json::Value;
 
 use podlab_model::decode::DecodeError;
@@ -80,7 +80,7 @@ pub(super) fn manifest(
     let mut unknown = Vec::new();
     let object = Object::from_value(kind, value, &mut unknown)
         .map_err(|error| cannot_be_handled(kind, &super::go_json::unmarshal_error(kind, &error)))?;
-    unknown.sort();
+    unknown.stable_sort();
     unknown.dedup();
 
     let errors = strict_errors(&unknown, options);
@@ -100,7 +100,7 @@ pub(super) fn manifest(
 
 /// Strict decoding errors: `unknown field "spec.contaners"`, `duplicate field "spec.replicas"`.
 pub(super) fn strict_errors(unknown: &[String], options: &Options) -> Vec<String> {
-    let mut positions: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+    let mut positions: SortedMap<&str, Vec<usize>> = SortedMap::new();
     for (position, path) in options.field_order.iter().enumerate() {
         positions.entry(path).or_default().push(position);
     }
@@ -116,7 +116,7 @@ pub(super) fn strict_errors(unknown: &[String], options: &Options) -> Vec<String
     let mut errors: Vec<_> =
         options.duplicate_fields.iter().map(|path| error("duplicate", path, 1)).collect();
     errors.extend(unknown.iter().map(|path| error("unknown", path, 0)));
-    errors.sort_by_key(|(position, _)| *position);
+    errors.stable_sort_by_key(|(position, _)| *position);
 
     let yaml_errors = match (&options.yaml_errors[..], options.field_validation) {
         (all @ [_, ..], FieldValidation::Strict) => {
@@ -134,7 +134,7 @@ pub(super) fn patched(kind: Kind, mut value: Value) -> Result<(Object, Vec<Strin
     omit_empty::strip(kind, &mut value);
     let mut unknown = Vec::new();
     let object = Object::from_value(kind, value, &mut unknown)?;
-    unknown.sort();
+    unknown.stable_sort();
     unknown.dedup();
     Ok((object, unknown))
 }

@@ -27,7 +27,7 @@ impl Errors {
 
     /// `spec.containers: Required value: …`.
     pub(super) fn required(&mut self, field: impl Display, detail: &str) {
-        self.add("FieldValueRequired", field, with_detail("Required value", detail));
+        self.add("FieldValueRequired", &field, with_detail("Required value", detail));
     }
 
     /// `spec.replicas: Invalid value: -1: …`.
@@ -37,8 +37,7 @@ impl Errors {
         value: impl Into<Value>,
         detail: impl Display,
     ) {
-        let message = format!("Invalid value: {}: {detail}", value.into());
-        self.add("FieldValueInvalid", field, message);
+        self.add_invalid("FieldValueInvalid", &field, &value.into(), &detail);
     }
 
     /// Like `invalid`, for a value already formatted in Go syntax.
@@ -48,12 +47,12 @@ impl Errors {
         value: &str,
         detail: impl Display,
     ) {
-        self.add("FieldValueInvalid", field, format!("Invalid value: {value}: {detail}"));
+        self.add_invalid("FieldValueInvalid", &field, &value, &detail);
     }
 
     /// `spec.rule: Invalid value: …`, for a value too large to print.
     pub(super) fn invalid_without_value(&mut self, field: impl Display, detail: &str) {
-        self.add("FieldValueInvalid", field, format!("Invalid value: {detail}"));
+        self.add("FieldValueInvalid", &field, format!("Invalid value: {detail}"));
     }
 
     /// Like `invalid`, with the reason `FieldValueTypeInvalid`.
@@ -63,11 +62,7 @@ impl Errors {
         value: impl Into<Value>,
         detail: impl Display,
     ) {
-        self.add(
-            "FieldValueTypeInvalid",
-            field,
-            format!("Invalid value: {}: {detail}", value.into()),
-        );
+        self.add_invalid("FieldValueTypeInvalid", &field, &value.into(), &detail);
     }
 
     /// Whether any error prevents CEL validation rules from running.
@@ -91,13 +86,13 @@ impl Errors {
                 "" => field.to_owned(),
                 inner => format!("{field}.{inner}"),
             };
-            self.add(&cause.reason, path, cause.message);
+            self.add(&cause.reason, &path, cause.message);
         }
     }
 
     pub(super) fn append(&mut self, other: Self) {
         for cause in other.causes {
-            self.add(&cause.reason, cause.field, cause.message);
+            self.add(&cause.reason, &cause.field, cause.message);
         }
     }
 
@@ -129,10 +124,7 @@ impl Errors {
         value: &str,
         supported: &[&str],
     ) {
-        let quoted: Vec<_> = supported.iter().map(|one| format!("\"{one}\"")).collect();
-        let message =
-            format!("Unsupported value: {value}: supported values: {}", quoted.join(", "));
-        self.add("FieldValueNotSupported", field, message);
+        self.add("FieldValueNotSupported", &field, unsupported_message(value, supported));
     }
 
     /// Requires a value that is set to be one of `allowed`.
@@ -160,28 +152,28 @@ impl Errors {
 
     /// `spec.containers[1].name: Duplicate value: "app"`.
     pub(super) fn duplicate(&mut self, field: impl Display, value: impl Into<Value>) {
-        self.add("FieldValueDuplicate", field, format!("Duplicate value: {}", value.into()));
+        self.add("FieldValueDuplicate", &field, format!("Duplicate value: {}", value.into()));
     }
 
     pub(super) fn duplicate_preformatted(&mut self, field: impl Display, value: &str) {
-        self.add("FieldValueDuplicate", field, format!("Duplicate value: {value}"));
+        self.add("FieldValueDuplicate", &field, format!("Duplicate value: {value}"));
     }
 
     /// `spec.containers[0].volumeMounts[0].name: Not found: "b"`.
     pub(super) fn not_found(&mut self, field: impl Display, value: &str) {
-        self.add("FieldValueNotFound", field, format!("Not found: {}", Value::from(value)));
+        self.add("FieldValueNotFound", &field, format!("Not found: {}", Value::from(value)));
     }
 
     /// `spec: Forbidden: …`.
     pub(super) fn forbidden(&mut self, field: impl Display, detail: &str) {
-        self.add("FieldValueForbidden", field, with_detail("Forbidden", detail));
+        self.add("FieldValueForbidden", &field, with_detail("Forbidden", detail));
     }
 
     /// `data: Too long: may not be more than 1048576 bytes`.
     pub(super) fn too_long(&mut self, field: impl Display, bytes_max: usize) {
         self.add(
             "FieldValueTooLong",
-            field,
+            &field,
             format!("Too long: may not be more than {bytes_max} bytes"),
         );
     }
@@ -190,12 +182,22 @@ impl Errors {
     pub(super) fn too_many(&mut self, field: impl Display, count: i64, max: i64) {
         self.add(
             "FieldValueTooMany",
-            field,
+            &field,
             format!("Too many: {count}: must have at most {max} items"),
         );
     }
 
-    fn add(&mut self, reason: &str, field: impl Display, message: String) {
+    fn add_invalid(
+        &mut self,
+        reason: &str,
+        field: &dyn Display,
+        value: &dyn Display,
+        detail: &dyn Display,
+    ) {
+        self.add(reason, field, format!("Invalid value: {value}: {detail}"));
+    }
+
+    fn add(&mut self, reason: &str, field: &dyn Display, message: String) {
         let cause = FieldCause { reason: reason.to_owned(), message, field: field.to_string() };
         // `ErrorList.ToAggregate` leaves duplicates out.
         if !self.causes.contains(&cause) {
@@ -231,6 +233,11 @@ impl Errors {
         };
         Status { details: Some(Box::new(details)), ..Status::new(422, Reason::Invalid, message) }
     }
+}
+
+fn unsupported_message(value: &str, supported: &[&str]) -> String {
+    let quoted: Vec<_> = supported.iter().map(|one| format!("\"{one}\"")).collect();
+    format!("Unsupported value: {value}: supported values: {}", quoted.join(", "))
 }
 
 fn with_detail(type_: &str, detail: &str) -> String {

@@ -1,8 +1,9 @@
 //! The requests and limits of a whole Pod as quantities. The sums are those of
 //! [`podlab_model::resources`], which counts in integers; this puts their units back.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
+use podlab_engine::SortedSet;
 use podlab_model::Quantity;
 use podlab_model::core::{PodSpec, ResourceRequirements};
 use podlab_model::metav1::WireQuantity;
@@ -37,7 +38,7 @@ fn requirements(spec: &PodSpec) -> impl Iterator<Item = &ResourceRequirements> {
 
 /// The sum of each resource that one of `lists` names.
 fn with_units(sums: &Resources, lists: &[&ResourceList]) -> Totals {
-    let names: BTreeSet<&String> = lists.iter().flat_map(|list| list.keys()).collect();
+    let names: SortedSet<&String> = lists.iter().flat_map(|list| list.keys()).collect();
     names.into_iter().map(|name| (name.clone(), total(name, sums.amount(name), lists))).collect()
 }
 

@@ -4,8 +4,9 @@
 //! The data is in `assets/kubernetes/fields.txt`, which `fields.py` in the same folder generates
 //! from the Kubernetes sources.
 
-use std::collections::BTreeMap;
 use std::sync::OnceLock;
+
+use podlab_engine::SortedMap;
 
 /// The first lines of the file describe its format.
 const TABLE_TEXT: &str = include_str!("../../assets/kubernetes/fields.txt");
@@ -78,8 +79,8 @@ pub struct Message {
 /// The table of all messages.
 #[derive(Debug, Default)]
 pub struct Fields {
-    messages: BTreeMap<MessageId, Message>,
-    packages: BTreeMap<&'static str, &'static str>,
+    messages: SortedMap<MessageId, Message>,
+    packages: SortedMap<&'static str, &'static str>,
 }
 
 impl Fields {
@@ -268,7 +269,7 @@ mod tests {
     fn collect_json_names(
         table: &Fields,
         id: MessageId,
-        into: &mut std::collections::BTreeSet<&'static str>,
+        into: &mut podlab_engine::SortedSet<&'static str>,
     ) {
         for field in &table.message(id).unwrap().fields {
             match (field.json, field.type_) {
@@ -288,7 +289,7 @@ mod tests {
             for (name, definition) in root["$defs"].as_object().unwrap() {
                 let Some(id) = table.message_for_definition(name) else { continue };
                 let Some(properties) = definition["properties"].as_object() else { continue };
-                let mut fields = std::collections::BTreeSet::new();
+                let mut fields = podlab_engine::SortedSet::new();
                 collect_json_names(table, id, &mut fields);
                 // In protobuf, `apiVersion` and `kind` are in the envelope, not in the message.
                 let is_own =

@@ -5,10 +5,11 @@
 //! the world. The order of interning never matters, because kinds are compared by group and plural.
 
 use std::cmp::Ordering;
-use std::collections::BTreeMap;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::{Mutex, PoisonError};
+
+use podlab_engine::{Sort, SortedMap};
 
 use super::apiextensions::{
     CustomResourceColumnDefinition, CustomResourceDefinition, CustomResourceDefinitionNames,
@@ -54,7 +55,7 @@ pub struct CellSource {
 }
 
 /// Keyed by the JSON of the CRD's spec.
-static INTERNED: Mutex<BTreeMap<String, &'static [CustomInfo]>> = Mutex::new(BTreeMap::new());
+static INTERNED: Mutex<SortedMap<String, &'static [CustomInfo]>> = Mutex::new(SortedMap::new());
 
 static ANY: CustomInfo = CustomInfo {
     info: KindInfo {
@@ -196,7 +197,7 @@ pub fn is_established(definition: &CustomResourceDefinition) -> bool {
 fn build_infos(spec: &CustomResourceDefinitionSpec) -> Vec<CustomInfo> {
     let mut versions: Vec<&CustomResourceDefinitionVersion> =
         spec.versions.iter().filter(|version| version.served).collect();
-    versions.sort_by_key(|version| version_sort_key(&version.name));
+    versions.stable_sort_by_key(|version| version_sort_key(&version.name));
 
     let group = leak_str(&spec.group);
     let names: Vec<&'static str> = versions.iter().map(|version| leak_str(&version.name)).collect();
@@ -319,7 +320,7 @@ mod tests {
     #[test]
     fn newer_and_more_stable_versions_come_first() {
         let mut versions = ["v1alpha1", "v2", "foo", "v1beta2", "v10", "v1beta10", "v1"];
-        versions.sort_by_key(|version| version_sort_key(version));
+        versions.stable_sort_by_key(|version| version_sort_key(version));
         assert_eq!(versions, ["v10", "v2", "v1", "v1beta10", "v1beta2", "v1alpha1", "foo"]);
     }
 }

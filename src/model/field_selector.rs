@@ -5,6 +5,8 @@
 use std::borrow::Cow;
 use std::fmt;
 
+use podlab_engine::Sort;
+
 /// A syntax error in a field selector, or an unsupported field.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FieldSelectorError {
@@ -48,7 +50,7 @@ impl FieldSelector {
     pub fn parse(selector: &str) -> Result<Self, FieldSelectorError> {
         let mut parts = split_terms(selector);
         // Upstream sorts the terms too, which decides the error that is reported first.
-        parts.sort_unstable();
+        parts.stable_sort();
         let terms = parts.into_iter().filter(|part| !part.is_empty()).map(|part| {
             let (field, is_negated, value) = split_term(part).ok_or_else(|| {
                 FieldSelectorError::Term { selector: selector.to_owned(), term: part.to_owned() }

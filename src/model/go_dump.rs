@@ -6,10 +6,10 @@
 //! `assets/kubernetes/go-types.txt`. Absent fields print as Go's zero value and empty lists as nil,
 //! as after a protobuf round trip.
 
-use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::sync::OnceLock;
 
+use podlab_engine::SortedMap;
 use podlab_engine::fnv;
 use serde_json::Value;
 
@@ -33,8 +33,8 @@ struct GoField {
     go_type: &'static str,
 }
 
-fn table() -> &'static BTreeMap<&'static str, GoType> {
-    static TYPES: OnceLock<BTreeMap<&'static str, GoType>> = OnceLock::new();
+fn table() -> &'static SortedMap<&'static str, GoType> {
+    static TYPES: OnceLock<SortedMap<&'static str, GoType>> = OnceLock::new();
     TYPES.get_or_init(|| TABLE.lines().filter_map(parse_line).collect())
 }
 
@@ -134,7 +134,7 @@ fn write_map(out: &mut String, element: &str, value: &Value) {
         return out.push_str("<nil>");
     };
 
-    let sorted: BTreeMap<_, _> = entries.iter().collect();
+    let sorted: SortedMap<_, _> = entries.iter().collect();
     out.push_str("map[");
     for (index, (key, item)) in sorted.into_iter().enumerate() {
         out.push_str(if index > 0 { " " } else { "" });

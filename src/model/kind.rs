@@ -4,11 +4,13 @@
 use std::fmt;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde_json::Value;
 
 use super::apiextensions::CustomResourceDefinitionSpec;
 use super::custom_kind::{CustomKind, kinds_of_spec};
 use super::kind_table::TABLE;
 use super::kinds::with_kinds;
+use super::value_reader::from_value;
 
 /// Declares [`Kind`] from the list of kinds.
 macro_rules! declare {
@@ -207,7 +209,10 @@ fn with_group(name: &str, group: &str) -> String {
 impl Serialize for Kind {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self {
-            Self::Custom(kind) => kind.definition_spec().serialize(serializer),
+            // Going through a `Value` reuses the code that writes every other CRD.
+            Self::Custom(kind) => serde_json::to_value(kind.definition_spec())
+                .map_err(serde::ser::Error::custom)?
+                .serialize(serializer),
             kind => serializer.serialize_str(kind.name()),
         }
     }
@@ -215,15 +220,14 @@ impl Serialize for Kind {
 
 impl<'de> Deserialize<'de> for Kind {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        #[derive(Deserialize)]
-        #[serde(untagged)]
-        enum Written {
-            Name(String),
-            Definition(Box<CustomResourceDefinitionSpec>),
-        }
-        let found = match Written::deserialize(deserializer)? {
-            Written::Name(name) => BUILT_IN.iter().copied().find(|kind| kind.name() == name),
-            Written::Definition(spec) => kinds_of_spec(&spec).into_iter().next(),
+        // Going through a `Value` reuses the code that reads every other CRD.
+        let found = match Value::deserialize(deserializer)? {
+            Value::String(name) => BUILT_IN.iter().copied().find(|kind| kind.name() == name),
+            written => {
+                let spec: CustomResourceDefinitionSpec =
+                    from_value(written).map_err(serde::de::Error::custom)?;
+                kinds_of_spec(&spec).into_iter().next()
+            }
         };
         found.ok_or_else(|| serde::de::Error::custom("no such kind"))
     }

@@ -3,6 +3,7 @@
 //!
 //! Source: `apimachinery/pkg/runtime/serializer/json`, which leaves it to `encoding/json`.
 
+use podlab_engine::SortedSet;
 use serde_json::{Map, Value};
 
 use super::api_types::{Cardinality, Fields, MessageId, Type};
@@ -90,7 +91,7 @@ fn write_object(text: &mut String, fields: &Map<String, Value>, message: Option<
     names.push(plain("metadata"));
     names.extend(fields.keys().map(|name| plain(name.as_str())));
 
-    let mut seen = std::collections::BTreeSet::new();
+    let mut seen = SortedSet::new();
     let present = names.into_iter().filter(|(name, ..)| seen.insert(*name));
     let present = present
         .filter_map(|(name, message, shape)| Some((name, fields.get(name)?, message, shape)));

@@ -5,11 +5,14 @@
 /// Allows one edit per three characters, and at least one.
 #[must_use]
 pub fn closest<'c>(typed: &str, candidates: impl IntoIterator<Item = &'c str>) -> Option<&'c str> {
+    closest_of(typed, &mut candidates.into_iter())
+}
+
+fn closest_of<'c>(typed: &str, candidates: &mut dyn Iterator<Item = &'c str>) -> Option<&'c str> {
     let typed = typed.to_lowercase();
     let edits_max = (typed.chars().count() / 3).max(1);
-    let ranked = candidates
-        .into_iter()
-        .map(|candidate| (edit_distance(&typed, &candidate.to_lowercase()), candidate));
+    let ranked =
+        candidates.map(|candidate| (edit_distance(&typed, &candidate.to_lowercase()), candidate));
     let (edits, best) = ranked.min_by_key(|&(edits, _)| edits)?;
     (edits <= edits_max).then_some(best)
 }

@@ -3,9 +3,9 @@
 //! [`unified`] finds a minimal diff, as `diff` does; [`unified_difflib`] prefers long matching
 //! blocks.
 
-use std::collections::BTreeMap;
 use std::ops::Range;
 
+use podlab_engine::SortedMap;
 use similar::{Algorithm, DiffTag};
 
 /// Unchanged lines around a change.
@@ -156,12 +156,12 @@ const AUTOJUNK_MIN_LINES: usize = 200;
 struct Matcher<'a> {
     old: &'a [String],
     new: &'a [String],
-    positions: BTreeMap<&'a str, Vec<usize>>,
+    positions: SortedMap<&'a str, Vec<usize>>,
 }
 
 impl<'a> Matcher<'a> {
     fn new(old: &'a [String], new: &'a [String]) -> Self {
-        let mut positions: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+        let mut positions: SortedMap<&str, Vec<usize>> = SortedMap::new();
         for (index, line) in new.iter().enumerate() {
             positions.entry(line).or_default().push(index);
         }
@@ -194,9 +194,9 @@ impl<'a> Matcher<'a> {
         let mut length = 0;
 
         // `runs[j]` is the length of the match that ends at `new[j]` and `old[i - 1]`.
-        let mut runs: BTreeMap<usize, usize> = BTreeMap::new();
+        let mut runs: SortedMap<usize, usize> = SortedMap::new();
         for i in old.clone() {
-            let mut next = BTreeMap::new();
+            let mut next = SortedMap::new();
             let positions = self.positions.get(self.old[i].as_str()).into_iter().flatten();
             for j in positions.copied().filter(|j| new.contains(j)) {
                 let run = j.checked_sub(1).and_then(|before| runs.get(&before)).unwrap_or(&0) + 1;

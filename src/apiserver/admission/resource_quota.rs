@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::{Sort, SortedMap};
 use podlab_model::core::{Container, PodSpec, ResourceQuota};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::{Kind, Meta, Object, Quantity};
@@ -151,7 +152,7 @@ fn check_required(
         return Ok(());
     }
 
-    let mut missing: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    let mut missing: SortedMap<&str, Vec<&str>> = SortedMap::new();
     for container in pod.spec.containers.iter().chain(pod.spec.init_containers.iter().flatten()) {
         for resource in hard
             .keys()
@@ -165,7 +166,7 @@ fn check_required(
     }
 
     let details = missing.iter_mut().map(|(resource, containers)| {
-        containers.sort_unstable();
+        containers.stable_sort();
         format!("{resource} for: {}", containers.join(","))
     });
     let details: Vec<_> = details.collect();

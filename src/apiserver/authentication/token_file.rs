@@ -2,19 +2,20 @@
 //!
 //! Source: `apiserver/pkg/authentication/token/tokenfile`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use podlab_engine::SortedMap;
 
 use crate::request::User;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct TokenFile {
-    users: BTreeMap<String, Arc<User>>,
+    users: SortedMap<String, Arc<User>>,
 }
 
 impl TokenFile {
     pub(crate) fn parse(path: &str, text: &str) -> Result<Self, String> {
-        let mut users = BTreeMap::new();
+        let mut users = SortedMap::new();
         for line in text.lines().filter(|line| !line.is_empty()) {
             let columns = columns(line);
             let [token, name, uid, rest @ ..] = columns.as_slice() else {

@@ -140,9 +140,10 @@ fn decode_request(request: &Request) -> Result<TokenRequest, Box<Status>> {
         Body::Manifest(value) => value.clone(),
         _ => json!({}),
     };
-    serde_json::from_value(value).map_err(|error| {
+    podlab_model::from_value(value).map_err(|error| {
         Box::new(Status::bad_request(format!(
-            "TokenRequest in version \"v1\" cannot be handled as a TokenRequest: {error}"
+            "TokenRequest in version \"v1\" cannot be handled as a TokenRequest: {}",
+            error.message
         )))
     })
 }

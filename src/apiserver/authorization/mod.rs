@@ -9,14 +9,13 @@ pub mod node;
 pub mod rbac;
 pub(crate) mod webhook;
 
-use std::collections::BTreeMap;
 use std::str::FromStr;
 use std::sync::Arc;
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap};
 use podlab_etcd::{Event, Store};
 use podlab_model::{Kind, Object};
 
@@ -110,7 +109,7 @@ pub(super) struct Authorizer {
     graph: node::Graph,
     /// Cached decisions that hold for every namespace and name, keyed by the user's pointer. The
     /// entry keeps the `Arc` alive so that the address cannot be reused.
-    allowed: BTreeMap<usize, (Arc<User>, Vec<AllowedAction>)>,
+    allowed: SortedMap<usize, (Arc<User>, Vec<AllowedAction>)>,
 }
 
 impl Authorizer {
@@ -122,7 +121,7 @@ impl Authorizer {
             webhook_answers: webhook::Answers::default(),
             index: None,
             graph,
-            allowed: BTreeMap::new(),
+            allowed: SortedMap::new(),
         }
     }
 

@@ -4,11 +4,9 @@
 //!
 //! Source: `apiserver/plugin/pkg/authorizer/webhook`. **Not modelled:** retries of a failed call.
 
-use std::collections::BTreeMap;
-
 use serde_json::{Value, json};
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::admissionregistration::{ServiceReference, WebhookClientConfig};
 use podlab_model::yaml;
 
@@ -113,7 +111,7 @@ impl Answer {
 
 /// The last answer to each review, by the JSON of its `spec`.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Answers(BTreeMap<String, Answer>);
+pub(crate) struct Answers(SortedMap<String, Answer>);
 
 impl Answers {
     pub(super) fn get(&self, attributes: &Attributes<'_>) -> Option<&Answer> {

@@ -1,8 +1,8 @@
 //! The FlowSchemas and priority levels in force, and the classification of requests.
 
-use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
+use podlab_engine::{Sort, SortedMap};
 use podlab_etcd::Store;
 use podlab_model::flowcontrol::{
     FlowSchema, FlowSchemaSpec, LimitedPriorityLevelConfiguration, PolicyRulesWithSubjects,
@@ -53,7 +53,7 @@ pub(super) struct Configuration {
     /// In matching order; `None` without fairness.
     schemas: Option<Vec<(Arc<str>, FlowSchemaSpec)>>,
     /// Exempt levels are left out.
-    pub(super) levels: BTreeMap<Arc<str>, Capacity>,
+    pub(super) levels: SortedMap<Arc<str>, Capacity>,
 }
 
 pub(super) struct Flow {
@@ -83,7 +83,7 @@ impl Configuration {
             .filter(|(_, spec)| levels.contains_key(&*spec.priority_level_configuration.name))
             .collect();
         // The sort is stable, so schemas of equal precedence stay in order of their names.
-        schemas.sort_by_key(|(_, spec)| spec.matching_precedence);
+        schemas.stable_sort_by_key(|(_, spec)| spec.matching_precedence);
 
         // The seats are divided among the limited levels by their shares.
         let limited = levels
@@ -100,7 +100,7 @@ impl Configuration {
 
     /// Two levels without queues. A limit of zero means no limit.
     fn without_fairness(limits: Limits) -> Self {
-        let mut levels = BTreeMap::new();
+        let mut levels = SortedMap::new();
         for (name, seats) in [(READ_ONLY, limits.read_only), (MUTATING, limits.mutating)] {
             if seats > 0 {
                 levels.insert(name.into(), Capacity { seats: seats.into(), ..Capacity::default() });
@@ -138,7 +138,7 @@ impl Configuration {
     }
 }
 
-fn in_force<R: Resource>(store: &Store<Stored>) -> BTreeMap<Arc<str>, Arc<R>> {
+fn in_force<R: Resource>(store: &Store<Stored>) -> SortedMap<Arc<str>, Arc<R>> {
     let range = storage_key::range(R::KIND, "");
     let stored = store
         .iter(&range)

@@ -1,9 +1,9 @@
 //! One priority level: its seats, and queues that are chosen by shuffle sharding and served by
 //! start-time fair queuing.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::VecDeque;
 
-use podlab_engine::{Seed, SimDuration, SimTime};
+use podlab_engine::{Seed, SimDuration, SimTime, SortedMap, SortedSet};
 
 use super::work::Work;
 use crate::effect::Inbound;
@@ -41,7 +41,7 @@ struct Queue {
 pub struct Level {
     capacity: Capacity,
     executing: Vec<Entry>,
-    queues: BTreeMap<u64, Queue>,
+    queues: SortedMap<u64, Queue>,
     virtual_time: SimDuration,
     rejected: u64,
 }
@@ -126,10 +126,10 @@ impl Level {
     }
 
     /// The queues that a flow may use, which depend on nothing but its identity.
-    fn hand(&self, flow: &str) -> BTreeSet<u64> {
+    fn hand(&self, flow: &str) -> SortedSet<u64> {
         let Capacity { queues, hand_size, .. } = self.capacity;
         let mut hash = Seed(0).stream(flow);
-        let mut hand = BTreeSet::new();
+        let mut hand = SortedSet::new();
         while (hand.len() as u64) < hand_size.min(queues).min(HAND_SIZE_MAX) {
             hand.insert(hash.below(queues));
         }

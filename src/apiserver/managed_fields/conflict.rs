@@ -1,9 +1,8 @@
 //! Server-side apply conflicts, with upstream's messages. Source:
 //! `managedfields/internal/conflict.go`.
 
-use std::collections::BTreeMap;
-
 use crate::status::{Details, FieldCause, Reason, Status};
+use podlab_engine::SortedMap;
 use podlab_model::fields::PathElement;
 
 use super::manager::{Manager, Operation};
@@ -37,7 +36,7 @@ fn message(conflicts: &[Conflict]) -> String {
         );
     }
 
-    let mut by_manager: BTreeMap<&Manager, Vec<String>> = BTreeMap::new();
+    let mut by_manager: SortedMap<&Manager, Vec<String>> = SortedMap::new();
     for conflict in conflicts {
         by_manager
             .entry(&conflict.manager)

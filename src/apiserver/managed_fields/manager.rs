@@ -2,8 +2,7 @@
 //!
 //! Source: `managedfields/internal/managedfields.go`, `capmanagers.go`.
 
-use std::collections::BTreeMap;
-
+use podlab_engine::{Sort, SortedMap};
 use podlab_model::fields::FieldSet;
 use podlab_model::metav1::{FieldsV1, ManagedFieldsEntry, ObjectMeta, Time};
 use podlab_model::{Kind, time};
@@ -49,7 +48,7 @@ pub(super) struct OwnedFields {
 
 /// The managers of one object.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Managers(pub(super) BTreeMap<Manager, OwnedFields>);
+pub(crate) struct Managers(pub(super) SortedMap<Manager, OwnedFields>);
 
 /// The meaning of `metadata.managedFields` in a request body.
 #[derive(Clone, Debug, PartialEq)]
@@ -141,7 +140,7 @@ impl Managers {
         let mut entries: Vec<_> = self.0.iter().map(entry).collect();
         let seconds =
             |entry: &ManagedFieldsEntry| entry.time.as_ref().map_or(0, |time| time.0.as_second());
-        entries.sort_by(|one, other| {
+        entries.stable_sort_by(|one, other| {
             let key = |entry: &ManagedFieldsEntry| {
                 (entry.operation.clone(), seconds(entry), entry.manager.clone())
             };
@@ -180,10 +179,10 @@ impl Managers {
         let updaters = self.0.iter().filter(|(manager, _)| manager.operation == Operation::Update);
         let mut updaters: Vec<_> =
             updaters.map(|(manager, owned)| (seconds(owned), manager.clone())).collect();
-        updaters.sort();
+        updaters.stable_sort();
 
         let mut count = updaters.len();
-        let mut first: BTreeMap<String, Manager> = BTreeMap::new();
+        let mut first: SortedMap<String, Manager> = SortedMap::new();
         for (_, manager) in updaters {
             if count <= UPDATERS_MAX {
                 return;

@@ -5,6 +5,8 @@
 //!
 //! Not modelled: parsing of the request; only its PEM markers are checked.
 
+use std::collections::BTreeMap;
+
 use serde_json::json;
 
 use crate::field_errors::Errors;
@@ -116,8 +118,7 @@ pub(crate) fn set_requester(request: &mut CertificateSigningRequest, user: &User
     spec.groups = Some(texts(&user.groups)).filter(|groups| !groups.is_empty());
 
     let extra = user.extra.iter().map(|(key, values)| (key.to_string(), texts(values)));
-    spec.extra =
-        Some(extra.collect()).filter(|extra: &std::collections::BTreeMap<_, _>| !extra.is_empty());
+    spec.extra = Some(extra.collect()).filter(|extra: &BTreeMap<_, _>| !extra.is_empty());
 }
 
 /// Applies an update of the `approval` subresource, which changes only the metadata and the

@@ -1,6 +1,8 @@
 //! CSIDriver, CSINode, CSIStorageCapacity, VolumeAttachment and VolumeAttributesClass. Source:
 //! `pkg/apis/storage/{v1/defaults.go,validation}`.
 
+use std::collections::BTreeMap;
+
 use serde_json::json;
 
 use crate::field_errors::Errors;
@@ -120,7 +122,7 @@ impl Strategy for VolumeAttributesClass {
         if self.driver_name.is_empty() {
             errors.required("driverName", "");
         }
-        if self.parameters.as_ref().is_none_or(std::collections::BTreeMap::is_empty) {
+        if self.parameters.as_ref().is_none_or(BTreeMap::is_empty) {
             errors.required("parameters", "must contain at least one key/value pair");
         }
     }

@@ -4,8 +4,7 @@
 //! and compiling the rules when the CRD is stored; a rule that does not parse rejects every object.
 //! A rule with `optionalOldSelf` is evaluated only on updates.
 
-use std::collections::BTreeMap;
-
+use podlab_engine::SortedMap;
 use serde_json::Value;
 
 use crate::field_errors::Errors;
@@ -77,7 +76,7 @@ fn walk(
             let key = |element: &Value| {
                 keys.iter().map(|key| element[key].to_string()).collect::<Vec<_>>()
             };
-            let before: BTreeMap<_, _> = old
+            let before: SortedMap<_, _> = old
                 .and_then(Value::as_array)
                 .into_iter()
                 .flatten()

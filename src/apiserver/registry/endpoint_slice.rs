@@ -1,10 +1,10 @@
 //! EndpointSlices. Source: `pkg/registry/discovery/endpointslice/strategy.go`.
 
-use std::collections::BTreeSet;
 use std::net::IpAddr;
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
+use podlab_engine::SortedSet;
 use podlab_model::discovery::{Endpoint, EndpointPort, EndpointSlice};
 use podlab_model::names;
 
@@ -59,7 +59,7 @@ fn validate_ports(ports: &[EndpointPort], list: Path<'_>, errors: &mut Errors) {
         return;
     }
 
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     for (index, port) in ports.iter().enumerate() {
         let field = list.index(index);
         let name = port.name.as_deref().unwrap_or_default();

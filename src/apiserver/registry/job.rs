@@ -1,6 +1,8 @@
 //! Jobs. Source: `pkg/registry/batch/job/strategy.go`, `pkg/apis/batch/v1/defaults.go`,
 //! `validation.ValidateJobSpec`.
 
+use std::collections::BTreeMap;
+
 use serde_json::json;
 
 use crate::field_errors::Errors;
@@ -213,7 +215,7 @@ fn copy_resources(old: &mut [Container], new: &[Container]) {
 /// A Job without labels has those of its template.
 fn default_labels(job: &mut Job) {
     let labels = job.spec.as_ref().and_then(|spec| spec.template.metadata.as_ref()?.labels.clone());
-    if job.metadata.labels.as_ref().is_none_or(std::collections::BTreeMap::is_empty) {
+    if job.metadata.labels.as_ref().is_none_or(BTreeMap::is_empty) {
         job.metadata.labels = labels;
     }
 }

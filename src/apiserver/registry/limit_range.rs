@@ -1,9 +1,10 @@
 //! LimitRanges. Source: `pkg/apis/core/v1/defaults.go`, `SetDefaults_LimitRange`;
 //! `validation.ValidateLimitRange`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::field_errors::Errors;
+use podlab_engine::SortedSet;
 use podlab_model::core::{LimitRange, LimitRangeItem};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::{Quantity, names};
@@ -31,7 +32,7 @@ impl Strategy for LimitRange {
     }
 
     fn validate(&self, errors: &mut Errors) {
-        let mut seen = BTreeSet::new();
+        let mut seen = SortedSet::new();
         for (index, item) in self.spec.iter().flat_map(|spec| &spec.limits).enumerate() {
             let field = format!("spec.limits[{index}]");
             if !["Pod", "Container", "PersistentVolumeClaim"].contains(&item.type_.as_str()) {
@@ -85,7 +86,8 @@ fn validate_item(item: &LimitRangeItem, field: &str, errors: &mut Errors) {
 
     let all =
         [&item.max, &item.min, &item.default, &item.default_request, &item.max_limit_request_ratio];
-    let resources: BTreeSet<&String> = all.into_iter().flatten().flat_map(BTreeMap::keys).collect();
+    let resources: SortedSet<&String> =
+        all.into_iter().flatten().flat_map(BTreeMap::keys).collect();
     for resource in resources {
         validate_resource(item, resource, field, errors);
     }

@@ -7,7 +7,8 @@ use podlab_engine::{SimTime, Stream};
 use podlab_model::metav1::{ObjectMeta, OwnerReference};
 use podlab_model::{Meta, Object, names, time};
 
-use super::Strategy;
+/// Returns one message per violated naming rule.
+pub(super) type NameRule = fn(&str) -> Vec<String>;
 
 /// Limit on the total size of keys and values, in bytes. Source: `TotalAnnotationSizeLimitB`.
 const ANNOTATIONS_SIZE_MAX: usize = 256 * 1024;
@@ -70,16 +71,17 @@ pub(crate) fn display_name(meta: &ObjectMeta) -> &str {
     }
 }
 
-pub(super) fn validate<S: Strategy>(object: &S, errors: &mut Errors) {
+/// `validate_name` is the kind's [rule for names](super::Strategy::validate_name).
+pub(super) fn validate(object: &Object, validate_name: NameRule, errors: &mut Errors) {
     let meta = object.meta();
     if let Some(prefix) = meta.generate_name.as_deref().filter(|prefix| !prefix.is_empty()) {
-        let messages = S::validate_name(&names::mask_trailing_dash(prefix));
+        let messages = validate_name(&names::mask_trailing_dash(prefix));
         errors.all_invalid("metadata.generateName", prefix, messages);
     }
     if meta.name().is_empty() {
         errors.required("metadata.name", "name or generateName is required");
     } else {
-        errors.all_invalid("metadata.name", meta.name(), S::validate_name(meta.name()));
+        errors.all_invalid("metadata.name", meta.name(), validate_name(meta.name()));
     }
 
     if object.kind().is_namespaced() {

@@ -107,7 +107,7 @@ use std::sync::Arc;
 use podlab_engine::SimTime;
 use podlab_model::apps::StatefulSet;
 use podlab_model::feature_gates::FeatureGates;
-use podlab_model::{Object, Resource, names, with_kinds};
+use podlab_model::{Kind, Object, Resource, names, with_kinds};
 
 use super::field_errors::Errors;
 use super::status::Status;
@@ -233,27 +233,21 @@ pub(super) fn prepare_for_update(object: &mut Object, old: &Object) {
 
 /// Resets `object` to `old`, keeping only the submitted status, labels, annotations and finalizers.
 pub(super) fn keep_only_status(object: &mut Object, old: &Object) {
-    fn keep<S: Strategy>(sent: &mut Arc<S>, old: &Object) {
-        let Some(old) = S::of(old) else { return };
-        let mut result = S::clone(old);
-        result.take_status(sent);
-
-        let result_kind = result.kind();
-        let from = sent.meta();
-        let to = result.meta_mut();
-        // Source: `deploymentStatusStrategy.PrepareForUpdate`.
-        if result_kind != podlab_model::Kind::Deployment {
-            to.labels.clone_from(&from.labels);
-        }
-        to.annotations.clone_from(&from.annotations);
-        to.finalizers.clone_from(&from.finalizers);
-
-        *sent = Arc::new(result);
+    if shares_spec(object, old) && object.meta() == old.meta() {
+        return;
     }
 
-    if !shares_spec(object, old) || object.meta() != old.meta() {
-        each!(object, typed => keep(typed, old));
+    let mut result = status::replace(old, object);
+    let from = object.meta();
+    let to = result.meta_mut();
+    // Source: `deploymentStatusStrategy.PrepareForUpdate`.
+    if old.kind() != Kind::Deployment {
+        to.labels.clone_from(&from.labels);
     }
+    to.annotations.clone_from(&from.annotations);
+    to.finalizers.clone_from(&from.finalizers);
+
+    *object = result;
 }
 
 /// `old` with the status of `sent`; conditions are merged by type.
@@ -263,11 +257,13 @@ pub(super) fn with_status_of(old: &Object, sent: &Object) -> Object {
 
 /// Validates a new object; fails with 422.
 pub(super) fn validate(object: &Object) -> Result<(), Box<Status>> {
+    fn name_rule<S: Strategy>(_typed: &Arc<S>) -> metadata::NameRule {
+        S::validate_name
+    }
+
     let mut errors = Errors::default();
-    each!(object, typed => {
-        metadata::validate(&**typed, &mut errors);
-        typed.validate(&mut errors);
-    });
+    metadata::validate(object, each!(object, typed => name_rule(typed)), &mut errors);
+    each!(object, typed => typed.validate(&mut errors));
     into_result(errors, object)
 }
 

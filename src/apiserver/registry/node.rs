@@ -1,9 +1,8 @@
 //! Nodes. Source: `pkg/registry/core/node/strategy.go`, `validation.ValidateNode`.
 
-use std::collections::BTreeSet;
-
 use crate::field_errors::Errors;
 use crate::field_path::Path;
+use podlab_engine::SortedSet;
 use podlab_model::core::{Node, NodeSpec, Taint};
 use podlab_model::names;
 
@@ -83,7 +82,7 @@ fn sync_pod_cidrs(spec: &mut NodeSpec) {
 
 /// Source: `validateNodeTaints`.
 fn validate_taints(taints: &[Taint], list: Path<'_>, errors: &mut Errors) {
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     for (index, taint) in taints.iter().enumerate() {
         let field = list.index(index);
         errors.all_invalid(field.child("key"), &taint.key, names::label_key(&taint.key));

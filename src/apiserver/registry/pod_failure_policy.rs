@@ -1,8 +1,7 @@
 //! Validation of a Job's `podFailurePolicy`. Source: `pkg/apis/batch/validation/validation.go`,
 //! `validatePodFailurePolicy`.
 
-use std::collections::BTreeSet;
-
+use podlab_engine::SortedSet;
 use serde_json::json;
 
 use crate::field_errors::Errors;
@@ -101,7 +100,7 @@ fn validate_exit_codes(
     }
     validate_max_items(codes.values.len(), VALUES_MAX, list, errors);
 
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     for (index, value) in codes.values.iter().enumerate() {
         if codes.operator == "In" && *value == 0 {
             errors.invalid(list.index(index), 0, "must not be 0 for the In operator");

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use podlab_model::core::{NodeCondition, PodCondition};
-use podlab_model::{LazyPodStatus, Object, Pod, Resource, apps, core, metav1, with_kinds};
+use podlab_model::{LazyPodStatus, Object, Pod, apps, core, metav1, with_kinds};
 
 use super::Strategy;
 
@@ -27,14 +27,15 @@ conditions!(
 
 /// The status of `$sent`, with those conditions of the old one whose type it lacks.
 macro_rules! merged {
-    ($old:ident, $sent:ident) => {
-        replace_status_with($old, $sent, |result, old| {
-            let before = old.status.as_ref().and_then(|status| status.conditions.as_ref());
-            if let Some(status) = &mut result.status {
-                add_missing_conditions(&mut status.conditions, before);
-            }
-        })
-    };
+    ($old:ident, $sent:ident) => {{
+        let mut result = (**$old).clone();
+        result.take_status($sent);
+        let before = $old.status.as_ref().and_then(|status| status.conditions.as_ref());
+        if let Some(status) = &mut result.status {
+            add_missing_conditions(&mut status.conditions, before);
+        }
+        result.into()
+    }};
 }
 
 /// Conditions that the kubelet removes by omitting them from its report.
@@ -48,16 +49,21 @@ pub(super) fn merge(old: &Object, sent: &Object) -> Object {
         (Object::Deployment(old), Object::Deployment(sent)) => merged!(old, sent),
         (Object::ReplicaSet(old), Object::ReplicaSet(sent)) => merged!(old, sent),
         (Object::Namespace(old), Object::Namespace(sent)) => merged!(old, sent),
-        _ => each!(old, old => replace_status(old, sent)),
+        _ => replace(old, sent),
     }
 }
 
-fn replace_status<S: Strategy + Resource>(old: &Arc<S>, sent: &Object) -> Object
-where
-    Object: From<S> + From<Arc<S>>,
-{
-    S::of(sent)
-        .map_or_else(|| Arc::clone(old).into(), |sent| replace_status_with(old, sent, |_, _| {}))
+/// `old` with the whole status of `sent`.
+pub(super) fn replace(old: &Object, sent: &Object) -> Object {
+    fn take<S: Strategy>(typed: &mut Arc<S>, sent: &Object) {
+        if let Some(sent) = S::of(sent) {
+            Arc::make_mut(typed).take_status(sent);
+        }
+    }
+
+    let mut result = old.clone();
+    each!(&mut result, typed => take(typed, sent));
+    result
 }
 
 /// A kubelet patches only what it has changed, so a report cannot undo an extended resource that it
@@ -107,20 +113,6 @@ fn merge_pod_status(old: &Arc<Pod>, sent: &Arc<Pod>) -> Pod {
     let mut pod = Pod::clone(old);
     pod.status = status;
     pod
-}
-
-fn replace_status_with<S: Strategy + Resource>(
-    old: &Arc<S>,
-    sent: &Arc<S>,
-    merge: impl FnOnce(&mut S, &S),
-) -> Object
-where
-    Object: From<S>,
-{
-    let mut result = S::clone(old);
-    result.take_status(sent);
-    merge(&mut result, old);
-    result.into()
 }
 
 /// Adds to `conditions` those of `before` whose type they lack.

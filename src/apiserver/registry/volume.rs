@@ -1,9 +1,8 @@
 //! Defaulting and validation of volumes and volume mounts.
 
-use std::collections::BTreeSet;
-
 use crate::field_errors::Errors;
 use crate::field_path::Path;
+use podlab_engine::SortedSet;
 use podlab_model::core::{Container, DownwardAPIVolumeFile, KeyToPath, Volume};
 use podlab_model::names;
 
@@ -87,8 +86,8 @@ pub(super) fn validate_all<'a>(
     volumes: &'a [Volume],
     field: Path<'_>,
     errors: &mut Errors,
-) -> BTreeSet<&'a str> {
-    let mut seen = BTreeSet::new();
+) -> SortedSet<&'a str> {
+    let mut seen = SortedSet::new();
     for (index, volume) in volumes.iter().enumerate() {
         let field = field.index(index);
         let before = errors.count();
@@ -338,10 +337,10 @@ pub(super) fn validate_no_backsteps(path: &str, field: Path<'_>, errors: &mut Er
 pub(super) fn validate_mounts(
     container: &Container,
     field: Path<'_>,
-    volumes: &BTreeSet<&str>,
+    volumes: &SortedSet<&str>,
     errors: &mut Errors,
 ) {
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     for (index, mount) in container.volume_mounts.iter().flatten().enumerate() {
         let item_field = field.index(index);
         if mount.name.is_empty() {

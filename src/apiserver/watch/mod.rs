@@ -10,9 +10,7 @@ mod backlog;
 mod change;
 mod index;
 
-use std::collections::BTreeMap;
-
-use podlab_engine::{CauseId, FastMap, SimTime};
+use podlab_engine::{CauseId, FastMap, SimTime, Sort, SortedMap};
 use podlab_etcd::{Event, Revision};
 use podlab_model::custom_kind::kinds_of;
 use podlab_model::meta::is_same_text;
@@ -56,9 +54,9 @@ struct Watch {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Watches {
     watches: FastMap<WatchId, Watch>,
-    by_call_id: BTreeMap<(Caller, CallId), WatchId>,
-    index: BTreeMap<Kind, Index>,
-    backlogs: BTreeMap<WatchId, Backlog>,
+    by_call_id: SortedMap<(Caller, CallId), WatchId>,
+    index: SortedMap<Kind, Index>,
+    backlogs: SortedMap<WatchId, Backlog>,
     next_id: WatchId,
 }
 
@@ -203,7 +201,7 @@ impl Watches {
             .filter(|(_, watch)| watch.until <= now)
             .map(|(id, _)| *id)
             .collect();
-        expired.sort_unstable();
+        expired.stable_sort();
 
         for id in expired {
             let Some(watch) = self.watches.get(&id) else { continue };
@@ -216,7 +214,7 @@ impl Watches {
 
     /// Sends a bookmark to each watch that requested them and is behind `revision`.
     pub(super) fn send_bookmarks(&mut self, revision: Revision, effects: &mut Vec<Effect>) {
-        let mut empty = BTreeMap::new();
+        let mut empty = SortedMap::new();
         self.watches.sort_unstable_keys();
         let caught_up = self.watches.iter_mut().filter(|(id, _)| !self.backlogs.contains_key(id));
         for watch in caught_up

@@ -6,12 +6,13 @@
 //!
 //! Source: `apiserver/pkg/cel/mutation`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
 use ::cel::common::types::Type;
 use ::cel::common::value::{CowVal, Val};
 use ::cel::{Env, ExecutionError, StructType};
+use podlab_engine::SortedSet;
 use regex::Regex;
 use serde_json::{Map, Value};
 
@@ -52,7 +53,7 @@ impl StructType for LiteralType {
 /// Builds an environment with the struct types that `source` uses; `None` if it uses none.
 pub(super) fn declare(source: &str, env: impl FnOnce() -> Env) -> Option<Arc<Env>> {
     let found = LITERALS.captures_iter(source);
-    let names: BTreeSet<String> = found.map(|one| one[1].to_owned()).collect();
+    let names: SortedSet<String> = found.map(|one| one[1].to_owned()).collect();
     if names.is_empty() {
         return None;
     }

@@ -1,7 +1,6 @@
 //! CEL values for JSON data. Maps and lists are reference-counted, and maps iterate in key order,
 //! unlike those of the `cel` crate.
 
-use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
 use cel::ExecutionError;
@@ -11,6 +10,7 @@ use cel::common::types::{
     Type,
 };
 use cel::common::value::{CowVal, StaticVal, Val};
+use podlab_engine::SortedMap;
 use serde_json::Value;
 
 /// A CEL value of any type.
@@ -22,7 +22,7 @@ pub struct Map(Arc<MapContent>);
 
 #[derive(Debug, Default)]
 struct MapContent {
-    entries: OnceLock<BTreeMap<String, Entry>>,
+    entries: OnceLock<SortedMap<String, Entry>>,
     source: Option<Box<dyn MapSource>>,
 }
 
@@ -58,14 +58,14 @@ impl Map {
         Self(Arc::new(MapContent { entries: OnceLock::new(), source: Some(Box::new(source)) }))
     }
 
-    fn entries(&self) -> &BTreeMap<String, Entry> {
+    fn entries(&self) -> &SortedMap<String, Entry> {
         self.0.entries.get_or_init(|| {
             by_key(self.0.source.as_ref().map(|source| source.entries()).unwrap_or_default())
         })
     }
 }
 
-fn by_key(entries: Vec<(String, Any)>) -> BTreeMap<String, Entry> {
+fn by_key(entries: Vec<(String, Any)>) -> SortedMap<String, Entry> {
     entries
         .into_iter()
         .map(|(name, value)| (name.clone(), Entry { key: CelString::from(name), value }))
@@ -399,7 +399,7 @@ pub fn to_json(value: &dyn Val) -> Option<Value> {
 
     if let Some(map) = value.downcast_ref::<CelMap>() {
         // Sort the keys: the iteration order of `CelMap` is not deterministic.
-        let mut fields = BTreeMap::new();
+        let mut fields = SortedMap::new();
         let mut keys = map.as_iterable()?.iter();
         while let Some(key) = keys.next() {
             let name = key.downcast_ref::<CelString>()?.inner().to_owned();

@@ -1,7 +1,6 @@
 //! Field-by-field comparison of two objects. Source: `typed/compare.go`.
 
-use std::collections::BTreeMap;
-
+use podlab_engine::SortedMap;
 use serde_json::{Map, Value};
 
 use super::element::PathElement;
@@ -160,7 +159,7 @@ impl Walker {
         new: Option<&Vec<Value>>,
         schema: MergeSchema<'_>,
     ) {
-        let mut elements: BTreeMap<PathElement, Values<'_>> = BTreeMap::new();
+        let mut elements: SortedMap<PathElement, Values<'_>> = SortedMap::new();
         for item in old.into_iter().flatten() {
             if let Ok(element) = schema.path_element(item) {
                 elements.entry(element).or_default().0.push(item);

@@ -1,8 +1,7 @@
 //! Conversion of an object to its field set, and validation of list keys. Source:
 //! `typed/tofieldset.go`, `typed/validate.go`.
 
-use std::collections::BTreeSet;
-
+use podlab_engine::SortedSet;
 use serde_json::Value;
 
 use super::element::PathElement;
@@ -86,7 +85,7 @@ fn check(value: &Value, schema: MergeSchema<'_>, path: &str, errors: &mut Vec<St
             }
         }
         Value::Array(items) if schema.is_associative() => {
-            let mut seen = BTreeSet::new();
+            let mut seen = SortedSet::new();
             for (index, item) in items.iter().enumerate() {
                 match schema.path_element(item) {
                     Err(why) => return errors.push(format!("{path}: element {index}: {why}")),

@@ -1,8 +1,9 @@
 //! The server-side apply merge: applied fields win, all others keep their live value. Source:
 //! `typed/merge.go`.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::VecDeque;
 
+use podlab_engine::{SortedMap, SortedSet};
 use serde_json::{Map, Value};
 
 use super::compare::{Granularity, as_list, as_map};
@@ -44,7 +45,7 @@ fn merge_maps(
     applied: Option<&Map<String, Value>>,
     schema: MergeSchema<'_>,
 ) -> Map<String, Value> {
-    let names: BTreeSet<&String> = live.into_iter().chain(applied).flat_map(Map::keys).collect();
+    let names: SortedSet<&String> = live.into_iter().chain(applied).flat_map(Map::keys).collect();
     let merged = names.into_iter().filter_map(|name| {
         let live = live.and_then(|map| map.get(name));
         let applied = applied.and_then(|map| map.get(name));
@@ -54,7 +55,7 @@ fn merge_maps(
 }
 
 /// Elements by their keys.
-type Observed<'v> = BTreeMap<PathElement, Option<&'v Value>>;
+type Observed<'v> = SortedMap<PathElement, Option<&'v Value>>;
 
 /// Duplicate keys map to `None`.
 fn index_by_key<'v>(
@@ -63,7 +64,7 @@ fn index_by_key<'v>(
 ) -> (Vec<(PathElement, &'v Value)>, Observed<'v>) {
     let keyed: Vec<_> =
         items.iter().filter_map(|item| Some((schema.path_element(item).ok()?, item))).collect();
-    let mut observed = BTreeMap::new();
+    let mut observed = SortedMap::new();
     for (element, item) in &keyed {
         observed.entry(element.clone()).and_modify(|value| *value = None).or_insert(Some(*item));
     }
@@ -82,7 +83,7 @@ fn merge_lists(live: &[Value], applied: &[Value], schema: MergeSchema<'_>) -> Ve
     let mut common: VecDeque<&PathElement> = common.collect();
     let mut next = common.pop_front();
 
-    let mut done: BTreeSet<&PathElement> = BTreeSet::new();
+    let mut done: SortedSet<&PathElement> = SortedSet::new();
     let mut merged = Vec::new();
     let mut left = 0;
     let mut right = 0;

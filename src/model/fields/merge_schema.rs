@@ -4,9 +4,9 @@
 //! The rules for built-in types are in `assets/api/fields.txt`; custom resources declare theirs in
 //! their OpenAPI schema.
 
-use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
+use podlab_engine::{Sort, SortedMap};
 use serde_json::{Map, Value};
 
 use crate::apiextensions::JSONSchemaProps;
@@ -55,9 +55,9 @@ struct Rule {
 
 #[derive(Debug, Default)]
 struct Table {
-    types: BTreeMap<&'static str, BTreeMap<&'static str, Rule>>,
+    types: SortedMap<&'static str, SortedMap<&'static str, Rule>>,
     /// The root type of each `(apiVersion, kind)`.
-    roots: BTreeMap<(&'static str, &'static str), &'static str>,
+    roots: SortedMap<(&'static str, &'static str), &'static str>,
 }
 
 impl MergeSchema<'static> {
@@ -168,7 +168,7 @@ impl<'s> MergeSchema<'s> {
             found
                 .extend(value.or_else(|| default.clone()).map(|value| ((*name).to_owned(), value)));
         }
-        found.sort();
+        found.stable_sort();
         Ok(PathElement::Key(found))
     }
 

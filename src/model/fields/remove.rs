@@ -1,5 +1,6 @@
 //! Removal of a field set from an object. Source: `typed/remove.go`.
 
+use podlab_engine::SortedMap;
 use serde_json::{Map, Value};
 
 use super::element::PathElement;
@@ -51,7 +52,7 @@ impl FieldSet {
     #[must_use]
     pub fn with_declared_ancestors(&self, schema: MergeSchema<'_>) -> Self {
         let mut members = self.members().clone();
-        let mut children = std::collections::BTreeMap::new();
+        let mut children = SortedMap::new();
         for (element, child) in self.branches() {
             let below = match element {
                 PathElement::Field(name) => {

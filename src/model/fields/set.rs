@@ -1,7 +1,6 @@
 //! A set of fields, as `fieldsV1` of `metadata.managedFields` holds it.
 
-use std::collections::{BTreeMap, BTreeSet};
-
+use podlab_engine::{SortedMap, SortedSet};
 use serde_json::{Map, Value};
 
 use super::element::PathElement;
@@ -9,8 +8,8 @@ use super::element::PathElement;
 /// A set of field paths, stored as a trie.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FieldSet {
-    members: BTreeSet<PathElement>,
-    children: BTreeMap<PathElement, FieldSet>,
+    members: SortedSet<PathElement>,
+    children: SortedMap<PathElement, FieldSet>,
 }
 
 impl FieldSet {
@@ -68,14 +67,14 @@ impl FieldSet {
     }
 
     pub(super) fn from_parts(
-        members: BTreeSet<PathElement>,
-        children: BTreeMap<PathElement, Self>,
+        members: SortedSet<PathElement>,
+        children: SortedMap<PathElement, Self>,
     ) -> Self {
         Self { members, children }
     }
 
     /// The members of this level.
-    pub(super) fn members(&self) -> &BTreeSet<PathElement> {
+    pub(super) fn members(&self) -> &SortedSet<PathElement> {
         &self.members
     }
 

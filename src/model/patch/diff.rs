@@ -2,6 +2,7 @@
 
 use std::cmp::Ordering;
 
+use podlab_engine::Sort;
 use serde_json::{Map, Value};
 
 use super::element::{DIRECTIVE, MergeKey, are_maps};
@@ -256,7 +257,7 @@ fn pair_by_key<'l>(
         let named =
             list.iter().map(|element| Ok((go_print(merge_key.value_of(element)?), element)));
         let mut named = named.collect::<Result<Vec<_>, PatchError>>()?;
-        named.sort_by(|one, other| one.0.cmp(&other.0));
+        named.stable_sort_by(|one, other| one.0.cmp(&other.0));
         Ok(named)
     };
 

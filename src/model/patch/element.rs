@@ -1,5 +1,6 @@
 //! Matching and ordering of list elements by merge key, for strategic merge patches.
 
+use podlab_engine::Sort;
 use serde_json::Value;
 
 use super::{PatchError, go_print};
@@ -52,7 +53,7 @@ impl MergeKey {
             let rank = self.position(order, &element)?.unwrap_or(usize::MAX);
             ranked.push(((is_deletion(&element), rank), element));
         }
-        ranked.sort_by_key(|(rank, _)| *rank);
+        ranked.stable_sort_by_key(|(rank, _)| *rank);
         Ok(ranked.into_iter().map(|(_, element)| element).collect())
     }
 

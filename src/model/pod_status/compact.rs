@@ -7,6 +7,8 @@
 use std::net::IpAddr;
 use std::sync::Arc;
 
+use podlab_engine::Sort;
+
 use crate::PodPhase;
 use crate::core::{
     ContainerState, ContainerStateRunning, ContainerStateTerminated, ContainerStateWaiting,
@@ -209,7 +211,7 @@ impl CompactStatus {
         statuses.extend(members.map(|container| self.container_status(container)));
         if list != ContainerList::Init {
             // Source: `kubetypes.SortedContainerStatuses`.
-            statuses.sort_by(|one, other| one.name.cmp(&other.name));
+            statuses.stable_sort_by(|one, other| one.name.cmp(&other.name));
         }
         statuses
     }

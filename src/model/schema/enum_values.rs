@@ -2,14 +2,14 @@
 //!
 //! **Simplified:** the values are described in podlab's words.
 
-use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
+use podlab_engine::SortedMap;
 use serde_json::{Map, Value};
 
 use crate::api_types::{Cardinality, Field, Fields, MessageId, Type};
 
-static ENUM_MEANINGS: LazyLock<Vec<BTreeMap<&str, &str>>> = LazyLock::new(|| {
+static ENUM_MEANINGS: LazyLock<Vec<SortedMap<&str, &str>>> = LazyLock::new(|| {
     let lines: Vec<_> = include_str!("../../../assets/api/enum-values.txt")
         .lines()
         .filter(|it| !it.starts_with('#'))

@@ -7,6 +7,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::LabelSelector;
+use podlab_engine::Sort;
 
 mod parse;
 mod requirement;
@@ -84,7 +85,7 @@ impl Selector {
 
     #[must_use]
     pub fn from_requirements(mut requirements: Vec<Requirement>) -> Self {
-        requirements.sort_by(|one, other| one.key().cmp(other.key()));
+        requirements.stable_sort_by(|one, other| one.key().cmp(other.key()));
         Self { requirements, selects_nothing: false }
     }
 

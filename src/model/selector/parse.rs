@@ -1,6 +1,6 @@
 //! Lexer and parser for label selector strings.
 
-use std::collections::BTreeSet;
+use podlab_engine::SortedSet;
 
 use super::SelectorError;
 use super::requirement::{Operator, Requirement, invalid_value_error};
@@ -134,7 +134,7 @@ impl<'t> Parser<'t> {
         let operator = self.operator()?;
         let values = match operator {
             Operator::In | Operator::NotIn => self.values()?,
-            _ => BTreeSet::from([self.value()?]),
+            _ => SortedSet::from([self.value()?]),
         };
         Requirement::new(key, operator, values.into_iter().map(str::to_owned).collect())
     }
@@ -168,7 +168,7 @@ impl<'t> Parser<'t> {
     }
 
     /// Parses a parenthesized list; an omitted item is the empty string.
-    fn values(&mut self) -> Result<BTreeSet<&'t str>, SelectorError> {
+    fn values(&mut self) -> Result<SortedSet<&'t str>, SelectorError> {
         let open = self.next();
         if open != Token::Symbol("(") {
             return Err(syntax_error(format!("found '{}' expected: '('", open.text())));
@@ -180,7 +180,7 @@ impl<'t> Parser<'t> {
             )));
         }
 
-        let mut values = BTreeSet::new();
+        let mut values = SortedSet::new();
         let mut is_empty_item = true;
         loop {
             match self.next() {

@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use podlab_engine::Sort;
+
 use super::{Labels, SelectorError};
 use crate::names;
 
@@ -142,7 +144,7 @@ impl fmt::Display for Requirement {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let key = &self.key;
         let mut values = self.values.clone();
-        values.sort();
+        values.stable_sort();
         let values = values.join(",");
         match self.operator {
             Operator::Equals => write!(f, "{key}={values}"),

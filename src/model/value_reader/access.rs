@@ -63,7 +63,6 @@ impl<'de> SeqAccess<'de> for &mut ArrayAccess<'_> {
 
 pub(super) struct ObjectAccess<'p> {
     fields: map::IntoIter,
-    count: usize,
     /// The field whose name was read, and whose value comes next.
     name: String,
     value: Value,
@@ -77,24 +76,13 @@ impl<'p> ObjectAccess<'p> {
         location: &'p Location<'p>,
         unknown: &'p RefCell<Vec<String>>,
     ) -> Self {
-        let count = fields.len();
         Self {
             fields: fields.into_iter(),
-            count,
             name: String::new(),
             value: Value::Null,
             location,
             unknown,
         }
-    }
-
-    pub(super) fn is_exhausted(&self) -> bool {
-        self.fields.len() == 0
-    }
-
-    /// The error for a visitor that stopped before the end.
-    pub(super) fn trailing_elements_error(&self) -> DecodeError {
-        de::Error::invalid_length(self.count, &"fewer elements in map")
     }
 
     /// Goes on to the next field; `false` at the end.
@@ -107,6 +95,10 @@ impl<'p> ObjectAccess<'p> {
 
     fn location(&self) -> Location<'_> {
         self.location.child(Step::Field(&self.name))
+    }
+
+    fn at_field(&self, error: DecodeError) -> DecodeError {
+        error.at(&self.location())
     }
 }
 
@@ -122,7 +114,7 @@ impl<'de> MapAccess<'de> for &mut ObjectAccess<'_> {
         }
         match seed.deserialize(KeyDeserializer(&self.name)) {
             Ok(name) => Ok(Some(name)),
-            Err(error) => Err(error.at(&self.location())),
+            Err(error) => Err(self.at_field(error)),
         }
     }
 

@@ -137,18 +137,10 @@ impl<'de> Deserializer<'de> for Reader<'_> {
         }
     }
 
-    #[expect(
-        clippy::question_mark,
-        reason = "`?` would be compiled again for every type that is read"
-    )]
+    /// Unlike a list, a map has no fixed length: every visitor reads it to its end.
     fn deserialize_map<V: Visitor<'de>>(mut self, visitor: V) -> Result<V::Value, DecodeError> {
-        let mut fields = match self.fields(&visitor) {
-            Ok(fields) => fields,
-            Err(error) => return Err(error),
-        };
-        match visitor.visit_map(&mut fields) {
-            Ok(read) if fields.is_exhausted() => Ok(read),
-            Ok(_) => Err(fields.trailing_elements_error()),
+        match self.fields(&visitor) {
+            Ok(mut fields) => visitor.visit_map(&mut fields),
             Err(error) => Err(error),
         }
     }

@@ -1,8 +1,8 @@
 //! Tests of the deserializer and its error messages.
 
-use std::collections::BTreeMap;
 use std::fmt;
 
+use podlab_engine::SortedMap;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -61,10 +61,10 @@ fn enums_deserialize_as_in_serde_json() {
 
 #[test]
 fn map_keys_may_be_numbers() {
-    let ports: BTreeMap<u16, String> = from_value(json!({"80": "web", "443": "tls"})).unwrap();
+    let ports: SortedMap<u16, String> = from_value(json!({"80": "web", "443": "tls"})).unwrap();
     assert_eq!(ports.into_keys().collect::<Vec<_>>(), [80, 443]);
     assert_eq!(
-        error_for::<BTreeMap<u16, String>>(json!({"web": "80"})),
+        error_for::<SortedMap<u16, String>>(json!({"web": "80"})),
         "web: invalid type: string \"web\", expected u16"
     );
 }

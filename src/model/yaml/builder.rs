@@ -1,10 +1,9 @@
 //! Builds a JSON value and its source spans from YAML parser events.
 
-use std::collections::BTreeMap;
-
 use granit_parser::{
     Event, Marker, Parser, ScalarStyle, ScanError, Span as Marked, StrInput, StructureStyle,
 };
+use podlab_engine::SortedMap;
 use serde_json::{Map, Value};
 
 use super::budget::Size;
@@ -42,7 +41,7 @@ pub(super) struct Builder<'t, 'r> {
     parser: Parser<'t, StrInput<'t>>,
     text: &'t str,
     start: Place,
-    anchors: BTreeMap<usize, Node>,
+    anchors: SortedMap<usize, Node>,
     duplicates: Vec<Duplicate>,
     /// Values read, and how many of them came out of aliases.
     decoded: usize,
@@ -89,7 +88,7 @@ impl<'t, 'r> Builder<'t, 'r> {
             parser,
             text,
             start,
-            anchors: BTreeMap::new(),
+            anchors: SortedMap::new(),
             duplicates: Vec::new(),
             decoded: 0,
             aliased: 0,
@@ -268,7 +267,7 @@ impl<'t, 'r> Builder<'t, 'r> {
         let mut size = Size::of_one_value(0);
         // Where each key was written first. Overriding a key that came from `<<` is not a
         // duplicate.
-        let mut written = BTreeMap::new();
+        let mut written = SortedMap::new();
         loop {
             let (event, marked) = self.next()?;
             if matches!(event, Event::MappingEnd) {

@@ -2,8 +2,7 @@
 //!
 //! Source: `pod-security-admission/policy/check_*.go`.
 
-use std::collections::BTreeSet;
-
+use podlab_engine::SortedSet;
 use podlab_model::core::{
     HTTPGetAction, LifecycleHandler, PodSpec, SELinuxOptions, TCPSocketAction,
 };
@@ -85,7 +84,7 @@ fn app_armor(
     containers: &[ContainerView<'_>],
 ) -> Option<Violation> {
     let is_bad = |kind: &&str| !matches!(*kind, "RuntimeDefault" | "Localhost");
-    let mut values = BTreeSet::new();
+    let mut values = SortedSet::new();
     let pod_level =
         spec.security_context.as_ref().and_then(|context| context.app_armor_profile.as_ref());
     let pod_level = pod_level.map(|profile| profile.type_.as_str()).filter(is_bad);
@@ -136,7 +135,7 @@ fn forbidden_app_armor_annotations(meta: &ObjectMeta) -> Vec<String> {
 
 fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
     let mut bad = Vec::new();
-    let mut values = BTreeSet::new();
+    let mut values = SortedSet::new();
     for one in containers {
         let added = one
             .context
@@ -192,7 +191,7 @@ fn host_path_volumes(spec: &PodSpec) -> Option<Violation> {
 
 fn host_ports(containers: &[ContainerView<'_>]) -> Option<Violation> {
     let mut bad = Vec::new();
-    let mut ports = BTreeSet::new();
+    let mut ports = SortedSet::new();
     for one in containers {
         let taken: Vec<_> =
             one.ports.iter().filter_map(|port| port.host_port.filter(|port| *port != 0)).collect();
@@ -224,8 +223,8 @@ fn probe_and_lifecycle_hosts(containers: &[ContainerView<'_>]) -> Option<Violati
             .filter(|host| !host.is_empty())
     }
 
-    let mut bad = BTreeSet::new();
-    let mut values = BTreeSet::new();
+    let mut bad = SortedSet::new();
+    let mut values = SortedSet::new();
     for one in containers {
         let probes = one
             .probes
@@ -279,7 +278,7 @@ pub(super) fn proc_mount(
     }
 
     let mut bad = Vec::new();
-    let mut values = BTreeSet::new();
+    let mut values = SortedSet::new();
     for one in containers {
         let mount = one.context.and_then(|context| context.proc_mount.as_deref());
         if let Some(mount) = mount.filter(|mount| *mount != "Default") {
@@ -327,7 +326,7 @@ fn se_linux(
 /// The forbidden SELinux options of a Pod and its containers together.
 #[derive(Default)]
 struct ForbiddenSeLinux<'a> {
-    types: BTreeSet<&'a str>,
+    types: SortedSet<&'a str>,
     has_user: bool,
     has_role: bool,
 }
@@ -382,7 +381,7 @@ fn seccomp(
     let pod_level = pod_level.map(|profile| profile.type_.as_str()).filter(is_bad);
 
     let mut bad = Vec::new();
-    let mut values = BTreeSet::new();
+    let mut values = SortedSet::new();
     values.extend(pod_level);
     for one in containers {
         let profile = one.context.and_then(|context| context.seccomp_profile.as_ref());

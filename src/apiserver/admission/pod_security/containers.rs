@@ -3,8 +3,7 @@
 //!
 //! Source: `pod-security-admission/policy/{visitor,helpers}.go`.
 
-use std::collections::BTreeSet;
-
+use podlab_engine::SortedSet;
 use podlab_model::core::{ContainerPort, Lifecycle, PodSpec, Probe, SecurityContext};
 
 pub(super) struct ContainerView<'a> {
@@ -53,7 +52,7 @@ pub(super) fn quoted(items: &[&str]) -> String {
     items.iter().map(|item| format!("\"{item}\"")).collect::<Vec<_>>().join(", ")
 }
 
-pub(super) fn quoted_set(items: &BTreeSet<&str>) -> String {
+pub(super) fn quoted_set(items: &SortedSet<&str>) -> String {
     quoted(&items.iter().copied().collect::<Vec<_>>())
 }
 

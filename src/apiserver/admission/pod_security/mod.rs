@@ -12,12 +12,12 @@ mod containers;
 mod policy;
 mod restricted;
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use crate::field_errors::Errors;
 use crate::registry::Template;
 use crate::status::Status;
+use podlab_engine::{Sort, SortedMap, SortedSet};
 use podlab_model::core::{Container, Namespace, PodSpec};
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, Object, Pod};
@@ -188,14 +188,14 @@ fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut Admi
     let pods = lookup_all::<Pod>(ctx.store, namespace);
 
     // One Pod of each controller first, then the others.
-    let mut controllers = BTreeSet::new();
+    let mut controllers = SortedSet::new();
     let is_first = |pod: &&std::sync::Arc<Pod>| {
         pod.metadata.controller().is_none_or(|one| controllers.insert(one.uid.clone()))
     };
     let (first, others): (Vec<_>, Vec<_>) = pods.iter().partition(is_first);
 
     let total = pods.len();
-    let mut by_reasons: BTreeMap<String, Offenders<'_>> = BTreeMap::new();
+    let mut by_reasons: SortedMap<String, Offenders<'_>> = SortedMap::new();
     for pod in first.into_iter().chain(others).take(MAX_PODS) {
         let violations = evaluate(level, &pod.metadata, &pod.spec);
         if violations.is_empty() {
@@ -226,7 +226,7 @@ fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut Admi
 
     let mut lines: Vec<String> =
         by_reasons.iter().map(|(reasons, pods)| format!("{pods}: {reasons}")).collect();
-    lines.sort();
+    lines.stable_sort();
     ctx.warnings.extend(lines.into_iter().map(Into::into));
 }
 

@@ -2,8 +2,7 @@
 //!
 //! Source: `pod-security-admission/policy/check_*.go`.
 
-use std::collections::BTreeSet;
-
+use podlab_engine::SortedSet;
 use serde_json::Value;
 
 use podlab_model::core::{PodSpec, Volume};
@@ -72,7 +71,7 @@ fn privilege_escalation(containers: &[ContainerView<'_>]) -> Option<Violation> {
 fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
     let mut missing_drop_all = Vec::new();
     let mut adding = Vec::new();
-    let mut added = BTreeSet::new();
+    let mut added = SortedSet::new();
     for one in containers {
         let capabilities = one.context.and_then(|context| context.capabilities.as_ref());
         let dropped = capabilities.and_then(|one| one.drop.as_deref()).unwrap_or_default();
@@ -109,7 +108,7 @@ fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
 
 fn volumes(spec: &PodSpec) -> Option<Violation> {
     let mut bad = Vec::new();
-    let mut kinds = BTreeSet::new();
+    let mut kinds = SortedSet::new();
     for volume in spec.volumes.iter().flatten() {
         let kind = volume_type(volume);
         if !ALLOWED_VOLUME_TYPES.contains(&kind.as_str()) {
@@ -182,7 +181,7 @@ fn seccomp(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation
 
     let mut bad = Vec::new();
     let mut unset = Vec::new();
-    let mut values = BTreeSet::new();
+    let mut values = SortedSet::new();
     values.extend(pod_level.filter(|kind| !is_good(kind)));
     for one in containers {
         match one

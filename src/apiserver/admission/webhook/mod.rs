@@ -14,6 +14,7 @@ mod target;
 
 use std::sync::Arc;
 
+use podlab_engine::Sort;
 use serde_json::Value;
 
 use crate::status::Status;
@@ -189,7 +190,7 @@ pub(super) fn validate(
     }
 
     // Of several rejections, the client gets the one that arrived first.
-    completed.sort_by_key(|(order, ..)| *order);
+    completed.stable_sort_by_key(|(order, ..)| *order);
     let mut rejection = None;
     for (_, key, hook) in completed {
         let Some(result) = ctx.calls.result_for(&key).cloned() else { continue };

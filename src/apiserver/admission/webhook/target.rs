@@ -8,7 +8,7 @@ use std::net::{IpAddr, SocketAddr};
 
 use crate::admission::{lookup, lookup_all};
 use crate::stored::Stored;
-use podlab_engine::Stream;
+use podlab_engine::{Sort, Stream};
 use podlab_etcd::Store;
 use podlab_model::Meta;
 use podlab_model::admissionregistration::{ServiceReference, WebhookClientConfig};
@@ -109,7 +109,7 @@ fn pick_endpoint(
     }
 
     // Sorted, so that the draw does not depend on how endpoints are spread over slices.
-    found.sort_unstable();
+    found.stable_sort();
     match found.len() {
         0 => Err(format!("no endpoints available for service \"{name}\"")),
         count => Ok(found[random.below(count as u64) as usize]),

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use crate::storage_key;
 use crate::stored::Stored;
-use podlab_engine::FastMap;
+use podlab_engine::{FastMap, Sort};
 use podlab_etcd::{Event, Key, KeyValue, Store};
 use podlab_model::core::PersistentVolumeClaim;
 use podlab_model::{Kind, Meta, Pod};
@@ -65,7 +65,7 @@ impl Graph {
     ) -> impl Iterator<Item = &'a Key> + use<'a> {
         let mut keys: Vec<_> =
             self.pods.get(node).into_iter().flat_map(|keys| keys.iter()).collect();
-        keys.sort_unstable();
+        keys.stable_sort();
         // A server that starts reads the store, and may then be told of changes that it already
         // has.
         keys.dedup();

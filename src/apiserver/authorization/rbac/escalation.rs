@@ -5,12 +5,11 @@
 //! `pkg/registry/rbac/{role,clusterrole,rolebinding,clusterrolebinding}/policybased/storage.go`,
 //! `component-helpers/auth/rbac/validation/policy_comparator.go`.
 
-use std::collections::BTreeSet;
-
 use crate::authorization::{Attributes, Authorizer, Decision};
 use crate::request::Request;
 use crate::status::Status;
 use crate::stored::Stored;
+use podlab_engine::SortedSet;
 use podlab_etcd::Store;
 use podlab_model::rbac::{PolicyRule, RoleRef};
 use podlab_model::{Kind, Object};
@@ -115,7 +114,7 @@ impl EscalationCheck<'_> {
             return Ok(());
         }
 
-        let texts: BTreeSet<String> = compact(missing).iter().map(compact_string).collect();
+        let texts: SortedSet<String> = compact(missing).iter().map(compact_string).collect();
         let texts: Vec<String> = texts.into_iter().collect();
         let groups: Vec<String> = user.groups.iter().map(|group| format!("\"{group}\"")).collect();
         let mut reason = format!(

@@ -1,6 +1,5 @@
 //! An index of RBAC bindings by subject, with their roles resolved.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::admission::{lookup, lookup_all};
@@ -9,6 +8,7 @@ use crate::authorization::{Attributes, Decision};
 use crate::request::User;
 use crate::status::aggregate;
 use crate::stored::Stored;
+use podlab_engine::{Sort, SortedMap};
 use podlab_etcd::Store;
 use podlab_model::rbac::{
     ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, RoleRef, Subject,
@@ -22,7 +22,7 @@ pub struct Index {
     /// ClusterRoleBindings first, then RoleBindings, each in key order.
     bindings: Vec<ResolvedBinding>,
     /// Positions in `bindings`.
-    by_subject: BTreeMap<SubjectKey, Vec<usize>>,
+    by_subject: SortedMap<SubjectKey, Vec<usize>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -159,7 +159,7 @@ impl Index {
         let keys = std::iter::once(SubjectKey::User(Arc::clone(&user.name))).chain(groups);
         let mut positions: Vec<usize> =
             keys.filter_map(|key| self.by_subject.get(&key)).flatten().copied().collect();
-        positions.sort_unstable();
+        positions.stable_sort();
         positions.dedup();
         positions
     }

@@ -1,8 +1,9 @@
 //! The groups of the API in the order in which a real server lists them.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 use std::sync::OnceLock;
+
+use podlab_engine::{Sort, SortedMap};
 
 use super::resource::Resource;
 
@@ -68,8 +69,8 @@ impl Catalog {
     }
 
     fn from_resources(resources: impl Iterator<Item = Resource>) -> Self {
-        let mut groups: BTreeMap<String, BTreeMap<Reverse<VersionRank>, Vec<Resource>>> =
-            BTreeMap::new();
+        let mut groups: SortedMap<String, SortedMap<Reverse<VersionRank>, Vec<Resource>>> =
+            SortedMap::new();
         for resource in resources {
             let versions = groups.entry(resource.group.clone()).or_default();
             versions
@@ -82,7 +83,7 @@ impl Catalog {
         let mut named: Vec<_> =
             groups.into_iter().map(|(name, versions)| Group::new(name, versions)).collect();
         // The sort is stable: equal groups stay in alphabetical order.
-        named.sort_by_key(|group| Reverse(priority(&group.name)));
+        named.stable_sort_by_key(|group| Reverse(priority(&group.name)));
         Self { core: core.unwrap_or(Group { name: String::new(), versions: Vec::new() }), named }
     }
 
@@ -116,9 +117,9 @@ impl Catalog {
 }
 
 impl Group {
-    fn new(name: String, versions: BTreeMap<Reverse<VersionRank>, Vec<Resource>>) -> Self {
+    fn new(name: String, versions: SortedMap<Reverse<VersionRank>, Vec<Resource>>) -> Self {
         let sorted = versions.into_values().map(|mut resources| {
-            resources.sort_by(|one, other| one.plural.cmp(&other.plural));
+            resources.stable_sort_by(|one, other| one.plural.cmp(&other.plural));
             (
                 resources.first().map(|resource| resource.version.clone()).unwrap_or_default(),
                 resources,

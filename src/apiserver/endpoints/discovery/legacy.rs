@@ -3,6 +3,7 @@
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
+use podlab_engine::Sort;
 use serde_json::{Map, Value, json};
 use sha2::{Digest as _, Sha256};
 
@@ -63,7 +64,7 @@ pub fn resources(catalog: &Catalog, group: &str, version: &str) -> Option<Value>
         })
         .collect();
     // By path, as the real server registers them: `pods`, `pods/log`, `podtemplates`.
-    listed.sort_by(|one, other| one.0.cmp(&other.0));
+    listed.stable_sort_by(|one, other| one.0.cmp(&other.0));
     let listed: Vec<_> = listed.into_iter().map(|(_, entry)| entry).collect();
 
     let mut response = Map::from_iter([

@@ -2,6 +2,7 @@
 
 use std::iter;
 
+use podlab_engine::Sort;
 use podlab_model::{Kind, KindInfo, Scope, metrics};
 
 /// The verbs of a resource that is stored. Source: `kubectl api-resources -o wide` of v1.36.
@@ -143,7 +144,7 @@ impl Resource {
         let owned = |list: &[&str]| list.iter().map(|one| (*one).to_owned()).collect();
         let mut subresources: Vec<_> =
             info.subresources.iter().map(|name| SubresourceInfo::named(name)).collect();
-        subresources.sort_by_key(|subresource| subresource.name);
+        subresources.stable_sort_by_key(|subresource| subresource.name);
         Self {
             group: group.to_owned(),
             version: version.to_owned(),

@@ -6,10 +6,9 @@
 //! The internal type moves fields that all versions share to the top level, so their errors have
 //! paths such as `spec.validation.openAPIV3Schema`.
 
-use std::collections::BTreeSet;
-
 use crate::field_errors::Errors;
 use crate::registry::internal_form;
+use podlab_engine::SortedSet;
 use podlab_model::apiextensions::{
     CustomResourceColumnDefinition, CustomResourceConversion, CustomResourceDefinition,
     CustomResourceDefinitionSpec, CustomResourceDefinitionVersion, CustomResourceValidation,
@@ -320,7 +319,7 @@ fn validate_selectable_fields(
         return;
     };
 
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     for (index, one) in version.selectable_fields.iter().flatten().enumerate() {
         let at = format!("{field}.selectableFields[{index}].jsonPath");
         let path = one.json_path.as_str();

@@ -3,11 +3,10 @@
 //! Source: `validateContainers`, `validateInitContainers`, `validateContainerCommon`,
 //! `validateContainerOnlyForPod`.
 
-use std::collections::BTreeSet;
-
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::registry::{probe, resources, volume};
+use podlab_engine::SortedSet;
 use podlab_model::core::{Container, PodSpec};
 use podlab_model::names;
 
@@ -21,14 +20,14 @@ const SIDECAR_ONLY: &str = "may not be set for init containers without restartPo
 pub(super) fn validate_all(
     spec: &PodSpec,
     field: Path<'_>,
-    volumes: &BTreeSet<&str>,
+    volumes: &SortedSet<&str>,
     errors: &mut Errors,
 ) {
     let containers = field.child("containers");
     if spec.containers.is_empty() {
         errors.required(containers, "");
     }
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     for (index, container) in spec.containers.iter().enumerate() {
         let field = containers.index(index);
         validate(container, field, volumes, errors);
@@ -57,7 +56,12 @@ pub(super) fn validate_all(
 }
 
 /// The rules common to all container types.
-fn validate(container: &Container, field: Path<'_>, volumes: &BTreeSet<&str>, errors: &mut Errors) {
+fn validate(
+    container: &Container,
+    field: Path<'_>,
+    volumes: &SortedSet<&str>,
+    errors: &mut Errors,
+) {
     if container.name.is_empty() {
         errors.required(field.child("name"), "");
     } else {
@@ -108,7 +112,7 @@ fn forbid_probes_and_hooks(container: &Container, field: Path<'_>, errors: &mut 
 }
 
 fn validate_ports(container: &Container, field: Path<'_>, errors: &mut Errors) {
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     for (index, port) in container.ports.iter().flatten().enumerate() {
         let field = field.index(index);
         if let Some(name) = port.name.as_deref().filter(|name| !name.is_empty()) {
@@ -137,7 +141,7 @@ fn validate_ports(container: &Container, field: Path<'_>, errors: &mut Errors) {
 
 /// Source: `AccumulateUniqueHostPorts`.
 fn validate_unique_host_ports(containers: &[Container], field: Path<'_>, errors: &mut Errors) {
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     for (index, container) in containers.iter().enumerate() {
         for (port_index, port) in container.ports.iter().flatten().enumerate() {
             let Some(number) = port.host_port.filter(|port| *port != 0) else { continue };

@@ -2,10 +2,11 @@
 //!
 //! Source: `applyLabelKeysToLabelSelector`, `validateMatchLabelKeysAndMismatchLabelKeys`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::field_errors::Errors;
 use crate::field_path::Path;
+use podlab_engine::SortedSet;
 use podlab_model::core::{Affinity, PodAffinityTerm};
 use podlab_model::metav1::{LabelSelector, LabelSelectorRequirement};
 use podlab_model::{Meta, Pod, names};
@@ -108,7 +109,7 @@ pub(super) fn validate(
     }
 
     // `fill_in` adds one expression per key, so a second one came from the user.
-    let mut seen: BTreeSet<&str> = selector
+    let mut seen: SortedSet<&str> = selector
         .iter()
         .flat_map(|it| it.match_labels.iter().flatten())
         .map(|(key, _)| &**key)

@@ -1,10 +1,9 @@
 //! Validation of Pod and container security contexts. Source: `validatePodSpecSecurityContext`,
 //! `ValidateSecurityContext`.
 
-use std::collections::BTreeSet;
-
 use crate::field_errors::Errors;
 use crate::field_path::Path;
+use podlab_engine::SortedSet;
 use podlab_model::core::{PodSpec, SeccompProfile, SecurityContext, Sysctl};
 use podlab_model::names;
 
@@ -90,7 +89,7 @@ fn validate_sysctls(sysctls: &[Sysctl], field: Path<'_>, errors: &mut Errors) {
             && text.chars().all(|ch| is_plain(ch) || matches!(ch, '-' | '_'))
     };
 
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     for (index, sysctl) in sysctls.iter().enumerate() {
         let name = sysctl.name.as_str();
         let item = field.index(index);

@@ -1,7 +1,6 @@
 //! Normalization of Service updates: type-dependent fields and allocated values.
 
-use std::collections::BTreeSet;
-
+use podlab_engine::SortedSet;
 use podlab_model::core::ServiceSpec;
 
 use super::{ServiceSpecExt, is_externally_accessible};
@@ -21,7 +20,7 @@ pub(super) fn drop_type_dependent_fields(new: &mut ServiceSpec, old: &ServiceSpe
     }
 
     if old.may_have_node_ports() && !new.may_have_node_ports() {
-        let before: BTreeSet<_> =
+        let before: SortedSet<_> =
             old.ports.iter().flatten().filter_map(|port| port.node_port).collect();
         for port in new.ports.iter_mut().flatten() {
             if port.node_port.is_some_and(|number| before.contains(&number)) {
@@ -96,7 +95,7 @@ pub(super) fn normalize_cluster_ips(new: &mut ServiceSpec, old: &ServiceSpec) {
 /// A port is recognised by its name, so it keeps its node port when its number changes.
 fn keep_node_ports(new: &mut ServiceSpec, old: &ServiceSpec) {
     // The client may have given one of the old node ports to another port.
-    let taken: BTreeSet<i32> =
+    let taken: SortedSet<i32> =
         new.ports.iter().flatten().filter_map(|port| port.node_port).collect();
 
     for port in new.ports.iter_mut().flatten().filter(|port| port.node_port.unwrap_or(0) == 0) {

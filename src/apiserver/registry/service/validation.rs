@@ -2,8 +2,7 @@
 //!
 //! Source: `pkg/apis/core/validation/validation.go`, `ValidateService`.
 
-use std::collections::BTreeSet;
-
+use podlab_engine::SortedSet;
 use serde_json::json;
 
 use crate::field_errors::Errors;
@@ -89,7 +88,7 @@ fn validate_external_name(spec: &ServiceSpec, errors: &mut Errors) {
 
 fn validate_ports(ports: &[ServicePort], errors: &mut Errors) {
     let list = Path::new("spec.ports");
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     for (index, port) in ports.iter().enumerate() {
         let field = list.index(index);
         match port.name.as_deref().unwrap_or_default() {
@@ -163,7 +162,7 @@ fn validate_ip_families(spec: &ServiceSpec, errors: &mut Errors) {
 
 /// Node ports must be unique, and are forbidden for `ClusterIP`.
 fn validate_node_ports(spec: &ServiceSpec, errors: &mut Errors) {
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     let all = spec.ports.iter().flatten().enumerate();
     let given: Vec<_> = all.filter(|(_, port)| port.node_port.unwrap_or(0) != 0).collect();
 
@@ -180,7 +179,7 @@ fn validate_node_ports(spec: &ServiceSpec, errors: &mut Errors) {
 
 /// Source: the end of `ValidateService`.
 fn validate_unique_ports(ports: &[ServicePort], errors: &mut Errors) {
-    let mut seen = BTreeSet::new();
+    let mut seen = SortedSet::new();
     for (index, port) in ports.iter().enumerate() {
         if !seen.insert((port.port, port.protocol.as_deref())) {
             let key = ServicePort {

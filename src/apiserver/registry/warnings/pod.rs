@@ -2,8 +2,7 @@
 //!
 //! Source: `pkg/api/pod/warnings.go`, `pkg/api/node/util.go`.
 
-use std::collections::BTreeMap;
-
+use podlab_engine::SortedMap;
 use podlab_model::core::{
     Container, ContainerPort, EnvVar, NodeSelectorTerm, PodAffinityTerm, PodSpec,
 };
@@ -211,7 +210,7 @@ fn warn_ports(containers: &[(String, &Container)], warnings: &mut Vec<String>) {
         }
     }
 
-    let mut by_number: BTreeMap<(i32, &str), Vec<(&str, &ContainerPort)>> = BTreeMap::new();
+    let mut by_number: SortedMap<(i32, &str), Vec<(&str, &ContainerPort)>> = SortedMap::new();
     for (path, port) in &ports {
         let protocol = port.protocol.as_deref().unwrap_or_default();
         let earlier = by_number.entry((port.container_port, protocol)).or_default();
@@ -223,7 +222,7 @@ fn warn_ports(containers: &[(String, &Container)], warnings: &mut Vec<String>) {
         earlier.push((path, port));
     }
 
-    let mut by_name: BTreeMap<&str, &str> = BTreeMap::new();
+    let mut by_name: SortedMap<&str, &str> = SortedMap::new();
     for (path, port) in &ports {
         let Some(name) = port.name.as_deref().filter(|name| !name.is_empty()) else { continue };
         let first = *by_name.entry(name).or_insert(path);

@@ -1,11 +1,10 @@
 //! The CEL URL library. Parsing follows Go's `net/url`, which differs from both RFC 3986 and
 //! browsers. Source: `urls.go`.
 
-use std::collections::BTreeMap;
-
 use ::cel::common::types::{CelBool, CelString};
 use ::cel::{DeclarationError, Env, ExecutionError, add_member_overload, add_overload};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+use podlab_engine::SortedMap;
 
 use crate::cel::value::{self, Any, List, Map};
 
@@ -190,7 +189,7 @@ fn get_escaped_path(url: &Url) -> CelString<'static> {
 fn get_query(url: &Url) -> Map {
     let decode =
         |text: &str| percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned();
-    let mut found: BTreeMap<String, Vec<Any>> = BTreeMap::new();
+    let mut found: SortedMap<String, Vec<Any>> = SortedMap::new();
 
     // Go drops pairs that contain a semicolon or an invalid escape.
     let pairs = url.query.split('&').filter(|pair| !pair.is_empty() && !pair.contains(';'));
