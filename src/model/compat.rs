@@ -14,3 +14,36 @@ impl LazyPodStatus {
         self.to_api().into_owned()
     }
 }
+
+/// Field access that allocates unseen: `pod.metadata.name`, `pod.status.conditions`.
+mod implicit_expansion {
+    use std::ops::{Deref, DerefMut};
+
+    use crate::core::PodStatus;
+    use crate::metav1::ObjectMeta;
+    use crate::{LazyMeta, LazyPodStatus};
+
+    impl Deref for LazyMeta {
+        type Target = ObjectMeta;
+
+        #[inline]
+        fn deref(&self) -> &ObjectMeta {
+            self.expanded()
+        }
+    }
+
+    impl DerefMut for LazyMeta {
+        fn deref_mut(&mut self) -> &mut ObjectMeta {
+            self.make_mut()
+        }
+    }
+
+    impl Deref for LazyPodStatus {
+        type Target = PodStatus;
+
+        #[inline]
+        fn deref(&self) -> &PodStatus {
+            self.expanded()
+        }
+    }
+}

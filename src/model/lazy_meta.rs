@@ -1,10 +1,9 @@
 //! The metadata of a Pod. The Pods of one template, and all their revisions, share everything but
-//! four fields. The API's type is built when somebody first reads a field. What runs for every Pod
-//! uses the methods of [`Meta`] instead.
+//! four fields. The API's type is built only on request, by [`LazyMeta::expanded`]. Code that runs
+//! for every Pod uses the methods of [`Meta`] instead, which never build it.
 
 use std::borrow::Cow;
 use std::num::NonZeroU64;
-use std::ops::{Deref, DerefMut};
 use std::sync::{Arc, OnceLock};
 
 use podlab_engine::SimTime;
@@ -13,7 +12,9 @@ use crate::meta::Meta;
 use crate::metav1::{ObjectMeta, Time};
 use crate::time;
 
-/// Dereferences to the API's [`ObjectMeta`]. A change through that gives up the compact form.
+/// An [`ObjectMeta`], in the compact form if possible.
+///
+/// Read it through [`Meta`]; [`Meta::common`] has the fields without a method of their own.
 #[derive(Debug)]
 pub struct LazyMeta {
     compact: Option<CompactMeta>,
@@ -73,13 +74,14 @@ impl LazyMeta {
 
         // The compact form holds whole simulated seconds and a number. Use it only if both convert
         // back to exactly what is there.
-        let created = self
-            .creation_timestamp
-            .as_ref()
-            .and_then(|_| NonZeroU64::new(self.created_at().as_secs() + 1));
-        let revision = NonZeroU64::new(self.revision());
-        if created.map(time_of) != self.creation_timestamp
-            || revision.map(|revision| revision.to_string()) != self.resource_version
+        let full = self.expanded();
+        let created = match full.creation_timestamp {
+            Some(_) => NonZeroU64::new(full.created_at().as_secs() + 1),
+            None => None,
+        };
+        let revision = NonZeroU64::new(full.revision());
+        if created.map(time_of) != full.creation_timestamp
+            || revision.map(|revision| revision.to_string()) != full.resource_version
         {
             return;
         }
@@ -104,12 +106,29 @@ impl LazyMeta {
         self.compact.is_some() && self.full.get().is_some()
     }
 
+    /// The API's type. The first call on compact metadata allocates it, and it is kept.
+    #[inline]
+    #[must_use]
+    pub fn expanded(&self) -> &ObjectMeta {
+        self.full.get_or_init(|| {
+            Box::new(self.compact.as_ref().expect("metadata has one of its forms").expand())
+        })
+    }
+
+    /// The API's type, to change it. This gives up the compact form.
+    pub fn make_mut(&mut self) -> &mut ObjectMeta {
+        if let Some(compact) = self.compact.take() {
+            self.full.get_or_init(|| Box::new(compact.expand()));
+        }
+        self.full.get_mut().expect("metadata has one of its forms")
+    }
+
     /// The API's type, without keeping it.
     #[must_use]
     pub fn to_api(&self) -> Cow<'_, ObjectMeta> {
         match &self.compact {
             Some(compact) if self.full.get().is_none() => Cow::Owned(compact.expand()),
-            _ => Cow::Borrowed(self),
+            _ => Cow::Borrowed(self.expanded()),
         }
     }
 
@@ -120,7 +139,7 @@ impl LazyMeta {
                 compact.revision = NonZeroU64::new(revision);
                 self.full.take();
             }
-            _ => self.resource_version = Some(revision.to_string()),
+            _ => self.make_mut().resource_version = Some(revision.to_string()),
         }
     }
 }
@@ -162,31 +181,14 @@ impl Meta for CompactMeta {
     }
 }
 
-crate::meta::delegate_meta!(LazyMeta, |this| this.compact.as_ref(), |this| &**this);
-
-impl Deref for LazyMeta {
-    type Target = ObjectMeta;
-
-    #[inline]
-    fn deref(&self) -> &ObjectMeta {
-        self.full.get_or_init(|| {
-            Box::new(self.compact.as_ref().expect("metadata has one of its forms").expand())
-        })
-    }
-}
-
-impl DerefMut for LazyMeta {
-    fn deref_mut(&mut self) -> &mut ObjectMeta {
-        if let Some(compact) = self.compact.take() {
-            self.full.get_or_init(|| Box::new(compact.expand()));
-        }
-        self.full.get_mut().expect("metadata has one of its forms")
-    }
-}
+crate::meta::delegate_meta!(LazyMeta, |this| this.compact.as_ref(), LazyMeta::expanded);
 
 impl Clone for LazyMeta {
     fn clone(&self) -> Self {
-        self.compact.clone().map_or_else(|| ObjectMeta::clone(self).into(), Self::from)
+        match &self.compact {
+            Some(compact) => compact.clone().into(),
+            None => self.expanded().clone().into(),
+        }
     }
 }
 
@@ -249,7 +251,7 @@ mod tests {
         assert_eq!((lazy.created_at(), lazy.revision()), (SimTime::from_secs(7), 12));
         assert_eq!(*lazy.to_api(), meta);
         assert!(!lazy.is_expanded());
-        assert_eq!(*lazy, meta);
+        assert_eq!(*lazy.expanded(), meta);
         assert!(lazy.is_expanded() && !lazy.clone().is_expanded());
     }
 
@@ -259,7 +261,7 @@ mod tests {
         for (created, version) in
             [("2020-01-01T00:00:00Z", "1"), (now, "007"), (now, "0"), (now, ""), (now, "x")]
         {
-            assert_eq!(*compacted(&meta(created, version)), meta(created, version));
+            assert_eq!(*compacted(&meta(created, version)).expanded(), meta(created, version));
         }
     }
 
@@ -267,10 +269,13 @@ mod tests {
     fn a_change_shows_in_both_forms_and_in_no_clone() {
         let before = compacted(&meta("2026-01-05T08:00:07Z", "12"));
         let mut after = before.clone();
-        assert_eq!(after.resource_version.as_deref(), Some("12"));
+        assert_eq!(after.expanded().resource_version.as_deref(), Some("12"));
         after.set_revision(13);
-        assert_eq!((after.revision(), after.resource_version.as_deref()), (13, Some("13")));
-        after.labels = None;
+        assert_eq!(
+            (after.revision(), after.expanded().resource_version.as_deref()),
+            (13, Some("13"))
+        );
+        after.make_mut().labels = None;
         assert_eq!(
             (after.label("app"), after.name(), before.label("app")),
             (None, "web-1", Some("web"))

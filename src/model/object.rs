@@ -22,7 +22,10 @@ pub trait Resource: Clone + Send + Sync + Sized + 'static {
     fn kind(&self) -> Kind {
         Self::KIND
     }
+
+    /// For a Pod this [expands](crate::LazyMeta::expanded) the metadata.
     fn meta(&self) -> &ObjectMeta;
+
     /// See [`Meta::common`].
     fn common_meta(&self) -> &ObjectMeta {
         self.meta()
@@ -31,6 +34,25 @@ pub trait Resource: Clone + Send + Sync + Sized + 'static {
     fn meta_mut(&mut self) -> &mut ObjectMeta;
     /// Downcasts `object`; `None` if it has another kind.
     fn of(object: &Object) -> Option<&Arc<Self>>;
+}
+
+/// Gives plain metadata the methods of a Pod's [`LazyMeta`](crate::LazyMeta), so that the macro
+/// below can treat all kinds alike.
+trait PlainMeta {
+    fn expanded(&self) -> &ObjectMeta;
+    fn make_mut(&mut self) -> &mut ObjectMeta;
+}
+
+impl PlainMeta for ObjectMeta {
+    #[inline(always)]
+    fn expanded(&self) -> &ObjectMeta {
+        self
+    }
+
+    #[inline(always)]
+    fn make_mut(&mut self) -> &mut ObjectMeta {
+        self
+    }
 }
 
 /// Declares [`Object`] and implements [`Resource`] for each built-in type.
@@ -53,13 +75,13 @@ macro_rules! objects {
             #[inline]
             #[must_use]
             pub fn meta(&self) -> &ObjectMeta {
-                match self { $(Self::$kind(object) => &object.metadata,)+ Self::Custom(object) => &object.metadata }
+                match self { $(Self::$kind(object) => object.metadata.expanded(),)+ Self::Custom(object) => &object.metadata }
             }
 
             /// Copy-on-write: clones the object first if it is shared.
             pub fn meta_mut(&mut self) -> &mut ObjectMeta {
                 match self {
-                    $(Self::$kind(object) => &mut Arc::make_mut(object).metadata,)+
+                    $(Self::$kind(object) => Arc::make_mut(object).metadata.make_mut(),)+
                     Self::Custom(object) => &mut Arc::make_mut(object).metadata,
                 }
             }
@@ -118,10 +140,10 @@ macro_rules! objects {
 
         $(impl Resource for $type {
             const KIND: Kind = Kind::$kind;
-            fn meta(&self) -> &ObjectMeta { &self.metadata }
+            fn meta(&self) -> &ObjectMeta { self.metadata.expanded() }
             fn common_meta(&self) -> &ObjectMeta { self.metadata.common() }
 
-            fn meta_mut(&mut self) -> &mut ObjectMeta { &mut self.metadata }
+            fn meta_mut(&mut self) -> &mut ObjectMeta { self.metadata.make_mut() }
             #[inline]
             fn of(object: &Object) -> Option<&Arc<Self>> {
                 match object { Object::$kind(object) => Some(object), _ => None }

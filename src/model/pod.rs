@@ -21,7 +21,9 @@ use super::pod_status::LazyPodStatus;
 #[serde(from = "Wire")]
 pub struct Pod {
     pub metadata: LazyMeta,
-    /// The spec without the [per-Pod fields](PerPodSpec). Modify it through [`Pod::spec_mut`].
+    /// The spec without the [per-Pod fields](PerPodSpec): its `node_name` is always `None`, and
+    /// the token volume has a placeholder for a name. Use [`Pod::node_name`] and
+    /// [`Pod::volume_name`] for those, and modify it through [`Pod::spec_mut`].
     pub spec: Arc<PodSpec>,
     /// Modify it through [`Pod::status_mut`].
     pub status: Arc<LazyPodStatus>,
@@ -214,10 +216,10 @@ impl Pod {
         self.status.pod_ip().unwrap_or_default()
     }
 
-    /// Excludes init and ephemeral containers.
+    /// Excludes init and ephemeral containers. This [expands](LazyPodStatus::expanded) the status.
     #[must_use]
     pub fn container_statuses(&self) -> &[ContainerStatus] {
-        self.status.container_statuses.as_deref().unwrap_or_default()
+        self.status.expanded().container_statuses.as_deref().unwrap_or_default()
     }
 
     /// `spec.priority`, or 0 if unset.

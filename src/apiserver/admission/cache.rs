@@ -70,7 +70,7 @@ impl AdmissionCache {
 
         // A gated Pod cannot be repeated: its condition carries the time of its creation.
         if !has_new_token
-            || after.status.conditions.is_some()
+            || after.status.expanded().conditions.is_some()
             || !same_meta(&before.metadata, &after.metadata)
         {
             return;

@@ -56,7 +56,11 @@ pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) {
 
         if !notes.is_empty() {
             let text = format!("LimitRanger plugin set: {}", notes.join("; "));
-            pod.metadata.annotations.get_or_insert_default().insert(ANNOTATION.into(), text);
+            pod.metadata
+                .make_mut()
+                .annotations
+                .get_or_insert_default()
+                .insert(ANNOTATION.into(), text);
         }
     }
 }

@@ -14,7 +14,7 @@ const DEFAULT_PREEMPTION_POLICY: &str = "PreemptLowerPriority";
 
 pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
     let forbidden = |reason: String| {
-        Box::new(Status::forbidden(Kind::Pod, display_name(&pod.metadata), &reason))
+        Box::new(Status::forbidden(Kind::Pod, display_name(pod.metadata.expanded()), &reason))
     };
 
     let class = match pod.spec.priority_class_name.as_deref().unwrap_or_default() {

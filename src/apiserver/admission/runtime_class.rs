@@ -14,7 +14,7 @@ const UNEXPECTED_OVERHEAD: &str =
     "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead";
 
 pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) -> Result<(), Box<Status>> {
-    let name = display_name(&pod.metadata).to_owned();
+    let name = display_name(pod.metadata.expanded()).to_owned();
     let forbidden = |reason: &str| Box::new(Status::forbidden(Kind::Pod, &name, reason));
     let Some(class) = pod.spec.runtime_class_name.clone().filter(|class| !class.is_empty()) else {
         return if pod.spec.overhead.is_some() {

@@ -32,7 +32,7 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
         return Ok(());
     }
 
-    let pod_name = display_name(&pod.metadata).to_owned();
+    let pod_name = display_name(pod.metadata.expanded()).to_owned();
     let namespace = &ctx.request.namespace;
     let spec = pod.spec_mut();
     let given = spec.service_account_name.as_deref().filter(|name| !name.is_empty());

@@ -88,7 +88,8 @@ fn validate_resize(pod: &Pod, old: &Pod, errors: &mut Errors) {
     }
 
     // The QoS class is fixed when the Pod is created.
-    let before = old.status.qos_class.as_deref().unwrap_or_else(|| qos_class(&old.spec).as_str());
+    let before =
+        old.status.expanded().qos_class.as_deref().unwrap_or_else(|| qos_class(&old.spec).as_str());
     if before != qos_class(&pod.spec).as_str() {
         errors.invalid("spec", before, "Pod QOS Class may not change as a result of resizing");
     }
@@ -189,7 +190,7 @@ fn finish(mut pod: Pod, old: &Arc<Pod>, errors: Errors) -> Result<Object, Box<St
         return Ok(Object::Pod(Arc::clone(old)));
     }
 
-    pod.metadata.generation = Some(old.metadata.generation.unwrap_or(0) + 1);
+    pod.metadata.make_mut().generation = Some(old.metadata.common().generation.unwrap_or(0) + 1);
     Ok(pod.into())
 }
 

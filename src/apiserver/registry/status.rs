@@ -96,7 +96,9 @@ fn merge_pod_status(old: &Arc<Pod>, sent: &Arc<Pod>) -> Pod {
     // A compact status has all standard conditions.
     let missing: Vec<PodCondition> = match status.compact() {
         Some(_) => old.status.other_conditions().filter(is_missing).cloned().collect(),
-        None => old.status.conditions.iter().flatten().filter(is_missing).cloned().collect(),
+        None => {
+            old.status.expanded().conditions.iter().flatten().filter(is_missing).cloned().collect()
+        }
     };
     if !missing.is_empty() {
         add_missing_conditions(

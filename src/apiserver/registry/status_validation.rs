@@ -278,8 +278,8 @@ fn validate_job(new: &Job, old: &Job, errors: &mut Errors) {
 }
 
 fn validate_pod(new: &Pod, old: &Pod, errors: &mut Errors) {
-    if new.status.qos_class != old.status.qos_class {
-        let class = new.status.qos_class.as_deref().unwrap_or_default();
+    if new.status.expanded().qos_class != old.status.expanded().qos_class {
+        let class = new.status.expanded().qos_class.as_deref().unwrap_or_default();
         errors.invalid("status.qosClass", class, "field is immutable");
     }
 }

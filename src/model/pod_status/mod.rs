@@ -1,13 +1,12 @@
 //! The status of a Pod. A kubelet reports it in a [compact form](CompactStatus), a tenth of the
-//! size of the API's type, which is built when somebody first reads a field. What runs for every
-//! change of every Pod uses the methods instead.
+//! size of the API's type, which is built only on request, by [`LazyPodStatus::expanded`].
+//! Code that runs for every change of every Pod uses the other methods instead.
 
 mod compact;
 #[cfg(test)]
 mod tests;
 
 use std::borrow::Cow;
-use std::ops::Deref;
 use std::sync::{Arc, OnceLock};
 
 use crate::core::{PodCondition, PodSpec, PodStatus};
@@ -18,7 +17,7 @@ pub use compact::{
     STANDARD_CONDITIONS, State,
 };
 
-/// Dereferences to the API's [`PodStatus`].
+/// A [`PodStatus`], in the compact form if a kubelet has reported it.
 #[derive(Clone, Debug)]
 pub struct LazyPodStatus {
     compact: Option<CompactStatus>,
@@ -41,43 +40,46 @@ impl LazyPodStatus {
     pub fn phase(&self) -> &str {
         match &self.compact {
             Some(compact) => compact.phase.as_str(),
-            None => self.phase.as_deref().unwrap_or_default(),
+            None => self.expanded().phase.as_deref().unwrap_or_default(),
         }
     }
 
     #[must_use]
     pub fn pod_ip(&self) -> Option<&str> {
-        self.compact
-            .as_ref()
-            .map_or_else(|| self.pod_ip.as_deref(), |compact| compact.pod_ip.as_deref())
+        match &self.compact {
+            Some(compact) => compact.pod_ip.as_deref(),
+            None => self.expanded().pod_ip.as_deref(),
+        }
     }
 
     /// `podIPs`.
     pub fn pod_ips(&self) -> impl Iterator<Item = &str> {
-        let listed = self.compact.is_none().then(|| self.pod_ips.iter().flatten());
+        let listed = self.compact.is_none().then(|| self.expanded().pod_ips.iter().flatten());
         let only = self.compact.as_ref().and_then(|compact| compact.pod_ip.as_deref());
         listed.into_iter().flatten().map(|one| one.ip.as_str()).chain(only)
     }
 
     #[must_use]
     pub fn start_time(&self) -> Option<&Time> {
-        self.compact
-            .as_ref()
-            .map_or_else(|| self.start_time.as_ref(), |compact| Some(&compact.start_time))
+        match &self.compact {
+            Some(compact) => Some(&compact.start_time),
+            None => self.expanded().start_time.as_ref(),
+        }
     }
 
     #[must_use]
     pub fn qos_class(&self) -> Option<&str> {
-        self.compact
-            .as_ref()
-            .map_or_else(|| self.qos_class.as_deref(), |compact| Some(compact.qos_class.as_str()))
+        match &self.compact {
+            Some(compact) => Some(compact.qos_class.as_str()),
+            None => self.expanded().qos_class.as_deref(),
+        }
     }
 
     #[must_use]
     pub fn nominated_node(&self) -> Option<&str> {
         match &self.compact {
             Some(compact) => compact.extras.as_ref()?.nominated_node.as_deref(),
-            None => self.nominated_node_name.as_deref(),
+            None => self.expanded().nominated_node_name.as_deref(),
         }
     }
 
@@ -106,7 +108,7 @@ impl LazyPodStatus {
     pub fn condition(&self, type_: &str) -> Option<&PodCondition> {
         let has_type = |condition: &&PodCondition| condition.type_ == type_;
         if STANDARD_CONDITIONS.contains(&type_) {
-            self.conditions.iter().flatten().find(has_type)
+            self.expanded().conditions.iter().flatten().find(has_type)
         } else {
             self.other_conditions().find(has_type)
         }
@@ -119,7 +121,7 @@ impl LazyPodStatus {
                 (&extras.first_conditions[..], extras.last_condition.as_ref())
             }
             Some(_) => (&[][..], None),
-            None => (self.conditions.as_deref().unwrap_or_default(), None),
+            None => (self.expanded().conditions.as_deref().unwrap_or_default(), None),
         };
         first.iter().chain(last)
     }
@@ -140,7 +142,10 @@ impl LazyPodStatus {
         };
         match &self.compact {
             Some(compact) => compact.containers.iter().all(is_first_run),
-            None => self.container_statuses.is_none() && self.init_container_statuses.is_none(),
+            None => {
+                self.expanded().container_statuses.is_none()
+                    && self.expanded().init_container_statuses.is_none()
+            }
         }
     }
 
@@ -155,12 +160,21 @@ impl LazyPodStatus {
             .is_some_and(|it| Arc::ptr_eq(&it.spec, spec) && !it.containers.iter().any(is_resizing))
     }
 
+    /// The API's type. The first call on a compact status allocates it, and it is kept.
+    #[inline]
+    #[must_use]
+    pub fn expanded(&self) -> &PodStatus {
+        self.full.get_or_init(|| {
+            Box::new(self.compact.as_ref().expect("a status has one of its forms").expand())
+        })
+    }
+
     /// The API's type, without keeping it.
     #[must_use]
     pub fn to_api(&self) -> Cow<'_, PodStatus> {
         match &self.compact {
             Some(compact) if self.full.get().is_none() => Cow::Owned(compact.expand()),
-            _ => Cow::Borrowed(self),
+            _ => Cow::Borrowed(self.expanded()),
         }
     }
 
@@ -185,17 +199,6 @@ impl LazyPodStatus {
             Some(compact) if this.full.get().is_some() => Arc::new(compact.clone().into()),
             _ => Arc::clone(this),
         }
-    }
-}
-
-impl Deref for LazyPodStatus {
-    type Target = PodStatus;
-
-    #[inline]
-    fn deref(&self) -> &PodStatus {
-        self.full.get_or_init(|| {
-            Box::new(self.compact.as_ref().expect("a status has one of its forms").expand())
-        })
     }
 }
 

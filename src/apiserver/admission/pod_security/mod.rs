@@ -73,7 +73,7 @@ pub(super) fn validate(
                 );
                 return Err(Box::new(Status::forbidden(
                     Kind::Pod,
-                    display_name(&pod.metadata),
+                    display_name(pod.metadata.expanded()),
                     &reason,
                 )));
             }
@@ -104,7 +104,7 @@ fn namespace_policy(ctx: &AdmissionCtx<'_>) -> Option<Policy> {
 /// The metadata and spec of a Pod, or of a workload's Pod template.
 fn extract_pod_spec(object: &Object) -> Option<(&ObjectMeta, &PodSpec)> {
     match object {
-        Object::Pod(pod) => Some((&pod.metadata, &pod.spec)),
+        Object::Pod(pod) => Some((pod.metadata.expanded(), &pod.spec)),
         _ => Template::of(object).map(|template| (template.meta, template.spec)),
     }
 }
@@ -197,7 +197,7 @@ fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut Admi
     let total = pods.len();
     let mut by_reasons: SortedMap<String, Offenders<'_>> = SortedMap::new();
     for pod in first.into_iter().chain(others).take(MAX_PODS) {
-        let violations = evaluate(level, &pod.metadata, &pod.spec);
+        let violations = evaluate(level, pod.metadata.expanded(), &pod.spec);
         if violations.is_empty() {
             continue;
         }

@@ -20,7 +20,7 @@ pub(super) fn refers_to(pod: &Pod, kind: Kind, name: &str) -> bool {
         Kind::ConfigMap => config_maps(spec).any(|one| one == name),
         Kind::PersistentVolumeClaim => uses_claim(spec, name, pod.metadata.name()),
         Kind::ResourceClaim => {
-            let statuses = pod.status.resource_claim_statuses.iter().flatten();
+            let statuses = pod.status.expanded().resource_claim_statuses.iter().flatten();
             let given = spec
                 .resource_claims
                 .iter()

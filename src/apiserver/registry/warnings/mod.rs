@@ -25,7 +25,7 @@ pub(crate) fn for_object(object: &Object, old: Option<&Object>) -> Vec<Arc<str>>
     // Template warnings are repeated only when the generation changes.
     let is_unchanged = old.is_some_and(|old| old.meta().generation == object.meta().generation);
     match object {
-        Object::Pod(pod) => pod::collect("", &pod.metadata, &pod.spec, &mut warnings),
+        Object::Pod(pod) => pod::collect("", pod.metadata.expanded(), &pod.spec, &mut warnings),
         Object::Service(one) => warn_service(one, &mut warnings),
         Object::PersistentVolume(one) => warn_volume(one, &mut warnings),
         Object::Ingress(one) if old.is_none() => warn_ingress(&one.metadata, &mut warnings),
