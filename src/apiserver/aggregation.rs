@@ -26,42 +26,47 @@ pub(super) fn route(
         return Ok(None);
     }
 
-    // client-go names the verb by the HTTP method.
-    let resource = request.kind.group_resource();
-    let verb = if request.verb == Verb::List || request.verb == Verb::Watch {
-        "get"
-    } else {
-        request.verb.as_str()
-    };
-    let reject = |code, reason, message: &str| {
-        Err(Box::new(Status::new(code, reason, format!("{message} ({verb} {resource})"))))
-    };
-
     let service = lookup::<APIService>(store, "", metrics::API_SERVICE);
     let service = service.as_ref();
     let Some(target) = service.and_then(|service| service.spec.as_ref()?.service.as_ref()) else {
-        return reject(404, Reason::NotFound, "the server could not find the requested resource");
+        return reject(
+            request,
+            404,
+            Reason::NotFound,
+            "the server could not find the requested resource",
+        );
     };
 
     let conditions = service
         .and_then(|service| service.status.as_ref()?.conditions.as_deref())
         .unwrap_or_default();
     if !conditions.iter().any(|one| one.type_ == "Available" && one.status == "True") {
-        return reject(
-            503,
-            Reason::ServiceUnavailable,
-            "the server is currently unable to handle the request",
-        );
+        let message = "the server is currently unable to handle the request";
+        return reject(request, 503, Reason::ServiceUnavailable, message);
     }
 
     if !matches!(request.verb, Verb::Get | Verb::List) {
         let message = "the server does not allow this method on the requested resource";
-        return reject(405, Reason::MethodNotAllowed, message);
+        return reject(request, 405, Reason::MethodNotAllowed, message);
     }
 
-    let or_empty = |text: &Option<String>| text.as_deref().unwrap_or_default().into();
     Ok(Some(Payload::Aggregated {
-        namespace: or_empty(&target.namespace),
-        name: or_empty(&target.name),
+        namespace: target.namespace.as_deref().unwrap_or_default().into(),
+        name: target.name.as_deref().unwrap_or_default().into(),
     }))
+}
+
+fn reject(
+    request: &Request,
+    code: u16,
+    reason: Reason,
+    message: &str,
+) -> Result<Option<Payload>, Box<Status>> {
+    // client-go names the verb by the HTTP method.
+    let verb = match request.verb {
+        Verb::List | Verb::Watch => "get",
+        verb => verb.as_str(),
+    };
+    let resource = request.kind.group_resource();
+    Err(Box::new(Status::new(code, reason, format!("{message} ({verb} {resource})"))))
 }

@@ -65,16 +65,15 @@ impl AllocationChanges {
         holder: &ObjectKey,
         cause: CauseId,
     ) -> impl Iterator<Item = Op<Stored>> {
-        let put = move |key: &Key| {
-            let record = self
-                .objects
-                .get(key)
-                .cloned()
-                .map_or_else(|| Record::Allocation(holder.clone()), Record::Object);
+        let puts = self.allocated.iter().map(move |key| {
+            let record = match self.objects.get(key) {
+                Some(object) => Record::Object(object.clone()),
+                None => Record::Allocation(holder.clone()),
+            };
             Op::Put { key: key.clone(), value: Stored::new(record, cause), lease: None }
-        };
-        let delete = |key: &Key| Op::Delete(KeyRange::Key(key.clone()));
-        self.allocated.iter().map(put).chain(self.released.iter().map(delete))
+        });
+        let deletes = self.released.iter().map(|key| Op::Delete(KeyRange::Key(key.clone())));
+        puts.chain(deletes)
     }
 }
 
@@ -107,7 +106,7 @@ pub(super) fn allocate(
     }
 
     let after = allocated_keys(service);
-    let mut allocated = after.difference(&before).cloned().collect::<SortedSet<_>>();
+    let mut allocated: SortedSet<Key> = after.difference(&before).cloned().collect();
 
     // A new cluster IP brings its API objects, which are written in the same transaction.
     let address = service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref());
@@ -130,20 +129,20 @@ pub(super) fn allocate(
 
 fn allocated_keys(service: &Service) -> SortedSet<Key> {
     let Some(spec) = &service.spec else { return SortedSet::new() };
-    let address =
-        spec.cluster_ip.as_deref().filter(|address| !address.is_empty() && *address != "None");
-    let ports = spec
-        .ports
-        .iter()
-        .flatten()
-        .filter_map(|port| port.node_port)
-        .chain(spec.health_check_node_port);
-    let ports = ports.filter(|port| *port != 0);
-    address
-        .map(storage_key::cluster_ip)
-        .into_iter()
-        .chain(ports.map(storage_key::node_port))
-        .collect()
+    let mut keys = SortedSet::new();
+    if let Some(address) = spec.cluster_ip.as_deref()
+        && !matches!(address, "" | "None")
+    {
+        keys.insert(storage_key::cluster_ip(address));
+    }
+
+    let node_ports = spec.ports.iter().flatten().filter_map(|port| port.node_port);
+    for port in node_ports.chain(spec.health_check_node_port) {
+        if port != 0 {
+            keys.insert(storage_key::node_port(port));
+        }
+    }
+    keys
 }
 
 /// The cluster is single-stack IPv4. Source: `alloc.go`, `initIPFamilyFields`.
@@ -186,40 +185,19 @@ fn allocate_cluster_ip(
         return;
     }
     if let Some(given) = spec.cluster_ip.as_deref().filter(|address| !address.is_empty()) {
-        let cluster_ips = serde_json::json!([given]);
-        match given.parse::<Ipv4Addr>() {
-            Err(_) => {
-                let detail = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)";
-                errors.invalid("spec.clusterIPs[0]", given, detail);
-            }
-            Ok(address) if !in_range(address) => {
-                let detail = format!(
-                    "failed to allocate IP {given}: the provided network does not match the \
-                     current range"
-                );
-                errors.invalid("spec.clusterIPs", cluster_ips, detail);
-            }
-            Ok(_) if !is_free(&storage_key::cluster_ip(given)) => {
-                let detail =
-                    format!("failed to allocate IP {given}: provided IP is already allocated");
-                errors.invalid("spec.clusterIPs", cluster_ips, detail);
-            }
-            Ok(_) => {}
-        }
+        check_requested_address(given, is_free, errors);
         return;
     }
 
     // All draws are made up front, so that their number does not depend on what is taken.
-    let random_offset =
-        |random: &mut Stream| STATIC_BAND + 1 + random.below(ADDRESS_COUNT - STATIC_BAND - 2);
-    let mut choices: Vec<u64> = (0..RANDOM_ATTEMPTS).map(|_| random_offset(random)).collect();
+    let choices: Vec<u64> = (0..RANDOM_ATTEMPTS)
+        .map(|_| STATIC_BAND + 1 + random.below(ADDRESS_COUNT - STATIC_BAND - 2))
+        .collect();
 
     // Fall back to a linear search, with the static band last.
-    let free = |offset: &u64| is_free(&storage_key::cluster_ip(&address_at(*offset)));
-    let chosen = choices
-        .drain(..)
-        .find(free)
-        .or_else(|| (STATIC_BAND + 1..ADDRESS_COUNT - 1).chain(1..=STATIC_BAND).find(free));
+    let mut offsets =
+        choices.into_iter().chain(STATIC_BAND + 1..ADDRESS_COUNT - 1).chain(1..=STATIC_BAND);
+    let chosen = offsets.find(|offset| is_free(&storage_key::cluster_ip(&address_at(*offset))));
 
     match chosen.map(address_at) {
         Some(address) => {
@@ -232,6 +210,24 @@ fn allocate_cluster_ip(
             "failed to allocate a serviceIP: range is full",
         ),
     }
+}
+
+fn check_requested_address(given: &str, is_free: &impl Fn(&Key) -> bool, errors: &mut Errors) {
+    let Ok(address) = given.parse::<Ipv4Addr>() else {
+        let detail = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)";
+        errors.invalid("spec.clusterIPs[0]", given, detail);
+        return;
+    };
+
+    let reason = if !in_range(address) {
+        "the provided network does not match the current range"
+    } else if !is_free(&storage_key::cluster_ip(given)) {
+        "provided IP is already allocated"
+    } else {
+        return;
+    };
+    let detail = format!("failed to allocate IP {given}: {reason}");
+    errors.invalid("spec.clusterIPs", serde_json::json!([given]), detail);
 }
 
 fn allocate_node_ports(
@@ -320,6 +316,7 @@ fn check_requested_port(
 fn choose_port(free: impl Fn(&i32) -> bool, random: &mut Stream) -> Option<i32> {
     let dynamic_count = (PORTS.end() - PORTS.start() - STATIC_PORTS + 1) as u64;
     let dynamic = PORTS.start() + STATIC_PORTS;
+    // As for addresses, all draws are made up front.
     let choices: Vec<i32> =
         (0..RANDOM_ATTEMPTS).map(|_| dynamic + random.below(dynamic_count) as i32).collect();
     let chosen = choices.into_iter().find(&free);

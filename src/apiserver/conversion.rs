@@ -8,13 +8,14 @@
 use std::sync::Arc;
 
 use serde_json::{Value, json};
+use thiserror::Error;
 
 use podlab_engine::{SimDuration, Stream};
 use podlab_etcd::Store;
 use podlab_model::admissionregistration::{ServiceReference, WebhookClientConfig};
 use podlab_model::apiextensions::{CustomResourceDefinition, WebhookConversion};
 use podlab_model::custom_kind::kinds_of;
-use podlab_model::{CustomKind, CustomObject, Kind, Meta, Object};
+use podlab_model::{CustomKind, CustomObject, DecodeError, Kind, Meta, Object};
 
 use super::admission::lookup;
 use super::admission::webhook::calls::{CALL_FAILED, CallKey, Calls};
@@ -25,13 +26,33 @@ use super::stored::Stored;
 /// Source: `defaultRequestTimeout` in `apiserver/pkg/util/webhook`.
 const TIMEOUT: SimDuration = SimDuration::from_secs(30);
 
+/// What went wrong with a webhook; each text continues "conversion webhook for KIND".
+#[derive(Debug, Error)]
+enum WebhookError {
+    #[error("failed: {0}")]
+    Failed(String),
+    #[error("failed: response.result.status was '{0}', not 'Success'")]
+    Status(String),
+    #[error("returned {0} objects, expected 1")]
+    Count(usize),
+    #[error(
+        "returned invalid object at index 0: invalid {field} (expected {expected}, received {received})"
+    )]
+    WrongType { field: &'static str, expected: String, received: String },
+    #[error("returned invalid metadata: {0}")]
+    Metadata(#[from] DecodeError),
+    #[error("returned invalid object: must have the same {field}: {before} != {after}")]
+    ChangedIdentity { field: &'static str, before: String, after: String },
+}
+
 pub(super) fn has_webhook(kind: Kind) -> bool {
     matches!(kind, Kind::Custom(kind) if kind.definition().conversion.is_some())
 }
 
 /// Whether `object` was written in another version than `kind`, or under an earlier definition.
 pub(super) fn is_needed(object: &Object, kind: Kind) -> bool {
-    matches!((object, kind), (Object::Custom(object), Kind::Custom(kind)) if !std::ptr::eq(object.kind.definition(), kind.definition()))
+    let (Object::Custom(object), Kind::Custom(kind)) = (object, kind) else { return false };
+    !std::ptr::eq(object.kind.definition(), kind.definition())
 }
 
 /// The strategy `None`: the fields stay, and the defaults that the schema has now are added.
@@ -75,19 +96,20 @@ impl Converter<'_> {
                 ));
             };
 
-            let response = result
-                .as_ref()
-                .map_err(|error| format!("failed: {}", error.trim_start_matches(CALL_FAILED)));
-            *object = response
-                .and_then(|response| converted_object(response, object, to))
-                .map_err(|detail| {
-                    let message = format!(
-                        "conversion webhook for {}, Kind={} {detail}",
-                        from.api_version(),
-                        from.name()
-                    );
-                    Status::new(500, Reason::Unknown, message)
-                })?;
+            let converted = match result {
+                Ok(response) => converted_object(response, object, to),
+                Err(error) => {
+                    Err(WebhookError::Failed(error.trim_start_matches(CALL_FAILED).into()))
+                }
+            };
+            *object = converted.map_err(|error| {
+                let message = format!(
+                    "conversion webhook for {}, Kind={} {error}",
+                    from.api_version(),
+                    from.name()
+                );
+                Status::new(500, Reason::Unknown, message)
+            })?;
         }
 
         relabel(object, kind);
@@ -112,6 +134,7 @@ impl Converter<'_> {
 }
 
 fn review(webhook: &WebhookConversion, object: &Object, to: Kind) -> Value {
+    // The webhook lists the versions of ConversionReview that it understands, the best first.
     let version = webhook
         .conversion_review_versions
         .iter()
@@ -124,46 +147,49 @@ fn review(webhook: &WebhookConversion, object: &Object, to: Kind) -> Value {
 
 fn client_config(webhook: &WebhookConversion) -> WebhookClientConfig {
     let client = webhook.client_config.clone().expect("validation requires a client configuration");
-    let service = client.service.map(|it| ServiceReference {
-        name: it.name,
-        namespace: it.namespace,
-        path: it.path,
-        port: it.port,
+    let service = client.service.map(|service| ServiceReference {
+        name: service.name,
+        namespace: service.namespace,
+        path: service.path,
+        port: service.port,
     });
     WebhookClientConfig { ca_bundle: client.ca_bundle, service, url: client.url }
 }
 
 /// Of the metadata, a webhook may change only labels and annotations.
-fn converted_object(response: &Value, original: &Object, to: CustomKind) -> Result<Object, String> {
-    let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
-    match (&*text(&response["result"]["status"]), &*text(&response["result"]["message"])) {
+fn converted_object(
+    response: &Value,
+    original: &Object,
+    to: CustomKind,
+) -> Result<Object, WebhookError> {
+    let status = response["result"]["status"].as_str().unwrap_or_default();
+    let message = response["result"]["message"].as_str().unwrap_or_default();
+    match (status, message) {
         ("Success", _) => {}
-        (status, "") => {
-            return Err(format!("failed: response.result.status was '{status}', not 'Success'"));
-        }
-        (_, message) => return Err(format!("failed: {message}")),
+        (_, "") => return Err(WebhookError::Status(status.into())),
+        _ => return Err(WebhookError::Failed(message.into())),
     }
 
     let objects = response["convertedObjects"].as_array().map(Vec::as_slice).unwrap_or_default();
     let [value] = objects else {
-        return Err(format!("returned {} objects, expected 1", objects.len()));
+        return Err(WebhookError::Count(objects.len()));
     };
 
     let kind = Kind::Custom(to);
     for (name, field, expected) in
         [("groupVersion", "apiVersion", &*kind.api_version()), ("kind", "kind", kind.name())]
     {
-        let received = text(&value[field]);
+        let received = value[field].as_str().unwrap_or_default();
         if received != expected {
-            return Err(format!(
-                "returned invalid object at index 0: invalid {name} (expected {expected}, received \
-                 {received})"
-            ));
+            return Err(WebhookError::WrongType {
+                field: name,
+                expected: expected.into(),
+                received: received.into(),
+            });
         }
     }
 
-    let mut object = CustomObject::from_value(to, value.clone(), &mut Vec::new())
-        .map_err(|error| format!("returned invalid metadata: {error}"))?;
+    let mut object = CustomObject::from_value(to, value.clone(), &mut Vec::new())?;
     let before = original.meta();
     let after = std::mem::replace(&mut object.metadata, original.meta().clone());
     for (name, before, after) in [
@@ -172,9 +198,11 @@ fn converted_object(response: &Value, original: &Object, to: CustomKind) -> Resu
         ("UID", before.uid(), after.uid()),
     ] {
         if before != after {
-            return Err(format!(
-                "returned invalid object: must have the same {name}: {before} != {after}"
-            ));
+            return Err(WebhookError::ChangedIdentity {
+                field: name,
+                before: before.into(),
+                after: after.into(),
+            });
         }
     }
 

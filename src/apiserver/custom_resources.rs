@@ -26,11 +26,9 @@ pub(super) fn resolve_kind(
     let Kind::Custom(requested) = request.kind else { return Ok(()) };
     // The kinds of the metrics API are custom kinds without a definition.
     if metrics::is_metrics(request.kind) {
-        request.kind = metrics::kinds()
-            .iter()
-            .copied()
-            .find(|kind| *kind == request.kind)
-            .unwrap_or(request.kind);
+        if let Some(kind) = metrics::kinds().iter().find(|kind| **kind == request.kind) {
+            request.kind = *kind;
+        }
         return Ok(());
     }
 

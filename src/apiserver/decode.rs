@@ -65,11 +65,8 @@ pub(super) fn manifest(
     options: &Options,
     warnings: &mut Vec<Arc<str>>,
 ) -> Result<Object, Box<Status>> {
-    if let Some(given) = value
-        .get("kind")
-        .and_then(Value::as_str)
-        .filter(|given| !given.is_empty() && *given != kind.name())
-    {
+    let given = value["kind"].as_str().unwrap_or_default();
+    if !given.is_empty() && given != kind.name() {
         return Err(kind_mismatch(kind, given));
     }
 
@@ -105,17 +102,14 @@ pub(super) fn strict_errors(unknown: &[String], options: &Options) -> Vec<String
         positions.entry(path).or_default().push(position);
     }
 
-    let error = |what: &str, path: &str, occurrence: usize| {
-        (
-            positions.get(path).and_then(|all| all.get(occurrence)).copied(),
-            format!("{what} field \"{path}\""),
-        )
-    };
-
     // Errors are listed in the order of the document; a duplicate counts where it is repeated.
-    let mut errors: Vec<_> =
-        options.duplicate_fields.iter().map(|path| error("duplicate", path, 1)).collect();
-    errors.extend(unknown.iter().map(|path| error("unknown", path, 0)));
+    let duplicates = options.duplicate_fields.iter().map(|path| ("duplicate", &**path, 1));
+    let unknown = unknown.iter().map(|path| ("unknown", path.as_str(), 0));
+    let mut errors = Vec::new();
+    for (what, path, occurrence) in duplicates.chain(unknown) {
+        let position = positions.get(path).and_then(|all| all.get(occurrence));
+        errors.push((position, format!("{what} field \"{path}\"")));
+    }
     errors.stable_sort_by_key(|(position, _)| *position);
 
     let yaml_errors = match (&options.yaml_errors[..], options.field_validation) {

@@ -105,9 +105,9 @@ fn without_map_keys(kind: Kind, path: &str) -> String {
     let mut known = Vec::new();
     for step in path.split('.') {
         known.push(step);
-        let field = holder
-            .and_then(|id| fields.message(id))
-            .and_then(|one| one.fields.iter().find(|it| it.json == Some(step)));
+        let message = holder.and_then(|id| fields.message(id));
+        let field = message
+            .and_then(|message| message.fields.iter().find(|field| field.json == Some(step)));
         if field.is_some_and(|field| field.cardinality == Cardinality::Map) {
             return known.join(".");
         }

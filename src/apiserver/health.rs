@@ -36,18 +36,16 @@ impl Health {
     pub fn text(&self) -> String {
         let mut text = String::new();
         for check in &self.checks {
-            let line = if check.passed { "ok" } else { "failed: reason withheld" };
-            text.push_str(&format!(
-                "[{}]{} {line}\n",
-                if check.passed { '+' } else { '-' },
-                check.name
-            ));
+            let name = check.name;
+            if check.passed {
+                text.push_str(&format!("[+]{name} ok\n"));
+            } else {
+                text.push_str(&format!("[-]{name} failed: reason withheld\n"));
+            }
         }
-        text.push_str(&format!(
-            "{} check {}\n",
-            self.endpoint,
-            if self.is_ok() { "passed" } else { "failed" }
-        ));
+
+        let verdict = if self.is_ok() { "passed" } else { "failed" };
+        text.push_str(&format!("{} check {verdict}\n", self.endpoint));
         text
     }
 }

@@ -82,16 +82,19 @@ struct Flags<'a> {
 impl Flags<'_> {
     /// The values of `--name=value`, `--name value` and, as `true`, of a bare `--name`.
     fn all(&self, name: &str) -> Vec<&str> {
-        let value = |index: usize| match self.args[index].strip_prefix("--")?.strip_prefix(name)? {
-            "" => Some(
-                self.args
-                    .get(index + 1)
-                    .filter(|next| !next.starts_with('-'))
-                    .map_or("true", String::as_str),
-            ),
-            rest => rest.strip_prefix('='),
-        };
-        (0..self.args.len()).filter_map(value).collect()
+        let mut values = Vec::new();
+        for (index, arg) in self.args.iter().enumerate() {
+            match arg.strip_prefix("--").and_then(|flag| flag.strip_prefix(name)) {
+                Some("") => {
+                    let next = self.args.get(index + 1).filter(|next| !next.starts_with('-'));
+                    values.push(next.map_or("true", String::as_str));
+                }
+                // Without `=`, this is another flag whose name starts alike.
+                Some(rest) => values.extend(rest.strip_prefix('=')),
+                None => {}
+            }
+        }
+        values
     }
 
     fn last(&self, name: &str) -> Option<&str> {

@@ -39,7 +39,10 @@ impl PackQueue {
         for event in events {
             self.push(event.previous.as_ref().map(|entry| &entry.value), now);
             if let Some(written) = event.current.as_ref().map(|entry| &entry.value) {
-                self.push(Some(written).filter(|value| value.kind() == Some(Kind::Event)), now);
+                // An Event is hardly ever read again, so its current revision is packed too.
+                if written.kind() == Some(Kind::Event) {
+                    self.push(Some(written), now);
+                }
                 self.push(written.ownership().submitted_object(), now);
             }
         }

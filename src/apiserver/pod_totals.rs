@@ -30,7 +30,7 @@ pub(crate) fn is_pod_level(resource: &str) -> bool {
     matches!(resource, "cpu" | "memory") || resource.starts_with("hugepages-")
 }
 
-/// Those of the Pod itself, then of its containers, then of its init containers.
+/// The requirements of the Pod itself, then of its containers, then of its init containers.
 fn requirements(spec: &PodSpec) -> impl Iterator<Item = &ResourceRequirements> {
     let containers = spec.containers.iter().chain(spec.init_containers.iter().flatten());
     spec.resources.iter().chain(containers.filter_map(|container| container.resources.as_ref()))
@@ -39,7 +39,11 @@ fn requirements(spec: &PodSpec) -> impl Iterator<Item = &ResourceRequirements> {
 /// The sum of each resource that one of `lists` names.
 fn with_units(sums: &Resources, lists: &[&ResourceList]) -> Totals {
     let names: SortedSet<&String> = lists.iter().flat_map(|list| list.keys()).collect();
-    names.into_iter().map(|name| (name.clone(), total(name, sums.amount(name), lists))).collect()
+    let mut totals = Totals::new();
+    for name in names {
+        totals.insert(name.clone(), total(name, sums.amount(name), lists));
+    }
+    totals
 }
 
 fn total(name: &str, sum: i64, lists: &[&ResourceList]) -> Quantity {

@@ -59,6 +59,7 @@ impl User {
     }
 }
 
+/// What a client presents to say who it is, and whom it wants to act as.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Credentials {
     /// The name is empty if the HTTP front end could not identify the user.
@@ -149,6 +150,7 @@ impl Subresource {
     }
 }
 
+/// One call of the API.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Request {
     /// The user identified by the connection. If the name is empty, [`Request::bearer`] identifies
@@ -174,6 +176,7 @@ pub struct Request {
     pub options: Options,
 }
 
+/// The body of a request, in the form that its verb and subresource call for.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub enum Body {
     #[default]

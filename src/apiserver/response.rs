@@ -92,13 +92,19 @@ impl Scale {
 
     #[must_use]
     pub fn to_value(&self) -> Value {
-        let mut metadata = json!({"name": self.key.name, "uid": self.uid,
-            "resourceVersion": self.revision.to_string(), "creationTimestamp": self.created});
+        let mut metadata = json!({
+            "name": self.key.name,
+            "uid": self.uid,
+            "resourceVersion": self.revision.to_string(),
+            "creationTimestamp": self.created,
+        });
         if !self.key.namespace.is_empty() {
             metadata["namespace"] = (*self.key.namespace).into();
         }
         json!({
-            "kind": "Scale", "apiVersion": "autoscaling/v1", "metadata": metadata,
+            "kind": "Scale",
+            "apiVersion": "autoscaling/v1",
+            "metadata": metadata,
             "spec": {"replicas": self.spec_replicas},
             "status": {"replicas": self.status_replicas, "selector": self.selector}
         })

@@ -92,9 +92,10 @@ pub(super) fn value<'o>(object: &'o Object, field: &str) -> Option<Cow<'o, str>>
         Object::CertificateSigningRequest(request) if field == "spec.signerName" => {
             Some(request.spec.signer_name.as_str().into())
         }
-        Object::Job(job) if field == "status.successful" => Some(
-            job.status.as_ref().and_then(|status| status.succeeded).unwrap_or(0).to_string().into(),
-        ),
+        Object::Job(job) if field == "status.successful" => {
+            let succeeded = job.status.as_ref().and_then(|status| status.succeeded);
+            Some(succeeded.unwrap_or(0).to_string().into())
+        }
         Object::ResourceSlice(slice) if field == "spec.nodeName" => borrowed(&slice.spec.node_name),
         Object::ResourceSlice(slice) if field == "spec.driver" => {
             Some(slice.spec.driver.as_str().into())
@@ -149,12 +150,13 @@ fn event_field<'o>(event: &'o Event, field: &str) -> Option<Cow<'o, str>> {
         "involvedObject.fieldPath" | "regarding.fieldPath" => borrowed(&involved.field_path),
         "reason" => borrowed(&event.reason),
         "reportingComponent" | "reportingController" => borrowed(&event.reporting_component),
-        "source" => event
-            .source
-            .as_ref()
-            .and_then(|source| borrowed(&source.component))
-            .filter(|name| !name.is_empty())
-            .or_else(|| borrowed(&event.reporting_component)),
+        // An Event of the newer API has no source, only a reporting component.
+        "source" => {
+            let component = event.source.as_ref().and_then(|source| borrowed(&source.component));
+            component
+                .filter(|name| !name.is_empty())
+                .or_else(|| borrowed(&event.reporting_component))
+        }
         "type" => borrowed(&event.type_),
         _ => None,
     }

@@ -24,20 +24,17 @@ impl Selection {
     /// Parses the request's selectors; a name becomes a `metadata.name` field selector. Fails with
     /// 400 and the parser's message.
     pub(super) fn from_request(request: &Request) -> Result<Self, Box<Status>> {
-        let bad_request = |error: String| Box::new(Status::bad_request(error));
         let labels = match request.options.label_selector.as_deref() {
             None | Some("") => Selector::everything(),
-            Some(text) => Selector::parse(text).map_err(|error| bad_request(error.to_string()))?,
+            Some(text) => Selector::parse(text).map_err(bad_request)?,
         };
 
         let mut fields = FieldSelector::default();
         if let Some(text) =
             request.options.field_selector.as_deref().filter(|text| !text.is_empty())
         {
-            fields = FieldSelector::parse(text).map_err(|error| bad_request(error.to_string()))?;
-            fields
-                .check(selectable_fields::supported(request.kind))
-                .map_err(|error| bad_request(error.to_string()))?;
+            fields = FieldSelector::parse(text).map_err(bad_request)?;
+            fields.check(selectable_fields::supported(request.kind)).map_err(bad_request)?;
         }
         if !request.name.is_empty() {
             fields.require("metadata.name", &request.name);
@@ -124,4 +121,8 @@ impl Selection {
             .find(|kind| **kind == self.kind && kind.info().version == self.kind.info().version);
         self.kind = same.copied().unwrap_or(self.kind);
     }
+}
+
+fn bad_request(error: impl ToString) -> Box<Status> {
+    Box::new(Status::bad_request(error.to_string()))
 }

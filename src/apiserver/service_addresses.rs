@@ -4,7 +4,7 @@
 //! `pkg/controlplane/controller/defaultservicecidr`. **Simplified:** both are written in the
 //! transaction of a Service, the range with that of the Service `kubernetes`.
 
-use podlab_engine::{Seed, SimTime};
+use podlab_engine::{Seed, SimTime, Stream};
 use podlab_model::core::Service;
 use podlab_model::metav1::{Condition, ObjectMeta};
 use podlab_model::networking::{
@@ -28,31 +28,30 @@ pub(super) fn objects(service: &Service, address: &str, now: SimTime) -> Vec<Obj
 
     // Derived, so that a repeated attempt gives the same UIDs.
     let mut random = Seed(service.metadata.revision()).stream(service.metadata.uid());
-    let mut named = |name: &str| {
-        let mut metadata = ObjectMeta { name: Some(name.into()), ..ObjectMeta::default() };
-        registry::fill_for_create(&mut metadata, now, &mut random);
-        metadata
-    };
+    let mut metadata = new_metadata(address, now, &mut random);
+    for (key, value) in LABELS {
+        metadata.labels.get_or_insert_default().insert(key.into(), value.into());
+    }
 
-    let labels = Some(LABELS.map(|(key, value)| (key.to_owned(), value.to_owned())).into());
     let parent_ref = ParentReference {
         group: None,
         resource: "services".into(),
         namespace: Some(namespace.into()),
         name: name.into(),
     };
-    let mut objects = vec![
-        IPAddress {
-            metadata: ObjectMeta { labels, ..named(address) },
-            spec: IPAddressSpec { parent_ref },
-        }
-        .into(),
-    ];
+    let mut objects = vec![IPAddress { metadata, spec: IPAddressSpec { parent_ref } }.into()];
 
     if (namespace, name) == ("default", "kubernetes") {
-        objects.push(default_range(named(DEFAULT_RANGE), now).into());
+        let metadata = new_metadata(DEFAULT_RANGE, now, &mut random);
+        objects.push(default_range(metadata, now).into());
     }
     objects
+}
+
+fn new_metadata(name: &str, now: SimTime, random: &mut Stream) -> ObjectMeta {
+    let mut metadata = ObjectMeta { name: Some(name.into()), ..ObjectMeta::default() };
+    registry::fill_for_create(&mut metadata, now, random);
+    metadata
 }
 
 fn default_range(metadata: ObjectMeta, now: SimTime) -> ServiceCIDR {

@@ -197,6 +197,7 @@ impl Standalone {
                 let mut events: Vec<Event<Stored>> = Vec::new();
                 let result = self.store.txn(&txn, &mut events);
                 let revision = self.store.revision();
+                // As with a real member, the change is applied before its proposer hears of it.
                 if !events.is_empty() {
                     self.with_server(effects, |server, ctx| {
                         server.on_applied(revision, &events, ctx)

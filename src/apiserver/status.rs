@@ -45,6 +45,17 @@ pub struct FieldCause {
     pub field: String,
 }
 
+impl FieldCause {
+    /// A cause that is about no particular field.
+    pub(crate) fn with_message(message: String) -> Self {
+        Self { reason: String::new(), message, field: String::new() }
+    }
+
+    fn to_value(&self) -> Value {
+        json!({"reason": self.reason, "message": self.message, "field": self.field})
+    }
+}
+
 /// `metav1.StatusReason`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "each variant is the StatusReason of that name")]
@@ -275,13 +286,10 @@ impl Status {
             if let Some(token) = &details.continue_token {
                 value["metadata"] = json!({"continue": token});
             }
-            if **details
-                != (Details {
-                    continue_token: details.continue_token.clone(),
-                    ..Details::default()
-                })
-            {
-                value["details"] = details.to_value();
+            // The token alone, which goes into the metadata, does not make details.
+            let details = details.to_value();
+            if details != json!({}) {
+                value["details"] = details;
             }
         }
 
@@ -321,8 +329,7 @@ impl Details {
         }
 
         if !self.causes.is_empty() {
-            let cause = |one: &FieldCause| json!({"reason": one.reason, "message": one.message, "field": one.field});
-            value["causes"] = self.causes.iter().map(cause).collect();
+            value["causes"] = self.causes.iter().map(FieldCause::to_value).collect();
         }
         if let Some(seconds) = self.retry_after_seconds {
             value["retryAfterSeconds"] = json!(seconds);

@@ -223,9 +223,6 @@ fn estimate_size(object: &Object, data_size: usize) -> u64 {
 
 /// The bytes of data, labels and annotations.
 fn data_size(object: &Object) -> usize {
-    let map_size = |map: &std::collections::BTreeMap<String, String>| -> usize {
-        map.iter().map(|(key, value)| key.len() + value.len()).sum()
-    };
     let data = match object {
         // The same in every namespace; it counts as part of the typical size.
         Object::ConfigMap(_) if object.name() == "kube-root-ca.crt" => 0,
@@ -236,4 +233,8 @@ fn data_size(object: &Object) -> usize {
         _ => 0,
     };
     data + map_size(object.label_map()) + object.common().annotations.as_ref().map_or(0, map_size)
+}
+
+fn map_size(map: &std::collections::BTreeMap<String, String>) -> usize {
+    map.iter().map(|(key, value)| key.len() + value.len()).sum()
 }

@@ -64,6 +64,7 @@ impl WriteOptions<'_> {
                 "orphanDependents and deletionPropagation cannot be both set",
             );
         }
+        // The message lists `nil` too, which is not a value.
         if !POLICIES[..3].contains(&policy) {
             errors.unsupported("propagationPolicy", policy, &POLICIES);
         }

@@ -27,8 +27,12 @@ impl<'a> Attributes<'a> {
             (_, None) => "CREATE",
             _ => "UPDATE",
         };
-        let value = |object: Option<&Object>| object.map_or(Value::Null, Object::to_value);
-        Self { request, operation, object: value(object), old: value(old) }
+        Self {
+            request,
+            operation,
+            object: object.map_or(Value::Null, Object::to_value),
+            old: old.map_or(Value::Null, Object::to_value),
+        }
     }
 
     /// Attributes for a subresource with its own body type: binding, eviction, scale or connection
@@ -54,7 +58,8 @@ impl<'a> Attributes<'a> {
             Some(text) => text.split_once('/').unwrap_or(("", text)),
             None => (info.group, info.version),
         };
-        json!({"group": group, "version": version, "kind": object["kind"].as_str().unwrap_or(info.name)})
+        let kind = object["kind"].as_str().unwrap_or(info.name);
+        json!({"group": group, "version": version, "kind": kind})
     }
 
     /// The name; empty while it is still to be generated.
@@ -84,9 +89,14 @@ impl<'a> Attributes<'a> {
             json!({"group": info.group, "version": info.version, "resource": info.plural});
 
         let mut fields = json!({
-            "kind": kind, "resource": resource, "requestKind": kind, "requestResource": resource,
-            "operation": self.operation, "userInfo": {"username": user.name, "groups": user.groups},
-            "dryRun": request.options.dry_run, "options": self.options(),
+            "kind": kind,
+            "resource": resource,
+            "requestKind": kind,
+            "requestResource": resource,
+            "operation": self.operation,
+            "userInfo": {"username": user.name, "groups": user.groups},
+            "dryRun": request.options.dry_run,
+            "options": self.options(),
         });
 
         if !user.uid.is_empty() {
@@ -117,6 +127,7 @@ impl<'a> Attributes<'a> {
         fields
     }
 
+    /// The options of the request, as the `meta/v1` object that belongs to its operation.
     fn options(&self) -> Value {
         let options = &self.request.options;
         let kind = match self.operation {

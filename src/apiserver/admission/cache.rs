@@ -1,6 +1,5 @@
-//! What admission has decided before and would decide again. The server clears it when an object
-//! changes that a built-in plug-in may read, and does not use it while there are webhooks or
-//! policies.
+//! A cache of admission results. The server clears it when an object changes that a built-in
+//! plug-in may read, and does not use it while there are webhooks or policies.
 
 use std::sync::Arc;
 
@@ -112,12 +111,12 @@ impl AdmissionCache {
         let pod = Arc::make_mut(pod);
         pod.spec = Arc::clone(&known.admitted.spec);
         pod.status = Arc::clone(&known.admitted.status);
-        pod.set_token_volume(
-            [TOKEN_VOLUME_PREFIX, &random.name_suffix(TOKEN_VOLUME_SUFFIX_LENGTH)].concat(),
-        );
+        let suffix = random.name_suffix(TOKEN_VOLUME_SUFFIX_LENGTH);
+        pod.set_token_volume([TOKEN_VOLUME_PREFIX, &suffix].concat());
 
         let uid = random.uuid();
-        pod.metadata = metadata.sibling(&registry::generate_name(prefix, random), &uid, now).into();
+        let name = registry::generate_name(prefix, random);
+        pod.metadata = metadata.sibling(&name, &uid, now).into();
         known.ownership = known.ownership.created_again(now);
         Some(known.ownership.clone())
     }

@@ -16,20 +16,21 @@ pub(crate) fn validate_approval(
     let signer = &request.spec.signer_name;
     // The right may be granted for one signer, or for all signers of its domain.
     let whole_domain = format!("{}/*", signer.split('/').next().unwrap_or_default());
-    let may_approve = |name: &str| {
-        let attributes = Attributes::resource(
-            &ctx.request.user,
-            "approve",
-            "certificates.k8s.io",
-            "signers",
-            name,
-        );
-        ctx.authorizer.authorize(&attributes, ctx.store).is_ok()
-    };
-    if may_approve(signer) || may_approve(&whole_domain) {
+    if may_approve(signer, ctx) || may_approve(&whole_domain, ctx) {
         return Ok(());
     }
 
     let reason = format!("user not permitted to approve requests with signerName {signer:?}");
     Err(Box::new(Status::forbidden(ctx.request.kind, &ctx.request.name, &reason)))
+}
+
+fn may_approve(signer: &str, ctx: &AdmissionCtx<'_>) -> bool {
+    let attributes = Attributes::resource(
+        &ctx.request.user,
+        "approve",
+        "certificates.k8s.io",
+        "signers",
+        signer,
+    );
+    ctx.authorizer.authorize(&attributes, ctx.store).is_ok()
 }

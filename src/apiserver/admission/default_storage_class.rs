@@ -33,9 +33,9 @@ pub(super) fn newest_default<'a>(
     classes: impl Iterator<Item = &'a ObjectMeta>,
     annotations: &[&str],
 ) -> Option<String> {
-    let is_default =
-        |class: &&ObjectMeta| annotations.iter().any(|one| class.annotation(one) == Some("true"));
-    let newest = classes.filter(is_default).min_by(|one, other| {
+    let defaults =
+        classes.filter(|class| annotations.iter().any(|key| class.annotation(key) == Some("true")));
+    let newest = defaults.min_by(|one, other| {
         let age = other.created_at().cmp(&one.created_at());
         age.then_with(|| one.name().cmp(other.name()))
     });

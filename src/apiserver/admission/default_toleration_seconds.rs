@@ -31,9 +31,10 @@ pub(super) fn admit(pod: &mut Pod) {
 }
 
 fn tolerates(pod: &Pod, taint: &str) -> bool {
-    pod.spec.tolerations.iter().flatten().any(|one| {
-        let key = one.key.as_deref().unwrap_or_default();
-        let effect = one.effect.as_deref().unwrap_or_default();
+    pod.spec.tolerations.iter().flatten().any(|toleration| {
+        // An empty key or effect matches every taint.
+        let key = toleration.key.as_deref().unwrap_or_default();
+        let effect = toleration.effect.as_deref().unwrap_or_default();
         (key == taint || key.is_empty()) && matches!(effect, "NoExecute" | "")
     })
 }

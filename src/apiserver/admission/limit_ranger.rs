@@ -38,6 +38,8 @@ fn items_of_type<'a>(
 /// Applies default requests and limits to containers.
 pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) {
     for range in ranges(ctx) {
+        // Within one LimitRange a later item wins. Between LimitRanges the first does, because only
+        // what is missing gets a default.
         let mut requests = ResourceList::new();
         let mut limits = ResourceList::new();
         for item in items_of_type(&range, "Container") {
@@ -56,11 +58,8 @@ pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) {
 
         if !notes.is_empty() {
             let text = format!("LimitRanger plugin set: {}", notes.join("; "));
-            pod.metadata
-                .make_mut()
-                .annotations
-                .get_or_insert_default()
-                .insert(ANNOTATION.into(), text);
+            let annotations = pod.metadata.make_mut().annotations.get_or_insert_default();
+            annotations.insert(ANNOTATION.into(), text);
         }
     }
 }
@@ -76,8 +75,8 @@ fn apply_defaults(
     let set_requests = merge(resources.requests.get_or_insert_default(), requests);
     let set_limits = merge(resources.limits.get_or_insert_default(), limits);
     // A list that got no default stays unset.
-    resources.requests = resources.requests.take().filter(|all| !all.is_empty());
-    resources.limits = resources.limits.take().filter(|all| !all.is_empty());
+    resources.requests.take_if(|all| all.is_empty());
+    resources.limits.take_if(|all| all.is_empty());
 
     for (set, field) in [(set_requests, "request"), (set_limits, "limit")] {
         if !set.is_empty() {
@@ -139,7 +138,11 @@ fn check_pod(spec: &PodSpec, range: &LimitRange, errors: &mut Vec<String>) {
 }
 
 fn to_list(totals: Totals) -> ResourceList {
-    totals.into_iter().map(|(name, total)| (name, total.into())).collect()
+    let mut list = ResourceList::new();
+    for (name, total) in totals {
+        list.insert(name, total.into());
+    }
+    list
 }
 
 fn check_claim(claim: &PersistentVolumeClaim, range: &LimitRange, errors: &mut Vec<String>) {
@@ -153,6 +156,7 @@ fn check_claim(claim: &PersistentVolumeClaim, range: &LimitRange, errors: &mut V
             check_min(&item.type_, name, minimum, requests.get(name), None, errors);
         }
 
+        // A claim has no limit, so the maximum applies to its request.
         for (name, maximum) in item.max.iter().flatten() {
             let prefix = format!("maximum {name} usage per {} is {}", item.type_, maximum.0);
             match requests.get(name) {
@@ -234,12 +238,9 @@ fn check_ratio(
     errors: &mut Vec<String>,
 ) {
     let prefix = format!("{name} max limit to request ratio per {type_} is {}", ratio.0);
-    let milli = |amount: Option<&WireQuantity>| {
-        amount.and_then(|amount| Quantity::parse(&amount.0).ok()).map_or(0, Quantity::milli_value)
-    };
-    let request = milli(request);
-    let limit = milli(limit);
-    let ratio = milli(Some(ratio));
+    let request = request.map_or(0, milli_value);
+    let limit = limit.map_or(0, milli_value);
+    let ratio = milli_value(ratio);
 
     if request == 0 {
         errors.push(format!("{prefix}, but no request is specified or request is 0"));
@@ -254,6 +255,11 @@ fn check_ratio(
             millionths % 1_000_000
         ));
     }
+}
+
+/// 0 for a malformed quantity, which validation reports.
+fn milli_value(amount: &WireQuantity) -> i64 {
+    Quantity::parse(&amount.0).map_or(0, Quantity::milli_value)
 }
 
 fn is_less(one: &WireQuantity, two: &WireQuantity) -> bool {

@@ -59,14 +59,12 @@ impl<'a> From<&'a NamedRuleWithOperations> for Rule<'a> {
 
 impl Rule<'_> {
     fn matches(&self, attrs: &Attributes<'_>, is_exact: bool) -> bool {
-        let has = |list: &[String], value: &str| list.iter().any(|one| one == "*" || one == value);
         let info = attrs.request.kind.info();
-        let is_served =
-            |(group, version): (&str, &str)| has(self.groups, group) && has(self.versions, version);
         // With `matchPolicy: Equivalent`, any version that serves the kind will do.
-        let is_version = match is_exact {
-            true => is_served((info.group, info.version)),
-            false => info.served().any(is_served),
+        let is_version = if is_exact {
+            self.covers_version(info.group, info.version)
+        } else {
+            info.served().any(|(group, version)| self.covers_version(group, version))
         };
 
         let is_resource = self.resources.iter().any(|wanted| {
@@ -82,8 +80,19 @@ impl Rule<'_> {
         };
         let is_name = self.names.is_empty() || self.names.iter().any(|name| name == attrs.name());
 
-        is_scope && has(self.operations, attrs.operation) && is_version && is_resource && is_name
+        let is_operation = covers(self.operations, attrs.operation);
+
+        is_scope && is_operation && is_version && is_resource && is_name
     }
+
+    fn covers_version(&self, group: &str, version: &str) -> bool {
+        covers(self.groups, group) && covers(self.versions, version)
+    }
+}
+
+/// Whether `list` has `value` or the wildcard.
+fn covers(list: &[String], value: &str) -> bool {
+    list.iter().any(|entry| entry == "*" || entry == value)
 }
 
 pub(super) fn matches_rules(
@@ -113,8 +122,13 @@ pub(super) fn matches_resources(
 }
 
 fn labels_of(value: &Value) -> BTreeMap<String, String> {
-    let labels = value["metadata"]["labels"].as_object().into_iter().flatten();
-    labels.filter_map(|(key, value)| Some((key.clone(), value.as_str()?.to_owned()))).collect()
+    let mut labels = BTreeMap::new();
+    for (key, value) in value["metadata"]["labels"].as_object().into_iter().flatten() {
+        if let Some(value) = value.as_str() {
+            labels.insert(key.clone(), value.to_owned());
+        }
+    }
+    labels
 }
 
 /// A Namespace is matched by its own labels; other cluster-scoped objects always match.

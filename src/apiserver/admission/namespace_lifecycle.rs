@@ -37,7 +37,7 @@ pub(super) fn admit(object: &Object, ctx: &mut AdmissionCtx<'_>) -> Result<(), B
         return Err(Box::new(terminating_error(object, request)));
     }
 
-    if let Some(cache) = ctx.cache.as_mut().filter(|_| !is_terminating) {
+    if !is_terminating && let Some(cache) = &mut ctx.cache {
         let has_quotas =
             ctx.store.count(&storage_key::range(Kind::ResourceQuota, &request.namespace)) > 0;
         cache.active_namespaces.insert(Arc::clone(&request.namespace), has_quotas);

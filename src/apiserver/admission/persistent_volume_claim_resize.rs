@@ -18,18 +18,29 @@ pub(super) fn validate(
         return Ok(());
     }
 
-    let forbidden = |reason| {
-        Err(Box::new(Status::forbidden(Kind::PersistentVolumeClaim, claim.metadata.name(), reason)))
-    };
+    match obstacle_to_expansion(old, ctx) {
+        Some(reason) => Err(Box::new(Status::forbidden(
+            Kind::PersistentVolumeClaim,
+            claim.metadata.name(),
+            reason,
+        ))),
+        None => Ok(()),
+    }
+}
+
+fn obstacle_to_expansion(
+    old: &PersistentVolumeClaim,
+    ctx: &AdmissionCtx<'_>,
+) -> Option<&'static str> {
     if old.status.as_ref().and_then(|status| status.phase.as_deref()) != Some("Bound") {
-        return forbidden("Only bound persistent volume claims can be expanded");
+        return Some("Only bound persistent volume claims can be expanded");
     }
 
     let class =
         old.spec.as_ref().and_then(|spec| spec.storage_class_name.as_deref()).unwrap_or_default();
     match lookup::<StorageClass>(ctx.store, "", class) {
-        Some(class) if class.allow_volume_expansion == Some(true) => Ok(()),
-        _ => forbidden(
+        Some(class) if class.allow_volume_expansion == Some(true) => None,
+        _ => Some(
             "only dynamically provisioned pvc can be resized and the storageclass that provisions \
              the pvc must support resize",
         ),

@@ -30,17 +30,14 @@ pub(super) fn validate(
     let allocatable =
         Resources::of(node_object.status.as_ref().and_then(|status| status.allocatable.as_ref()));
     let requested = pod_requests(&pod.spec);
-    let exceeded = ["cpu", "memory"]
-        .into_iter()
-        .filter(|name| requested.amount(name) > allocatable.amount(name));
-    let details = exceeded.map(|name| {
-        format!(
-            "{name}, requested: {}, allocatable: {}",
-            requested.amount(name),
-            allocatable.amount(name)
-        )
-    });
-    let details: Vec<String> = details.collect();
+    let mut details = Vec::new();
+    for name in ["cpu", "memory"] {
+        let requested = requested.amount(name);
+        let allocatable = allocatable.amount(name);
+        if requested > allocatable {
+            details.push(format!("{name}, requested: {requested}, allocatable: {allocatable}"));
+        }
+    }
     if details.is_empty() {
         return Ok(());
     }

@@ -17,11 +17,8 @@ pub(crate) fn copy_topology_labels(pod: &mut Pod, store: &Store<Stored>) {
     let Some(node) = lookup::<Node>(store, "", pod.node_name()) else { return };
     for label in LABELS {
         if let Some(value) = node.metadata.label(label) {
-            pod.metadata
-                .make_mut()
-                .labels
-                .get_or_insert_default()
-                .insert(label.to_owned(), value.to_owned());
+            let labels = pod.metadata.make_mut().labels.get_or_insert_default();
+            labels.insert(label.to_owned(), value.to_owned());
         }
     }
 }

@@ -13,14 +13,12 @@ use super::{AdmissionCtx, display_name, lookup, lookup_all};
 const DEFAULT_PREEMPTION_POLICY: &str = "PreemptLowerPriority";
 
 pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
-    let forbidden = |reason: String| {
-        Box::new(Status::forbidden(Kind::Pod, display_name(pod.metadata.expanded()), &reason))
-    };
-
     let class = match pod.spec.priority_class_name.as_deref().unwrap_or_default() {
         "" => default_class(ctx),
         name => match lookup::<PriorityClass>(ctx.store, "", name) {
-            None => return Err(forbidden(format!("no PriorityClass with name {name} was found"))),
+            None => {
+                return Err(forbidden(pod, &format!("no PriorityClass with name {name} was found")));
+            }
             found => found,
         },
     };
@@ -32,16 +30,22 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
 
     // A Pod may repeat what its class says, but not contradict it.
     if let Some(given) = pod.spec.priority.filter(|given| *given != value) {
-        return Err(forbidden(format!(
-            "the integer value of priority ({given}) must not be provided in pod spec; priority \
+        return Err(forbidden(
+            pod,
+            &format!(
+                "the integer value of priority ({given}) must not be provided in pod spec; priority \
              admission controller computed {value} from the given PriorityClass name"
-        )));
+            ),
+        ));
     }
     if let Some(given) = pod.spec.preemption_policy.as_deref().filter(|given| *given != policy) {
-        return Err(forbidden(format!(
-            "the string value of PreemptionPolicy ({given}) must not be provided in pod spec; \
+        return Err(forbidden(
+            pod,
+            &format!(
+                "the string value of PreemptionPolicy ({given}) must not be provided in pod spec; \
              priority admission controller computed {policy} from the given PriorityClass name"
-        )));
+            ),
+        ));
     }
 
     let spec = pod.spec_mut();
@@ -51,6 +55,10 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
         spec.priority_class_name = Some(class.metadata.name().to_owned());
     }
     Ok(())
+}
+
+fn forbidden(pod: &Pod, reason: &str) -> Box<Status> {
+    Box::new(Status::forbidden(Kind::Pod, display_name(pod.metadata.expanded()), reason))
 }
 
 pub(super) fn validate_class(

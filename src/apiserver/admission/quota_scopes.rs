@@ -90,29 +90,26 @@ impl Scope<'_> {
 /// Source: `usesCrossNamespacePodAffinity`.
 fn uses_cross_namespace_affinity(pod: &Pod) -> bool {
     let Some(affinity) = &pod.spec.affinity else { return false };
-    let is_cross_namespace = |term: &PodAffinityTerm| {
-        term.namespaces.as_ref().is_some_and(|names| !names.is_empty())
-            || term.namespace_selector.is_some()
-    };
+    let attracting = affinity.pod_affinity.iter().map(|rules| {
+        (
+            &rules.required_during_scheduling_ignored_during_execution,
+            &rules.preferred_during_scheduling_ignored_during_execution,
+        )
+    });
+    let repelling = affinity.pod_anti_affinity.iter().map(|rules| {
+        (
+            &rules.required_during_scheduling_ignored_during_execution,
+            &rules.preferred_during_scheduling_ignored_during_execution,
+        )
+    });
 
-    let pod_affinity = affinity.pod_affinity.as_ref();
-    let anti_affinity = affinity.pod_anti_affinity.as_ref();
-    let required = pod_affinity
-        .and_then(|one| one.required_during_scheduling_ignored_during_execution.as_ref())
-        .into_iter();
-    let required_anti = anti_affinity
-        .and_then(|one| one.required_during_scheduling_ignored_during_execution.as_ref())
-        .into_iter();
-    let preferred = pod_affinity
-        .and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref())
-        .into_iter();
-    let preferred_anti = anti_affinity
-        .and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref())
-        .into_iter();
+    attracting.chain(repelling).any(|(required, preferred)| {
+        let preferred = preferred.iter().flatten().map(|weighted| &weighted.pod_affinity_term);
+        required.iter().flatten().chain(preferred).any(is_cross_namespace)
+    })
+}
 
-    required.chain(required_anti).flatten().any(is_cross_namespace)
-        || preferred
-            .chain(preferred_anti)
-            .flatten()
-            .any(|one| is_cross_namespace(&one.pod_affinity_term))
+fn is_cross_namespace(term: &PodAffinityTerm) -> bool {
+    term.namespaces.as_ref().is_some_and(|names| !names.is_empty())
+        || term.namespace_selector.is_some()
 }

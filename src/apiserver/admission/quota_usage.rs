@@ -26,6 +26,7 @@ const LEGACY_COUNT_KINDS: [Kind; 7] = [
     Kind::ResourceQuota,
 ];
 
+/// What an object counts for, under every name by which a quota can limit it.
 #[must_use]
 pub fn usage_of(object: &Object) -> Usage {
     let mut usage = Usage::new();
@@ -87,11 +88,12 @@ fn claim_usage(claim: &PersistentVolumeClaim, usage: &mut Usage) {
         usage.insert("requests.storage".into(), storage);
     }
 
+    // A quota can also limit each StorageClass by itself.
     if let Some(class) = spec.storage_class_name.as_deref().filter(|class| !class.is_empty()) {
-        let class_resource = |what: &str| format!("{class}.storageclass.storage.k8s.io/{what}");
-        usage.insert(class_resource("persistentvolumeclaims"), Quantity::from_value(1));
+        let prefix = format!("{class}.storageclass.storage.k8s.io");
+        usage.insert(format!("{prefix}/persistentvolumeclaims"), Quantity::from_value(1));
         if let Some(storage) = storage {
-            usage.insert(class_resource("requests.storage"), storage);
+            usage.insert(format!("{prefix}/requests.storage"), storage);
         }
     }
 }

@@ -131,13 +131,11 @@ fn amount(map: &BTreeMap<String, WireQuantity>, resource: &str) -> Option<Quanti
     Quantity::parse(&map.get(resource)?.0).ok()
 }
 
+/// The part of `usage` that `hard` limits.
 fn limited_usage(hard: Option<&BTreeMap<String, WireQuantity>>, usage: &Usage) -> Usage {
-    let is_limited = |resource: &String| hard.is_some_and(|hard| hard.contains_key(resource));
-    usage
-        .iter()
-        .filter(|(resource, _)| is_limited(resource))
-        .map(|(name, amount)| (name.clone(), *amount))
-        .collect()
+    let mut limited = usage.clone();
+    limited.retain(|resource, _| hard.is_some_and(|hard| hard.contains_key(resource)));
+    limited
 }
 
 /// A quota on requests or limits requires every container to specify them, unless the Pod has
@@ -154,11 +152,10 @@ fn check_required(
 
     let mut missing: SortedMap<&str, Vec<&str>> = SortedMap::new();
     for container in pod.spec.containers.iter().chain(pod.spec.init_containers.iter().flatten()) {
-        for resource in hard
-            .keys()
-            .filter(|resource| must_be_specified(resource) && !specifies(container, resource))
-        {
-            missing.entry(resource).or_default().push(&container.name);
+        for resource in hard.keys() {
+            if must_be_specified(resource) && !specifies(container, resource) {
+                missing.entry(resource).or_default().push(&container.name);
+            }
         }
     }
     if missing.is_empty() {

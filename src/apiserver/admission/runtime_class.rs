@@ -27,6 +27,7 @@ pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) -> Result<(), Box<Sta
         return Err(forbidden(&format!("pod rejected: RuntimeClass \"{class}\" not found")));
     };
 
+    // A Pod may repeat the overhead of its class, but not have another.
     let spec = pod.spec_mut();
     let fixed = class.overhead.as_ref().and_then(|overhead| overhead.pod_fixed.clone());
     spec.overhead = match (spec.overhead.take(), fixed) {

@@ -54,6 +54,7 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
         pod.extract_token_volume();
     }
 
+    // The account's pull secrets apply only to a Pod that names none.
     let spec = pod.spec_mut();
     if spec.image_pull_secrets.as_ref().is_none_or(Vec::is_empty)
         && account.image_pull_secrets.is_some()
@@ -76,11 +77,14 @@ fn should_automount(spec: &PodSpec, account: &ServiceAccount) -> bool {
 }
 
 fn mount_token(spec: &mut PodSpec, random: &mut Stream) {
-    let is_token_volume = |volume: &&Volume| {
-        volume.name.starts_with(TOKEN_VOLUME_PREFIX) && volume.projected.is_some()
-    };
-    let existing =
-        spec.volumes.iter().flatten().find(is_token_volume).map(|volume| volume.name.clone());
+    // Admission can run twice, after a webhook has changed the Pod. It must not add a second
+    // volume.
+    let existing = spec
+        .volumes
+        .iter()
+        .flatten()
+        .find(|volume| is_token_volume(volume))
+        .map(|volume| volume.name.clone());
     let name = existing.clone().unwrap_or_else(|| {
         format!("{TOKEN_VOLUME_PREFIX}{}", random.name_suffix(TOKEN_VOLUME_SUFFIX_LENGTH))
     });
@@ -98,6 +102,11 @@ fn mount_token(spec: &mut PodSpec, random: &mut Stream) {
     }
 }
 
+fn is_token_volume(volume: &Volume) -> bool {
+    volume.name.starts_with(TOKEN_VOLUME_PREFIX) && volume.projected.is_some()
+}
+
+/// Returns whether the container got a mount.
 fn mount(container: &mut Container, volume: &str) -> bool {
     let mounts = container.volume_mounts.get_or_insert_default();
     // A container's own mount at that path wins.

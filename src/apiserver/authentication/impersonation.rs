@@ -104,14 +104,16 @@ impl ModeCheck<'_> {
     fn authorize_name(&self, user: &mut User) -> Result<(), Box<Status>> {
         let group = if self.mode.is_empty() { "" } else { GROUP };
         if let Some((namespace, name)) = service_account::split_user_name(&self.target.name) {
+            // Without `--as-group`, a ServiceAccount has the groups that its token would give it.
             if user.groups.is_empty() {
                 user.groups = service_account::groups_of(namespace);
             }
             return self.authorize_in(group, "serviceaccounts", "", namespace, name);
         }
 
-        if let Some(node) =
-            self.target.name.strip_prefix("system:node:").filter(|_| !self.mode.is_empty())
+        // Only a constrained mode has a rule of its own for nodes.
+        if !self.mode.is_empty()
+            && let Some(node) = self.target.name.strip_prefix("system:node:")
         {
             user.groups = vec!["system:nodes".into()];
             return self.authorize(group, "nodes", "", node);

@@ -50,5 +50,9 @@ pub(super) fn authenticate(
     }
     let found =
         bearer.and_then(|token| tokens.authenticate(token, &[ISSUER.to_owned()], store, now).ok());
-    found.map(|(user, _)| Arc::new(user)).ok_or_else(|| Box::new(Status::unauthorized()))
+    match found {
+        Some((user, _audiences)) => Ok(Arc::new(user)),
+        // The client is not told what is wrong with its token.
+        None => Err(Box::new(Status::unauthorized())),
+    }
 }

@@ -43,11 +43,12 @@ impl TokenFile {
     }
 }
 
+/// Splits a line at the commas that are not between quotes.
 fn columns(line: &str) -> Vec<&str> {
     let mut is_quoted = false;
-    let is_separator = |letter: char| {
+    let columns = line.split(|letter| {
         is_quoted ^= letter == '"';
         letter == ',' && !is_quoted
-    };
-    line.split(is_separator).map(|column| column.trim_matches('"')).collect()
+    });
+    columns.map(|column| column.trim_matches('"')).collect()
 }

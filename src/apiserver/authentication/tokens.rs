@@ -4,6 +4,7 @@
 //! Source: `pkg/registry/core/serviceaccount/storage/token.go`, `pkg/serviceaccount/claims.go`.
 
 use serde_json::{Value, json};
+use thiserror::Error;
 
 use crate::field_errors::Errors;
 use crate::request::{Body, Request, User};
@@ -27,9 +28,24 @@ const TTL_SECONDS_MIN: i64 = 600;
 const DEFAULT_TTL_SECONDS: i64 = 3600;
 const TTL_SECONDS_MAX: i64 = 1 << 32;
 
-const INVALIDATED: &str = "[invalid bearer token, service account token has been invalidated]";
 const PRIVATE_CLAIM: &str = "kubernetes.io";
 const EXTRA_PREFIX: &str = "authentication.kubernetes.io/";
+
+/// Why a token is not accepted, worded as a TokenReview reports it.
+#[derive(Debug, Error, PartialEq, Eq)]
+pub(crate) enum TokenError {
+    #[error("invalid bearer token")]
+    BadSignature,
+    #[error("[invalid bearer token, service account token has expired]")]
+    Expired,
+    #[error(
+        "[invalid bearer token, token audiences {given} is invalid for the target audiences {wanted}]"
+    )]
+    WrongAudience { given: String, wanted: String },
+    /// The account or the bound object is gone.
+    #[error("[invalid bearer token, service account token has been invalidated]")]
+    Invalidated,
+}
 
 /// Signs and verifies tokens with the cluster's key.
 #[derive(Clone, Debug, Default)]
@@ -69,8 +85,10 @@ impl Tokens {
         }
 
         let issued = time::timestamp(now).as_second();
-        let mut private = json!({"namespace": request.namespace,
-            "serviceaccount": {"name": request.name, "uid": account.uid()}});
+        let mut private = json!({
+            "namespace": request.namespace,
+            "serviceaccount": {"name": request.name, "uid": account.uid()},
+        });
         let mut expires = issued + ttl;
         if let Some(bound) = &bound {
             bound.add_claims(&mut private, store);
@@ -82,8 +100,16 @@ impl Tokens {
             }
         }
 
-        let claims = json!({"aud": spec.audiences, "exp": expires, "iat": issued, "iss": ISSUER, "jti": random.uuid(),
-            PRIVATE_CLAIM: private, "nbf": issued, "sub": user_name(&request.namespace, &request.name)});
+        let claims = json!({
+            "aud": spec.audiences,
+            "exp": expires,
+            "iat": issued,
+            "iss": ISSUER,
+            "jti": random.uuid(),
+            PRIVATE_CLAIM: private,
+            "nbf": issued,
+            "sub": user_name(&request.namespace, &request.name),
+        });
 
         token_request.metadata.name = Some(request.name.to_string());
         token_request.metadata.namespace = Some(request.namespace.to_string());
@@ -105,30 +131,37 @@ impl Tokens {
         store: &Store<Stored>,
         now: SimTime,
     ) -> Result<(User, Vec<String>), String> {
-        let claims = self.key.verify(token).ok_or("invalid bearer token")?;
+        self.verify(token, wanted, store, now).map_err(|error| error.to_string())
+    }
+
+    fn verify(
+        &self,
+        token: &str,
+        wanted: &[String],
+        store: &Store<Stored>,
+        now: SimTime,
+    ) -> Result<(User, Vec<String>), TokenError> {
+        let claims = self.key.verify(token).ok_or(TokenError::BadSignature)?;
+        // A token from a Secret has neither an expiry nor audiences.
         if claims["iss"] == LEGACY_ISSUER {
             return Ok((legacy_user(token, &claims, store)?, wanted.to_vec()));
         }
 
         let seconds = time::timestamp(now).as_second();
         if claims["exp"].as_i64().is_none_or(|expires| expires <= seconds) {
-            return Err("[invalid bearer token, service account token has expired]".into());
+            return Err(TokenError::Expired);
         }
 
-        let matched: Vec<String> = claims["aud"]
-            .as_array()
-            .into_iter()
-            .flatten()
-            .filter_map(|one| one.as_str())
-            .filter(|one| wanted.iter().any(|wanted| wanted == one))
+        let audiences = claims["aud"].as_array().into_iter().flatten().filter_map(Value::as_str);
+        let matched: Vec<String> = audiences
+            .filter(|audience| wanted.iter().any(|wanted| wanted == audience))
             .map(str::to_owned)
             .collect();
         if matched.is_empty() {
-            return Err(format!(
-                "[invalid bearer token, token audiences {} is invalid for the target audiences {}]",
-                go_list(&claims["aud"]),
-                go_list(&json!(wanted))
-            ));
+            return Err(TokenError::WrongAudience {
+                given: go_list(&claims["aud"]),
+                wanted: go_list(&json!(wanted)),
+            });
         }
 
         Ok((user_from_claims(&claims, store)?, matched))
@@ -235,20 +268,31 @@ impl BoundObject {
     }
 
     fn add_claims(&self, private: &mut Value, store: &Store<Stored>) {
-        let reference = |object: &Object| json!({"name": object.name(), "uid": object.uid()});
-        private[self.field] = reference(&self.object);
+        private[self.field] = reference_claim(&self.object);
         if let Some(pod) = Pod::of(&self.object)
             && let Ok(node) = find(Kind::Node, "", pod.node_name(), store)
         {
-            private["node"] = reference(&node);
+            private["node"] = reference_claim(&node);
         }
     }
 }
 
+fn reference_claim(object: &Object) -> Value {
+    json!({"name": object.name(), "uid": object.uid()})
+}
+
+/// Empty if the claim is missing.
+fn text(claim: &Value) -> String {
+    claim.as_str().unwrap_or_default().to_owned()
+}
+
+fn add_extra(user: &mut User, key: &str, value: &str) {
+    user.extra.insert(format!("{EXTRA_PREFIX}{key}").into(), vec![value.into()]);
+}
+
 /// Fails unless the account and the bound object still exist with the same UIDs.
-fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, String> {
+fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, TokenError> {
     let private = &claims[PRIVATE_CLAIM];
-    let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     let namespace = text(&private["namespace"]);
     let name = text(&private["serviceaccount"]["name"]);
     let uid = private["serviceaccount"]["uid"].as_str().map(str::to_owned).or_else(|| {
@@ -260,19 +304,14 @@ fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, Strin
     let uid = uid.unwrap_or_default();
 
     let still_exists = |kind: Kind, name: &str, uid: &str| {
-        let object = find(kind, &namespace, name, store).ok();
-        object.is_some_and(|object| object.uid() == uid)
+        find(kind, &namespace, name, store).is_ok_and(|object| object.uid() == uid)
     };
     if !still_exists(Kind::ServiceAccount, &name, &uid) {
-        return Err(INVALIDATED.into());
+        return Err(TokenError::Invalidated);
     }
 
     let mut user = User { uid: uid.into(), ..service_account::user(&namespace, &name) };
-
-    let mut add_extra = |key: &str, value: &str| {
-        user.extra.insert(format!("{EXTRA_PREFIX}{key}").into(), vec![value.into()]);
-    };
-    add_extra("credential-id", &format!("JTI={}", text(&claims["jti"])));
+    add_extra(&mut user, "credential-id", &format!("JTI={}", text(&claims["jti"])));
     for (field, kind) in [("pod", Kind::Pod), ("secret", Kind::Secret), ("node", Kind::Node)] {
         let name = text(&private[field]["name"]);
         let uid = text(&private[field]["uid"]);
@@ -282,11 +321,11 @@ fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, Strin
         // A Pod-bound token names the node but is not bound to it.
         let is_binding = field != "node" || private["pod"].is_null();
         if is_binding && !still_exists(kind, &name, &uid) {
-            return Err(INVALIDATED.into());
+            return Err(TokenError::Invalidated);
         }
         if field != "secret" {
-            add_extra(&format!("{field}-name"), &name);
-            add_extra(&format!("{field}-uid"), &uid);
+            add_extra(&mut user, &format!("{field}-name"), &name);
+            add_extra(&mut user, &format!("{field}-uid"), &uid);
         }
     }
 
@@ -294,7 +333,7 @@ fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, Strin
 }
 
 /// The user of a Secret-based token, which is valid only while the Secret contains it.
-fn legacy_user(token: &str, claims: &Value, store: &Store<Stored>) -> Result<User, String> {
+fn legacy_user(token: &str, claims: &Value, store: &Store<Stored>) -> Result<User, TokenError> {
     let [namespace, secret, name, uid] =
         LEGACY_CLAIMS.map(|claim| claims[claim].as_str().unwrap_or_default());
     let secret = find(Kind::Secret, namespace, secret, store).ok();
@@ -302,12 +341,12 @@ fn legacy_user(token: &str, claims: &Value, store: &Store<Stored>) -> Result<Use
         secret.as_ref().and_then(Secret::of).filter(|secret| !secret.metadata.is_terminating());
     let stored = secret.and_then(|secret| secret.data.as_ref()?.get("token"));
     if stored.is_none_or(|stored| stored.0 != token.as_bytes()) {
-        return Err(INVALIDATED.into());
+        return Err(TokenError::Invalidated);
     }
 
     let account = find(Kind::ServiceAccount, namespace, name, store).ok();
     if account.is_none_or(|account| account.uid() != uid) {
-        return Err(INVALIDATED.into());
+        return Err(TokenError::Invalidated);
     }
 
     Ok(User { uid: uid.into(), ..service_account::user(namespace, name) })

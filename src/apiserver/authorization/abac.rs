@@ -33,15 +33,16 @@ struct Line {
 
 impl Policy {
     pub(crate) fn parse(path: &str, text: &str) -> Result<Self, String> {
-        let numbered = (1_u64..).zip(text.lines().map(str::trim));
-        let lines = numbered.filter(|(_, line)| !line.is_empty() && !line.starts_with('#')).map(
-            |(number, line)| {
-                Line::parse(line).map_err(|error| {
-                    format!("error reading policy file {path}, line {number}: {line}: {error}")
-                })
-            },
-        );
-        Ok(Self { lines: lines.collect::<Result<_, _>>()? })
+        let mut lines = Vec::new();
+        for (number, line) in (1_u64..).zip(text.lines().map(str::trim)) {
+            if line.is_empty() || line.starts_with('#') {
+                continue;
+            }
+            lines.push(Line::parse(line).map_err(|error| {
+                format!("error reading policy file {path}, line {number}: {line}: {error}")
+            })?);
+        }
+        Ok(Self { lines })
     }
 
     pub(super) fn decide(&self, attributes: &Attributes<'_>) -> (Decision, String) {
@@ -66,25 +67,21 @@ impl Policy {
 impl Line {
     fn parse(text: &str) -> Result<Self, String> {
         let value: Value = serde_json::from_str(text).map_err(|error| {
-            format!(
-                "couldn't get version/kind; json parse error: {}",
-                json_error::describe(text, &error).1
-            )
+            let (_, detail) = json_error::describe(text, &error);
+            format!("couldn't get version/kind; json parse error: {detail}")
         })?;
 
-        let decode = |value: &Value| Self::deserialize(value).map_err(|error| error.to_string());
-        let mut line =
-            match (value["apiVersion"].as_str(), value["kind"].as_str().unwrap_or("Policy")) {
-                (Some(API_VERSION), "Policy") => {
-                    value.get("spec").map(decode).transpose()?.unwrap_or_default()
-                }
-                (None, _) => decode(&value)?.with_unversioned_defaults(),
-                (Some(version), kind) => {
-                    return Err(format!(
-                        "no kind \"{kind}\" is registered for version \"{version}\""
-                    ));
-                }
-            };
+        let kind = value["kind"].as_str().unwrap_or("Policy");
+        let mut line = match value["apiVersion"].as_str() {
+            Some(API_VERSION) if kind == "Policy" => match value.get("spec") {
+                Some(spec) => Self::decode(spec)?,
+                None => Self::default(),
+            },
+            Some(version) => {
+                return Err(format!("no kind \"{kind}\" is registered for version \"{version}\""));
+            }
+            None => Self::decode(&value)?.with_unversioned_defaults(),
+        };
 
         // A wildcard subject means every authenticated user, not anonymous ones.
         if line.user == "*" || line.group == "*" {
@@ -94,9 +91,12 @@ impl Line {
         Ok(line)
     }
 
+    fn decode(value: &Value) -> Result<Self, String> {
+        Self::deserialize(value).map_err(|error| error.to_string())
+    }
+
     /// In the format of Kubernetes 1.0, what a line leaves out matches everything.
     fn with_unversioned_defaults(self) -> Self {
-        let or_any = |text: String| if text.is_empty() { "*".into() } else { text };
         let covers_paths = self.namespace.is_empty() && self.resource.is_empty();
         Self {
             group: if self.user.is_empty() { or_any(self.group) } else { self.group },
@@ -134,7 +134,6 @@ impl Line {
     }
 
     fn to_rule(&self) -> PolicyRule {
-        let listed = |text: &String| (!text.is_empty()).then(|| vec![text.clone()]);
         PolicyRule {
             verbs: if self.readonly {
                 READ_VERBS.map(String::from).to_vec()
@@ -151,4 +150,13 @@ impl Line {
 
 fn matches(pattern: &str, value: &str) -> bool {
     pattern == "*" || pattern == value
+}
+
+fn or_any(pattern: String) -> String {
+    if pattern.is_empty() { "*".into() } else { pattern }
+}
+
+/// A list of one element; `None` for an empty text.
+fn listed(text: &str) -> Option<Vec<String>> {
+    (!text.is_empty()).then(|| vec![text.to_owned()])
 }

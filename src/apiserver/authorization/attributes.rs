@@ -144,9 +144,9 @@ impl<'a> Attributes<'a> {
 /// The value that a field selector in its string form requires of a field; empty when it requires
 /// none.
 fn required_value<'a>(selector: &'a str, field: &str) -> &'a str {
-    let value =
-        |part: &'a str| Some(part.strip_prefix(field)?.strip_prefix('=')?.trim_start_matches('='));
-    selector.split(',').find_map(value).unwrap_or_default()
+    // Both `field=value` and `field==value` require a value.
+    let value = selector.split(',').find_map(|term| term.strip_prefix(field)?.strip_prefix('='));
+    value.unwrap_or_default().trim_start_matches('=')
 }
 
 #[cfg(test)]

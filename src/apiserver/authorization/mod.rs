@@ -177,10 +177,7 @@ impl Authorizer {
 
         let attributes = Attributes::from_request(request, user);
         // Kubelets are mostly allowed by the Node mode, so they do not cause the index to be built.
-        if self.index.is_none()
-            && self.options.modes.contains(&Mode::Rbac)
-            && node::node_identity(user).is_none()
-        {
+        if self.index.is_none() && self.has_rbac() && node::node_identity(user).is_none() {
             self.index = Some(self.index(store));
         }
 
@@ -201,10 +198,10 @@ impl Authorizer {
 
     /// Whether this would be allowed in every namespace and for every name.
     fn is_unconditional(&self, attributes: &Attributes<'_>) -> bool {
-        let index = self.index.as_ref().filter(|_| self.options.modes.contains(&Mode::Rbac));
         let anywhere = Attributes { namespace: "", name: "", ..*attributes };
-        node::node_identity(attributes.user).is_none()
-            && index.is_some_and(|index| index.find(&anywhere).is_ok())
+        self.has_rbac()
+            && node::node_identity(attributes.user).is_none()
+            && self.index.as_ref().is_some_and(|index| index.find(&anywhere).is_ok())
     }
 
     /// Fails with 403 and the reasons of all modes if none allows the action, or with 500 if the
@@ -239,7 +236,9 @@ impl Authorizer {
             if let Some(decision @ (Decision::Allow | Decision::Deny)) = decision {
                 return (decision, reason);
             }
-            reasons.extend(Some(reason).filter(|reason| !reason.is_empty()));
+            if !reason.is_empty() {
+                reasons.push(reason);
+            }
         }
 
         (Decision::NoOpinion, reasons.join("\n"))
@@ -290,11 +289,13 @@ impl Authorizer {
         store: &Store<Stored>,
         now: SimTime,
     ) -> Option<serde_json::Value> {
-        let is_missing = self
-            .opinions(attributes, store)
-            .iter()
-            .any(|opinion| opinion.mode == Mode::Webhook)
-            && self.webhook_answers.get(attributes).is_none_or(|answer| answer.valid_until < now);
+        let opinions = self.opinions(attributes, store);
+        if !opinions.iter().any(|opinion| opinion.mode == Mode::Webhook) {
+            return None;
+        }
+
+        let answer = self.webhook_answers.get(attributes);
+        let is_missing = answer.is_none_or(|answer| answer.valid_until < now);
         is_missing.then(|| webhook::review_spec(attributes))
     }
 
@@ -321,10 +322,7 @@ impl Authorizer {
                 | Object::RoleBinding(_)
                 | Object::ClusterRoleBinding(_)
         );
-        if !is_rbac
-            || request.user.is_in(User::MASTERS)
-            || !self.options.modes.contains(&Mode::Rbac)
-        {
+        if !is_rbac || request.user.is_in(User::MASTERS) || !self.has_rbac() {
             return Ok(());
         }
 

@@ -69,8 +69,14 @@ pub(super) fn review_spec(attributes: &Attributes<'_>) -> Value {
         json!({"user": user.name, "groups": user.groups, "uid": user.uid, "extra": user.extra});
 
     if attributes.is_resource() {
-        spec["resourceAttributes"] = json!({"verb": verb, "group": group, "resource": resource,
-            "subresource": subresource, "namespace": namespace, "name": name});
+        spec["resourceAttributes"] = json!({
+            "verb": verb,
+            "group": group,
+            "resource": resource,
+            "subresource": subresource,
+            "namespace": namespace,
+            "name": name,
+        });
     } else {
         spec["nonResourceAttributes"] = json!({"verb": verb, "path": path});
     }
@@ -128,7 +134,8 @@ impl Answers {
             self.0.clear();
         }
 
-        self.0
-            .extend(results.map(|(spec, result)| (spec.clone(), Answer::new(result, config, now))));
+        for (spec, result) in results {
+            self.0.insert(spec.clone(), Answer::new(result, config, now));
+        }
     }
 }

@@ -31,18 +31,18 @@ const SECURE_PORT: i32 = 6443;
 /// The objects in dependency order; `servers` are the kube-apiserver addresses.
 #[must_use]
 pub fn bootstrap_objects(servers: &[IpAddr]) -> Vec<Object> {
-    let named = |name: &str| ObjectMeta { name: Some(name.into()), ..ObjectMeta::default() };
-    let namespace =
-        |name: &&str| Object::from(Namespace { metadata: named(name), ..Namespace::default() });
-    let mut objects: Vec<_> = NAMESPACES.iter().map(namespace).collect();
-    objects.extend(registry::SYSTEM_CLASSES.iter().map(|(name, value, description)| {
-        Object::from(PriorityClass {
+    let mut objects = Vec::new();
+    for name in NAMESPACES {
+        objects.push(Namespace { metadata: named(name), ..Namespace::default() }.into());
+    }
+    for (name, value, description) in registry::SYSTEM_CLASSES {
+        objects.push(Object::from(PriorityClass {
             metadata: named(name),
-            value: Some(*value),
-            description: Some((*description).into()),
+            value: Some(value),
+            description: Some(description.into()),
             ..PriorityClass::default()
-        })
-    }));
+        }));
+    }
 
     objects.push(api_service().into());
     if !servers.is_empty() {
@@ -54,23 +54,27 @@ pub fn bootstrap_objects(servers: &[IpAddr]) -> Vec<Object> {
     objects
 }
 
+fn named(name: &str) -> ObjectMeta {
+    ObjectMeta { name: Some(name.into()), ..ObjectMeta::default() }
+}
+
 /// The name of the Service, of its Endpoints and of its slice.
 const API_SERVICE_NAME: &str = "kubernetes";
 
 fn api_meta(labels: &[(&str, &str)]) -> ObjectMeta {
-    ObjectMeta {
-        name: Some(API_SERVICE_NAME.into()),
-        namespace: Some("default".into()),
-        labels: Some(labels.iter().map(|(key, value)| ((*key).into(), (*value).into())).collect()),
-        ..ObjectMeta::default()
+    let mut meta = ObjectMeta { namespace: Some("default".into()), ..named(API_SERVICE_NAME) };
+    for (key, value) in labels {
+        meta.labels.get_or_insert_default().insert((*key).into(), (*value).into());
     }
+    meta
 }
 
 /// **Not modelled:** removing a server that is down, which upstream does when its 15 s lease
 /// expires.
 fn api_endpoints(servers: &[IpAddr]) -> Endpoints {
-    let address =
-        |ip: &IpAddr| EndpointAddress { ip: ip.to_string(), ..EndpointAddress::default() };
+    let addresses = servers
+        .iter()
+        .map(|ip| EndpointAddress { ip: ip.to_string(), ..EndpointAddress::default() });
     let port = EndpointPort {
         name: Some("https".into()),
         port: SECURE_PORT,
@@ -78,21 +82,22 @@ fn api_endpoints(servers: &[IpAddr]) -> Endpoints {
         ..EndpointPort::default()
     };
     let subset = EndpointSubset {
-        addresses: Some(servers.iter().map(address).collect()),
+        addresses: Some(addresses.collect()),
         ports: Some(vec![port]),
         ..EndpointSubset::default()
     };
 
+    // The API server writes its own slice, so the mirroring controller must not make one.
     let metadata = api_meta(&[("endpointslice.kubernetes.io/skip-mirror", "true")]);
     Endpoints { metadata, subsets: Some(vec![subset]) }
 }
 
 fn api_slice(servers: &[IpAddr]) -> EndpointSlice {
-    let endpoint = |ip: &IpAddr| discovery::Endpoint {
+    let endpoints = servers.iter().map(|ip| discovery::Endpoint {
         addresses: vec![ip.to_string()],
         conditions: Some(EndpointConditions { ready: Some(true), ..EndpointConditions::default() }),
         ..discovery::Endpoint::default()
-    };
+    });
     let port = discovery::EndpointPort {
         name: Some("https".into()),
         port: Some(SECURE_PORT),
@@ -103,7 +108,7 @@ fn api_slice(servers: &[IpAddr]) -> EndpointSlice {
     EndpointSlice {
         metadata: api_meta(&[("kubernetes.io/service-name", API_SERVICE_NAME)]),
         address_type: "IPv4".into(),
-        endpoints: Some(servers.iter().map(endpoint).collect()),
+        endpoints: Some(endpoints.collect()),
         ports: Some(vec![port]),
     }
 }

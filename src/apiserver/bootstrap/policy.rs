@@ -4,6 +4,7 @@
 //! `plugin/pkg/auth/authorizer/rbac/bootstrappolicy`; the data is in
 //! `assets/kubernetes/bootstrap-policy.yaml`.
 
+use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 use serde::Deserialize;
@@ -98,19 +99,22 @@ impl Policy {
             objects.push(role.cluster_role().into());
         }
 
-        objects.extend(self.roles.into_iter().map(|role| Object::from(role.role())));
-        let bindings = self.cluster_role_bindings.into_iter().chain(bindings);
-        objects.extend(bindings.map(|binding| Object::from(binding.cluster_binding())));
-        objects
-            .extend(self.role_bindings.into_iter().map(|binding| Object::from(binding.binding())));
+        for role in self.roles {
+            objects.push(role.role().into());
+        }
+        for binding in self.cluster_role_bindings.into_iter().chain(bindings) {
+            objects.push(binding.cluster_binding().into());
+        }
+        for binding in self.role_bindings {
+            objects.push(binding.binding().into());
+        }
 
-        let driver_roles: Vec<Object> =
-            self.driver.into_iter().map(|role| role.cluster_role().into()).collect();
-        let driver_bindings =
-            self.driver_bindings.into_iter().map(|binding| Object::from(binding.cluster_binding()));
-        objects.extend(
-            driver_roles.into_iter().chain(driver_bindings).map(without_bootstrap_metadata),
-        );
+        for role in self.driver {
+            objects.push(without_bootstrap_metadata(role.cluster_role().into()));
+        }
+        for binding in self.driver_bindings {
+            objects.push(without_bootstrap_metadata(binding.cluster_binding().into()));
+        }
 
         objects
     }
@@ -120,14 +124,12 @@ impl RoleEntry {
     fn cluster_role(self) -> ClusterRole {
         let mut metadata = metadata(&self.name, None);
         if let Some(target) = self.aggregates_to {
-            metadata
-                .labels
-                .get_or_insert_default()
-                .insert(format!("{AGGREGATE_LABEL_PREFIX}{target}"), "true".into());
+            let label = format!("{AGGREGATE_LABEL_PREFIX}{target}");
+            metadata.labels.get_or_insert_default().insert(label, "true".into());
         }
 
         let aggregation_rule = self.aggregates.map(|target| {
-            let labels = [(format!("{AGGREGATE_LABEL_PREFIX}{target}"), "true".to_owned())].into();
+            let labels = single_entry((&format!("{AGGREGATE_LABEL_PREFIX}{target}"), "true"));
             let selector = LabelSelector { match_labels: Some(labels), ..LabelSelector::default() };
             AggregationRule { cluster_role_selectors: Some(vec![selector]) }
         });
@@ -170,14 +172,19 @@ fn without_bootstrap_metadata(mut object: Object) -> Object {
 }
 
 fn metadata(name: &str, namespace: Option<String>) -> ObjectMeta {
-    let pair = |(key, value): (&str, &str)| [(key.to_owned(), value.to_owned())].into();
     ObjectMeta {
         name: Some(name.to_owned()),
         namespace,
-        labels: Some(pair(LABEL)),
-        annotations: Some(pair(ANNOTATION)),
+        labels: Some(single_entry(LABEL)),
+        annotations: Some(single_entry(ANNOTATION)),
         ..ObjectMeta::default()
     }
+}
+
+fn single_entry((key, value): (&str, &str)) -> BTreeMap<String, String> {
+    let mut map = BTreeMap::new();
+    map.insert(key.to_owned(), value.to_owned());
+    map
 }
 
 #[cfg(test)]

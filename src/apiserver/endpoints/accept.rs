@@ -85,12 +85,10 @@ impl Accept {
         };
 
         let parameters: Vec<&str> = parts.collect();
-        let value = |name: &str| {
-            parameters.iter().find_map(|one| one.strip_prefix(name)?.strip_prefix('='))
-        };
-        let is_meta = value("g") == Some("meta.k8s.io") && value("v") == Some("v1");
+        let is_meta = parameter(&parameters, "g") == Some("meta.k8s.io")
+            && parameter(&parameters, "v") == Some("v1");
 
-        let representation = match value("as") {
+        let representation = match parameter(&parameters, "as") {
             None => Representation::Object,
             Some("Table") if is_meta => Representation::Table,
             Some("PartialObjectMetadata" | "PartialObjectMetadataList") if is_meta => {
@@ -109,6 +107,11 @@ impl Accept {
             Encoding::Yaml => "application/yaml",
         }
     }
+}
+
+/// The value of `name=value` among the parameters of a media range.
+fn parameter<'a>(parameters: &[&'a str], name: &str) -> Option<&'a str> {
+    parameters.iter().find_map(|parameter| parameter.strip_prefix(name)?.strip_prefix('='))
 }
 
 #[cfg(test)]

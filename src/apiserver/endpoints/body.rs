@@ -62,14 +62,22 @@ fn parse_value(content_type: &str, bytes: &[u8]) -> Result<Value, Box<Status>> {
 /// `pkg/registry/core/pod/rest/subresources.go`, `kubelet/pkg/cri/streaming/remotecommand`.
 fn exec_options(query: &Query) -> Result<ExecOptions, Box<Status>> {
     let options = query.exec_options();
-    let reject = |message: &str| Err(Box::new(Status::bad_request(message)));
     if options.command.is_empty() {
-        return reject("you must specify at least one command for the container");
+        return Err(bad_request("you must specify at least one command for the container"));
     }
     if !["stdin", "stdout", "stderr"].iter().any(|stream| query.is_true(stream)) {
-        return reject("you must specify at least 1 of stdin, stdout, stderr");
+        return Err(bad_request("you must specify at least 1 of stdin, stdout, stderr"));
     }
     Ok(options)
+}
+
+fn bad_request(message: &str) -> Box<Status> {
+    Box::new(Status::bad_request(message))
+}
+
+/// A `Content-Type` without its parameters, such as `; charset=utf-8`.
+fn media_type(content_type: &str) -> &str {
+    content_type.split_once(';').map_or(content_type, |(media_type, _)| media_type).trim()
 }
 
 /// Parses JSON, YAML or protobuf according to the content type. Fails like [`read`].
@@ -78,18 +86,12 @@ fn parse_document(
     bytes: &[u8],
     options: &mut Options,
 ) -> Result<Value, Box<Status>> {
-    let media_type = content_type.split(';').next().unwrap_or_default().trim();
-    match media_type {
+    match media_type(content_type) {
         "" | "application/json" => json(bytes).map(|parsed| note_fields(parsed, options)),
         "application/yaml" => yaml(bytes, options),
-        "application/vnd.kubernetes.protobuf" => {
-            let bad_request = |error| {
-                Box::new(Status::bad_request(format!(
-                    "the body of the request is no object: {error}"
-                )))
-            };
-            super::protobuf::decode(bytes).map_err(bad_request)
-        }
+        super::protobuf::MEDIA_TYPE => super::protobuf::decode(bytes).map_err(|error| {
+            bad_request(&format!("the body of the request is no object: {error}"))
+        }),
         other => {
             let message = format!(
                 "the body of the request was in an unknown format - accepted media types include: \
@@ -104,11 +106,11 @@ fn parse_document(
 fn json(bytes: &[u8]) -> Result<Parsed, Box<Status>> {
     let text = String::from_utf8_lossy(bytes);
     json_read::parse(&text).map_err(|error| {
-        let message = format!("couldn't get version/kind; json parse error: {error}");
-        Box::new(Status::bad_request(message))
+        bad_request(&format!("couldn't get version/kind; json parse error: {error}"))
     })
 }
 
+/// Notes in `options` what strict field validation reports: duplicates, and the order of fields.
 fn note_fields(parsed: Parsed, options: &mut Options) -> Value {
     // Every request is journalled, so the order is kept only where it is likely to show.
     if !parsed.duplicates.is_empty()
@@ -122,33 +124,25 @@ fn note_fields(parsed: Parsed, options: &mut Options) -> Value {
 
 fn yaml(bytes: &[u8], options: &mut Options) -> Result<Value, Box<Status>> {
     let text = podlab_model::text::decode(bytes)
-        .map_err(|_| Box::new(Status::bad_request("yaml: control characters are not allowed")))?;
-    let documents = yaml::read("body", &text)
-        .map_err(|error| Box::new(Status::bad_request(error.to_string())))?;
+        .map_err(|_| bad_request("yaml: control characters are not allowed"))?;
+    let documents = yaml::read("body", &text).map_err(|error| bad_request(&error.to_string()))?;
+    let Some(document) = documents.into_iter().next() else {
+        return Err(bad_request("Object 'Kind' is missing in ''"));
+    };
 
-    let first = documents.into_iter().next();
-    for duplicate in first.iter().flat_map(|document| &document.duplicates) {
+    for duplicate in &document.duplicates {
         // The last segment of the JSON pointer, unescaped.
-        let key = duplicate
-            .pointer
-            .rsplit('/')
-            .next()
-            .unwrap_or_default()
-            .replace("~1", "/")
-            .replace("~0", "~");
-        options.yaml_errors.push(
-            format!("line {}: key {key:?} already set in map", duplicate.again.start.line).into(),
-        );
+        let key = duplicate.pointer.rsplit('/').next().unwrap_or_default();
+        let key = key.replace("~1", "/").replace("~0", "~");
+        let line = duplicate.again.start.line;
+        options.yaml_errors.push(format!("line {line}: key {key:?} already set in map").into());
     }
 
-    first
-        .map(|document| document.value)
-        .ok_or_else(|| Box::new(Status::bad_request("Object 'Kind' is missing in ''")))
+    Ok(document.value)
 }
 
 fn patch(content_type: &str, bytes: &[u8], options: &mut Options) -> Result<Body, Box<Status>> {
-    let media_type = content_type.split(';').next().unwrap_or_default().trim();
-    let (type_, value) = match media_type {
+    let (type_, value) = match media_type(content_type) {
         "application/json-patch+json" => {
             (PatchType::Json, patch_json(bytes, options, "error decoding patch: ")?)
         }
@@ -173,8 +167,8 @@ fn patch(content_type: &str, bytes: &[u8], options: &mut Options) -> Result<Body
 fn patch_json(bytes: &[u8], options: &mut Options, prefix: &str) -> Result<Value, Box<Status>> {
     let text = String::from_utf8_lossy(bytes);
     json_read::parse(&text).map(|parsed| note_fields(parsed, options)).map_err(|error| {
-        let message = json_error::describe(&text, &error).1;
-        Box::new(Status::bad_request(format!("{prefix}{message}")))
+        let (_, message) = json_error::describe(&text, &error);
+        bad_request(&format!("{prefix}{message}"))
     })
 }
 
@@ -216,8 +210,13 @@ fn delete_options(value: &Value) -> DeleteOptions {
 /// Whether the body of a deletion asks for a dry run; `None` without a body.
 #[must_use]
 pub fn is_dry_run(content_type: &str, bytes: &[u8]) -> Option<bool> {
-    let has_dry_run = |value: Value| value["dryRun"].as_array().is_some_and(|all| !all.is_empty());
-    (!bytes.is_empty()).then(|| parse_value(content_type, bytes).is_ok_and(has_dry_run))
+    if bytes.is_empty() {
+        return None;
+    }
+
+    // A malformed body is reported when it is read.
+    let Ok(value) = parse_value(content_type, bytes) else { return Some(false) };
+    Some(value["dryRun"].as_array().is_some_and(|all| !all.is_empty()))
 }
 
 fn scale(value: &Value) -> Result<Body, Box<Status>> {
@@ -232,7 +231,7 @@ fn scale(value: &Value) -> Result<Body, Box<Status>> {
 
     i32::try_from(replicas)
         .map(Body::Scale)
-        .map_err(|_| Box::new(Status::bad_request("spec.replicas is out of range")))
+        .map_err(|_| bad_request("spec.replicas is out of range"))
 }
 
 fn binding(value: &Value) -> Body {

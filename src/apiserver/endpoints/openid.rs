@@ -8,12 +8,13 @@ use crate::authentication::ISSUER;
 
 #[must_use]
 pub fn configuration(server_address: &str, public_key: Option<Value>) -> Value {
+    let algorithm = public_key.map_or(json!("HS256"), |key| key["alg"].clone());
     json!({
         "issuer": ISSUER,
         "jwks_uri": format!("https://{server_address}/openid/v1/jwks"),
         "response_types_supported": ["id_token"],
         "subject_types_supported": ["public"],
-        "id_token_signing_alg_values_supported": [public_key.map_or(json!("HS256"), |key| key["alg"].clone())],
+        "id_token_signing_alg_values_supported": [algorithm],
     })
 }
 

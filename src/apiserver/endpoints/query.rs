@@ -21,14 +21,12 @@ pub struct Query(Vec<(String, String)>);
 impl Query {
     #[must_use]
     pub fn parse(text: Option<&str>) -> Self {
-        let pairs = text.unwrap_or_default().split('&').filter(|pair| !pair.is_empty());
-        let read = |text: &str| percent_decode(&text.replace('+', " "));
-        Self(
-            pairs
-                .map(|pair| pair.split_once('=').unwrap_or((pair, "")))
-                .map(|(k, v)| (read(k), read(v)))
-                .collect(),
-        )
+        let mut parameters = Vec::new();
+        for pair in text.unwrap_or_default().split('&').filter(|pair| !pair.is_empty()) {
+            let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
+            parameters.push((form_decode(name), form_decode(value)));
+        }
+        Self(parameters)
     }
 
     /// The first value of a parameter.
@@ -50,11 +48,10 @@ impl Query {
 
     fn number<T: std::str::FromStr>(&self, name: &str) -> Result<Option<T>, Box<Status>> {
         let Some(text) = self.get(name).filter(|text| !text.is_empty()) else { return Ok(None) };
-        let invalid = || {
-            let why = format!("strconv.ParseInt: parsing \"{text}\": invalid syntax");
-            Box::new(Status::bad_request(why))
-        };
-        text.parse().map(Some).map_err(|_| invalid())
+        text.parse().map(Some).map_err(|_| {
+            let message = format!("strconv.ParseInt: parsing \"{text}\": invalid syntax");
+            Box::new(Status::bad_request(message))
+        })
     }
 
     fn text(&self, name: &str) -> Option<Arc<str>> {
@@ -89,14 +86,14 @@ impl Query {
             })?),
         };
 
+        // Zero and negative numbers mean no limit.
+        let limit = self.number::<i64>("limit")?.filter(|limit| *limit > 0);
+
         Ok(Options {
             label_selector: self.text("labelSelector"),
             field_selector: self.text("fieldSelector"),
             resource_version,
-            limit: self
-                .number::<i64>("limit")?
-                .and_then(|limit| usize::try_from(limit).ok())
-                .filter(|limit| *limit > 0),
+            limit: limit.and_then(|limit| usize::try_from(limit).ok()),
             continue_token: self.text("continue"),
             bookmarks: self.is_true("allowWatchBookmarks"),
             dry_run: self.get("dryRun").is_some_and(|value| !value.is_empty()),
@@ -104,10 +101,7 @@ impl Query {
             field_manager: self.text("fieldManager"),
             force: self.is_true("force"),
             resource_version_match: self.version_match()?,
-            send_initial_events: self
-                .get("sendInitialEvents")
-                .filter(|text| !text.is_empty())
-                .map(|text| text == "true"),
+            send_initial_events: self.text("sendInitialEvents").map(|text| &*text == "true"),
             timeout_seconds: self.number("timeoutSeconds")?,
             managed_fields: true,
             ..Options::default()
@@ -173,6 +167,11 @@ impl Query {
             ..ExecOptions::default()
         }
     }
+}
+
+/// In a query, `+` stands for a space.
+fn form_decode(text: &str) -> String {
+    percent_decode(&text.replace('+', " "))
 }
 
 #[must_use]

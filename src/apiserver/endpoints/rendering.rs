@@ -13,6 +13,8 @@ use podlab_printers::{manifest, table};
 
 use super::accept::Representation;
 
+const META_VERSION: &str = "meta.k8s.io/v1";
+
 /// How much of its object a table row embeds. Source: `metav1.IncludeObjectPolicy`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum IncludeObjectPolicy {
@@ -109,18 +111,18 @@ impl Rendering {
                     .map(|object| without_type_meta(self.served_object(object)))
                     .collect();
                 let kind = format!("{}List", self.kind.name());
-                json!({"kind": kind, "apiVersion": self.api_version(), "metadata": meta, "items": items})
+                with_items(typed(&kind, &self.api_version(), meta), items)
             }
             Representation::Metadata => {
                 let items: Vec<Value> = list.items.iter().map(metadata_only).collect();
-                json!({"kind": "PartialObjectMetadataList", "apiVersion": "meta.k8s.io/v1", "metadata": meta, "items": items})
+                with_items(typed("PartialObjectMetadataList", META_VERSION, meta), items)
             }
             Representation::Table => self.table(&list.items, meta, !self.without_headers, now),
         }
     }
 
     fn table(&self, objects: &[Object], meta: Value, with_headers: bool, now: SimTime) -> Value {
-        let mut value = json!({"kind": "Table", "apiVersion": "meta.k8s.io/v1", "metadata": meta});
+        let mut value = typed("Table", META_VERSION, meta);
         value["columnDefinitions"] =
             if with_headers { columns(table::columns(self.kind)) } else { Value::Null };
         value["rows"] = objects.iter().map(|object| self.row(object, now)).collect();
@@ -181,17 +183,25 @@ impl Rendering {
 
         match self.representation {
             Representation::Table => {
-                json!({"kind": "Table", "apiVersion": "meta.k8s.io/v1", "metadata": meta,
-                "columnDefinitions": null, "rows": []})
+                let mut table = typed("Table", META_VERSION, meta);
+                table["columnDefinitions"] = Value::Null;
+                table["rows"] = json!([]);
+                table
             }
-            Representation::Metadata => {
-                json!({"kind": "PartialObjectMetadata", "apiVersion": "meta.k8s.io/v1", "metadata": meta})
-            }
-            Representation::Object => {
-                json!({"kind": self.kind.name(), "apiVersion": self.api_version(), "metadata": meta})
-            }
+            Representation::Metadata => typed("PartialObjectMetadata", META_VERSION, meta),
+            Representation::Object => typed(self.kind.name(), &self.api_version(), meta),
         }
     }
+}
+
+/// The fields that every response starts with.
+fn typed(kind: &str, api_version: &str, metadata: Value) -> Value {
+    json!({"kind": kind, "apiVersion": api_version, "metadata": metadata})
+}
+
+fn with_items(mut list: Value, items: Vec<Value>) -> Value {
+    list["items"] = items.into();
+    list
 }
 
 /// List items omit `apiVersion` and `kind`.
@@ -206,14 +216,19 @@ fn without_type_meta(mut value: Value) -> Value {
 fn metadata_only(object: &Object) -> Value {
     let mut value = object.to_value();
     let metadata = value.get_mut("metadata").map(Value::take).unwrap_or_default();
-    json!({"kind": "PartialObjectMetadata", "apiVersion": "meta.k8s.io/v1", "metadata": metadata})
+    typed("PartialObjectMetadata", META_VERSION, metadata)
 }
 
 fn columns(all: &[table::Column]) -> Value {
-    let column = |column: &table::Column| {
-        let is_name = column.name == "Name";
-        json!({"name": column.name, "type": "string", "format": if is_name { "name" } else { "" },
-            "description": "", "priority": i32::from(column.wide)})
-    };
-    all.iter().map(column).collect()
+    all.iter().map(column_definition).collect()
+}
+
+fn column_definition(column: &table::Column) -> Value {
+    json!({
+        "name": column.name,
+        "type": "string",
+        "format": if column.name == "Name" { "name" } else { "" },
+        "description": "",
+        "priority": i32::from(column.wide),
+    })
 }

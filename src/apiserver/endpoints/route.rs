@@ -12,6 +12,7 @@ use super::path::ResourcePath;
 use super::query::Query;
 use super::rendering::{IncludeObjectPolicy, Rendering};
 
+/// Who asks for which resource, with which parameters.
 pub struct Route {
     pub credentials: Credentials,
     pub target: ResourcePath,
@@ -60,10 +61,9 @@ impl Route {
 
         let include = IncludeObjectPolicy::parse(self.query.get("includeObject"));
         let info = kind.info();
-        let is_requested = |(group, version): &(&str, &str)| {
-            *group == self.target.group && *version == self.target.version
-        };
-        let version = info.served().find(is_requested).unwrap_or((info.group, info.version));
+        let requested = (self.target.group.as_str(), self.target.version.as_str());
+        let version =
+            info.served().find(|served| *served == requested).unwrap_or((info.group, info.version));
 
         let rendering = Rendering {
             kind,
@@ -94,12 +94,11 @@ impl Route {
         // A watch of one object is a watch of the collection with a selector for its name.
         let mut name = self.target.name.clone();
         if verb == Verb::Watch && !name.is_empty() {
-            let given = options
-                .field_selector
-                .as_deref()
-                .map(|given| format!(",{given}"))
-                .unwrap_or_default();
-            options.field_selector = Some(format!("metadata.name={name}{given}").into());
+            let selector = match &options.field_selector {
+                Some(given) => format!("metadata.name={name},{given}"),
+                None => format!("metadata.name={name}"),
+            };
+            options.field_selector = Some(selector.into());
             name.clear();
         }
 
@@ -149,13 +148,7 @@ impl Route {
 /// The User-Agent up to the first `/`, as used for field managers. Source:
 /// `apiserver/pkg/endpoints/handlers/create.go`, `prefixFromUserAgent`.
 fn user_agent_name(header: &str) -> String {
-    let name: String = header
-        .split('/')
-        .next()
-        .unwrap_or_default()
-        .chars()
-        .filter(|c| !c.is_control())
-        .take(128)
-        .collect();
+    let product = header.split_once('/').map_or(header, |(product, _)| product);
+    let name: String = product.chars().filter(|letter| !letter.is_control()).take(128).collect();
     if name.is_empty() { "unknown".to_owned() } else { name }
 }

@@ -30,17 +30,18 @@ const MUTATING: &str = "mutating";
 
 static DEFAULTS: LazyLock<Vec<Object>> = LazyLock::new(|| {
     let documents = yaml::read("flow-control.yaml", DEFAULT_OBJECTS).expect("the asset is YAML");
-    let decode = |document: yaml::Document| {
-        let kind = if document.value["kind"] == "FlowSchema" {
-            Kind::FlowSchema
-        } else {
-            Kind::PriorityLevelConfiguration
-        };
-        Object::from_value(kind, document.value, &mut Vec::new())
-            .expect("the asset holds valid objects")
-    };
-    documents.into_iter().map(decode).collect()
+    documents.into_iter().map(default_object).collect()
 });
+
+fn default_object(document: yaml::Document) -> Object {
+    let kind = if document.value["kind"] == "FlowSchema" {
+        Kind::FlowSchema
+    } else {
+        Kind::PriorityLevelConfiguration
+    };
+    Object::from_value(kind, document.value, &mut Vec::new())
+        .expect("the asset holds valid objects")
+}
 
 pub(crate) fn is_configuration_key(key: &str) -> bool {
     [Kind::FlowSchema, Kind::PriorityLevelConfiguration]
@@ -111,9 +112,9 @@ impl Configuration {
 
     /// `None` if the request is exempt.
     pub(super) fn classify(&self, request: &Attributes<'_>) -> Option<Flow> {
-        let level = |name: &str| self.levels.get_key_value(name).map(|(name, _)| Arc::clone(name));
         let Some(schemas) = &self.schemas else {
-            let level = level(if request.is_read_only() { READ_ONLY } else { MUTATING })?;
+            let level =
+                self.limited_level(if request.is_read_only() { READ_ONLY } else { MUTATING })?;
             // The plain limits spare watches, and administrators, who must be able to end an
             // overload.
             let is_limited = request.verb != "watch" && !request.user.is_in(User::MASTERS);
@@ -131,13 +132,18 @@ impl Configuration {
             };
 
         Some(Flow {
-            level: level(&spec.priority_level_configuration.name)?,
+            level: self.limited_level(&spec.priority_level_configuration.name)?,
             schema: Arc::clone(name),
             id: format!("{name}/{distinguisher}"),
         })
     }
+
+    fn limited_level(&self, name: &str) -> Option<Arc<str>> {
+        self.levels.get_key_value(name).map(|(name, _)| Arc::clone(name))
+    }
 }
 
+/// The objects of a kind by name: the defaults, unless a stored one replaces them.
 fn in_force<R: Resource>(store: &Store<Stored>) -> SortedMap<Arc<str>, Arc<R>> {
     let range = storage_key::range(R::KIND, "");
     let stored = store
@@ -178,22 +184,33 @@ fn matches(rule: &PolicyRulesWithSubjects, request: &Attributes<'_>) -> bool {
 
 fn is_subject(subject: &Subject, user: &User) -> bool {
     match subject.kind.as_str() {
-        "User" => subject.user.as_ref().is_some_and(|it| it.name == "*" || *it.name == *user.name),
-        "Group" => subject.group.as_ref().is_some_and(|it| it.name == "*" || user.is_in(&it.name)),
-        _ => (subject.service_account.as_ref().zip(split_user_name(&user.name))).is_some_and(
-            |(it, (namespace, name))| {
-                it.namespace == namespace && (it.name == "*" || it.name == name)
-            },
-        ),
+        "User" => subject.user.as_ref().is_some_and(|wanted| is_match(&wanted.name, &user.name)),
+        "Group" => {
+            subject.group.as_ref().is_some_and(|group| group.name == "*" || user.is_in(&group.name))
+        }
+        _ => match (&subject.service_account, split_user_name(&user.name)) {
+            (Some(account), Some((namespace, name))) => {
+                account.namespace == namespace && is_match(&account.name, name)
+            }
+            _ => false,
+        },
     }
 }
 
+fn is_match(pattern: &str, value: &str) -> bool {
+    pattern == "*" || pattern == value
+}
+
+fn has(patterns: &[String], value: &str) -> bool {
+    patterns.iter().any(|pattern| is_match(pattern, value))
+}
+
 fn covers(rule: &ResourcePolicyRule, request: &Attributes<'_>) -> bool {
-    let has = |list: &[String], value: &str| list.iter().any(|item| item == "*" || item == value);
-    let is_resource = |item: &String| {
-        item == "*"
-            || item.split_once('/').unwrap_or((item, "")) == (request.resource, request.subresource)
-    };
+    let requested = (request.resource, request.subresource);
+    let is_resource = rule
+        .resources
+        .iter()
+        .any(|item| item == "*" || item.split_once('/').unwrap_or((item, "")) == requested);
     let is_in_scope = match request.namespace {
         "" => rule.cluster_scope == Some(true),
         namespace => has(rule.namespaces.as_deref().unwrap_or_default(), namespace),
@@ -202,5 +219,5 @@ fn covers(rule: &ResourcePolicyRule, request: &Attributes<'_>) -> bool {
     is_in_scope
         && has(&rule.verbs, request.verb)
         && has(&rule.api_groups, request.group)
-        && rule.resources.iter().any(is_resource)
+        && is_resource
 }

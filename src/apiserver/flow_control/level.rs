@@ -87,10 +87,9 @@ impl Level {
         }
 
         // Shuffle sharding: a heavy flow can fill only the queues of its own hand.
-        let length =
-            |number: &u64| self.queues.get(number).map_or(0, |queue| queue.waiting.len() as u64);
-        let shortest = self.hand(flow).into_iter().min_by_key(length);
-        let Some(number) = shortest.filter(|number| length(number) < self.capacity.queue_length)
+        let shortest = self.hand(flow).into_iter().min_by_key(|number| self.queue_length(*number));
+        let Some(number) =
+            shortest.filter(|number| self.queue_length(*number) < self.capacity.queue_length)
         else {
             self.rejected += 1;
             return false;
@@ -105,12 +104,17 @@ impl Level {
         true
     }
 
+    fn queue_length(&self, number: u64) -> u64 {
+        self.queues.get(&number).map_or(0, |queue| queue.waiting.len() as u64)
+    }
+
     pub(super) fn next_wake(&self) -> Option<SimTime> {
         let heads = self.queues.values().filter_map(|queue| queue.waiting.front());
         self.executing.iter().chain(heads).map(|entry| entry.until).min()
     }
 
-    /// Finished requests with their work, and those that timed out without.
+    /// Removes the requests that have finished, each with its work, and those that have waited too
+    /// long, with `None`.
     pub(super) fn take_due(&mut self, now: SimTime) -> Vec<(Box<Inbound>, Option<Work>)> {
         let finished = self.executing.extract_if(.., |entry| entry.until <= now);
         let mut due: Vec<_> = finished.map(|entry| (entry.inbound, Some(entry.work))).collect();

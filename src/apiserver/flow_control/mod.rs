@@ -122,13 +122,13 @@ impl FlowControl {
 
         let request = &inbound.request;
         // Long-running requests such as exec are not limited.
-        let configuration =
-            self.configuration.as_ref().filter(|_| !request.subresource.is_stream());
-        let Some(flow) = configuration
-            .and_then(|it| it.classify(&Attributes::from_request(request, &request.user)))
-        else {
-            return Ok(Some(inbound));
+        let flow = match &self.configuration {
+            Some(configuration) if !request.subresource.is_stream() => {
+                configuration.classify(&Attributes::from_request(request, &request.user))
+            }
+            _ => None,
         };
+        let Some(flow) = flow else { return Ok(Some(inbound)) };
 
         let level = self.levels.get_mut(&flow.level).expect("every limited level has been loaded");
         let work = Work::estimate(request, store, self.limits, level.seats());
@@ -167,9 +167,9 @@ impl FlowControl {
     fn reload(&mut self, store: &Store<Stored>, now: SimTime) {
         self.is_current = true;
         self.configuration = Configuration::load(store, self.limits).map(Arc::new);
-        let wanted = self.configuration.as_ref().map(|it| &it.levels);
+        let wanted = self.configuration.as_ref().map(|configuration| &configuration.levels);
         self.levels.retain(|name, level| {
-            level.next_wake().is_some() || wanted.is_some_and(|it| it.contains_key(name))
+            level.next_wake().is_some() || wanted.is_some_and(|levels| levels.contains_key(name))
         });
         for (name, capacity) in wanted.into_iter().flatten() {
             self.levels.entry(Arc::clone(name)).or_default().resize(*capacity, now);

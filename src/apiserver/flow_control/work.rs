@@ -42,16 +42,17 @@ impl Work {
             .then(|| objects_read(request, store));
         let count = objects.unwrap_or(0);
 
-        let most = if limits.has_fairness {
+        let seats_max = if limits.has_fairness {
             (level_seats * LEVEL_PERCENT_MAX).div_ceil(100).min(SEATS_MAX)
         } else {
             1
         };
 
-        let each =
+        let micros_each =
             if request.kind == Kind::Pod { limits.micros_per_pod } else { MICROS_PER_OBJECT };
-        let duration = SimDuration::from_micros(BASE_MICROS + count * u64::from(each));
-        Self { seats: count.div_ceil(OBJECTS_PER_SEAT).min(most).max(1), duration, objects }
+        let duration = SimDuration::from_micros(BASE_MICROS + count * u64::from(micros_each));
+        let seats = count.div_ceil(OBJECTS_PER_SEAT).min(seats_max).max(1);
+        Self { seats, duration, objects }
     }
 
     pub(super) fn seat_time(self) -> SimDuration {

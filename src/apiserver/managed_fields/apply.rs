@@ -63,17 +63,16 @@ pub(crate) fn apply(
     let outcome = match outcome {
         // kubectl may take over what it applied client-side before, so that switching to
         // server-side apply causes no conflicts.
-        Err(conflicts) if request.manager == KUBECTL => {
-            match live
-                .and_then(|live| client_side_applied_fields(live, &before, shape, request.kind))
-            {
-                Some(allowed) if conflicts.iter().all(|one| allowed.contains(&one.path)) => {
-                    request.try_merge(&raw, &before, managers, true)
-                }
-                Some(allowed) => {
-                    Err(conflicts.into_iter().filter(|one| !allowed.contains(&one.path)).collect())
-                }
-                None => Err(conflicts),
+        Err(mut conflicts) if request.manager == KUBECTL => {
+            let allowed = live
+                .and_then(|live| client_side_applied_fields(live, &before, shape, request.kind));
+            if let Some(allowed) = allowed {
+                conflicts.retain(|conflict| !allowed.contains(&conflict.path));
+            }
+            if conflicts.is_empty() {
+                request.try_merge(&raw, &before, managers, true)
+            } else {
+                Err(conflicts)
             }
         }
         outcome => outcome,
@@ -93,64 +92,52 @@ impl ApplyRequest<'_> {
     }
 
     fn validate_configuration(&self) -> Result<(), Box<Status>> {
-        let text =
-            |field: &str| self.configuration.get(field).and_then(Value::as_str).unwrap_or_default();
-        let version = text("apiVersion");
-        let kind = text("kind");
+        let version = text(&self.configuration["apiVersion"]);
+        let kind = text(&self.configuration["kind"]);
         if kind.is_empty() {
-            return Err(Box::new(Status::bad_request(
-                "error decoding patch: Object 'Kind' is missing",
-            )));
+            let message = "error decoding patch: Object 'Kind' is missing";
+            return Err(Box::new(Status::bad_request(message)));
+        }
+        if !self.kind.info().matches_gvk(version, kind) {
+            let message = format!("invalid object type: {}", format_gvk(version, kind));
+            return Err(Box::new(Status::bad_request(message)));
         }
 
-        let gvk = |version: &str, kind: &str| {
-            let version =
-                if version.contains('/') { version.to_owned() } else { format!("/{version}") };
-            format!("{version}, Kind={kind}")
-        };
-        if !self.kind.info().matches_gvk(version, kind) {
-            return Err(Box::new(Status::bad_request(format!(
-                "invalid object type: {}",
-                gvk(version, kind)
-            ))));
-        }
-        if self.configuration["metadata"]
-            .get("managedFields")
-            .is_some_and(|fields| !fields.is_null())
-        {
+        let metadata = &self.configuration["metadata"];
+        if !metadata["managedFields"].is_null() {
             return Err(Box::new(Status::bad_request("metadata.managedFields must be nil")));
         }
 
-        let conversion_error = |detail: String| {
-            let meta = |field: &str| {
-                self.configuration["metadata"][field].as_str().unwrap_or_default().to_owned()
-            };
-            let object_id =
-                format!("{}/{}; {}", meta("namespace"), meta("name"), gvk(version, kind));
+        self.validate_fields().map_err(|detail| {
+            let namespace = text(&metadata["namespace"]);
+            let name = text(&metadata["name"]);
+            let object_id = format!("{namespace}/{name}; {}", format_gvk(version, kind));
             let message = format!("failed to create typed patch object ({object_id}): {detail}");
             Box::new(Status::new(500, Reason::Unknown, message))
-        };
+        })
+    }
 
-        // First against the merge schema, then against the Go types.
-        validate(self.configuration, self.target().shape()).map_err(conversion_error)?;
+    /// Checks the configuration against the merge schema, and then against the Go types.
+    fn validate_fields(&self) -> Result<(), String> {
+        let shape = self.target().shape();
+        validate(self.configuration, shape)?;
         let (_, unknown) =
             decode::patched(self.kind, self.configuration.clone()).map_err(|error| {
                 let found = value_at(self.configuration, &error.path);
-                let formatted = typed_path(self.configuration, &error.path, self.target().shape());
-                conversion_error(format!("{formatted}: {}", type_mismatch(&error.message, found)))
+                let path = typed_path(self.configuration, &error.path, shape);
+                format!("{path}: {}", type_mismatch(&error.message, found))
             })?;
 
         let errors: Vec<_> = unknown
             .iter()
             .map(|path| {
-                typed_path(self.configuration, path, self.target().shape())
-                    + ": field not declared in schema"
+                typed_path(self.configuration, path, shape) + ": field not declared in schema"
             })
             .collect();
         match &errors[..] {
             [] => Ok(()),
-            [only] => Err(conversion_error(only.clone())),
-            all => Err(conversion_error(format!("errors:\n  {}", all.join("\n  ")))),
+            [only] => Err(only.clone()),
+            all => Err(format!("errors:\n  {}", all.join("\n  "))),
         }
     }
 
@@ -211,6 +198,17 @@ impl ApplyRequest<'_> {
     }
 }
 
+/// Empty for anything but a string.
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+/// `apps/v1, Kind=Deployment`, or `/v1, Kind=Pod` for the core group.
+fn format_gvk(api_version: &str, kind: &str) -> String {
+    let slash = if api_version.contains('/') { "" } else { "/" };
+    format!("{slash}{api_version}, Kind={kind}")
+}
+
 /// Removes the fields that the manager applied last time and that no manager owns any more.
 fn prune(merged: &Value, managers: &Managers, last: &FieldSet, shape: MergeSchema<'_>) -> Value {
     let fields_of = |value: &Value| gather(value, shape).with_declared_ancestors(shape);
@@ -245,20 +243,13 @@ fn client_side_applied_fields(
 
     let compared = Comparison::between(&applied, live_value, shape);
     let fields = gather(&applied, shape);
-    Some(
-        fields
-            .difference(&compared.modified)
-            .difference(&compared.added)
-            .difference(&compared.removed),
-    )
+    let unchanged = fields.difference(&compared.modified).difference(&compared.added);
+    Some(unchanged.difference(&compared.removed))
 }
 
 /// Updates kubectl's last-applied annotation if the object has one.
 fn update_last_applied(object: &mut Value, configuration: &Value) {
-    let has_annotation = object["metadata"]["annotations"][LAST_APPLIED]
-        .as_str()
-        .is_some_and(|text| !text.is_empty());
-    if !has_annotation {
+    if text(&object["metadata"]["annotations"][LAST_APPLIED]).is_empty() {
         return;
     }
 
@@ -315,19 +306,20 @@ fn path_segments(path: &str) -> impl Iterator<Item = Segment<'_>> {
 /// The message of structured-merge-diff for a wrong type. Source: `typed/validate.go`.
 fn type_mismatch(message: &str, found: &Value) -> String {
     let expected = message.rsplit("expected ").next().unwrap_or_default();
-    let go = |value: &Value| format!("&{{{}}}", podlab_model::patch::go_print(value));
+    let printed = format!("&{{{}}}", podlab_model::patch::go_print(found));
     if expected.starts_with("a map") || expected.starts_with("struct") {
-        return format!("expected map, got {}", go(found));
+        return format!("expected map, got {printed}");
     }
     if expected.starts_with("a sequence") {
-        return format!("expected list, got {}", go(found));
+        return format!("expected list, got {printed}");
     }
     if expected.starts_with("a string") {
         return format!("expected string, got &value.valueUnstructured{{Value:{found}}}");
     }
     if expected.starts_with("a bool") {
-        return format!("expected boolean, got {}", go(found));
+        return format!("expected boolean, got {printed}");
     }
+
     let type_ = match found {
         Value::String(_) => "string",
         Value::Bool(_) => "bool",

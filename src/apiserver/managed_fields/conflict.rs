@@ -17,12 +17,12 @@ pub(crate) struct Conflict {
 /// 409 with one cause per conflicting field.
 pub(super) fn conflict_status(conflicts: &[Conflict]) -> Box<Status> {
     let mut status = Status::new(409, Reason::Conflict, message(conflicts));
-    let cause = |one: &Conflict| FieldCause {
+    let causes = conflicts.iter().map(|conflict| FieldCause {
         reason: "FieldManagerConflict".into(),
-        message: format!("conflict with {}", format_manager(&one.manager)),
-        field: format_path(&one.path),
-    };
-    let causes = conflicts.iter().map(cause).collect();
+        message: format!("conflict with {}", format_manager(&conflict.manager)),
+        field: format_path(&conflict.path),
+    });
+    let causes = causes.collect();
     status.details = Some(Box::new(Details { causes, ..Details::default() }));
     Box::new(status)
 }
@@ -38,10 +38,8 @@ fn message(conflicts: &[Conflict]) -> String {
 
     let mut by_manager: SortedMap<&Manager, Vec<String>> = SortedMap::new();
     for conflict in conflicts {
-        by_manager
-            .entry(&conflict.manager)
-            .or_default()
-            .push(format!("- {}", format_path(&conflict.path)));
+        let line = format!("- {}", format_path(&conflict.path));
+        by_manager.entry(&conflict.manager).or_default().push(line);
     }
 
     let blocks = by_manager.into_iter().map(|(manager, paths)| {

@@ -80,14 +80,13 @@ impl Managers {
     pub(crate) fn decode(entries: &[ManagedFieldsEntry]) -> Result<Self, String> {
         let mut managers = Self::default();
         for (index, entry) in entries.iter().enumerate() {
-            let text = |field: &Option<String>| field.clone().unwrap_or_default();
             let operation = match entry.operation.as_deref() {
                 Some("Apply") => Operation::Apply,
                 Some("Update") => Operation::Update,
                 _ => return Err("operation must be `Apply` or `Update`".into()),
             };
 
-            let api_version = text(&entry.api_version);
+            let api_version = entry.api_version.clone().unwrap_or_default();
             if api_version.is_empty() {
                 return Err("apiVersion must not be empty".into());
             }
@@ -101,24 +100,23 @@ impl Managers {
                 }
             }
 
-            let fields = entry
-                .fields_v1
-                .as_ref()
-                .map_or_else(|| Ok(FieldSet::default()), |set| FieldSet::from_value(&set.0))?;
+            let fields = match &entry.fields_v1 {
+                Some(FieldsV1(value)) => FieldSet::from_value(value)?,
+                None => FieldSet::default(),
+            };
             let manager = Manager {
-                name: text(&entry.manager),
+                name: entry.manager.clone().unwrap_or_default(),
                 operation,
                 api_version: if operation == Operation::Apply {
                     String::new()
                 } else {
                     api_version.clone()
                 },
-                subresource: text(&entry.subresource),
+                subresource: entry.subresource.clone().unwrap_or_default(),
             };
 
-            managers
-                .0
-                .insert(manager, OwnedFields { fields, api_version, time: entry.time.clone() });
+            let owned = OwnedFields { fields, api_version, time: entry.time.clone() };
+            managers.0.insert(manager, owned);
         }
 
         Ok(managers)
@@ -126,8 +124,7 @@ impl Managers {
 
     /// Builds `metadata.managedFields`: `Apply` entries first, then by time and name.
     pub(crate) fn encode(&self) -> Vec<ManagedFieldsEntry> {
-        let non_empty = |text: &str| (!text.is_empty()).then(|| text.to_owned());
-        let entry = |(manager, owned): (&Manager, &OwnedFields)| ManagedFieldsEntry {
+        let entries = self.0.iter().map(|(manager, owned)| ManagedFieldsEntry {
             api_version: Some(owned.api_version.clone()),
             fields_type: Some("FieldsV1".into()),
             fields_v1: Some(FieldsV1(owned.fields.to_value())),
@@ -135,32 +132,19 @@ impl Managers {
             operation: Some(manager.operation.as_str().into()),
             subresource: non_empty(&manager.subresource),
             time: owned.time.clone(),
-        };
-
-        let mut entries: Vec<_> = self.0.iter().map(entry).collect();
-        let seconds =
-            |entry: &ManagedFieldsEntry| entry.time.as_ref().map_or(0, |time| time.0.as_second());
-        entries.stable_sort_by(|one, other| {
-            let key = |entry: &ManagedFieldsEntry| {
-                (entry.operation.clone(), seconds(entry), entry.manager.clone())
-            };
-            let rest =
-                |entry: &ManagedFieldsEntry| (entry.api_version.clone(), entry.subresource.clone());
-            key(one).cmp(&key(other)).then_with(|| rest(one).cmp(&rest(other)))
         });
+
+        let mut entries: Vec<_> = entries.collect();
+        entries.stable_sort_by(|one, other| sort_key(one).cmp(&sort_key(other)));
         entries
     }
 
     pub(crate) fn eq_ignoring_times(&self, other: &Self) -> bool {
-        let without_times = |one: &Self| -> Vec<_> {
-            one.0
-                .iter()
-                .map(|(manager, owned)| {
-                    (manager.clone(), owned.fields.clone(), owned.api_version.clone())
-                })
-                .collect()
-        };
-        without_times(self) == without_times(other)
+        self.without_times().eq(other.without_times())
+    }
+
+    fn without_times(&self) -> impl Iterator<Item = (&Manager, &FieldSet, &str)> {
+        self.0.iter().map(|(manager, owned)| (manager, &owned.fields, owned.api_version.as_str()))
     }
 
     /// Drops entries whose API version is not served.
@@ -174,11 +158,10 @@ impl Managers {
 
     /// Merges the oldest update entries into `ancient-changes` until at most `UPDATERS_MAX` remain.
     pub(super) fn cap_updaters(&mut self) {
-        let seconds =
-            |owned: &OwnedFields| owned.time.as_ref().map_or(0, |time| time.0.as_second());
         let updaters = self.0.iter().filter(|(manager, _)| manager.operation == Operation::Update);
-        let mut updaters: Vec<_> =
-            updaters.map(|(manager, owned)| (seconds(owned), manager.clone())).collect();
+        let mut updaters: Vec<_> = updaters
+            .map(|(manager, owned)| (seconds(owned.time.as_ref()), manager.clone()))
+            .collect();
         updaters.stable_sort();
 
         let mut count = updaters.len();
@@ -215,6 +198,20 @@ impl Managers {
             count -= 1;
         }
     }
+}
+
+fn non_empty(text: &str) -> Option<String> {
+    (!text.is_empty()).then(|| text.to_owned())
+}
+
+/// An entry without a time counts as the oldest.
+fn seconds(time: Option<&Time>) -> i64 {
+    time.map_or(0, |time| time.0.as_second())
+}
+
+fn sort_key(entry: &ManagedFieldsEntry) -> impl Ord {
+    let seconds = seconds(entry.time.as_ref());
+    (&entry.operation, seconds, &entry.manager, &entry.api_version, &entry.subresource)
 }
 
 pub(super) fn entry_time(at: podlab_engine::SimTime) -> Time {

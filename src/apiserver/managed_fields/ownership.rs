@@ -115,8 +115,8 @@ impl Ownership {
         let to = match sent {
             Submitted::Subresource => None,
             Submitted::Final => Some(Snapshot::Next),
-            Submitted::Preliminary(sent) => (!is_stored_as_sent(sent.kind()))
-                .then(|| Snapshot::capture(sent, Some(sent), interner)),
+            Submitted::Preliminary(sent) if is_stored_as_sent(sent.kind()) => None,
+            Submitted::Preliminary(sent) => Some(Snapshot::capture(sent, Some(sent), interner)),
         };
 
         let depth_max =
@@ -156,15 +156,7 @@ impl Ownership {
                     && !differs_only_in_deletion(old, new) =>
             {
                 let to = Some(Snapshot::capture(old, Some(new), interner));
-                Self(Some(Arc::new(Node::Deferred(WriteRecord {
-                    manager: Arc::clone(&last.manager),
-                    subresource: last.subresource,
-                    at: last.at,
-                    from: last.from.clone(),
-                    to,
-                    previous: last.previous.clone(),
-                    depth: last.depth,
-                }))))
+                Self(Some(Arc::new(Node::Deferred(WriteRecord { to, ..last.clone() }))))
             }
             _ => self.clone(),
         }
@@ -193,7 +185,8 @@ impl Ownership {
         if managers.is_empty() {
             return Self::default();
         }
-        let text = serde_json::to_string(&managers.encode()).expect("entries are plain data");
+        let entries = serde_json::to_value(managers.encode()).expect("entries are plain data");
+        let text = entries.to_string();
         Self(Some(Arc::new(Node::Computed(text.into()))))
     }
 
@@ -211,8 +204,11 @@ impl Ownership {
         match self.0.as_deref() {
             None => Managers::default(),
             Some(Node::Computed(text)) => {
+                // This fails only for fields that are nested deeper than JSON is parsed. The object
+                // then has no managers, as upstream with invalid entries.
+                let value = serde_json::from_str(text).unwrap_or_default();
                 let entries: Vec<ManagedFieldsEntry> =
-                    serde_json::from_str(text).unwrap_or_default();
+                    podlab_model::from_value(value).unwrap_or_default();
                 Managers::decode(&entries).unwrap_or_default()
             }
             Some(Node::Deferred(record)) => {

@@ -16,12 +16,9 @@ fn default_match(resources: &mut MatchResources) {
     resources.match_policy.get_or_insert_with(|| "Equivalent".into());
     resources.namespace_selector.get_or_insert_default();
     resources.object_selector.get_or_insert_default();
-    let rules = resources
-        .resource_rules
-        .iter_mut()
-        .chain(resources.exclude_resource_rules.iter_mut())
-        .flatten();
-    for rule in rules {
+    let included = resources.resource_rules.iter_mut().flatten();
+    let excluded = resources.exclude_resource_rules.iter_mut().flatten();
+    for rule in included.chain(excluded) {
         rule.scope.get_or_insert_with(|| "*".into());
     }
 }
@@ -46,22 +43,20 @@ fn validate_expression_type(
     field: std::fmt::Arguments<'_>,
     errors: &mut Errors,
 ) -> Option<String> {
-    match (type_check::infer_type(source, declared), expected) {
-        (Err(error), _) => {
+    let actual = match type_check::infer_type(source, declared) {
+        Ok(actual) => actual,
+        Err(error) => {
             errors.invalid(field, source, format_args!("compilation failed: {error}"));
-            None
+            return None;
         }
-        (Ok(actual), expected) => {
-            if let Some(expected) = expected.filter(|expected| *expected != actual) {
-                errors.invalid(
-                    field,
-                    source,
-                    format_args!("must evaluate to {expected} but got {actual}"),
-                );
-            }
-            Some(actual)
-        }
+    };
+
+    if let Some(expected) = expected
+        && expected != actual
+    {
+        errors.invalid(field, source, format_args!("must evaluate to {expected} but got {actual}"));
     }
+    Some(actual)
 }
 
 fn has_rules(resources: Option<&MatchResources>) -> bool {
@@ -202,10 +197,11 @@ fn validate_mutation(mutation: &Mutation, field: &str, errors: &mut Errors) {
     // The patch type says which of the two fields must hold the expression.
     let patch_type = mutation.patch_type.as_str();
     let (name, patch) = match patch_type {
-        "ApplyConfiguration" => {
-            ("applyConfiguration", mutation.apply_configuration.as_ref().map(|it| &it.expression))
-        }
-        "JSONPatch" => ("jsonPatch", mutation.json_patch.as_ref().map(|it| &it.expression)),
+        "ApplyConfiguration" => (
+            "applyConfiguration",
+            mutation.apply_configuration.as_ref().map(|patch| &patch.expression),
+        ),
+        "JSONPatch" => ("jsonPatch", mutation.json_patch.as_ref().map(|patch| &patch.expression)),
         other => {
             let types = ["ApplyConfiguration", "JSONPatch"];
             return errors.unsupported(format_args!("{field}.patchType"), other, &types);
@@ -269,12 +265,8 @@ impl Strategy for MutatingAdmissionPolicyBinding {
     }
 
     fn validate(&self, errors: &mut Errors) {
-        if self
-            .spec
-            .as_ref()
-            .and_then(|spec| spec.policy_name.as_ref())
-            .is_none_or(String::is_empty)
-        {
+        let policy = self.spec.as_ref().and_then(|spec| spec.policy_name.as_deref());
+        if policy.is_none_or(str::is_empty) {
             errors.required("spec.policyName", "");
         }
     }

@@ -124,6 +124,7 @@ fn validate_versions(versions: &[String], field: &str, errors: &mut Errors) {
 /// Source: `validateRuleWithOperations`.
 fn validate_rules(rules: Option<&[RuleWithOperations]>, field: &str, errors: &mut Errors) {
     for (index, rule) in rules.unwrap_or_default().iter().enumerate() {
+        // The wildcard must stand alone, except in `resources`, where `*` and `*/status` differ.
         let parts = [
             ("operations", "operations", &rule.operations),
             ("apiGroups", "API groups", &rule.api_groups),

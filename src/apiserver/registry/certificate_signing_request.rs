@@ -5,8 +5,6 @@
 //!
 //! Not modelled: parsing of the request; only its PEM markers are checked.
 
-use std::collections::BTreeMap;
-
 use serde_json::json;
 
 use crate::field_errors::Errors;
@@ -56,6 +54,7 @@ impl Strategy for CertificateSigningRequest {
         self.status = Some(CertificateSigningRequestStatus::default());
     }
 
+    // The spec is immutable: changes to it are dropped, not rejected.
     fn prepare_for_update(&mut self, old: &Self) {
         self.spec.clone_from(&old.spec);
         self.status.clone_from(&old.status);
@@ -110,15 +109,23 @@ fn has_pem_block(bytes: &[u8], type_: &str) -> bool {
 
 /// Overwrites the user fields of the spec with the authenticated user.
 pub(crate) fn set_requester(request: &mut CertificateSigningRequest, user: &User) {
-    let texts =
-        |all: &[std::sync::Arc<str>]| all.iter().map(ToString::to_string).collect::<Vec<_>>();
     let spec = &mut request.spec;
     spec.username = Some(user.name.to_string());
     spec.uid = Some(user.uid.to_string()).filter(|uid| !uid.is_empty());
     spec.groups = Some(texts(&user.groups)).filter(|groups| !groups.is_empty());
 
-    let extra = user.extra.iter().map(|(key, values)| (key.to_string(), texts(values)));
-    spec.extra = Some(extra.collect()).filter(|extra: &BTreeMap<_, _>| !extra.is_empty());
+    spec.extra = None;
+    for (key, values) in &user.extra {
+        spec.extra.get_or_insert_default().insert(key.to_string(), texts(values));
+    }
+}
+
+fn texts(shared: &[std::sync::Arc<str>]) -> Vec<String> {
+    shared.iter().map(ToString::to_string).collect()
+}
+
+fn conditions_of(request: &CertificateSigningRequest) -> &[CertificateSigningRequestCondition] {
+    request.status.as_ref().and_then(|status| status.conditions.as_deref()).unwrap_or_default()
 }
 
 /// Applies an update of the `approval` subresource, which changes only the metadata and the
@@ -131,18 +138,15 @@ pub(crate) fn update_approval(
     old: &CertificateSigningRequest,
     now: SimTime,
 ) -> Result<CertificateSigningRequest, Box<Status>> {
-    let conditions_of = |request: &CertificateSigningRequest| {
-        request.status.as_ref().and_then(|status| status.conditions.clone()).unwrap_or_default()
-    };
-    let mut conditions = conditions_of(sent);
+    let mut conditions = conditions_of(sent).to_vec();
     let before = conditions_of(old);
     for condition in &mut conditions {
-        populate_timestamps(condition, &before, now);
+        populate_timestamps(condition, before, now);
     }
 
     let mut errors = Errors::default();
     metadata::validate_update(&sent.metadata, &old.metadata, &mut errors);
-    validate_conditions(&conditions, &before, &mut errors);
+    validate_conditions(&conditions, before, &mut errors);
     if !errors.is_empty() {
         return Err(Box::new(
             errors.into_status(Kind::CertificateSigningRequest, old.metadata.name()),
@@ -208,10 +212,16 @@ fn validate_conditions(
     }
 
     // A decision is final: it cannot be taken back by leaving it out.
-    let has = |conditions: &[CertificateSigningRequestCondition], type_: &str| {
-        conditions.iter().any(|condition| condition.type_ == type_)
-    };
-    for type_ in PERMANENT_CONDITIONS.iter().filter(|type_| has(old, type_) && !has(new, type_)) {
-        errors.forbidden(FIELD, &format!("updates may not remove a condition of type \"{type_}\""));
+    for type_ in PERMANENT_CONDITIONS {
+        if has_condition(old, type_) && !has_condition(new, type_) {
+            errors.forbidden(
+                FIELD,
+                &format!("updates may not remove a condition of type \"{type_}\""),
+            );
+        }
     }
+}
+
+fn has_condition(conditions: &[CertificateSigningRequestCondition], type_: &str) -> bool {
+    conditions.iter().any(|condition| condition.type_ == type_)
 }

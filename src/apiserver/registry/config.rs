@@ -103,24 +103,17 @@ impl Strategy for Secret {
 
 /// Checks that a Secret has the keys that its type requires. Source: `ValidateSecret`.
 fn validate_type(secret: &Secret, errors: &mut Errors) {
-    let value = |key: &str| secret.data.as_ref().and_then(|data| data.get(key));
-    let mut require = |keys: &[&str]| {
-        for key in keys.iter().filter(|key| value(key).is_none()) {
-            errors.required(format_args!("data[{key}]"), "");
-        }
-    };
-
     match secret.type_.as_deref().unwrap_or_default() {
-        "kubernetes.io/tls" => require(&["tls.crt", "tls.key"]),
-        "kubernetes.io/ssh-auth" => require(&["ssh-privatekey"]),
+        "kubernetes.io/tls" => require_keys(secret, &["tls.crt", "tls.key"], errors),
+        "kubernetes.io/ssh-auth" => require_keys(secret, &["ssh-privatekey"], errors),
         // One of them is enough.
-        "kubernetes.io/basic-auth" if value("username").or(value("password")).is_none() => {
-            require(&["username", "password"]);
+        "kubernetes.io/basic-auth"
+            if value_of(secret, "username").or(value_of(secret, "password")).is_none() =>
+        {
+            require_keys(secret, &["username", "password"], errors);
         }
-        "kubernetes.io/dockercfg" => must_be_json(value(".dockercfg"), ".dockercfg", errors),
-        "kubernetes.io/dockerconfigjson" => {
-            must_be_json(value(".dockerconfigjson"), ".dockerconfigjson", errors)
-        }
+        "kubernetes.io/dockercfg" => require_json(secret, ".dockercfg", errors),
+        "kubernetes.io/dockerconfigjson" => require_json(secret, ".dockerconfigjson", errors),
         "kubernetes.io/service-account-token" => {
             let account = "kubernetes.io/service-account.name";
             if secret.metadata.annotation(account).is_none_or(str::is_empty) {
@@ -131,11 +124,24 @@ fn validate_type(secret: &Secret, errors: &mut Errors) {
     }
 }
 
-fn must_be_json(value: Option<&ByteString>, key: &str, errors: &mut Errors) {
+fn value_of<'a>(secret: &'a Secret, key: &str) -> Option<&'a ByteString> {
+    secret.data.as_ref()?.get(key)
+}
+
+fn require_keys(secret: &Secret, keys: &[&str], errors: &mut Errors) {
+    for key in keys {
+        if value_of(secret, key).is_none() {
+            errors.required(format_args!("data[{key}]"), "");
+        }
+    }
+}
+
+fn require_json(secret: &Secret, key: &str, errors: &mut Errors) {
     let field = format!("data[{key}]");
-    let Some(value) = value else { return errors.required(field, "") };
+    let Some(value) = value_of(secret, key) else { return errors.required(field, "") };
     let text = String::from_utf8_lossy(&value.0);
     if let Err(error) = serde_json::from_str::<serde_json::Map<String, serde_json::Value>>(&text) {
-        errors.invalid(field, "<secret contents redacted>", json_error::describe(&text, &error).1);
+        let (_, detail) = json_error::describe(&text, &error);
+        errors.invalid(field, "<secret contents redacted>", detail);
     }
 }

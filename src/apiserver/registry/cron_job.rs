@@ -17,6 +17,7 @@ const NAME_LENGTH_MAX: usize = 52;
 
 impl Strategy for CronJob {
     has_generation!();
+    has_status!(starts_as CronJobStatus::default());
 
     fn set_defaults(&mut self) {
         let spec = &mut self.spec;
@@ -27,18 +28,6 @@ impl Strategy for CronJob {
         if let Some(job) = &mut spec.job_template.spec {
             pod_template::set_defaults(&mut job.template);
         }
-    }
-
-    fn prepare_for_create(&mut self, _now: SimTime) {
-        self.status = Some(CronJobStatus::default());
-    }
-
-    fn prepare_for_update(&mut self, old: &Self) {
-        self.status.clone_from(&old.status);
-    }
-
-    fn take_status(&mut self, from: &Self) {
-        self.status.clone_from(&from.status);
     }
 
     fn validate(&self, errors: &mut Errors) {

@@ -54,9 +54,10 @@ impl Strategy for CSIDriver {
 impl Strategy for CSINode {
     fn validate(&self, errors: &mut Errors) {
         for (index, driver) in self.spec.drivers.iter().enumerate() {
-            let required = [("name", &driver.name), ("nodeID", &driver.node_id)];
-            for (name, _) in required.into_iter().filter(|(_, text)| text.is_empty()) {
-                errors.required(format_args!("spec.drivers[{index}].{name}"), "");
+            for (name, text) in [("name", &driver.name), ("nodeID", &driver.node_id)] {
+                if text.is_empty() {
+                    errors.required(format_args!("spec.drivers[{index}].{name}"), "");
+                }
             }
         }
     }

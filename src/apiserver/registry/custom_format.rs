@@ -32,8 +32,11 @@ pub(super) fn matches_format(text: &str, format: &str) -> bool {
 }
 
 fn is_email(text: &str) -> bool {
-    let is_clean = |part: &str| !part.is_empty() && !part.contains([' ', '@', '<', '>']);
-    text.rsplit_once('@').is_some_and(|(name, domain)| is_clean(name) && is_clean(domain))
+    text.rsplit_once('@').is_some_and(|(name, domain)| is_email_part(name) && is_email_part(domain))
+}
+
+fn is_email_part(part: &str) -> bool {
+    !part.is_empty() && !part.contains([' ', '@', '<', '>'])
 }
 
 fn is_cidr(text: &str) -> bool {
@@ -44,24 +47,31 @@ fn is_cidr(text: &str) -> bool {
     bits <= if address.is_ipv4() { 32 } else { 128 }
 }
 
+/// Go accepts the addresses of Ethernet, EUI-64 and InfiniBand.
 fn is_mac(text: &str) -> bool {
-    let is_byte = |part: &str| part.len() == 2 && part.bytes().all(|byte| byte.is_ascii_hexdigit());
     [':', '-'].iter().any(|separator| {
         matches!(text.split(*separator).count(), 6 | 8 | 20) && text.split(*separator).all(is_byte)
     })
 }
 
+fn is_byte(text: &str) -> bool {
+    text.len() == 2 && text.bytes().all(|byte| byte.is_ascii_hexdigit())
+}
+
 fn is_uuid(text: &str, format: &str) -> bool {
     let digits: String = text.chars().filter(|letter| *letter != '-').collect();
     let version = format.strip_prefix("uuid").unwrap_or_default();
+    // The thirteenth digit is the version.
     digits.len() == 32
         && digits.bytes().all(|byte| byte.is_ascii_hexdigit())
         && (version.is_empty() || digits[12..].starts_with(version))
 }
 
 fn is_scheme(text: &str) -> bool {
-    let rest = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'-' | b'.');
-    text.starts_with(|first: char| first.is_ascii_alphabetic()) && text.bytes().all(rest)
+    text.starts_with(|first: char| first.is_ascii_alphabetic())
+        && text
+            .bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'-' | b'.'))
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 //! Source:
 //! `apiextensions-apiserver/pkg/registry/customresource/{strategy,status_strategy,validator}.go`.
 
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 use crate::field_errors::Errors;
 use podlab_engine::SimTime;
@@ -67,16 +67,18 @@ impl Strategy for CustomObject {
     }
 
     fn spec_differs(&self, old: &Self) -> bool {
-        let compared_fields = |object: &Self| {
-            let mut fields = object.fields.clone();
-            if object.kind().info().subresources.contains(&"status") {
-                fields.remove("status");
-            }
-            fields
-        };
-
-        compared_fields(self) != compared_fields(old)
+        generation_fields(self) != generation_fields(old)
     }
+}
+
+/// The fields whose change raises the generation. The status is one of them unless it has a
+/// subresource.
+fn generation_fields(object: &CustomObject) -> Map<String, Value> {
+    let mut fields = object.fields.clone();
+    if object.kind().info().subresources.contains(&"status") {
+        fields.remove("status");
+    }
+    fields
 }
 
 pub(super) fn validate_status(object: &CustomObject, old: &CustomObject, errors: &mut Errors) {

@@ -14,10 +14,14 @@ use podlab_model::custom_schema::{child_path, field, items};
 
 /// Whether a schema has rules, at any depth.
 pub(super) fn has_rules(schema: &JSONSchemaProps) -> bool {
-    let own = schema.x_kubernetes_validations.as_ref().is_some_and(|rules| !rules.is_empty());
-    own || schema.properties.iter().flatten().any(|(_, inner)| has_rules(inner))
-        || items(schema).is_some_and(has_rules)
-        || matches!(&schema.additional_properties, Some(JSONSchemaPropsOrBool::Schema(inner)) if has_rules(inner))
+    let has_own = schema.x_kubernetes_validations.as_ref().is_some_and(|rules| !rules.is_empty());
+    let additional = match &schema.additional_properties {
+        Some(JSONSchemaPropsOrBool::Schema(inner)) => Some(&**inner),
+        _ => None,
+    };
+
+    let properties = schema.properties.iter().flatten().map(|(_, inner)| inner);
+    has_own || properties.chain(items(schema)).chain(additional).any(has_rules)
 }
 
 /// Evaluates the rules that do not use `oldSelf`, recursively.
@@ -73,24 +77,23 @@ fn walk(
             else {
                 return;
             };
-            let key = |element: &Value| {
-                keys.iter().map(|key| element[key].to_string()).collect::<Vec<_>>()
-            };
-            let before: SortedMap<_, _> = old
-                .and_then(Value::as_array)
-                .into_iter()
-                .flatten()
-                .map(|it| (key(it), it))
-                .collect();
+            let old_elements = old.and_then(Value::as_array).into_iter().flatten();
+            let before: SortedMap<_, _> =
+                old_elements.map(|element| (identity(element, keys), element)).collect();
 
             for (index, element) in elements.iter().enumerate() {
-                if let Some(old) = before.get(&key(element)) {
+                if let Some(old) = before.get(&identity(element, keys)) {
                     walk(element, Some(old), schema, &format!("{path}[{index}]"), errors);
                 }
             }
         }
         _ => {}
     }
+}
+
+/// The values of the keys of an element of a map list.
+fn identity(element: &Value, keys: &[String]) -> Vec<String> {
+    keys.iter().map(|key| element[key].to_string()).collect()
 }
 
 fn evaluate_rule(

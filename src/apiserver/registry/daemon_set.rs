@@ -37,10 +37,8 @@ impl Strategy for DaemonSet {
 
     fn prepare_for_create(&mut self, _now: SimTime) {
         self.status = Some(DaemonSetStatus::default());
-        self.metadata
-            .annotations
-            .get_or_insert_default()
-            .insert(TEMPLATE_GENERATION.into(), "1".into());
+        let annotations = self.metadata.annotations.get_or_insert_default();
+        annotations.insert(TEMPLATE_GENERATION.into(), "1".into());
     }
 
     fn prepare_for_update(&mut self, old: &Self) {
@@ -48,13 +46,11 @@ impl Strategy for DaemonSet {
 
         // The annotation counts changes of the template only; the generation counts all of the
         // spec.
-        let template = |set: &Self| set.spec.as_ref().map(|spec| spec.template.clone());
-        let before: i64 = old
-            .metadata
-            .annotation(TEMPLATE_GENERATION)
-            .and_then(|text| text.parse().ok())
-            .unwrap_or(0);
-        let generation = before.wrapping_add(i64::from(template(self) != template(old)));
+        let template = self.spec.as_ref().map(|spec| &spec.template);
+        let old_template = old.spec.as_ref().map(|spec| &spec.template);
+        let before = old.metadata.annotation(TEMPLATE_GENERATION);
+        let before: i64 = before.and_then(|text| text.parse().ok()).unwrap_or(0);
+        let generation = before.wrapping_add(i64::from(template != old_template));
 
         let annotations = self.metadata.annotations.get_or_insert_default();
         annotations.insert(TEMPLATE_GENERATION.into(), generation.to_string());

@@ -14,6 +14,7 @@ use super::{Strategy, pod_template};
 
 impl Strategy for Deployment {
     const HAS_GENERATION: bool = true;
+    has_status!(starts_as DeploymentStatus::default());
 
     fn set_defaults(&mut self) {
         let spec = self.spec_mut();
@@ -29,18 +30,6 @@ impl Strategy for Deployment {
         }
 
         pod_template::set_defaults(&mut spec.template);
-    }
-
-    fn prepare_for_create(&mut self, _now: SimTime) {
-        self.status = Some(DeploymentStatus::default());
-    }
-
-    fn prepare_for_update(&mut self, old: &Self) {
-        self.status.clone_from(&old.status);
-    }
-
-    fn take_status(&mut self, from: &Self) {
-        self.status.clone_from(&from.status);
     }
 
     fn validate(&self, errors: &mut Errors) {

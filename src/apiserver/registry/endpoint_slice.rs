@@ -118,6 +118,7 @@ fn validate_address(
     errors.all_invalid(list.index(index), address, names::endpoint_ip(address));
 }
 
+/// Reports too many items, and returns whether there are.
 fn exceeds(count: usize, max: i64, field: Path<'_>, errors: &mut Errors) -> bool {
     let count = i64::try_from(count).unwrap_or(i64::MAX);
     if count > max {

@@ -21,6 +21,8 @@ const PERIOD_MAX: i32 = 1800;
 const METRIC_TYPES: [&str; 5] = ["ContainerResource", "External", "Object", "Pods", "Resource"];
 
 impl Strategy for HorizontalPodAutoscaler {
+    has_status!(starts_as HorizontalPodAutoscalerStatus::default());
+
     fn set_defaults(&mut self) {
         let spec = &mut self.spec;
         spec.min_replicas.get_or_insert(1);
@@ -44,20 +46,9 @@ impl Strategy for HorizontalPodAutoscaler {
         // Once `behavior` is set, both directions get default rules.
         let up = behavior.scale_up.get_or_insert_default();
         up.stabilization_window_seconds.get_or_insert(0);
-        default_rules(up, &[("Pods", 4, 15), ("Percent", 100, 15)]);
-        default_rules(behavior.scale_down.get_or_insert_default(), &[("Percent", 100, 15)]);
-    }
-
-    fn prepare_for_create(&mut self, _now: SimTime) {
-        self.status = Some(HorizontalPodAutoscalerStatus::default());
-    }
-
-    fn prepare_for_update(&mut self, old: &Self) {
-        self.status.clone_from(&old.status);
-    }
-
-    fn take_status(&mut self, from: &Self) {
-        self.status.clone_from(&from.status);
+        default_rules(up, vec![default_policy("Pods", 4), default_policy("Percent", 100)]);
+        let down = behavior.scale_down.get_or_insert_default();
+        default_rules(down, vec![default_policy("Percent", 100)]);
     }
 
     fn validate(&self, errors: &mut Errors) {
@@ -92,9 +83,8 @@ impl Strategy for HorizontalPodAutoscaler {
         }
 
         // Without Pods there are no per-Pod metrics, so nothing would scale up again.
-        let allows_zero =
-            |metric: &MetricSpec| matches!(metric.type_.as_str(), "Object" | "External");
-        if min == 0 && !spec.metrics.iter().flatten().any(allows_zero) {
+        let mut types = spec.metrics.iter().flatten().map(|metric| metric.type_.as_str());
+        if min == 0 && !types.any(|type_| matches!(type_, "Object" | "External")) {
             let detail = "must specify at least one Object or External metric to support scaling \
                 to zero replicas";
             errors.forbidden(metrics, detail);
@@ -181,16 +171,13 @@ fn validate_reference(
     }
 }
 
-fn default_rules(rules: &mut HPAScalingRules, policies: &[(&str, i32, i32)]) {
+fn default_rules(rules: &mut HPAScalingRules, policies: Vec<HPAScalingPolicy>) {
     rules.select_policy.get_or_insert_with(|| "Max".into());
-    rules.policies.get_or_insert_with(|| {
-        let policy = |&(type_, value, period_seconds): &(&str, i32, i32)| HPAScalingPolicy {
-            type_: type_.into(),
-            value,
-            period_seconds,
-        };
-        policies.iter().map(policy).collect()
-    });
+    rules.policies.get_or_insert(policies);
+}
+
+fn default_policy(type_: &str, value: i32) -> HPAScalingPolicy {
+    HPAScalingPolicy { type_: type_.into(), value, period_seconds: 15 }
 }
 
 /// Source: `validateMetricSpec`.

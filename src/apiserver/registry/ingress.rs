@@ -22,18 +22,7 @@ const BAD_SUFFIXES: [&str; 2] = ["/..", "/."];
 
 impl Strategy for Ingress {
     has_generation!();
-
-    fn prepare_for_create(&mut self, _now: SimTime) {
-        self.status = Some(IngressStatus::default());
-    }
-
-    fn prepare_for_update(&mut self, old: &Self) {
-        self.status.clone_from(&old.status);
-    }
-
-    fn take_status(&mut self, from: &Self) {
-        self.status.clone_from(&from.status);
-    }
+    has_status!(starts_as IngressStatus::default());
 
     fn validate(&self, errors: &mut Errors) {
         let spec = self.spec.clone().unwrap_or_default();
@@ -192,11 +181,10 @@ impl Strategy for IngressClass {
         }
 
         let Some(parameters) = spec.parameters else { return };
-        for (name, _) in [("kind", &parameters.kind), ("name", &parameters.name)]
-            .into_iter()
-            .filter(|(_, text)| text.is_empty())
-        {
-            errors.required(format_args!("spec.parameters.{name}"), "");
+        for (name, text) in [("kind", &parameters.kind), ("name", &parameters.name)] {
+            if text.is_empty() {
+                errors.required(format_args!("spec.parameters.{name}"), "");
+            }
         }
 
         errors.one_of(
@@ -211,10 +199,10 @@ impl Strategy for IngressClass {
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
-        let controller =
-            |class: &Self| class.spec.as_ref().and_then(|spec| spec.controller.clone());
-        if controller(self) != controller(old) {
-            errors.invalid("spec.controller", json!(controller(self)), "field is immutable");
+        let controller = self.spec.as_ref().and_then(|spec| spec.controller.as_ref());
+        let before = old.spec.as_ref().and_then(|spec| spec.controller.as_ref());
+        if controller != before {
+            errors.invalid("spec.controller", json!(controller), "field is immutable");
         }
     }
 }

@@ -209,17 +209,18 @@ const IN_SECURITY_CONTEXT: [&str; 5] =
 
 /// The unified diff of two values of the Go struct `name`.
 pub(super) fn diff(name: &str, old: &impl Serialize, new: &impl Serialize) -> String {
-    unified_diff::unified_difflib(&to_lines(name, old), &to_lines(name, new))
+    unified_diff::unified_difflib(&to_lines(name, to_value(old)), &to_lines(name, to_value(new)))
+}
+
+fn to_value(value: &impl Serialize) -> Value {
+    serde_json::to_value(value).expect("every map key of an API type is a string")
 }
 
 /// The lines of a struct, indented by one space per level.
-fn to_lines(name: &str, value: &impl Serialize) -> Vec<String> {
-    let value = serde_json::to_value(value).unwrap_or_default();
+fn to_lines(name: &str, value: Value) -> Vec<String> {
+    let value = if name == "PodSpec" { move_to_security_context(value) } else { value };
     let mut writer = JsonWriter { is_compact: false, ..JsonWriter::default() };
-    writer.write_struct(
-        name,
-        &if name == "PodSpec" { move_to_security_context(value) } else { value },
-    );
+    writer.write_struct(name, &value);
     writer.finish_line();
     writer.lines
 }
@@ -227,26 +228,24 @@ fn to_lines(name: &str, value: &impl Serialize) -> Vec<String> {
 /// Compact JSON of a value of the Go struct `name`.
 pub(super) fn to_json(name: &str, value: &impl Serialize) -> String {
     let mut writer = JsonWriter { is_compact: true, ..JsonWriter::default() };
-    writer.write_struct(name, &serde_json::to_value(value).unwrap_or_default());
+    writer.write_struct(name, &to_value(value));
     writer.current_line
 }
 
 /// Go inlines the metadata fields of a Pod template.
 pub(super) fn template_json(template: &PodTemplateSpec) -> String {
-    let metadata = serde_json::to_value(template.metadata.as_ref()).unwrap_or_default();
-    let filled = ["name", "labels", "annotations", "finalizers"]
-        .into_iter()
-        .filter_map(|name| Some((name, metadata.get(name)?)));
-    let inlined: String =
-        filled.map(|(name, value)| format!("\"{name}\":{},", json_text::compact(value))).collect();
+    let metadata = to_value(&template.metadata);
+    let mut inlined = String::new();
+    for name in ["name", "labels", "annotations", "finalizers"] {
+        if let Some(value) = metadata.get(name) {
+            inlined.push_str(&format!("\"{name}\":{},", json_text::compact(value)));
+        }
+    }
     format!("{{{inlined}\"Spec\":{}}}", template_spec_json(template))
 }
 
 pub(super) fn template_spec_json(template: &PodTemplateSpec) -> String {
-    to_json(
-        "PodSpec",
-        &move_to_security_context(serde_json::to_value(template.spec.as_ref()).unwrap_or_default()),
-    )
+    to_json("PodSpec", &move_to_security_context(to_value(&template.spec)))
 }
 
 /// The internal types keep some fields of the spec in its security context.
@@ -322,18 +321,12 @@ impl JsonWriter {
             return self.write_value(value);
         };
 
-        self.write_delimited(
-            '{',
-            '}',
-            fields.split_whitespace().filter_map(|field| field.split_once(':')),
-            |writer, (go_name, shape)| {
-                writer.write_key(&format!("\"{go_name}\""));
-                writer.write_field(
-                    shape,
-                    value.get(json_name(go_name)).filter(|value| !value.is_null()),
-                );
-            },
-        );
+        let fields = fields.split_whitespace().filter_map(|field| field.split_once(':'));
+        self.write_delimited('{', '}', fields, |writer, (go_name, shape)| {
+            let field = value.get(json_name(go_name)).filter(|value| !value.is_null());
+            writer.write_key(&format!("\"{go_name}\""));
+            writer.write_field(shape, field);
+        });
     }
 
     fn write_field(&mut self, shape: &str, value: Option<&Value>) {

@@ -35,11 +35,9 @@ impl Strategy for Job {
         }
         spec.parallelism.get_or_insert(1);
 
-        spec.backoff_limit.get_or_insert(if spec.backoff_limit_per_index.is_some() {
-            i32::MAX
-        } else {
-            6
-        });
+        // With a limit for each index, the limit of the whole Job is out of the way by default.
+        let backoff_limit = if spec.backoff_limit_per_index.is_some() { i32::MAX } else { 6 };
+        spec.backoff_limit.get_or_insert(backoff_limit);
 
         spec.completion_mode.get_or_insert_with(|| "NonIndexed".into());
         spec.suspend.get_or_insert(false);
@@ -103,10 +101,9 @@ impl Strategy for Job {
         let (Some(new), Some(old)) = (&self.spec, &old.spec) else { return };
 
         // An Indexed Job can be resized, if `completions` and `parallelism` change together.
-        let is_elastic =
-            new.completion_mode.as_deref() == Some("Indexed") && new.completions == new.parallelism;
+        let is_indexed = new.completion_mode.as_deref() == Some("Indexed");
+        let is_elastic = is_indexed && new.completions == new.parallelism;
         if new.completions != old.completions && !is_elastic {
-            let is_indexed = new.completion_mode.as_deref() == Some("Indexed");
             let detail = if is_indexed {
                 "can only be modified in tandem with spec.parallelism"
             } else {
@@ -163,17 +160,13 @@ impl Strategy for Job {
 fn allows_template_update(job: &Job) -> bool {
     let is_suspended = job.spec.as_ref().is_some_and(|spec| spec.suspend == Some(true));
     let status = job.status.clone().unwrap_or_default();
-    let has_suspended_condition = || {
-        status
-            .conditions
-            .iter()
-            .flatten()
-            .any(|one| one.type_ == "Suspended" && one.status == "True")
-    };
+    let mut conditions = status.conditions.iter().flatten();
+    let has_suspended_condition =
+        conditions.any(|condition| condition.type_ == "Suspended" && condition.status == "True");
 
     is_suspended
         && status.active.unwrap_or(0) == 0
-        && (status.start_time.is_none() || has_suspended_condition())
+        && (status.start_time.is_none() || has_suspended_condition)
 }
 
 /// `old` with the fields that a suspended Job may change copied from `new`: scheduling directives,
@@ -184,6 +177,7 @@ fn with_mutable_fields(old: &PodTemplateSpec, new: &PodTemplateSpec) -> PodTempl
     let mut template = old.clone();
     template.metadata.clone_from(&new.metadata);
     if let (Some(spec), Some(new)) = (&mut template.spec, &new.spec) {
+        // Of the affinity, only that to nodes may change.
         let nodes = new.affinity.as_ref().and_then(|affinity| affinity.node_affinity.clone());
         if new.affinity.is_some() || spec.affinity.is_some() {
             spec.affinity.get_or_insert_default().node_affinity = nodes;
@@ -238,33 +232,34 @@ fn generate_selector(spec: &mut JobSpec, uid: &str, name: &str) {
 
 /// Also used for the `jobTemplate` of CronJobs.
 pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
-    let at = |name: &str| format!("{field}.{name}");
-    errors.non_negative(at("parallelism"), spec.parallelism);
-    errors.non_negative(at("completions"), spec.completions);
-    errors.non_negative(at("activeDeadlineSeconds"), spec.active_deadline_seconds);
-    errors.non_negative(at("backoffLimit"), spec.backoff_limit);
-    errors.non_negative(at("ttlSecondsAfterFinished"), spec.ttl_seconds_after_finished);
-    errors.non_negative(at("backoffLimitPerIndex"), spec.backoff_limit_per_index);
-    errors.non_negative(at("maxFailedIndexes"), spec.max_failed_indexes);
+    let field = Path::new(field);
+    errors.non_negative(field.child("parallelism"), spec.parallelism);
+    errors.non_negative(field.child("completions"), spec.completions);
+    errors.non_negative(field.child("activeDeadlineSeconds"), spec.active_deadline_seconds);
+    errors.non_negative(field.child("backoffLimit"), spec.backoff_limit);
+    errors.non_negative(field.child("ttlSecondsAfterFinished"), spec.ttl_seconds_after_finished);
+    errors.non_negative(field.child("backoffLimitPerIndex"), spec.backoff_limit_per_index);
+    errors.non_negative(field.child("maxFailedIndexes"), spec.max_failed_indexes);
 
     if spec.max_failed_indexes.is_some() && spec.backoff_limit_per_index.is_none() {
-        errors.required(at("backoffLimitPerIndex"), "when maxFailedIndexes is specified");
+        errors.required(field.child("backoffLimitPerIndex"), "when maxFailedIndexes is specified");
     }
     if let Some(name) = spec.managed_by.as_deref().filter(|name| !name.contains('/')) {
         errors.invalid(
-            at("managedBy"),
+            field.child("managedBy"),
             name,
             "must be a domain-prefixed path (such as \"acme.io/foo\")",
         );
     }
 
     errors.one_of(
-        at("completionMode"),
+        field.child("completionMode"),
         spec.completion_mode.as_deref(),
         &["Indexed", "NonIndexed"],
     );
-    if spec.completion_mode.as_deref() == Some("Indexed") {
-        validate_indexed(spec, &at, errors);
+    let is_indexed = spec.completion_mode.as_deref() == Some("Indexed");
+    if is_indexed {
+        validate_indexed(spec, field, errors);
     } else {
         let only = "requires indexed completion mode";
         for (name, number) in [
@@ -272,17 +267,15 @@ pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
             ("maxFailedIndexes", spec.max_failed_indexes),
         ] {
             if let Some(number) = number {
-                errors.invalid(at(name), number, only);
+                errors.invalid(field.child(name), number, only);
             }
         }
     }
 
-    pod_failure_policy::validate(spec, Path::new(field).child("podFailurePolicy"), errors);
-    if let Some(policy) =
-        spec.success_policy.as_ref().filter(|_| spec.completion_mode.as_deref() != Some("Indexed"))
-    {
+    pod_failure_policy::validate(spec, field.child("podFailurePolicy"), errors);
+    if !is_indexed && let Some(policy) = &spec.success_policy {
         errors.invalid_preformatted(
-            at("successPolicy"),
+            field.child("successPolicy"),
             &internal_form::to_json("SuccessPolicy", policy),
             "requires indexed completion mode",
         );
@@ -294,20 +287,20 @@ pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
     } else {
         &["Failed", "TerminatingOrFailed"]
     };
-    errors.one_of(at("podReplacementPolicy"), spec.pod_replacement_policy.as_deref(), policies);
-
-    pod_template::validate_template(&spec.template, &at("template"), errors);
-    validate_restart_policy(
-        &spec.template,
-        spec.pod_failure_policy.is_some(),
-        &at("template"),
-        errors,
+    errors.one_of(
+        field.child("podReplacementPolicy"),
+        spec.pod_replacement_policy.as_deref(),
+        policies,
     );
+
+    let template = field.child("template").to_string();
+    pod_template::validate_template(&spec.template, &template, errors);
+    validate_restart_policy(&spec.template, spec.pod_failure_policy.is_some(), &template, errors);
 }
 
-fn validate_indexed(spec: &JobSpec, at: &impl Fn(&str) -> String, errors: &mut Errors) {
+fn validate_indexed(spec: &JobSpec, field: Path<'_>, errors: &mut Errors) {
     if spec.completions.is_none() {
-        errors.required(at("completions"), "when completion mode is Indexed");
+        errors.required(field.child("completions"), "when completion mode is Indexed");
     }
 
     if let Some(parallelism) =
@@ -317,12 +310,16 @@ fn validate_indexed(spec: &JobSpec, at: &impl Fn(&str) -> String, errors: &mut E
             "must be less than or equal to {INDEXED_PARALLELISM_MAX} when completion mode is \
              Indexed"
         );
-        errors.invalid(at("parallelism"), parallelism, detail);
+        errors.invalid(field.child("parallelism"), parallelism, detail);
     }
     if let (Some(failed), Some(all)) = (spec.max_failed_indexes, spec.completions)
         && failed > all
     {
-        errors.invalid(at("maxFailedIndexes"), failed, "must be less than or equal to completions");
+        errors.invalid(
+            field.child("maxFailedIndexes"),
+            failed,
+            "must be less than or equal to completions",
+        );
     }
 }
 

@@ -74,10 +74,7 @@ fn validate_item(item: &LimitRangeItem, field: &str, errors: &mut Errors) {
     }
 
     if item.type_ == "PersistentVolumeClaim" {
-        let has = |amounts: &Option<ResourceList>| {
-            amounts.as_ref().is_some_and(|amounts| amounts.contains_key("storage"))
-        };
-        if !has(&item.min) && !has(&item.max) {
+        if amount(&item.min, "storage").is_none() && amount(&item.max, "storage").is_none() {
             let detail =
                 "either minimum or maximum storage value is required, but neither was provided";
             errors.required(format_args!("{field}.limits"), detail);
@@ -93,6 +90,10 @@ fn validate_item(item: &LimitRangeItem, field: &str, errors: &mut Errors) {
     }
 }
 
+fn amount<'a>(amounts: &'a Option<ResourceList>, resource: &str) -> Option<&'a WireQuantity> {
+    amounts.as_ref()?.get(resource)
+}
+
 /// One amount of a limit, under the name that error messages give it.
 #[derive(Clone, Copy)]
 struct Bound<'a> {
@@ -101,20 +102,18 @@ struct Bound<'a> {
 }
 
 fn validate_resource(item: &LimitRangeItem, resource: &str, field: &str, errors: &mut Errors) {
+    let min = amount(&item.min, resource);
+    let max = amount(&item.max, resource);
+    // The defaults of a Pod are errors in themselves, and are not compared.
     let is_pod = item.type_ == "Pod";
-    let amount = |amounts: &Option<ResourceList>| {
-        amounts.as_ref().and_then(|amounts| amounts.get(resource)).cloned()
-    };
-    let min = amount(&item.min);
-    let max = amount(&item.max);
-    let default = amount(&item.default).filter(|_| !is_pod);
-    let request = amount(&item.default_request).filter(|_| !is_pod);
+    let default = amount(&item.default, resource).filter(|_| !is_pod);
+    let request = amount(&item.default_request, resource).filter(|_| !is_pod);
 
-    let min_value = Bound { name: "min value", amount: min.as_ref() };
-    let max_value = Bound { name: "max value", amount: max.as_ref() };
-    let default_value = Bound { name: "default value", amount: default.as_ref() };
+    let min_value = Bound { name: "min value", amount: min };
+    let max_value = Bound { name: "max value", amount: max };
+    let default_value = Bound { name: "default value", amount: default };
     let default_limit = Bound { name: "default limit value", ..default_value };
-    let default_request = Bound { name: "default request value", amount: request.as_ref() };
+    let default_request = Bound { name: "default request value", amount: request };
 
     // Each pair must be in ascending order. The field and the value that the error names are
     // upstream's choice, and do not always belong together.
@@ -136,11 +135,11 @@ fn validate_resource(item: &LimitRangeItem, resource: &str, field: &str, errors:
         }
     }
 
-    if let Some(ratio) = amount(&item.max_limit_request_ratio) {
+    if let Some(ratio) = amount(&item.max_limit_request_ratio, resource) {
         validate_ratio(
-            &ratio,
-            min.as_ref(),
-            max.as_ref(),
+            ratio,
+            min,
+            max,
             format_args!("{field}.maxLimitRequestRatio[{resource}]"),
             errors,
         );
@@ -164,8 +163,9 @@ fn validate_ratio(
     else {
         return;
     };
-    let milli = |quantity: Quantity| i128::from(quantity.milli_value());
-    if min.sign() > 0 && milli(number) * milli(min) > milli(max) * 1000 {
+    // ratio > max / min, with all three in thousandths.
+    let product = i128::from(number.milli_value()) * i128::from(min.milli_value());
+    if min.sign() > 0 && product > i128::from(max.milli_value()) * 1000 {
         // The float is only for the message (six decimals, as in Go); the comparison uses integers.
         let most = max.milli_value() as f64 / min.milli_value() as f64;
         let detail = format!("ratio {} is greater than max/min = {most:.6}", ratio.0);

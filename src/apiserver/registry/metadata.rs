@@ -204,7 +204,7 @@ fn validate_owners(meta: &ObjectMeta, errors: &mut Errors) {
 
 /// A reference with its fields in the order in which Go declares them.
 fn owner_json(owner: &OwnerReference) -> String {
-    let value = serde_json::to_value(owner).unwrap_or_default();
+    let value = serde_json::json!(owner);
     let fields = ["apiVersion", "kind", "name", "uid", "controller", "blockOwnerDeletion"];
     let fields: Vec<_> = fields
         .iter()
@@ -229,7 +229,7 @@ fn validate_finalizers(meta: &ObjectMeta, errors: &mut Errors) {
     }
 
     if meta.has_finalizer("orphan") && meta.has_finalizer("foregroundDeletion") {
-        let all = serde_json::to_value(finalizers).unwrap_or_default();
+        let all = serde_json::json!(finalizers);
         let detail = "finalizer orphan and foregroundDeletion cannot be both set";
         errors.invalid("metadata.finalizers", all, detail);
     }

@@ -18,11 +18,18 @@ macro_rules! each_of {
     };
 }
 
-/// Strategy methods for a status that only the `status` subresource may write.
+/// Strategy methods for a status that only the `status` subresource may write. A new object has
+/// none, or the one after `starts_as`.
 macro_rules! has_status {
     () => {
+        has_status!(@initial None);
+    };
+    (starts_as $status:expr) => {
+        has_status!(@initial Some($status));
+    };
+    (@initial $status:expr) => {
         fn prepare_for_create(&mut self, _now: SimTime) {
-            self.status = None;
+            self.status = $status;
         }
 
         fn prepare_for_update(&mut self, old: &Self) {
@@ -184,7 +191,7 @@ fn shares_spec(object: &Object, old: &Object) -> bool {
 }
 
 fn is_same_arc<T>(one: &Option<Arc<T>>, other: &Option<Arc<T>>) -> bool {
-    one.as_ref().zip(other.as_ref()).is_some_and(|(one, other)| Arc::ptr_eq(one, other))
+    matches!((one, other), (Some(one), Some(other)) if Arc::ptr_eq(one, other))
 }
 
 /// Drops fields of features that are off, unless `old` has them, and fills in those of features

@@ -50,22 +50,23 @@ impl Strategy for Node {
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
-        let cidr = |node: &Self| {
-            node.spec.as_ref().and_then(|spec| spec.pod_cidr.clone()).unwrap_or_default()
-        };
-        if !cidr(old).is_empty() && cidr(self) != cidr(old) {
+        // Both fields can be set once.
+        let none = NodeSpec::default();
+        let new = self.spec.as_ref().unwrap_or(&none);
+        let old = old.spec.as_ref().unwrap_or(&none);
+        if is_overwritten(new.pod_cidr.as_deref(), old.pod_cidr.as_deref()) {
             let detail = "node updates may not change podCIDR except from \"\" to valid";
             errors.forbidden("spec.podCIDRs", detail);
         }
-
-        let provider = |node: &Self| {
-            node.spec.as_ref().and_then(|spec| spec.provider_id.clone()).unwrap_or_default()
-        };
-        if !provider(old).is_empty() && provider(self) != provider(old) {
+        if is_overwritten(new.provider_id.as_deref(), old.provider_id.as_deref()) {
             let detail = "node updates may not change providerID except from \"\" to valid";
             errors.forbidden("spec.providerID", detail);
         }
     }
+}
+
+fn is_overwritten(new: Option<&str>, old: Option<&str>) -> bool {
+    old.is_some_and(|old| !old.is_empty()) && new != old
 }
 
 /// Keeps `podCIDR` equal to `podCIDRs[0]`; on a conflict `podCIDR` wins. Source:

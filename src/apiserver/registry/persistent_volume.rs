@@ -163,8 +163,8 @@ pub(super) fn validate_access_modes(
         errors.one_of(field, Some(mode), &ACCESS_MODES);
     }
 
-    let is_once_pod = |mode: &String| mode == "ReadWriteOncePod";
-    if modes.iter().any(is_once_pod) && !modes.iter().all(is_once_pod) {
+    const ONCE_POD: &str = "ReadWriteOncePod";
+    if modes.iter().any(|mode| mode == ONCE_POD) && modes.iter().any(|mode| mode != ONCE_POD) {
         errors.forbidden(field, "may not use ReadWriteOncePod with other access modes");
     }
 }
@@ -196,6 +196,7 @@ fn validate_source(spec: &PersistentVolumeSpec, errors: &mut Errors) {
         errors.required("spec", "must specify a volume type");
     }
 
+    // The first source is validated, and every further one is an error.
     let mut given = SOURCES.iter().filter(|name| sources.contains_key(**name));
     if given.next() == Some(&"local") && spec.node_affinity.is_none() {
         errors.required("spec.nodeAffinity", "Local volume requires node affinity");

@@ -17,23 +17,13 @@ const SPEC_IMMUTABLE: &str = "spec is immutable after creation except resources.
     volumeAttributesClassName for bound claims";
 
 impl Strategy for PersistentVolumeClaim {
+    has_status!(starts_as PersistentVolumeClaimStatus {
+        phase: Some("Pending".into()),
+        ..PersistentVolumeClaimStatus::default()
+    });
+
     fn set_defaults(&mut self) {
         self.spec.get_or_insert_default().volume_mode.get_or_insert_with(|| "Filesystem".into());
-    }
-
-    fn prepare_for_create(&mut self, _now: SimTime) {
-        self.status = Some(PersistentVolumeClaimStatus {
-            phase: Some("Pending".into()),
-            ..PersistentVolumeClaimStatus::default()
-        });
-    }
-
-    fn prepare_for_update(&mut self, old: &Self) {
-        self.status.clone_from(&old.status);
-    }
-
-    fn take_status(&mut self, from: &Self) {
-        self.status.clone_from(&from.status);
     }
 
     fn validate(&self, errors: &mut Errors) {
@@ -136,10 +126,14 @@ fn requested_storage(spec: &PersistentVolumeClaimSpec) -> Option<&str> {
 /// After a failed expansion the request may be lowered, but it must stay above the current
 /// capacity.
 fn shrinks_below_capacity(new: &PersistentVolumeClaim, old: &PersistentVolumeClaim) -> bool {
-    let request_of = |claim: &PersistentVolumeClaim| {
-        Quantity::parse(requested_storage(claim.spec.as_ref()?)?).ok()
-    };
     let capacity = old.status.as_ref().and_then(|status| status.capacity.as_ref()?.get("storage"));
     let capacity = capacity.and_then(|amount| Quantity::parse(&amount.0).ok());
-    matches!((request_of(new), request_of(old), capacity), (Some(new), Some(old), Some(has)) if new < old && new <= has)
+    match (requested_quantity(new), requested_quantity(old), capacity) {
+        (Some(new), Some(old), Some(capacity)) => new < old && new <= capacity,
+        _ => false,
+    }
+}
+
+fn requested_quantity(claim: &PersistentVolumeClaim) -> Option<Quantity> {
+    Quantity::parse(requested_storage(claim.spec.as_ref()?)?).ok()
 }

@@ -9,8 +9,8 @@ use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::core::{
-    Affinity, NodeAffinity, NodeSelectorRequirement, PodCondition, PodIP, PodSpec, PodStatus,
-    Toleration,
+    Affinity, NodeAffinity, NodeSelectorRequirement, NodeSelectorTerm, PodCondition, PodIP,
+    PodSpec, PodStatus, Toleration,
 };
 use podlab_model::resources::qos_class;
 use podlab_model::{LazyPodStatus, Meta, Pod, time};
@@ -72,7 +72,7 @@ impl Strategy for Pod {
         pod_spec::validate_pod_only(spec, errors);
 
         let is_gated = spec.scheduling_gates.as_ref().is_some_and(|gates| !gates.is_empty());
-        if is_gated && spec.node_name.as_ref().is_some_and(|name| !name.is_empty()) {
+        if is_gated && !self.node_name().is_empty() {
             errors.forbidden(
                 "spec.nodeName",
                 "cannot be set until all schedulingGates have been cleared",
@@ -134,10 +134,11 @@ fn scheduling_gated_condition(now: SimTime) -> PodCondition {
 
 /// Source: `ValidatePodUpdate`.
 fn validate_spec_update(new: &PodSpec, old: &PodSpec, errors: &mut Errors) {
-    let inits = |spec: &PodSpec| spec.init_containers.as_ref().map_or(0, Vec::len);
+    let inits = new.init_containers.as_deref().unwrap_or_default();
+    let old_inits = old.init_containers.as_deref().unwrap_or_default();
     for (new, old, field) in [
         (new.containers.len(), old.containers.len(), "spec.containers"),
-        (inits(new), inits(old), "spec.initContainers"),
+        (inits.len(), old_inits.len(), "spec.initContainers"),
     ] {
         if new != old {
             return errors.forbidden(field, "pod updates may not add or remove containers");
@@ -237,12 +238,11 @@ fn mask_scheduling_directives(masked: &mut PodSpec, old: &PodSpec, errors: &mut 
     }
     masked.node_selector.clone_from(&old.node_selector);
 
-    let nodes_of =
-        |affinity: &Option<Affinity>| affinity.as_ref().and_then(|all| all.node_affinity.clone());
-    let new_nodes = nodes_of(&masked.affinity);
-    let old_nodes = nodes_of(&old.affinity);
+    let new_nodes = masked.affinity.as_ref().and_then(|all| all.node_affinity.clone());
+    let old_nodes = old.affinity.as_ref().and_then(|all| all.node_affinity.clone());
     validate_node_affinity_update(new_nodes.as_ref(), old_nodes.as_ref(), errors);
 
+    // An affinity that was added only to hold the node affinity is masked as a whole.
     if let Some(affinity) = &mut masked.affinity {
         affinity.node_affinity = old_nodes;
         if *affinity == Affinity::default() && old.affinity.is_none() {
@@ -258,14 +258,8 @@ fn validate_node_affinity_update(
     old: Option<&NodeAffinity>,
     errors: &mut Errors,
 ) {
-    let terms = |affinity: Option<&NodeAffinity>| {
-        let required = affinity
-            .and_then(|one| one.required_during_scheduling_ignored_during_execution.clone());
-        required.map(|selector| selector.node_selector_terms).unwrap_or_default()
-    };
-
-    let new = terms(new);
-    let old = terms(old);
+    let new = required_terms(new);
+    let old = required_terms(old);
     let field = "spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms";
     if !old.is_empty() && old.len() != new.len() {
         let detail = "no additions/deletions to non-empty NodeSelectorTerms list are allowed";
@@ -274,11 +268,7 @@ fn validate_node_affinity_update(
         return errors.invalid(field, reported, detail);
     }
 
-    for (index, (new, old)) in new.iter().zip(&old).enumerate() {
-        let has_prefix = |new: &Option<Vec<NodeSelectorRequirement>>,
-                          old: &Option<Vec<NodeSelectorRequirement>>| {
-            new.as_deref().unwrap_or_default().starts_with(old.as_deref().unwrap_or_default())
-        };
+    for (index, (new, old)) in new.iter().zip(old).enumerate() {
         // An empty term matches no node, so adding to it would widen the selector.
         let is_empty = old.match_expressions.is_none() && old.match_fields.is_none();
         let only_adds = has_prefix(&new.match_expressions, &old.match_expressions)
@@ -291,11 +281,20 @@ fn validate_node_affinity_update(
     }
 }
 
+fn required_terms(affinity: Option<&NodeAffinity>) -> &[NodeSelectorTerm] {
+    let required = affinity
+        .and_then(|affinity| affinity.required_during_scheduling_ignored_during_execution.as_ref());
+    required.map_or(&[], |selector| &selector.node_selector_terms)
+}
+
+fn has_prefix(
+    new: &Option<Vec<NodeSelectorRequirement>>,
+    old: &Option<Vec<NodeSelectorRequirement>>,
+) -> bool {
+    new.as_deref().unwrap_or_default().starts_with(old.as_deref().unwrap_or_default())
+}
+
 /// Whether this is the mirror Pod by which a kubelet reports a static Pod.
 pub(crate) fn is_mirror(pod: &Pod) -> bool {
-    pod.metadata
-        .common()
-        .annotations
-        .as_ref()
-        .is_some_and(|all| all.contains_key(MIRROR_ANNOTATION))
+    pod.metadata.annotation(MIRROR_ANNOTATION).is_some()
 }

@@ -11,18 +11,7 @@ use super::{Strategy, internal_form, label_selector};
 
 impl Strategy for PodDisruptionBudget {
     has_generation!();
-
-    fn prepare_for_create(&mut self, _now: SimTime) {
-        self.status = Some(PodDisruptionBudgetStatus::default());
-    }
-
-    fn prepare_for_update(&mut self, old: &Self) {
-        self.status.clone_from(&old.status);
-    }
-
-    fn take_status(&mut self, from: &Self) {
-        self.status.clone_from(&from.status);
-    }
+    has_status!(starts_as PodDisruptionBudgetStatus::default());
 
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };

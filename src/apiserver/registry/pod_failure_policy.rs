@@ -116,7 +116,6 @@ fn validate_exit_codes(
 
 fn validate_max_items(count: usize, max: usize, field: Path<'_>, errors: &mut Errors) {
     if count > max {
-        let number = |count: usize| i64::try_from(count).unwrap_or(i64::MAX);
-        errors.too_many(field, number(count), number(max));
+        errors.too_many(field, count as i64, max as i64);
     }
 }

@@ -88,8 +88,7 @@ fn validate_resize(pod: &Pod, old: &Pod, errors: &mut Errors) {
     }
 
     // The QoS class is fixed when the Pod is created.
-    let before =
-        old.status.expanded().qos_class.as_deref().unwrap_or_else(|| qos_class(&old.spec).as_str());
+    let before = old.status.qos_class().unwrap_or_else(|| qos_class(&old.spec).as_str());
     if before != qos_class(&pod.spec).as_str() {
         errors.invalid("spec", before, "Pod QOS Class may not change as a result of resizing");
     }
@@ -202,29 +201,26 @@ pub(super) fn default_ephemeral_container(container: &mut EphemeralContainer) {
 }
 
 fn validate_ephemeral_containers(pod: &Pod, errors: &mut Errors) {
-    let mut names: Vec<&str> = pod.spec.containers.iter().map(|one| one.name.as_str()).collect();
-    names.extend(pod.spec.init_containers.iter().flatten().map(|one| one.name.as_str()));
+    let regular = pod.spec.containers.iter().chain(pod.spec.init_containers.iter().flatten());
+    // An ephemeral container cannot be a target, but its name is taken.
+    let targets: Vec<&str> = regular.map(|container| container.name.as_str()).collect();
+    let mut names = targets.clone();
 
+    let list = Path::new("spec.ephemeralContainers");
     for (index, container) in pod.spec.ephemeral_containers.iter().flatten().enumerate() {
-        let field = |name: &str| format!("spec.ephemeralContainers[{index}].{name}");
+        let field = list.index(index);
         if container.name.is_empty() {
-            errors.required(field("name"), "");
+            errors.required(field.child("name"), "");
         } else if names.contains(&container.name.as_str()) {
-            errors.duplicate(field("name"), container.name.as_str());
+            errors.duplicate(field.child("name"), container.name.as_str());
         }
         if container.image.as_ref().is_none_or(String::is_empty) {
-            errors.required(field("image"), "");
+            errors.required(field.child("image"), "");
         }
-        if let Some(target) =
-            container.target_container_name.as_deref().filter(|name| !name.is_empty())
-            && !pod
-                .spec
-                .containers
-                .iter()
-                .chain(pod.spec.init_containers.iter().flatten())
-                .any(|one| one.name == target)
-        {
-            errors.not_found(field("targetContainerName"), target);
+
+        let target = container.target_container_name.as_deref().unwrap_or_default();
+        if !target.is_empty() && !targets.contains(&target) {
+            errors.not_found(field.child("targetContainerName"), target);
         }
 
         names.push(&container.name);

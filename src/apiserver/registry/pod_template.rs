@@ -8,6 +8,7 @@ use podlab_model::Object;
 use podlab_model::core::{PodSpec, PodTemplate, PodTemplateSpec};
 use podlab_model::metav1::{LabelSelector, ObjectMeta};
 use podlab_model::selector::{Labels, Selector};
+use serde_json::json;
 
 use super::{Strategy, label_selector, pod_spec};
 
@@ -65,12 +66,13 @@ pub(super) fn validate(
     if empty {
         errors.invalid(
             "spec.selector",
-            to_json(selector),
+            json!(selector),
             format!("empty selector is invalid for {workload}"),
         );
     }
+    // Only the validation of a Deployment or ReplicaSet stops at an invalid selector.
     if !is_valid && workload == "deployment" {
-        return errors.invalid("spec.selector", to_json(selector), "invalid label selector");
+        return errors.invalid("spec.selector", json!(selector), "invalid label selector");
     }
 
     let Some(template) = template else { return errors.required("spec.template", "") };
@@ -80,11 +82,7 @@ pub(super) fn validate(
         && Selector::from_typed(Some(selector)).is_ok_and(|selector| !selector.matches(labels))
     {
         let detail = "`selector` does not match template `labels`";
-        errors.invalid(
-            "spec.template.metadata.labels",
-            serde_json::to_value(labels).unwrap_or_default(),
-            detail,
-        );
+        errors.invalid("spec.template.metadata.labels", json!(labels), detail);
     }
 
     validate_template(template, "spec.template", errors);
@@ -133,7 +131,7 @@ pub(super) fn validate_selector_update(
     errors: &mut Errors,
 ) {
     if new != old {
-        errors.invalid("spec.selector", to_json(new), "field is immutable");
+        errors.invalid("spec.selector", json!(new), "field is immutable");
     }
 }
 
@@ -153,8 +151,4 @@ impl Strategy for PodTemplate {
     fn spec_differs(&self, old: &Self) -> bool {
         self.template != old.template
     }
-}
-
-fn to_json(selector: &LabelSelector) -> serde_json::Value {
-    serde_json::to_value(selector).unwrap_or_default()
 }

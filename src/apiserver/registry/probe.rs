@@ -15,16 +15,10 @@ pub(super) fn set_defaults(container: &mut Container) {
         &mut container.startup_probe,
     ];
     for probe in probes.into_iter().flatten() {
-        let number = |value: &mut Option<i32>, default: i32| {
-            if value.unwrap_or(0) == 0 {
-                *value = Some(default);
-            }
-        };
-
-        number(&mut probe.timeout_seconds, 1);
-        number(&mut probe.period_seconds, 10);
-        number(&mut probe.success_threshold, 1);
-        number(&mut probe.failure_threshold, 3);
+        set_if_zero(&mut probe.timeout_seconds, 1);
+        set_if_zero(&mut probe.period_seconds, 10);
+        set_if_zero(&mut probe.success_threshold, 1);
+        set_if_zero(&mut probe.failure_threshold, 3);
         if let Some(get) = &mut probe.http_get {
             default_http(get);
         }
@@ -39,6 +33,13 @@ pub(super) fn set_defaults(container: &mut Container) {
                 default_http(get);
             }
         }
+    }
+}
+
+/// These fields are not pointers in Go, so zero cannot be told from absent.
+fn set_if_zero(value: &mut Option<i32>, default: i32) {
+    if value.unwrap_or(0) == 0 {
+        *value = Some(default);
     }
 }
 
@@ -110,12 +111,11 @@ fn validate(probe: &Probe, field: Path<'_>, is_readiness: bool, errors: &mut Err
         }
     }
 
-    if !is_readiness && probe.success_threshold.is_some_and(|threshold| threshold != 1) {
-        errors.invalid(
-            field.child("successThreshold"),
-            probe.success_threshold.unwrap_or(0),
-            "must be 1",
-        );
+    if !is_readiness
+        && let Some(threshold) = probe.success_threshold
+        && threshold != 1
+    {
+        errors.invalid(field.child("successThreshold"), threshold, "must be 1");
     }
 }
 
@@ -163,6 +163,7 @@ fn validate_handler(
         Action::TcpSocket(socket) => validate_port(&socket.port, path.child("port"), errors),
         Action::Grpc(grpc) => errors.port_number(path.child("port"), grpc.port),
         Action::Sleep(sleep) => {
+            // A hook that sleeps longer than the grace period could never finish.
             if let Some(grace) = grace.filter(|grace| !(0..=*grace).contains(&sleep.seconds)) {
                 let detail = format!(
                     "must be non-negative and less than terminationGracePeriodSeconds ({grace})"

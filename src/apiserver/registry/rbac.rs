@@ -107,12 +107,16 @@ fn default_api_groups(role: &mut RoleRef, subjects: Option<&mut [Subject]>) {
     }
 }
 
+fn is_empty(texts: &Option<Vec<String>>) -> bool {
+    texts.as_ref().is_none_or(Vec::is_empty)
+}
+
 fn validate_rules(rules: Option<&[PolicyRule]>, is_namespaced: bool, errors: &mut Errors) {
-    let is_empty = |texts: &Option<Vec<String>>| texts.as_ref().is_none_or(Vec::is_empty);
+    let list = Path::new("rules");
     for (index, rule) in rules.unwrap_or_default().iter().enumerate() {
-        let field = |name: &str| format!("rules[{index}].{name}");
+        let field = list.index(index);
         if rule.verbs.is_empty() {
-            errors.required(field("verbs"), "verbs must contain at least one value");
+            errors.required(field.child("verbs"), "verbs must contain at least one value");
         }
 
         // A rule is either for URLs or for resources.
@@ -120,24 +124,29 @@ fn validate_rules(rules: Option<&[PolicyRule]>, is_namespaced: bool, errors: &mu
             let urls = json!(rule.non_resource_urls);
             if is_namespaced {
                 let detail = "namespaced rules cannot apply to non-resource URLs";
-                errors.invalid(field("nonResourceURLs"), urls.clone(), detail);
+                errors.invalid(field.child("nonResourceURLs"), urls.clone(), detail);
             }
             if !is_empty(&rule.api_groups)
                 || !is_empty(&rule.resources)
                 || !is_empty(&rule.resource_names)
             {
                 let detail = "rules cannot apply to both regular resources and non-resource URLs";
-                errors.invalid(field("nonResourceURLs"), urls, detail);
+                errors.invalid(field.child("nonResourceURLs"), urls, detail);
             }
             continue;
         }
 
         if is_empty(&rule.api_groups) {
-            errors
-                .required(field("apiGroups"), "resource rules must supply at least one api group");
+            errors.required(
+                field.child("apiGroups"),
+                "resource rules must supply at least one api group",
+            );
         }
         if is_empty(&rule.resources) {
-            errors.required(field("resources"), "resource rules must supply at least one resource");
+            errors.required(
+                field.child("resources"),
+                "resource rules must supply at least one resource",
+            );
         }
     }
 }
@@ -153,30 +162,33 @@ fn validate_role_ref(role: &RoleRef, kinds: &[&str], errors: &mut Errors) {
 }
 
 fn validate_subjects(subjects: Option<&[Subject]>, is_namespaced: bool, errors: &mut Errors) {
+    let list = Path::new("subjects");
     for (index, subject) in subjects.unwrap_or_default().iter().enumerate() {
-        let field = |name: &str| format!("subjects[{index}].{name}");
+        let field = list.index(index);
         let group = subject.api_group.as_deref().unwrap_or_default();
         if subject.name.is_empty() {
-            errors.required(field("name"), "");
+            errors.required(field.child("name"), "");
         }
 
         match subject.kind.as_str() {
             "ServiceAccount" => {
                 if !subject.name.is_empty() {
                     errors.all_invalid(
-                        field("name"),
+                        field.child("name"),
                         &subject.name,
                         names::dns1123_subdomain(&subject.name),
                     );
                 }
-                errors.one_of(field("apiGroup"), Some(group), &[""]);
+                errors.one_of(field.child("apiGroup"), Some(group), &[""]);
                 // In a RoleBinding the namespace defaults to that of the binding.
                 if !is_namespaced && subject.namespace.as_ref().is_none_or(String::is_empty) {
-                    errors.required(field("namespace"), "");
+                    errors.required(field.child("namespace"), "");
                 }
             }
-            "User" | "Group" => errors.one_of(field("apiGroup"), Some(group), &[API_GROUP]),
-            other => errors.unsupported(field("kind"), other, &["ServiceAccount", "User", "Group"]),
+            "User" | "Group" => errors.one_of(field.child("apiGroup"), Some(group), &[API_GROUP]),
+            other => {
+                errors.unsupported(field.child("kind"), other, &["ServiceAccount", "User", "Group"])
+            }
         }
     }
 }

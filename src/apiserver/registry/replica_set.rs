@@ -7,7 +7,8 @@ use podlab_model::apps::{ReplicaSet, ReplicaSetStatus};
 use super::{Strategy, pod_template};
 
 impl Strategy for ReplicaSet {
-    const HAS_GENERATION: bool = true;
+    has_generation!();
+    has_status!(starts_as ReplicaSetStatus::default());
 
     fn set_defaults(&mut self) {
         let spec = self.spec_mut();
@@ -15,18 +16,6 @@ impl Strategy for ReplicaSet {
         if let Some(template) = &mut spec.template {
             pod_template::set_defaults(template);
         }
-    }
-
-    fn prepare_for_create(&mut self, _now: SimTime) {
-        self.status = Some(ReplicaSetStatus::default());
-    }
-
-    fn prepare_for_update(&mut self, old: &Self) {
-        self.status.clone_from(&old.status);
-    }
-
-    fn take_status(&mut self, from: &Self) {
-        self.status.clone_from(&from.status);
     }
 
     fn validate(&self, errors: &mut Errors) {
@@ -41,9 +30,5 @@ impl Strategy for ReplicaSet {
         if let (Some(new), Some(old)) = (&self.spec, &old.spec) {
             pod_template::validate_selector_update(&new.selector, &old.selector, errors);
         }
-    }
-
-    fn spec_differs(&self, old: &Self) -> bool {
-        self.spec != old.spec
     }
 }

@@ -12,6 +12,7 @@ use super::{Strategy, pod_template};
 
 impl Strategy for ReplicationController {
     has_generation!();
+    has_status!(starts_as ReplicationControllerStatus::default());
 
     fn set_defaults(&mut self) {
         let spec = self.spec.get_or_insert_default();
@@ -29,18 +30,6 @@ impl Strategy for ReplicationController {
         if self.metadata.labels.as_ref().is_none_or(Labels::is_empty) {
             self.metadata.labels = Some(labels);
         }
-    }
-
-    fn prepare_for_create(&mut self, _now: SimTime) {
-        self.status = Some(ReplicationControllerStatus::default());
-    }
-
-    fn prepare_for_update(&mut self, old: &Self) {
-        self.status.clone_from(&old.status);
-    }
-
-    fn take_status(&mut self, from: &Self) {
-        self.status.clone_from(&from.status);
     }
 
     fn validate(&self, errors: &mut Errors) {

@@ -37,20 +37,10 @@ const COUNTED_RESOURCES: [&str; 9] = [
 ];
 
 impl Strategy for ResourceQuota {
+    has_status!(starts_as ResourceQuotaStatus::default());
+
     fn set_defaults(&mut self) {
         self.spec.get_or_insert_default();
-    }
-
-    fn prepare_for_create(&mut self, _now: SimTime) {
-        self.status = Some(ResourceQuotaStatus::default());
-    }
-
-    fn prepare_for_update(&mut self, old: &Self) {
-        self.status.clone_from(&old.status);
-    }
-
-    fn take_status(&mut self, from: &Self) {
-        self.status.clone_from(&from.status);
     }
 
     fn validate(&self, errors: &mut Errors) {
@@ -82,13 +72,14 @@ impl Strategy for ResourceQuota {
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
-        let scopes = |quota: &Self| {
-            quota.spec.as_ref().and_then(|spec| spec.scopes.clone()).unwrap_or_default()
-        };
         if scopes(self) != scopes(old) {
-            errors.invalid("spec.scopes", serde_json::json!(scopes(self)), "field is immutable");
+            errors.invalid("spec.scopes", scopes(self), "field is immutable");
         }
     }
+}
+
+fn scopes(quota: &ResourceQuota) -> &[String] {
+    quota.spec.as_ref().and_then(|spec| spec.scopes.as_deref()).unwrap_or_default()
 }
 
 const SCOPES: [&str; 7] = [
@@ -121,10 +112,10 @@ fn validate_scopes(spec: &ResourceQuotaSpec, errors: &mut Errors) {
     }
 
     // An object must be in every scope, and none can be in two opposite ones.
-    let has = |wanted: &str| scopes.iter().any(|scope| scope == wanted);
-    if (has("BestEffort") && has("NotBestEffort")) || (has("Terminating") && has("NotTerminating"))
-    {
-        errors.invalid("spec.scopes", scopes, "conflicting scopes");
+    for opposites in [["BestEffort", "NotBestEffort"], ["Terminating", "NotTerminating"]] {
+        if opposites.iter().all(|opposite| scopes.iter().any(|scope| scope == opposite)) {
+            errors.invalid("spec.scopes", scopes, "conflicting scopes");
+        }
     }
 }
 

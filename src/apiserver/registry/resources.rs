@@ -96,12 +96,9 @@ pub(super) fn validate(
         }
     }
 
-    let has_resource = |predicate: fn(&str) -> bool| {
-        let mut all = limits.into_iter().chain(requests).flat_map(BTreeMap::keys);
-        all.any(|name| predicate(name))
-    };
-    if has_resource(|name| name.starts_with(HUGE_PAGES))
-        && !has_resource(|name| matches!(name, "cpu" | "memory"))
+    let names = limits.into_iter().chain(requests).flat_map(BTreeMap::keys);
+    if names.clone().any(|name| name.starts_with(HUGE_PAGES))
+        && !names.clone().any(|name| matches!(name.as_str(), "cpu" | "memory"))
     {
         errors.forbidden(field, "HugePages require cpu or memory");
     }

@@ -114,10 +114,14 @@ fn check_enum(value: &Value, schema: &JSONSchemaProps, path: &str, errors: &mut 
         return;
     }
 
-    let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-    let allowed: Vec<String> = allowed.iter().map(|one| text(&one.0)).collect();
+    let allowed: Vec<String> = allowed.iter().map(|member| plain_text(&member.0)).collect();
     let allowed: Vec<&str> = allowed.iter().map(String::as_str).collect();
-    errors.unsupported(path, &text(value), &allowed);
+    errors.unsupported(path, &plain_text(value), &allowed);
+}
+
+/// A string without its quotes, anything else as JSON.
+fn plain_text(value: &Value) -> String {
+    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }
 
 fn check_string(text: &str, schema: &JSONSchemaProps, path: &str, errors: &mut Errors) {
@@ -216,15 +220,9 @@ fn check_list_duplicates(value: &Value, schema: &JSONSchemaProps, path: &str, er
         _ => return,
     };
 
-    let keys = schema.x_kubernetes_list_map_keys.as_deref().unwrap_or_default();
-    let identity = |element: &Value| match schema.x_kubernetes_list_type.as_deref() {
-        Some("set") => Some(element.clone()),
-        Some("map") => Some(keys.iter().map(|key| (key.clone(), element[key].clone())).collect()),
-        _ => None,
-    };
     let mut seen: Vec<Value> = Vec::new();
     for (index, element) in elements.iter().enumerate() {
-        let Some(identity) = identity(element) else { break };
+        let Some(identity) = identity(element, schema) else { break };
         if seen.contains(&identity) {
             errors.duplicate(format_args!("{path}[{index}]"), identity);
         } else {
@@ -238,16 +236,27 @@ fn check_list_duplicates(value: &Value, schema: &JSONSchemaProps, path: &str, er
     }
 }
 
+/// What must be unique among the elements of a list; `None` if they may repeat.
+fn identity(element: &Value, list: &JSONSchemaProps) -> Option<Value> {
+    let keys = list.x_kubernetes_list_map_keys.iter().flatten();
+    match list.x_kubernetes_list_type.as_deref()? {
+        "set" => Some(element.clone()),
+        "map" => Some(keys.map(|key| (key.clone(), element[key].clone())).collect()),
+        _ => None,
+    }
+}
+
+fn errors_for(value: &Value, schema: &JSONSchemaProps, path: &str) -> Errors {
+    let mut errors = Errors::default();
+    check_at(value, schema, path, &mut errors);
+    errors
+}
+
 /// `allOf`, `anyOf`, `oneOf` and `not`. If no alternative matches, the errors of the first are
 /// reported too. The field path is `<nil>`, as in Go.
 fn check_composition(value: &Value, schema: &JSONSchemaProps, path: &str, errors: &mut Errors) {
     const NIL_PATH: &str = "<nil>";
-    let errors_for = |schema: &JSONSchemaProps| {
-        let mut errors = Errors::default();
-        check_at(value, schema, path, &mut errors);
-        errors
-    };
-    let passes = |schema: &JSONSchemaProps| errors_for(schema).is_empty();
+    let passes = |schema: &JSONSchemaProps| errors_for(value, schema, path).is_empty();
 
     for schema in schema.all_of.iter().flatten() {
         check_at(value, schema, path, errors);
@@ -255,12 +264,13 @@ fn check_composition(value: &Value, schema: &JSONSchemaProps, path: &str, errors
 
     // `check_type` has already covered int-or-string.
     let is_int_or_string = schema.x_kubernetes_int_or_string == Some(true);
-    if let Some(any) =
-        schema.any_of.as_ref().filter(|any| !is_int_or_string && !any.iter().any(passes))
+    if !is_int_or_string
+        && let Some(any) = &schema.any_of
+        && !any.iter().any(passes)
     {
         errors.invalid(NIL_PATH, "", format!("{path:?} must validate at least one schema (anyOf)"));
         if let Some(first) = any.first() {
-            errors.append(errors_for(first));
+            errors.append(errors_for(value, first, path));
         }
     }
 
@@ -277,7 +287,7 @@ fn check_composition(value: &Value, schema: &JSONSchemaProps, path: &str, errors
             if valid == 0
                 && let Some(first) = one.first()
             {
-                errors.append(errors_for(first));
+                errors.append(errors_for(value, first, path));
             }
         }
     }

@@ -25,6 +25,7 @@ const UPDATE_FORBIDDEN: &str = "updates to statefulset spec for fields other tha
 
 impl Strategy for StatefulSet {
     has_generation!();
+    has_status!(starts_as StatefulSetStatus::default());
 
     // The name is the prefix of its Pods' host names.
     fn validate_name(name: &str) -> Vec<String> {
@@ -51,18 +52,6 @@ impl Strategy for StatefulSet {
             claim.set_defaults();
             claim.status.get_or_insert_default().phase.get_or_insert_with(|| "Pending".into());
         }
-    }
-
-    fn prepare_for_create(&mut self, _now: SimTime) {
-        self.status = Some(StatefulSetStatus::default());
-    }
-
-    fn prepare_for_update(&mut self, old: &Self) {
-        self.status.clone_from(&old.status);
-    }
-
-    fn take_status(&mut self, from: &Self) {
-        self.status.clone_from(&from.status);
     }
 
     fn validate(&self, errors: &mut Errors) {

@@ -86,12 +86,15 @@ fn merge_node_status(old: &core::Node, sent: &Arc<core::Node>) -> core::Node {
     core::Node { metadata: old.metadata.clone(), spec: old.spec.clone(), status }
 }
 
+/// Whether a stored condition outlives a report that lacks it.
+fn is_kept(condition: &PodCondition, report: &LazyPodStatus) -> bool {
+    !TRANSIENT_CONDITIONS.contains(&condition.type_.as_str())
+        && report.condition_state(&condition.type_).is_none()
+}
+
 fn merge_pod_status(old: &Arc<Pod>, sent: &Arc<Pod>) -> Pod {
     let mut status = Arc::clone(&sent.status);
-    let is_missing = |one: &&PodCondition| {
-        !TRANSIENT_CONDITIONS.contains(&one.type_.as_str())
-            && status.condition_state(&one.type_).is_none()
-    };
+    let is_missing = |condition: &&PodCondition| is_kept(condition, &status);
 
     // A compact status has all standard conditions.
     let missing: Vec<PodCondition> = match status.compact() {

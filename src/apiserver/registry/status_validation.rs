@@ -8,7 +8,7 @@ use std::net::IpAddr;
 
 use crate::field_errors::Errors;
 use podlab_model::apps::{DaemonSetStatus, DeploymentStatus, StatefulSetStatus};
-use podlab_model::batch::Job;
+use podlab_model::batch::{Job, JobStatus};
 use podlab_model::core::{Namespace, Node, Service};
 use podlab_model::{Meta, Object, Pod, names};
 
@@ -218,34 +218,28 @@ fn validate_job(new: &Job, old: &Job, errors: &mut Errors) {
         errors.invalid("status.ready", ready, "cannot set more ready pods than active");
     }
 
-    let has = |type_: &str| {
-        status
-            .conditions
-            .iter()
-            .flatten()
-            .any(|condition| condition.type_ == type_ && condition.status == "True")
-    };
     let completed = status.completion_time.as_ref();
-    if has("Complete") && completed.is_none() {
+    let is_complete = has_condition(&status, "Complete");
+    if is_complete && completed.is_none() {
         errors.required("status.completionTime", "completionTime is required for Complete jobs");
     }
 
     // The interim condition comes first; the final one only once the Pods are gone.
     for (end, before) in [("Complete", "SuccessCriteriaMet"), ("Failed", "FailureTarget")] {
-        if has(end) && !has(before) {
+        if has_condition(&status, end) && !has_condition(&status, before) {
             let detail =
                 format!("cannot set {end}=True condition without the {before}=true condition");
             errors.invalid_without_value("status.conditions", &detail);
         }
     }
 
-    if active > 0 && (has("Complete") || has("Failed")) {
+    if active > 0 && (is_complete || has_condition(&status, "Failed")) {
         errors.invalid("status.active", active, "active>0 is invalid for finished job");
     }
 
     if let Some(time) = completed {
-        let reported = serde_json::to_value(time).unwrap_or_default();
-        if !has("Complete") {
+        let reported = serde_json::json!(time);
+        if !is_complete {
             let detail = "cannot set completionTime when there is no Complete=True condition";
             errors.invalid("status.completionTime", reported.clone(), detail);
         }
@@ -277,9 +271,14 @@ fn validate_job(new: &Job, old: &Job, errors: &mut Errors) {
     }
 }
 
+fn has_condition(status: &JobStatus, type_: &str) -> bool {
+    let mut conditions = status.conditions.iter().flatten();
+    conditions.any(|condition| condition.type_ == type_ && condition.status == "True")
+}
+
 fn validate_pod(new: &Pod, old: &Pod, errors: &mut Errors) {
-    if new.status.expanded().qos_class != old.status.expanded().qos_class {
-        let class = new.status.expanded().qos_class.as_deref().unwrap_or_default();
+    if new.status.qos_class() != old.status.qos_class() {
+        let class = new.status.qos_class().unwrap_or_default();
         errors.invalid("status.qosClass", class, "field is immutable");
     }
 }

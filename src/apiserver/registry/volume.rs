@@ -140,38 +140,35 @@ fn validate_source(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
     }
 }
 
-fn validate_source_fields(volume: &Volume, name: &str, field: Path<'_>, errors: &mut Errors) {
-    let require = |value: Option<&String>, name: &str, errors: &mut Errors| {
-        if value.is_none_or(String::is_empty) {
-            errors.required(field.child(name), "");
-        }
-    };
+fn require(value: Option<&str>, field: Path<'_>, errors: &mut Errors) {
+    if value.is_none_or(str::is_empty) {
+        errors.required(field, "");
+    }
+}
 
+fn validate_source_fields(volume: &Volume, name: &str, field: Path<'_>, errors: &mut Errors) {
     match name {
         "hostPath" => {
             let Some(source) = &volume.host_path else { return };
-            require(Some(&source.path), "path", errors);
+            require(Some(&source.path), field.child("path"), errors);
             validate_no_backsteps(&source.path, field.child("path"), errors);
             errors.one_of(field.child("type"), source.type_.as_deref(), &HOST_PATH_TYPES);
         }
         "secret" => {
             let Some(source) = &volume.secret else { return };
-            require(source.secret_name.as_ref(), "secretName", errors);
+            require(source.secret_name.as_deref(), field.child("secretName"), errors);
             validate_mode(source.default_mode, field.child("defaultMode"), errors);
             validate_items(source.items.as_deref(), field.child("items"), errors);
         }
         "configMap" => {
             let Some(source) = &volume.config_map else { return };
-            require(Some(&source.name), "name", errors);
+            require(Some(&source.name), field.child("name"), errors);
             validate_mode(source.default_mode, field.child("defaultMode"), errors);
             validate_items(source.items.as_deref(), field.child("items"), errors);
         }
         "persistentVolumeClaim" => {
-            require(
-                volume.persistent_volume_claim.as_ref().map(|claim| &claim.claim_name),
-                "claimName",
-                errors,
-            );
+            let Some(source) = &volume.persistent_volume_claim else { return };
+            require(Some(&source.claim_name), field.child("claimName"), errors);
         }
         "image" => {
             let policy = volume.image.as_ref().and_then(|image| image.pull_policy.as_deref());
@@ -179,8 +176,8 @@ fn validate_source_fields(volume: &Volume, name: &str, field: Path<'_>, errors: 
         }
         "nfs" => {
             let Some(source) = &volume.nfs else { return };
-            require(Some(&source.server), "server", errors);
-            require(Some(&source.path), "path", errors);
+            require(Some(&source.server), field.child("server"), errors);
+            require(Some(&source.path), field.child("path"), errors);
             if !source.path.starts_with('/') {
                 errors.invalid(
                     field.child("path"),
@@ -229,21 +226,21 @@ fn validate_projected(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
         }
 
         if let Some(token) = &source.service_account_token {
+            let token_field = item_field.child("serviceAccountToken");
+            let expiration = token_field.child("expirationSeconds");
             let seconds = token.expiration_seconds.unwrap_or(DEFAULT_TOKEN_EXPIRATION);
             if seconds < TOKEN_EXPIRATION_MIN {
-                let detail = "may not specify a duration less than 10 minutes";
                 errors.invalid(
-                    item_field.child("serviceAccountToken").child("expirationSeconds"),
+                    expiration,
                     seconds,
-                    detail,
+                    "may not specify a duration less than 10 minutes",
                 );
             }
             if seconds > TOKEN_EXPIRATION_MAX {
-                let detail = "may not specify a duration larger than 2^32 seconds";
                 errors.invalid(
-                    item_field.child("serviceAccountToken").child("expirationSeconds"),
+                    expiration,
                     seconds,
-                    detail,
+                    "may not specify a duration larger than 2^32 seconds",
                 );
             }
 
@@ -361,16 +358,15 @@ pub(super) fn validate_mounts(
             );
         }
 
-        let text = |value: &Option<String>| value.clone().unwrap_or_default();
-        let path = text(&mount.sub_path);
-        let expression = text(&mount.sub_path_expr);
+        let path = mount.sub_path.as_deref().unwrap_or_default();
+        let expression = mount.sub_path_expr.as_deref().unwrap_or_default();
         // Upstream reports these without the mount's index.
-        validate_descending_path(&path, field.child("subPath"), errors);
+        validate_descending_path(path, field.child("subPath"), errors);
         if !expression.is_empty() && !path.is_empty() {
             let detail = "subPathExpr and subPath are mutually exclusive";
-            errors.invalid(item_field.child("subPathExpr"), expression.as_str(), detail);
+            errors.invalid(item_field.child("subPathExpr"), expression, detail);
         }
-        validate_descending_path(&expression, field.child("subPathExpr"), errors);
+        validate_descending_path(expression, field.child("subPathExpr"), errors);
 
         let propagation = ["Bidirectional", "HostToContainer", "None"];
         errors.one_of(

@@ -119,7 +119,11 @@ impl ApiServer {
         };
 
         let key = CallKey::Authorization(spec.to_string());
-        let body = json!({"apiVersion": "authorization.k8s.io/v1", "kind": "SubjectAccessReview", "spec": spec});
+        let body = json!({
+            "apiVersion": "authorization.k8s.io/v1",
+            "kind": "SubjectAccessReview",
+            "spec": spec,
+        });
         pending.calls.enqueue_review(
             key,
             &config.client,

@@ -49,14 +49,14 @@ impl ApiServer {
         });
 
         for item in &list.items {
-            let mut one = Box::new(pending.clone());
+            let mut deletion = Box::new(pending.clone());
             // The individual responses are discarded.
-            one.inbound.caller = Caller::NOBODY;
-            one.inbound.request.verb = Verb::Delete;
-            one.inbound.request.name = item.name().into();
-            one.inbound.request.namespace = item.namespace().into();
-            one.collection = Some(id);
-            self.start_write(one, ctx);
+            deletion.inbound.caller = Caller::NOBODY;
+            deletion.inbound.request.verb = Verb::Delete;
+            deletion.inbound.request.name = item.name().into();
+            deletion.inbound.request.namespace = item.namespace().into();
+            deletion.collection = Some(id);
+            self.start_write(deletion, ctx);
         }
 
         self.finish_collection_deletions(ctx);
@@ -77,18 +77,17 @@ impl ApiServer {
             return;
         }
 
-        let is_pending =
-            |id: CollectionId| self.pending.iter().any(|(_, one)| one.collection == Some(id));
-        let (open, done): (Vec<_>, Vec<_>) =
-            std::mem::take(&mut self.collections).into_iter().partition(|one| is_pending(one.id));
-        self.collections = open;
+        for collection in std::mem::take(&mut self.collections) {
+            if self.pending.iter().any(|(_, pending)| pending.collection == Some(collection.id)) {
+                self.collections.push(collection);
+                continue;
+            }
 
-        for collection in done {
-            Self::respond(
-                collection.pending,
-                collection.error.map_or(Ok(Payload::List(collection.list)), Err),
-                ctx,
-            );
+            let outcome = match collection.error {
+                Some(status) => Err(status),
+                None => Ok(Payload::List(collection.list)),
+            };
+            Self::respond(collection.pending, outcome, ctx);
         }
     }
 }

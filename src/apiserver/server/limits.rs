@@ -78,12 +78,18 @@ impl StoreLimits {
             _ => (Limit::Objects, &mut self.objects),
         };
 
-        let count_of = |kind| store.count(&storage_key::range(kind, ""));
-        let count = || match limit {
-            Limit::Objects => store.key_count() - count_of(Kind::Pod) - count_of(Kind::Event),
-            _ => count_of(kind),
-        };
+        let count = || count_toward(limit, kind, store);
         (!room.is_left(store.revision(), limit.for_nodes(self.nodes), count)).then_some(limit)
+    }
+}
+
+/// How many stored objects count toward `limit`, which is that for objects of `kind`.
+fn count_toward(limit: Limit, kind: Kind, store: &Store<Stored>) -> usize {
+    let count_of = |kind| store.count(&storage_key::range(kind, ""));
+    match limit {
+        // Pods and Events have limits of their own.
+        Limit::Objects => store.key_count() - count_of(Kind::Pod) - count_of(Kind::Event),
+        _ => count_of(kind),
     }
 }
 

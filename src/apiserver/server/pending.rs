@@ -206,9 +206,10 @@ impl ApiServer {
         if self.awaiting_revision.is_empty() {
             return;
         }
-        let reached =
-            |stage: &Stage| matches!(stage, Stage::AwaitRevision(wanted) if *wanted <= revision);
-        for pending in self.take_pending_where(reached) {
+        let reached = self.take_pending_where(
+            |stage| matches!(stage, Stage::AwaitRevision(wanted) if *wanted <= revision),
+        );
+        for pending in reached {
             self.on_revision_reached(pending, ctx);
         }
     }

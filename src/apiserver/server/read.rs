@@ -128,6 +128,7 @@ impl ApiServer {
 
         let current = ctx.store.revision();
         let wanted = Revision(options.resource_version.unwrap_or(0));
+        // Without `sendInitialEvents`, a watch from no particular revision starts with what exists.
         let start = match options.send_initial_events {
             Some(true) if wanted > current => {
                 self.wait_for_revision(Pending::new(inbound, ctx.now), wanted, ctx);

@@ -32,12 +32,8 @@ impl ApiServer {
     /// When [`wake`](Self::wake) must be called next; any call to the server may change this.
     #[must_use]
     pub fn next_wake(&self) -> Option<SimTime> {
-        self.timers
-            .first()
-            .map(|(at, _)| *at)
-            .into_iter()
-            .chain(self.flow_control.next_wake())
-            .min()
+        let next_timer = self.timers.first().map(|(at, _)| *at);
+        next_timer.into_iter().chain(self.flow_control.next_wake()).min()
     }
 
     /// Fires the timers that are due. Calling it early is harmless.
@@ -85,6 +81,7 @@ impl ApiServer {
     fn schedule_tick(&mut self, now: SimTime) {
         self.next_tick = now + BOOKMARK_PERIOD;
         self.timers.insert((self.next_tick, Timer::Bookmarks));
+        // Most requests end long before their deadline, so they get a timer only now.
         let due = self.pending.iter().filter(|(_, pending)| pending.deadline < self.next_tick);
         self.timers.extend(
             due.map(|(id, pending)| (pending.deadline, Timer::RequestTimeout(RequestId(id)))),

@@ -76,9 +76,11 @@ impl Change {
         served: Kind,
         managed_fields: bool,
     ) -> Option<WatchEvent> {
-        let [matched_before, matched_after] =
-            [&self.before, &self.after].map(|side| side.as_ref().filter(|it| matches(it)));
+        let matched_before = self.before.as_ref().filter(|object| matches(object));
+        let matched_after = self.after.as_ref().filter(|object| matches(object));
 
+        // An object that enters or leaves the selection is added or deleted, as far as this watch
+        // is concerned.
         let (kind, object) = match (matched_before, matched_after) {
             (None, None) => return None,
             (None, Some(object)) => (WatchEventKind::Added, object.clone()),
@@ -113,8 +115,8 @@ pub(crate) fn initial_changes(store: &Store<Stored>, selection: &Selection) -> V
 /// The bookmark that ends the initial events. Source: `metav1.InitialEventsAnnotationKey`.
 pub(crate) fn initial_events_end(kind: Kind, revision: Revision) -> WatchEvent {
     let mut object = with_revision(&Object::empty(kind), revision);
-    object.meta_mut().annotations =
-        Some([("k8s.io/initial-events-end".to_owned(), "true".to_owned())].into());
+    let annotations = object.meta_mut().annotations.get_or_insert_default();
+    annotations.insert("k8s.io/initial-events-end".into(), "true".into());
     WatchEvent {
         kind: WatchEventKind::Bookmark,
         object,
@@ -138,15 +140,12 @@ pub(crate) fn changes_since(
         node.is_none_or(|node| states.any(|entry| *entry.value.node() == *node))
     });
 
-    Some(
-        events
-            .filter_map(|event| {
-                Change::from_event(event, || deletion_cause_at(store, event.revision))
-            })
-            .collect(),
-    )
+    let changes = events
+        .filter_map(|event| Change::from_event(event, || deletion_cause_at(store, event.revision)));
+    Some(changes.collect())
 }
 
+/// The cause of the deletion at `revision`, from the record that was written with it.
 fn deletion_cause_at(store: &Store<Stored>, revision: Revision) -> CauseId {
     let key = KeyRange::key(storage_key::LAST_DELETION);
     let first = store.events(&key, revision).ok().and_then(|mut events| events.next().cloned());

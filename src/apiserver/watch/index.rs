@@ -58,25 +58,28 @@ impl Index {
             visit(*id, None);
         }
 
-        let mut visit_bucket = |buckets: &Buckets, key: &str, node: Option<&str>| {
-            for id in buckets.get(key).into_iter().flatten() {
-                visit(*id, node);
-            }
-        };
         if !self.by_namespace.is_empty() {
-            visit_bucket(&self.by_namespace, object.namespace(), None);
+            for id in bucket(&self.by_namespace, object.namespace()) {
+                visit(*id, None);
+            }
         }
         if !self.by_name.is_empty() {
-            visit_bucket(&self.by_name, object.name(), None);
+            for id in bucket(&self.by_name, object.name()) {
+                visit(*id, None);
+            }
         }
 
         if !self.by_node.is_empty() {
             let before = node_of(change.before.as_ref());
             let after = node_of(change.after.as_ref());
-            visit_bucket(&self.by_node, after, Some(after));
+            for id in bucket(&self.by_node, after) {
+                visit(*id, Some(after));
+            }
             // A Pod that was just bound also leaves the watches of unbound Pods.
             if !is_same_text(before, after) {
-                visit_bucket(&self.by_node, before, Some(before));
+                for id in bucket(&self.by_node, before) {
+                    visit(*id, Some(before));
+                }
             }
         }
     }
@@ -93,6 +96,10 @@ impl Index {
             Some((&mut self.by_namespace, selection.namespace()))
         }
     }
+}
+
+fn bucket<'a>(buckets: &'a Buckets, key: &str) -> &'a [WatchId] {
+    buckets.get(key).map_or(&[], Vec::as_slice)
 }
 
 fn remove_from(bucket: &mut Bucket, id: WatchId) {

@@ -173,7 +173,8 @@ impl Watches {
     /// Closes all watches of a caller without notifying it.
     pub(super) fn disconnect(&mut self, caller: Caller) {
         let range = (caller, CallId(0))..=(caller, CallId(u64::MAX));
-        let call_ids: Vec<_> = self.by_call_id.range(range).map(|(key, _)| key.1).collect();
+        let call_ids: Vec<_> =
+            self.by_call_id.range(range).map(|((_, call_id), _)| *call_id).collect();
         for call_id in call_ids {
             self.close(caller, call_id);
         }
@@ -214,13 +215,15 @@ impl Watches {
 
     /// Sends a bookmark to each watch that requested them and is behind `revision`.
     pub(super) fn send_bookmarks(&mut self, revision: Revision, effects: &mut Vec<Effect>) {
+        // The watches of a kind share one empty object.
         let mut empty = SortedMap::new();
         self.watches.sort_unstable_keys();
-        let caught_up = self.watches.iter_mut().filter(|(id, _)| !self.backlogs.contains_key(id));
-        for watch in caught_up
-            .map(|(_, watch)| watch)
-            .filter(|watch| watch.bookmarks && watch.seen < revision)
-        {
+        for (id, watch) in &mut self.watches {
+            // A bookmark must not overtake changes that wait for their conversion.
+            if !watch.bookmarks || watch.seen >= revision || self.backlogs.contains_key(id) {
+                continue;
+            }
+
             watch.seen = revision;
             let kind = watch.selection.kind();
             let object = empty

@@ -10,7 +10,8 @@ use podlab_model::metav1::ObjectMeta;
 
 use super::Violation;
 use super::containers::{
-    ContainerView, all_containers, format_containers, format_offenders, plural, quoted, quoted_set,
+    ContainerView, all_containers, format_containers, format_offenders, names_where, plural,
+    quoted, quoted_set,
 };
 use super::policy::{Level, LevelVersion, Version};
 
@@ -51,31 +52,39 @@ const APPARMOR_ANNOTATION_PREFIX: &str = "container.apparmor.security.beta.kuber
 /// At the `restricted` level, checks that have a stricter version there are skipped.
 pub(super) fn evaluate(level: LevelVersion, meta: &ObjectMeta, spec: &PodSpec) -> Vec<Violation> {
     let version = level.version;
-    let restricted = level.level == Level::Restricted;
     let containers = all_containers(spec);
-    let unless_overridden = |replaced: bool, violation: Option<Violation>| {
-        violation.filter(|_| !(restricted && replaced))
-    };
-    [
-        app_armor(meta, spec, &containers),
-        unless_overridden(version.is_at_least(22), capabilities(&containers)),
-        host_namespaces(spec),
-        unless_overridden(true, host_path_volumes(spec)),
-        host_ports(&containers),
-        version.is_at_least(34).then(|| probe_and_lifecycle_hosts(&containers)).flatten(),
-        privileged(&containers),
-        unless_overridden(
-            version.is_at_least(35),
-            proc_mount(spec, &containers, version.is_at_least(35)),
-        ),
-        se_linux(spec, &containers, version),
-        unless_overridden(version.is_at_least(19), seccomp(spec, &containers, version)),
-        sysctls(spec, version),
-        host_process(spec, &containers),
-    ]
-    .into_iter()
-    .flatten()
-    .collect()
+    // The version is the one in which `restricted` got its own form of a check.
+    let is_replaced_since = |minor| level.level == Level::Restricted && version.is_at_least(minor);
+
+    let mut violations = Vec::new();
+    violations.extend(app_armor(meta, spec, &containers));
+    if !is_replaced_since(22) {
+        violations.extend(capabilities(&containers));
+    }
+    violations.extend(host_namespaces(spec));
+    if !is_replaced_since(0) {
+        violations.extend(host_path_volumes(spec));
+    }
+    violations.extend(host_ports(&containers));
+    if version.is_at_least(34) {
+        violations.extend(probe_and_lifecycle_hosts(&containers));
+    }
+    violations.extend(privileged(&containers));
+    if !is_replaced_since(35) {
+        violations.extend(proc_mount(spec, &containers, version.is_at_least(35)));
+    }
+    violations.extend(se_linux(spec, &containers, version));
+    if !is_replaced_since(19) {
+        violations.extend(seccomp(spec, &containers, version));
+    }
+    violations.extend(sysctls(spec, version));
+    violations.extend(host_process(spec, &containers));
+    violations
+}
+
+/// Whether an AppArmor or seccomp profile of this type restricts a container.
+pub(super) fn is_confining(profile_type: &str) -> bool {
+    matches!(profile_type, "RuntimeDefault" | "Localhost")
 }
 
 fn app_armor(
@@ -83,18 +92,20 @@ fn app_armor(
     spec: &PodSpec,
     containers: &[ContainerView<'_>],
 ) -> Option<Violation> {
-    let is_bad = |kind: &&str| !matches!(*kind, "RuntimeDefault" | "Localhost");
     let mut values = SortedSet::new();
     let pod_level =
         spec.security_context.as_ref().and_then(|context| context.app_armor_profile.as_ref());
-    let pod_level = pod_level.map(|profile| profile.type_.as_str()).filter(is_bad);
+    let pod_level =
+        pod_level.map(|profile| profile.type_.as_str()).filter(|kind| !is_confining(kind));
     values.extend(pod_level);
 
     let mut bad = Vec::new();
     for one in containers {
         let profile = one.context.and_then(|context| context.app_armor_profile.as_ref());
-        if let Some(kind) = profile.map(|profile| profile.type_.as_str()).filter(is_bad) {
-            values.insert(kind);
+        if let Some(profile) = profile
+            && !is_confining(&profile.type_)
+        {
+            values.insert(profile.type_.as_str());
             bad.push(one.name);
         }
     }
@@ -198,6 +209,7 @@ fn host_ports(containers: &[ContainerView<'_>]) -> Option<Violation> {
         if !taken.is_empty() {
             bad.push(one.name);
         }
+        // As text, because upstream sorts them as text: 8080 comes before 90.
         ports.extend(taken.iter().map(ToString::to_string));
     }
 
@@ -254,10 +266,7 @@ fn probe_and_lifecycle_hosts(containers: &[ContainerView<'_>]) -> Option<Violati
 }
 
 fn privileged(containers: &[ContainerView<'_>]) -> Option<Violation> {
-    let is_bad = |one: &&ContainerView<'_>| {
-        one.context.is_some_and(|context| context.privileged == Some(true))
-    };
-    let bad: Vec<_> = containers.iter().filter(is_bad).map(|one| one.name).collect();
+    let bad = names_where(containers, |context| context.privileged == Some(true));
     if bad.is_empty() {
         return None;
     }
@@ -375,19 +384,21 @@ fn seccomp(
         return None;
     }
 
-    let is_bad = |kind: &&str| !matches!(*kind, "Localhost" | "RuntimeDefault");
     let pod_level =
         spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
-    let pod_level = pod_level.map(|profile| profile.type_.as_str()).filter(is_bad);
+    let pod_level =
+        pod_level.map(|profile| profile.type_.as_str()).filter(|kind| !is_confining(kind));
 
     let mut bad = Vec::new();
     let mut values = SortedSet::new();
     values.extend(pod_level);
     for one in containers {
         let profile = one.context.and_then(|context| context.seccomp_profile.as_ref());
-        if let Some(kind) = profile.map(|profile| profile.type_.as_str()).filter(is_bad) {
+        if let Some(profile) = profile
+            && !is_confining(&profile.type_)
+        {
             bad.push(one.name);
-            values.insert(kind);
+            values.insert(profile.type_.as_str());
         }
     }
 
@@ -402,24 +413,23 @@ fn seccomp(
 fn sysctls(spec: &PodSpec, version: Version) -> Option<Violation> {
     let requested =
         spec.security_context.iter().flat_map(|context| context.sysctls.iter().flatten());
-    let is_allowed = |name: &str| {
-        ALLOWED_SYSCTLS.iter().any(|(one, since)| *one == name && version.is_at_least(*since))
-    };
-    let bad: Vec<_> =
-        requested.map(|sysctl| sysctl.name.as_str()).filter(|name| !is_allowed(name)).collect();
+    let names = requested.map(|sysctl| sysctl.name.as_str());
+    let bad: Vec<_> = names.filter(|name| !is_allowed_sysctl(name, version)).collect();
     (!bad.is_empty()).then(|| Violation::new("forbidden sysctls", bad.join(", ")))
+}
+
+fn is_allowed_sysctl(name: &str, version: Version) -> bool {
+    ALLOWED_SYSCTLS.iter().any(|(allowed, since)| *allowed == name && version.is_at_least(*since))
 }
 
 fn host_process(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation> {
     let pod_level =
         spec.security_context.as_ref().and_then(|context| context.windows_options.as_ref());
     let pod_is_bad = pod_level.is_some_and(|options| options.host_process == Some(true));
-    let is_bad = |one: &&ContainerView<'_>| {
-        let options = one.context.and_then(|context| context.windows_options.as_ref());
-        options.is_some_and(|options| options.host_process == Some(true))
-    };
+    let bad = names_where(containers, |context| {
+        context.windows_options.as_ref().is_some_and(|options| options.host_process == Some(true))
+    });
 
-    let bad: Vec<_> = containers.iter().filter(is_bad).map(|one| one.name).collect();
     let offenders = format_offenders(pod_is_bad, &bad)?;
     Some(Violation::new(
         "hostProcess",

@@ -42,6 +42,16 @@ pub(super) fn all_containers(spec: &PodSpec) -> Vec<ContainerView<'_>> {
     regular.chain(ephemeral).collect()
 }
 
+/// The names of the containers that have a security context with this property.
+pub(super) fn names_where<'a>(
+    containers: &[ContainerView<'a>],
+    has_property: fn(&SecurityContext) -> bool,
+) -> Vec<&'a str> {
+    let matching =
+        containers.iter().filter(|container| container.context.is_some_and(has_property));
+    matching.map(|container| container.name).collect()
+}
+
 /// `container "a"` or `containers "a", "b"`.
 pub(super) fn format_containers(names: &[&str]) -> String {
     format!("{} {}", plural("container", "containers", names.len()), quoted(names))

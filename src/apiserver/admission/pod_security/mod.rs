@@ -111,21 +111,22 @@ fn extract_pod_spec(object: &Object) -> Option<(&ObjectMeta, &PodSpec)> {
 
 /// Whether a Pod update needs to be evaluated. Source: `isSignificantPodUpdate`.
 fn is_significant_update(pod: &Pod, old: &Pod) -> bool {
-    let differ = |new: &[Container], old: &[Container]| {
-        new.len() != old.len() || new.iter().zip(old).any(|(new, old)| new.image != old.image)
-    };
-    let init = |pod: &Pod| pod.spec.init_containers.clone().unwrap_or_default();
-    let old_ephemeral =
-        |name: &str| old.spec.ephemeral_containers.iter().flatten().find(|one| one.name == name);
+    let init = pod.spec.init_containers.as_deref().unwrap_or_default();
+    let old_init = old.spec.init_containers.as_deref().unwrap_or_default();
+    if images_differ(&pod.spec.containers, &old.spec.containers) || images_differ(init, old_init) {
+        return true;
+    }
 
-    differ(&pod.spec.containers, &old.spec.containers)
-        || differ(&init(pod), &init(old))
-        || pod
-            .spec
-            .ephemeral_containers
-            .iter()
-            .flatten()
-            .any(|new| old_ephemeral(&new.name).is_none_or(|old| old.image != new.image))
+    // Ephemeral containers can be added, so they are matched by name.
+    let old_ephemeral = old.spec.ephemeral_containers.as_deref().unwrap_or_default();
+    pod.spec.ephemeral_containers.iter().flatten().any(|new| {
+        let old = old_ephemeral.iter().find(|old| old.name == new.name);
+        old.is_none_or(|old| old.image != new.image)
+    })
+}
+
+fn images_differ(new: &[Container], old: &[Container]) -> bool {
+    new.len() != old.len() || new.iter().zip(old).any(|(new, old)| new.image != old.image)
 }
 
 /// The violations in reporting order: baseline checks first, then restricted ones.
@@ -141,11 +142,11 @@ fn evaluate(level: LevelVersion, meta: &ObjectMeta, spec: &PodSpec) -> Vec<Viola
 }
 
 fn format_violations(violations: &[Violation]) -> String {
-    let describe = |violation: &Violation| match violation.detail.as_str() {
+    let texts = violations.iter().map(|violation| match violation.detail.as_str() {
         "" => violation.reason.to_owned(),
         detail => format!("{} ({detail})", violation.reason),
-    };
-    violations.iter().map(describe).collect::<Vec<_>>().join(", ")
+    });
+    texts.collect::<Vec<_>>().join(", ")
 }
 
 /// Validates the labels, and warns about existing Pods that violate a stricter level.
@@ -187,12 +188,11 @@ fn validate_namespace(
 fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut AdmissionCtx<'_>) {
     let pods = lookup_all::<Pod>(ctx.store, namespace);
 
-    // One Pod of each controller first, then the others.
+    // One Pod of each controller comes first, so that the limit cuts off only replicas.
     let mut controllers = SortedSet::new();
-    let is_first = |pod: &&std::sync::Arc<Pod>| {
-        pod.metadata.controller().is_none_or(|one| controllers.insert(one.uid.clone()))
-    };
-    let (first, others): (Vec<_>, Vec<_>) = pods.iter().partition(is_first);
+    let (first, others): (Vec<_>, Vec<_>) = pods.iter().partition(|pod| {
+        pod.metadata.controller().is_none_or(|owner| controllers.insert(owner.uid.as_str()))
+    });
 
     let total = pods.len();
     let mut by_reasons: SortedMap<String, Offenders<'_>> = SortedMap::new();

@@ -146,10 +146,11 @@ fn parse_level(text: &str) -> Result<Level, &'static str> {
 }
 
 fn parse_version(text: &str) -> Result<Version, &'static str> {
-    let minor = text.strip_prefix("v1.").filter(|minor| *minor == "0" || !minor.starts_with('0'));
-    match minor.and_then(|minor| minor.parse().ok()) {
-        _ if text == "latest" => Ok(Version::LATEST),
-        Some(minor) => Ok(Version(minor)),
-        None => Err("must be \"latest\" or \"v1.x\""),
+    if text == "latest" {
+        return Ok(Version::LATEST);
     }
+
+    let minor = text.strip_prefix("v1.").filter(|minor| *minor == "0" || !minor.starts_with('0'));
+    let minor = minor.and_then(|minor| minor.parse().ok());
+    minor.map(Version).ok_or("must be \"latest\" or \"v1.x\"")
 }

@@ -3,14 +3,14 @@
 //! Source: `pod-security-admission/policy/check_*.go`.
 
 use podlab_engine::SortedSet;
-use serde_json::Value;
 
 use podlab_model::core::{PodSpec, Volume};
 
 use super::Violation;
-use super::baseline::proc_mount;
+use super::baseline::{is_confining, proc_mount};
 use super::containers::{
-    ContainerView, all_containers, format_containers, format_offenders, plural, quoted, quoted_set,
+    ContainerView, all_containers, format_containers, format_offenders, names_where, plural,
+    quoted, quoted_set,
 };
 use super::policy::Version;
 
@@ -34,29 +34,37 @@ pub(super) fn evaluate(version: Version, spec: &PodSpec) -> Vec<Violation> {
         version.is_at_least(25) && spec.os.as_ref().is_some_and(|os| os.name == "windows");
     let user_namespace = version.is_at_least(35) && spec.host_users == Some(false);
 
-    [
-        (version.is_at_least(8) && !is_windows)
-            .then(|| privilege_escalation(&containers))
-            .flatten(),
-        (version.is_at_least(22) && !is_windows).then(|| capabilities(&containers)).flatten(),
-        version.is_at_least(35).then(|| proc_mount(spec, &containers, false)).flatten(),
-        volumes(spec),
-        (!user_namespace).then(|| run_as_non_root(spec, &containers)).flatten(),
-        (version.is_at_least(23) && !user_namespace)
-            .then(|| run_as_user(spec, &containers))
-            .flatten(),
-        (version.is_at_least(19) && !is_windows).then(|| seccomp(spec, &containers)).flatten(),
-    ]
-    .into_iter()
-    .flatten()
-    .collect()
+    let mut violations = Vec::new();
+    if version.is_at_least(8) && !is_windows {
+        violations.extend(privilege_escalation(&containers));
+    }
+    if version.is_at_least(22) && !is_windows {
+        violations.extend(capabilities(&containers));
+    }
+    if version.is_at_least(35) {
+        violations.extend(proc_mount(spec, &containers, false));
+    }
+    violations.extend(volumes(spec));
+    if !user_namespace {
+        violations.extend(run_as_non_root(spec, &containers));
+    }
+    if version.is_at_least(23) && !user_namespace {
+        violations.extend(run_as_user(spec, &containers));
+    }
+    if version.is_at_least(19) && !is_windows {
+        violations.extend(seccomp(spec, &containers));
+    }
+    violations
 }
 
 fn privilege_escalation(containers: &[ContainerView<'_>]) -> Option<Violation> {
-    let is_bad = |one: &&ContainerView<'_>| {
-        one.context.and_then(|context| context.allow_privilege_escalation) != Some(false)
-    };
-    let bad: Vec<_> = containers.iter().filter(is_bad).map(|one| one.name).collect();
+    // Escalation is allowed by default, so a container that says nothing fails too.
+    let mut bad = Vec::new();
+    for container in containers {
+        if container.context.and_then(|context| context.allow_privilege_escalation) != Some(false) {
+            bad.push(container.name);
+        }
+    }
     if bad.is_empty() {
         return None;
     }
@@ -131,22 +139,27 @@ fn volumes(spec: &PodSpec) -> Option<Violation> {
 
 /// The name of the volume's source field.
 fn volume_type(volume: &Volume) -> String {
-    let fields = serde_json::to_value(volume).unwrap_or(Value::Null);
+    let fields = serde_json::to_value(volume).expect("a volume is JSON");
     let found =
         fields.as_object().into_iter().flat_map(|fields| fields.keys()).find(|key| *key != "name");
     found.cloned().unwrap_or_else(|| "unknown".to_owned())
 }
 
 fn run_as_non_root(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation> {
-    let pod_level = spec.security_context.as_ref().and_then(|context| context.run_as_non_root);
-    let container_level =
-        |one: &ContainerView<'_>| one.context.and_then(|context| context.run_as_non_root);
-    let names = |wanted: Option<bool>| -> Vec<&str> {
-        containers.iter().filter(|one| container_level(one) == wanted).map(|one| one.name).collect()
-    };
-
     const REASON: &str = "runAsNonRoot != true";
-    if let Some(offenders) = format_offenders(pod_level == Some(false), &names(Some(false))) {
+
+    let pod_level = spec.security_context.as_ref().and_then(|context| context.run_as_non_root);
+    let mut bad = Vec::new();
+    let mut unset = Vec::new();
+    for container in containers {
+        match container.context.and_then(|context| context.run_as_non_root) {
+            Some(true) => {}
+            Some(false) => bad.push(container.name),
+            None => unset.push(container.name),
+        }
+    }
+
+    if let Some(offenders) = format_offenders(pod_level == Some(false), &bad) {
         return Some(Violation::new(
             REASON,
             format!("{offenders} must not set securityContext.runAsNonRoot=false"),
@@ -154,7 +167,6 @@ fn run_as_non_root(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<V
     }
 
     // A container that says nothing inherits the Pod's setting.
-    let unset = names(None);
     if pod_level == Some(true) || unset.is_empty() {
         return None;
     }
@@ -166,15 +178,14 @@ fn run_as_non_root(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<V
 
 fn run_as_user(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation> {
     let pod_level = spec.security_context.as_ref().and_then(|context| context.run_as_user);
-    let is_root =
-        |one: &&ContainerView<'_>| one.context.and_then(|context| context.run_as_user) == Some(0);
-    let bad: Vec<_> = containers.iter().filter(is_root).map(|one| one.name).collect();
+    let bad = names_where(containers, |context| context.run_as_user == Some(0));
     let offenders = format_offenders(pod_level == Some(0), &bad)?;
     Some(Violation::new("runAsUser=0", format!("{offenders} must not set runAsUser=0")))
 }
 
 fn seccomp(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation> {
-    let is_good = |kind: &str| matches!(kind, "Localhost" | "RuntimeDefault");
+    const REASON: &str = "seccompProfile";
+
     let pod_level =
         spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
     let pod_level = pod_level.map(|profile| profile.type_.as_str());
@@ -182,14 +193,11 @@ fn seccomp(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation
     let mut bad = Vec::new();
     let mut unset = Vec::new();
     let mut values = SortedSet::new();
-    values.extend(pod_level.filter(|kind| !is_good(kind)));
+    values.extend(pod_level.filter(|kind| !is_confining(kind)));
     for one in containers {
-        match one
-            .context
-            .and_then(|context| context.seccomp_profile.as_ref())
-            .map(|profile| profile.type_.as_str())
-        {
-            Some(kind) if is_good(kind) => {}
+        let profile = one.context.and_then(|context| context.seccomp_profile.as_ref());
+        match profile.map(|profile| profile.type_.as_str()) {
+            Some(kind) if is_confining(kind) => {}
             Some(kind) => {
                 bad.push(one.name);
                 values.insert(kind);
@@ -198,8 +206,8 @@ fn seccomp(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation
         }
     }
 
-    const REASON: &str = "seccompProfile";
-    if let Some(offenders) = format_offenders(pod_level.is_some_and(|kind| !is_good(kind)), &bad) {
+    let pod_is_bad = pod_level.is_some_and(|kind| !is_confining(kind));
+    if let Some(offenders) = format_offenders(pod_is_bad, &bad) {
         let detail = format!(
             "{offenders} must not set securityContext.seccompProfile.type to {}",
             quoted_set(&values)

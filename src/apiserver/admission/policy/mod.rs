@@ -52,10 +52,8 @@ pub(super) fn validate(
     let mut first_rejection = None;
     for policy in &policies {
         let spec = policy.spec.clone().unwrap_or_default();
-        if !spec
-            .match_constraints
-            .as_ref()
-            .is_some_and(|wanted| matching::matches_resources(wanted, attrs, ctx.store))
+        let constraints = spec.match_constraints.as_ref();
+        if !constraints.is_some_and(|wanted| matching::matches_resources(wanted, attrs, ctx.store))
         {
             continue;
         }
@@ -66,6 +64,7 @@ pub(super) fn validate(
             if !wanted.is_none_or(|wanted| matching::matches_resources(wanted, attrs, ctx.store)) {
                 continue;
             }
+
             let denials = with_authorization(ctx, |authorizer| {
                 evaluate_policy(&spec, binding, attrs, ctx, authorizer)
             });
@@ -125,11 +124,7 @@ fn denial_status(attrs: &Attributes<'_>, error: String, reason: Option<&str>) ->
     };
 
     if let Some(details) = &mut status.details {
-        details.causes.push(FieldCause {
-            reason: String::new(),
-            message: error,
-            field: String::new(),
-        });
+        details.causes.push(FieldCause::with_message(error));
     }
     Box::new(status)
 }
@@ -142,32 +137,29 @@ fn evaluate_policy(
     ctx: &AdmissionCtx<'_>,
     authorizer: &CelAuthorizer,
 ) -> Vec<Denial> {
+    // With `failurePolicy: Ignore`, an error lets the request through.
     let fails_closed = spec.failure_policy.as_deref() != Some("Ignore");
-    let failed = |message: String| {
-        if fails_closed { vec![Denial { message, reason: None }] } else { Vec::new() }
-    };
 
-    let params = match params::collect(
-        spec.param_kind.as_ref(),
-        binding.spec.param_ref.as_ref(),
-        attrs,
-        ctx.store,
-    ) {
+    let reference = binding.spec.param_ref.as_ref();
+    let params = match params::collect(spec.param_kind.as_ref(), reference, attrs, ctx.store) {
         Ok(params) => params,
-        Err(error) => return failed(format!("failed to configure binding: {error}")),
+        Err(_) if !fails_closed => return Vec::new(),
+        Err(error) => {
+            let message = format!("failed to configure binding: {error}");
+            return vec![Denial { message, reason: None }];
+        }
     };
 
     let mut denials = Vec::new();
     for param in params {
         let scope = policy_scope(attrs, &param, ctx, authorizer);
-        match matching::matches_conditions(
-            spec.match_conditions.as_deref().unwrap_or_default(),
-            &scope,
-        ) {
+        let conditions = spec.match_conditions.as_deref().unwrap_or_default();
+        match matching::matches_conditions(conditions, &scope) {
             Ok(true) => {}
             Ok(false) => continue,
-            Err(error) => {
-                denials.extend(failed(error));
+            Err(_) if !fails_closed => continue,
+            Err(message) => {
+                denials.push(Denial { message, reason: None });
                 continue;
             }
         }
@@ -264,17 +256,9 @@ fn evaluate_validation(
         Ok(true) => None,
         Ok(false) => {
             // The message is the first usable one of `messageExpression`, `message` and a default.
-            let computed = validation
-                .message_expression
-                .as_deref()
-                .and_then(|source| cel::evaluate(source, scope).ok());
-            let computed = computed.and_then(|value| Some(value.as_str()?.trim().to_owned()));
-            let computed = computed.filter(|text| {
-                !text.is_empty() && text.len() <= MESSAGE_MAX && !text.contains('\n')
-            });
             let given =
                 validation.message.as_deref().map(str::trim).filter(|text| !text.is_empty());
-            let message = computed
+            let message = computed_message(validation, scope)
                 .or(given.map(str::to_owned))
                 .unwrap_or_else(|| format!("failed expression: {expression}"));
             Some(Denial { message, reason: validation.reason.clone() })
@@ -296,4 +280,12 @@ fn evaluate_validation(
             Some(Denial { message, reason: None })
         }
     }
+}
+
+/// The result of `messageExpression`, if that is one line of reasonable length.
+fn computed_message(validation: &Validation, scope: &Scope) -> Option<String> {
+    let value = cel::evaluate(validation.message_expression.as_deref()?, scope).ok()?;
+    let text = value.as_str()?.trim();
+    let is_usable = !text.is_empty() && text.len() <= MESSAGE_MAX && !text.contains('\n');
+    is_usable.then(|| text.to_owned())
 }

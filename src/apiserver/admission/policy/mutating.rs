@@ -5,6 +5,7 @@
 //! `apiserver/pkg/admission/plugin/policy/{generic/policy_dispatcher.go,mutating/{dispatcher.go,patch}}`.
 
 use serde_json::{Value, json};
+use thiserror::Error;
 
 use crate::status::{FieldCause, Reason, Status};
 use crate::{decode, registry};
@@ -32,6 +33,23 @@ pub(in crate::admission) enum Round {
 struct PolicyError {
     message: String,
     reason: Reason,
+}
+
+/// Why a mutation could not be applied.
+#[derive(Debug, Error)]
+enum MutationError {
+    #[error("{0}")]
+    Evaluation(String),
+    #[error("type mismatch: {0}")]
+    TypeMismatch(String),
+    #[error("JSON Patch: {0}")]
+    JsonPatch(String),
+    #[error("error applying patch: failed to convert patch object to typed object: {0}")]
+    Conversion(String),
+    #[error("error applying patch: invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: {}", .0.join(", "))]
+    Atomic(Vec<String>),
+    #[error("{0}")]
+    Undecodable(String),
 }
 
 /// Runs the matching bound policies in order; returns whether the object changed.
@@ -119,18 +137,15 @@ fn invoke(
     };
 
     let mut errors = Vec::new();
-    let invalid = |message| PolicyError { message, reason: Reason::Invalid };
     for param in params {
         let attrs = Attributes::new(ctx.request, Some(object), old);
         let scope = policy_scope(&attrs, &param, ctx, authorizer);
-        match matching::matches_conditions(
-            spec.match_conditions.as_deref().unwrap_or_default(),
-            &scope,
-        ) {
+        let conditions = spec.match_conditions.as_deref().unwrap_or_default();
+        match matching::matches_conditions(conditions, &scope) {
             Ok(true) => {}
             Ok(false) => continue,
-            Err(detail) => {
-                errors.push(invalid(detail));
+            Err(message) => {
+                errors.push(PolicyError { message, reason: Reason::Invalid });
                 continue;
             }
         }
@@ -143,7 +158,9 @@ fn invoke(
             match apply_mutation(mutation, object, &attrs.object, &scope) {
                 Ok(Some(new)) => *object = new,
                 Ok(None) => {}
-                Err(detail) => errors.push(invalid(detail)),
+                Err(error) => {
+                    errors.push(PolicyError { message: error.to_string(), reason: Reason::Invalid })
+                }
             }
         }
     }
@@ -156,42 +173,43 @@ fn apply_mutation(
     object: &Object,
     current: &Value,
     scope: &Scope,
-) -> Result<Option<Object>, String> {
+) -> Result<Option<Object>, MutationError> {
     let value = if mutation.patch_type == "JSONPatch" {
-        let source = mutation
-            .json_patch
-            .as_ref()
-            .and_then(|patch| patch.expression.as_deref())
-            .unwrap_or_default();
-        match apply_json_patch(current, &cel::construct(source, scope)?)? {
+        let source = mutation.json_patch.as_ref().and_then(|patch| patch.expression.as_deref());
+        match apply_json_patch(current, &construct(source, scope)?)? {
             Some(value) => value,
             None => return Ok(None),
         }
     } else {
         let source =
             mutation.apply_configuration.as_ref().and_then(|one| one.expression.as_deref());
-        let constructed = cel::construct(source.unwrap_or_default(), scope)?;
         let configuration =
-            constructed.object("Object").map_err(|detail| format!("type mismatch: {detail}"))?;
-        apply_configuration(object, current, configuration)
-            .map_err(|detail| format!("error applying patch: {detail}"))?
+            construct(source, scope)?.object("Object").map_err(MutationError::TypeMismatch)?;
+        apply_configuration(object, current, configuration)?
     };
 
     // The patch may have added fields that have defaults of their own.
-    let (mut new, _) = decode::patched(object.kind(), value).map_err(|error| error.to_string())?;
+    let (mut new, _) = decode::patched(object.kind(), value)
+        .map_err(|error| MutationError::Undecodable(error.to_string()))?;
     registry::apply_defaults(&mut new);
     Ok(Some(new))
 }
 
+fn construct(source: Option<&str>, scope: &Scope) -> Result<Constructed, MutationError> {
+    cel::construct(source.unwrap_or_default(), scope).map_err(MutationError::Evaluation)
+}
+
 /// Source: `(*jsonPatcher).Patch`.
-fn apply_json_patch(current: &Value, operations: &Constructed) -> Result<Option<Value>, String> {
-    let operations =
-        operations.json_patch().map_err(|detail| format!("type mismatch: {detail}"))?;
+fn apply_json_patch(
+    current: &Value,
+    operations: &Constructed,
+) -> Result<Option<Value>, MutationError> {
+    let operations = operations.json_patch().map_err(MutationError::TypeMismatch)?;
     match patch::apply_json(current, &operations) {
         Ok(value) => Ok(Some(value)),
         // A patch whose `test` fails is skipped silently.
         Err(detail) if detail.to_string().ends_with("test failed") => Ok(None),
-        Err(detail) => Err(format!("JSON Patch: {detail}")),
+        Err(detail) => Err(MutationError::JsonPatch(detail.to_string())),
     }
 }
 
@@ -200,28 +218,23 @@ fn apply_configuration(
     object: &Object,
     current: &Value,
     mut configuration: Value,
-) -> Result<Value, String> {
+) -> Result<Value, MutationError> {
     let kind = object.kind();
     configuration["apiVersion"] = json!(kind.api_version());
     configuration["kind"] = json!(kind.name());
 
     // Decoding finds the fields that the kind does not have.
-    let conversion_error =
-        |detail: String| format!("failed to convert patch object to typed object: {detail}");
     let (_, unknown) = decode::patched(kind, configuration.clone())
-        .map_err(|error| conversion_error(error.to_string()))?;
+        .map_err(|error| MutationError::Conversion(error.to_string()))?;
     if let Some(path) = unknown.first() {
-        return Err(conversion_error(format!(".{path}: field not declared in schema")));
+        return Err(MutationError::Conversion(format!(".{path}: field not declared in schema")));
     }
 
     let shape = MergeSchema::for_kind(kind);
     let mut atomic = Vec::new();
     find_atomic(&configuration, shape, "", &mut atomic);
     if !atomic.is_empty() {
-        let paths = atomic.join(", ");
-        return Err(format!(
-            "invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: {paths}"
-        ));
+        return Err(MutationError::Atomic(atomic));
     }
 
     Ok(merge(current, &configuration, shape))
@@ -260,12 +273,9 @@ fn denial_status(errors: Vec<PolicyError>, object: &Object, ctx: &AdmissionCtx<'
         status.reason = first.reason;
     }
     if let Some(details) = &mut status.details {
-        let cause = |error: PolicyError| FieldCause {
-            reason: String::new(),
-            message: error.message,
-            field: String::new(),
-        };
-        details.causes.extend(errors.into_iter().map(cause));
+        details
+            .causes
+            .extend(errors.into_iter().map(|error| FieldCause::with_message(error.message)));
     }
     Box::new(status)
 }

@@ -3,6 +3,7 @@
 //! Source: `apiserver/pkg/admission/plugin/policy/generic/policy_dispatcher.go`, `CollectParams`.
 
 use serde_json::Value;
+use thiserror::Error;
 
 use crate::admission::attributes::Attributes;
 use crate::custom_resources;
@@ -10,7 +11,25 @@ use crate::storage_key;
 use crate::stored::Stored;
 use podlab_etcd::Store;
 use podlab_model::admissionregistration::{ParamKind, ParamRef};
+use podlab_model::selector::SelectorError;
 use podlab_model::{Kind, Meta, Selector};
+
+/// Why a binding's `paramRef` gives no parameters.
+#[derive(Debug, Error)]
+pub(super) enum ParamsError {
+    #[error("failed to find resource referenced by paramKind: '{api_version}, Kind={kind}'")]
+    UnknownKind { api_version: String, kind: String },
+    #[error("paramRef.namespace must not be provided for a cluster-scoped `paramKind`")]
+    NamespaceOfClusterScoped,
+    #[error(
+        "cannot use namespaced paramRef in policy binding that matches cluster-scoped resources"
+    )]
+    NoNamespace,
+    #[error(transparent)]
+    Selector(#[from] SelectorError),
+    #[error("no params found for policy binding with `Deny` parameterNotFoundAction")]
+    NotFound,
+}
 
 /// The parameter objects to evaluate the policy with; a single null if it takes none.
 pub(super) fn collect(
@@ -18,7 +37,7 @@ pub(super) fn collect(
     reference: Option<&ParamRef>,
     attrs: &Attributes<'_>,
     store: &Store<Stored>,
-) -> Result<Vec<Value>, String> {
+) -> Result<Vec<Value>, ParamsError> {
     let Some(kind) = kind else { return Ok(vec![Value::Null]) };
     let Some(reference) = reference else { return Ok(vec![Value::Null]) };
 
@@ -27,25 +46,18 @@ pub(super) fn collect(
     let known = Kind::from_gvk(version, name)
         .or_else(|| custom_resources::find_served_kind(version, name, store));
     let Some(kind) = known else {
-        return Err(format!(
-            "failed to find resource referenced by paramKind: '{version}, Kind={name}'"
-        ));
+        return Err(ParamsError::UnknownKind {
+            api_version: version.to_owned(),
+            kind: name.to_owned(),
+        });
     };
 
     // Without a namespace, parameters come from that of the request.
     let given = reference.namespace.as_deref().unwrap_or_default();
     let namespace = match (kind.is_namespaced(), given) {
         (false, "") => String::new(),
-        (false, _) => {
-            return Err(
-                "paramRef.namespace must not be provided for a cluster-scoped `paramKind`".into()
-            );
-        }
-        (true, "") if !attrs.request.kind.is_namespaced() => {
-            return Err("cannot use namespaced paramRef in policy binding that matches \
-                cluster-scoped resources"
-                .into());
-        }
+        (false, _) => return Err(ParamsError::NamespaceOfClusterScoped),
+        (true, "") if !attrs.request.kind.is_namespaced() => return Err(ParamsError::NoNamespace),
         (true, "") => attrs.request.namespace.to_string(),
         (true, given) => given.to_owned(),
     };
@@ -54,15 +66,11 @@ pub(super) fn collect(
     let found: Vec<Value> = match name {
         Some(name) => {
             let entry = store.get(&storage_key::for_object(kind, &namespace, name));
-            entry
-                .and_then(|entry| Stored::read(entry))
-                .map(|object| object.to_value())
-                .into_iter()
-                .collect()
+            let object = entry.and_then(|entry| Stored::read(entry));
+            object.iter().map(|object| object.to_value()).collect()
         }
         None => {
-            let selector = Selector::from_typed(reference.selector.as_ref())
-                .map_err(|error| error.to_string())?;
+            let selector = Selector::from_typed(reference.selector.as_ref())?;
             let range = storage_key::range(kind, &namespace);
             let objects = store.iter(&range).filter_map(|entry| Stored::read(entry));
             let selected = objects.filter(|object| selector.matches(object.label_map()));
@@ -71,7 +79,7 @@ pub(super) fn collect(
     };
 
     if found.is_empty() && reference.parameter_not_found_action.as_deref() == Some("Deny") {
-        return Err("no params found for policy binding with `Deny` parameterNotFoundAction".into());
+        return Err(ParamsError::NotFound);
     }
     Ok(found)
 }

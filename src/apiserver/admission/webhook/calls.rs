@@ -15,7 +15,7 @@ use podlab_model::{Meta, Object, ObjectKey};
 use super::hook::Hook;
 use super::{HookName, target};
 
-/// The start of the message for a call that brought no review.
+/// The start of the error message for a call that returned no review.
 pub(crate) const CALL_FAILED: &str = "failed to call webhook: ";
 
 /// Identifies one webhook invocation. If the stored object changes between attempts, the key
@@ -114,7 +114,11 @@ impl Calls {
         let mut request = attributes.to_value();
         request["object"] = attributes.object.clone();
         request["oldObject"] = attributes.old.clone();
-        let body = json!({"kind": "AdmissionReview", "apiVersion": "admission.k8s.io/v1", "request": request});
+        let body = json!({
+            "kind": "AdmissionReview",
+            "apiVersion": "admission.k8s.io/v1",
+            "request": request,
+        });
         self.enqueue_review(key, &hook.client, hook.timeout, body, store, random)
     }
 

@@ -1,12 +1,10 @@
 //! A common representation of mutating and validating webhooks.
 
-use std::sync::Arc;
-
 use podlab_engine::SimDuration;
 use podlab_model::Meta;
 use podlab_model::admissionregistration::{
-    MatchCondition, MutatingWebhook, MutatingWebhookConfiguration, RuleWithOperations,
-    ValidatingWebhook, ValidatingWebhookConfiguration, WebhookClientConfig,
+    MatchCondition, MutatingWebhookConfiguration, RuleWithOperations,
+    ValidatingWebhookConfiguration, WebhookClientConfig,
 };
 use podlab_model::metav1::LabelSelector;
 
@@ -31,41 +29,43 @@ pub(super) struct Hook {
     pub(super) is_reinvocable: bool,
 }
 
-macro_rules! hooks {
-    ($function:ident, $configuration:ty, $type:ty, |$webhook:ident| $is_reinvocable:expr) => {
-        /// The webhooks of a configuration, in its order.
-        pub(super) fn $function(configuration: &$configuration) -> Vec<Hook> {
-            let name: Arc<str> = configuration.metadata.name().into();
-            let hook = |$webhook: &$type| {
-                let is_reinvocable = $is_reinvocable;
-                Hook {
-                    name: HookName {
-                        configuration: Arc::clone(&name),
-                        webhook: $webhook.name.as_str().into(),
-                    },
-                    client: $webhook.client_config.clone(),
-                    rules: $webhook.rules.clone().unwrap_or_default(),
-                    match_policy: $webhook.match_policy.clone(),
-                    namespace_selector: $webhook.namespace_selector.clone(),
-                    object_selector: $webhook.object_selector.clone(),
-                    conditions: $webhook.match_conditions.clone().unwrap_or_default(),
-                    ignores_failures: $webhook.failure_policy.as_deref() == Some("Ignore"),
-                    timeout: SimDuration::from_secs(
-                        $webhook
-                            .timeout_seconds
-                            .and_then(|it| u64::try_from(it).ok())
-                            .unwrap_or(TIMEOUT_SECONDS),
-                    ),
-                    is_reinvocable,
-                }
-            };
-            configuration.webhooks.iter().flatten().map(hook).collect()
+/// Converts either type of webhook. They have the same fields, but for `reinvocationPolicy`.
+macro_rules! hook {
+    ($configuration:expr, $webhook:expr) => {
+        Hook {
+            name: HookName {
+                configuration: $configuration.metadata.name().into(),
+                webhook: $webhook.name.as_str().into(),
+            },
+            client: $webhook.client_config.clone(),
+            rules: $webhook.rules.clone().unwrap_or_default(),
+            match_policy: $webhook.match_policy.clone(),
+            namespace_selector: $webhook.namespace_selector.clone(),
+            object_selector: $webhook.object_selector.clone(),
+            conditions: $webhook.match_conditions.clone().unwrap_or_default(),
+            ignores_failures: $webhook.failure_policy.as_deref() == Some("Ignore"),
+            timeout: timeout($webhook.timeout_seconds),
+            is_reinvocable: false,
         }
     };
 }
 
-hooks!(mutating_hooks, MutatingWebhookConfiguration, MutatingWebhook, |webhook| webhook
-    .reinvocation_policy
-    .as_deref()
-    == Some("IfNeeded"));
-hooks!(validating_hooks, ValidatingWebhookConfiguration, ValidatingWebhook, |_webhook| false);
+/// The webhooks of a configuration, in its order.
+pub(super) fn mutating_hooks(configuration: &MutatingWebhookConfiguration) -> Vec<Hook> {
+    let mut hooks = Vec::new();
+    for webhook in configuration.webhooks.iter().flatten() {
+        let is_reinvocable = webhook.reinvocation_policy.as_deref() == Some("IfNeeded");
+        hooks.push(Hook { is_reinvocable, ..hook!(configuration, webhook) });
+    }
+    hooks
+}
+
+/// The webhooks of a configuration, in its order.
+pub(super) fn validating_hooks(configuration: &ValidatingWebhookConfiguration) -> Vec<Hook> {
+    configuration.webhooks.iter().flatten().map(|webhook| hook!(configuration, webhook)).collect()
+}
+
+fn timeout(seconds: Option<i32>) -> SimDuration {
+    let seconds = seconds.and_then(|seconds| u64::try_from(seconds).ok());
+    SimDuration::from_secs(seconds.unwrap_or(TIMEOUT_SECONDS))
+}

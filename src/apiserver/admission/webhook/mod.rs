@@ -67,6 +67,7 @@ pub(super) fn mutate(
         return Ok(());
     }
 
+    // The built-in plug-ins see what the webhooks have added, such as a sidecar without a token.
     let before = object.clone();
     reinvoke_built_in(object, ctx)?;
     if *object != before {
@@ -118,9 +119,8 @@ pub(super) fn consult_mutating(
         let Answer::Patched(patch) = ask_mutating_hook(attributes, old, hook, 0, ctx)? else {
             continue;
         };
-        if response::apply_patch(hook, &attributes.object, &patch).ok().as_ref()
-            != Some(&attributes.object)
-        {
+        let patched = response::apply_patch(hook, &attributes.object, &patch);
+        if !patched.is_ok_and(|patched| patched == attributes.object) {
             let name = &hook.name.webhook;
             return Err(Box::new(Status::internal(&format!(
                 "admission webhook \"{name}\" attempted to modify the object, which is not \
@@ -131,7 +131,7 @@ pub(super) fn consult_mutating(
     Ok(())
 }
 
-/// What a mutating webhook that does not deny a request makes of it.
+/// The outcome of a mutating webhook that does not deny the request.
 enum Answer {
     /// The webhook does not match the request.
     NotCalled,

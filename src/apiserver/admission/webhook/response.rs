@@ -50,9 +50,10 @@ pub(super) fn interpret(hook: &Hook, result: CallResult) -> Result<Admitted, Box
 
 /// Source: `ToStatusErr`.
 fn denial_status(name: &str, given: &Value) -> Status {
-    let text = |field: &str| given[field].as_str().unwrap_or_default();
+    let message = given["message"].as_str().unwrap_or_default();
+    let reason = given["reason"].as_str().unwrap_or_default();
     let denied = format!("admission webhook \"{name}\" denied the request");
-    let message = match (text("message"), text("reason")) {
+    let message = match (message, reason) {
         ("", "") => format!("{denied} without explanation"),
         ("", reason) => format!("{denied}: {reason}"),
         (message, _) => format!("{denied}: {message}"),
@@ -61,7 +62,7 @@ fn denial_status(name: &str, given: &Value) -> Status {
     // A denial is an error even if the webhook gives no code, or a code of success.
     let code =
         given["code"].as_u64().and_then(|code| u16::try_from(code).ok()).unwrap_or(0).max(400);
-    Status::new(code, Reason::from_name(text("reason")), message)
+    Status::new(code, Reason::from_name(reason), message)
 }
 
 /// Fails with 500 if the patch cannot be decoded or applied.
@@ -70,50 +71,29 @@ pub(super) fn apply_patch(
     object: &Value,
     patch: &Value,
 ) -> Result<Value, Box<Status>> {
-    let failed = |detail: String| Box::new(Status::internal(&detail));
-    let bytes: ByteString =
-        serde_json::from_value(patch.clone()).map_err(|error| failed(error.to_string()))?;
+    let bytes: ByteString = serde_json::from_value(patch.clone()).map_err(internal_error)?;
     let operations: Value = serde_json::from_slice(&bytes.0).map_err(|error| {
         let name = &hook.name.webhook;
-        failed(format!("received invalid patch from admission webhook \"{name}\": {error}"))
+        internal_error(format!("received invalid patch from admission webhook \"{name}\": {error}"))
     })?;
-    patch::apply_json(object, &operations).map_err(|error| failed(error.to_string()))
+    patch::apply_json(object, &operations).map_err(internal_error)
+}
+
+fn internal_error(error: impl ToString) -> Box<Status> {
+    Box::new(Status::internal(&error.to_string()))
 }
 
 /// Extracts and checks the `response` of the review in an HTTP response.
 pub(crate) fn parse(status: u16, body: &[u8], call: &Call) -> CallResult {
-    let uid = &call.uid;
-    let failed = |detail: String| Err(format!("{CALL_FAILED}{detail}"));
-    // The messages are those that client-go gives for each status code.
-    match status {
-        200..=206 => {}
-        404 => return failed("the server could not find the requested resource".into()),
-        405 => {
-            return failed(
-                "the server does not allow this method on the requested resource".into(),
-            );
-        }
-        503 => return failed("the server is currently unable to handle the request".into()),
-        500..=599 => {
-            let quoted_body =
-                serde_json::Value::from(String::from_utf8_lossy(body).trim()).to_string();
-            return failed(format!(
-                "an error on the server ({quoted_body}) has prevented the request from succeeding"
-            ));
-        }
-        other => {
-            return failed(format!(
-                "the server responded with the status code {other} but did not return more \
-                 information"
-            ));
-        }
+    if !(200..=206).contains(&status) {
+        return failed(&http_error(status, body));
     }
 
     let review: Value = match serde_json::from_slice(body) {
         Ok(review) => review,
         Err(error) => {
             let (_, detail) = json_error::describe(&String::from_utf8_lossy(body), &error);
-            return failed(format!("couldn't get version/kind; json parse error: {detail}"));
+            return failed(&format!("couldn't get version/kind; json parse error: {detail}"));
         }
     };
 
@@ -122,13 +102,12 @@ pub(crate) fn parse(status: u16, body: &[u8], call: &Call) -> CallResult {
         return Ok(review["status"].clone());
     }
 
-    let invalid = |detail: String| Err(format!("received invalid webhook response: {detail}"));
     let version = review["apiVersion"].as_str().unwrap_or("/");
     let kind = review["kind"].as_str().unwrap_or_default();
-    let [sent_version, sent_kind] =
-        ["apiVersion", "kind"].map(|field| call.body[field].as_str().unwrap_or_default());
+    let sent_version = call.body["apiVersion"].as_str().unwrap_or_default();
+    let sent_kind = call.body["kind"].as_str().unwrap_or_default();
     if (version, kind) != (sent_version, sent_kind) {
-        return invalid(format!(
+        return invalid(&format!(
             "expected webhook response of {sent_version}, Kind={sent_kind}, got {version}, \
              Kind={kind}"
         ));
@@ -136,16 +115,43 @@ pub(crate) fn parse(status: u16, body: &[u8], call: &Call) -> CallResult {
 
     let response = &review["response"];
     if response.is_null() {
-        return failed("webhook response was absent".into());
+        return failed("webhook response was absent");
     }
 
+    let uid = &call.uid;
     let given = response["uid"].as_str().unwrap_or_default();
     if given != uid {
-        return invalid(format!("expected response.uid=\"{uid}\", got \"{given}\""));
+        return invalid(&format!("expected response.uid=\"{uid}\", got \"{given}\""));
     }
     if !response["patch"].is_null() && response["patchType"] != "JSONPatch" {
-        return invalid("webhook returned response.patch but not response.patchType".into());
+        return invalid("webhook returned response.patch but not response.patchType");
     }
 
     Ok(response.clone())
+}
+
+/// The message that client-go gives for an HTTP status.
+fn http_error(status: u16, body: &[u8]) -> String {
+    match status {
+        404 => "the server could not find the requested resource".into(),
+        405 => "the server does not allow this method on the requested resource".into(),
+        503 => "the server is currently unable to handle the request".into(),
+        500..=599 => {
+            let quoted_body = Value::from(String::from_utf8_lossy(body).trim());
+            format!(
+                "an error on the server ({quoted_body}) has prevented the request from succeeding"
+            )
+        }
+        other => format!(
+            "the server responded with the status code {other} but did not return more information"
+        ),
+    }
+}
+
+fn failed(detail: &str) -> CallResult {
+    Err(format!("{CALL_FAILED}{detail}"))
+}
+
+fn invalid(detail: &str) -> CallResult {
+    Err(format!("received invalid webhook response: {detail}"))
 }

@@ -81,30 +81,11 @@ fn pick_endpoint(
         return Err(format!("no service port {port} found for service \"{name}\""));
     };
 
-    // A Service port and the port of its endpoints are matched by name.
+    let port_name = service_port.name.as_deref().unwrap_or_default();
     let mut found = Vec::new();
     for slice in lookup_all::<EndpointSlice>(store, &reference.namespace) {
-        if slice.metadata.label_map().get(SERVICE_NAME_LABEL) != Some(name) {
-            continue;
-        }
-        let has_same_name = |port: &&podlab_model::discovery::EndpointPort| {
-            port.name.as_deref().unwrap_or_default()
-                == service_port.name.as_deref().unwrap_or_default()
-        };
-        let Some(port) =
-            slice.ports.iter().flatten().find(has_same_name).and_then(|port| port.port)
-        else {
-            continue;
-        };
-
-        let Ok(port) = u16::try_from(port) else { continue };
-        for endpoint in slice.endpoints.iter().flatten() {
-            if endpoint.conditions.as_ref().is_none_or(|conditions| conditions.ready != Some(false))
-            {
-                let addresses =
-                    endpoint.addresses.iter().filter_map(|address| address.parse::<IpAddr>().ok());
-                found.extend(addresses.map(|ip| SocketAddr::new(ip, port)));
-            }
+        if slice.metadata.label(SERVICE_NAME_LABEL) == Some(name) {
+            found.extend(ready_addresses(&slice, port_name));
         }
     }
 
@@ -114,4 +95,27 @@ fn pick_endpoint(
         0 => Err(format!("no endpoints available for service \"{name}\"")),
         count => Ok(found[random.below(count as u64) as usize]),
     }
+}
+
+fn ready_addresses(slice: &EndpointSlice, port_name: &str) -> Vec<SocketAddr> {
+    // A Service port and the port of its endpoints are matched by name.
+    let port = slice
+        .ports
+        .iter()
+        .flatten()
+        .find(|port| port.name.as_deref().unwrap_or_default() == port_name);
+    let Some(port) = port.and_then(|port| u16::try_from(port.port?).ok()) else {
+        return Vec::new();
+    };
+
+    let mut found = Vec::new();
+    for endpoint in slice.endpoints.iter().flatten() {
+        // An endpoint whose readiness is unknown counts as ready.
+        if endpoint.conditions.as_ref().is_none_or(|conditions| conditions.ready != Some(false)) {
+            let addresses =
+                endpoint.addresses.iter().filter_map(|address| address.parse::<IpAddr>().ok());
+            found.extend(addresses.map(|ip| SocketAddr::new(ip, port)));
+        }
+    }
+    found
 }

@@ -20,15 +20,12 @@ pub(super) fn refers_to(pod: &Pod, kind: Kind, name: &str) -> bool {
         Kind::ConfigMap => config_maps(spec).any(|one| one == name),
         Kind::PersistentVolumeClaim => uses_claim(spec, name, pod.metadata.name()),
         Kind::ResourceClaim => {
+            // A claim that is made from a template has its name only in the status.
+            let given =
+                spec.resource_claims.iter().flatten().map(|claim| &claim.resource_claim_name);
             let statuses = pod.status.expanded().resource_claim_statuses.iter().flatten();
-            let given = spec
-                .resource_claims
-                .iter()
-                .flatten()
-                .filter_map(|claim| claim.resource_claim_name.as_deref());
-            given
-                .chain(statuses.filter_map(|one| one.resource_claim_name.as_deref()))
-                .any(|one| one == name)
+            let generated = statuses.map(|status| &status.resource_claim_name);
+            given.chain(generated).flatten().any(|claim| claim == name)
         }
         _ => false,
     }
@@ -85,11 +82,11 @@ fn config_maps(spec: &PodSpec) -> impl Iterator<Item = &str> {
 }
 
 fn uses_claim(spec: &PodSpec, name: &str, pod: &str) -> bool {
+    // The claim of a generic ephemeral volume is named `POD-VOLUME`.
+    let ephemeral_name = name.strip_prefix(pod).and_then(|rest| rest.strip_prefix('-'));
     volumes(spec).any(|volume| {
         let named =
             volume.persistent_volume_claim.as_ref().is_some_and(|claim| claim.claim_name == name);
-        // The claim of a generic ephemeral volume is named `POD-VOLUME`.
-        let rest = || name.strip_prefix(pod).and_then(|rest| rest.strip_prefix('-'));
-        named || (volume.ephemeral.is_some() && rest() == Some(volume.name.as_str()))
+        named || (volume.ephemeral.is_some() && ephemeral_name == Some(volume.name.as_str()))
     })
 }

@@ -31,8 +31,7 @@ pub(crate) fn check(
         Object::Role(role) => checker.check_role(object, role.rules.as_deref().unwrap_or_default()),
         Object::ClusterRole(role) => {
             // An aggregation rule can gather any right, so it takes all rights to use one.
-            let aggregates = |object: &Object| matches!(object, Object::ClusterRole(role) if role.aggregation_rule.is_some());
-            if aggregates(object) || old.is_some_and(aggregates) {
+            if has_aggregation_rule(object) || old.is_some_and(has_aggregation_rule) {
                 checker.check_aggregation(object)?;
             }
             checker.check_role(object, role.rules.as_deref().unwrap_or_default())
@@ -41,6 +40,10 @@ pub(crate) fn check(
         Object::ClusterRoleBinding(binding) => checker.check_binding(object, &binding.role_ref),
         _ => Ok(()),
     }
+}
+
+fn has_aggregation_rule(object: &Object) -> bool {
+    matches!(object, Object::ClusterRole(role) if role.aggregation_rule.is_some())
 }
 
 struct EscalationCheck<'a> {
@@ -53,7 +56,8 @@ impl EscalationCheck<'_> {
     fn is_allowed(&self, verb: &str, resource: &str, name: &str) -> bool {
         let attributes = Attributes::resource(&self.request.user, verb, GROUP, resource, name);
         let attributes = attributes.in_namespace(&self.request.namespace);
-        self.authorizer.decide(&attributes, self.store).0 == Decision::Allow
+        let (decision, _) = self.authorizer.decide(&attributes, self.store);
+        decision == Decision::Allow
     }
 
     fn check_role(&self, object: &Object, rules: &[PolicyRule]) -> Result<(), Box<Status>> {
@@ -69,15 +73,14 @@ impl EscalationCheck<'_> {
             return Ok(());
         }
 
-        let all = || Some(vec!["*".to_owned()]);
         let everything = PolicyRule {
-            api_groups: all(),
-            resources: all(),
+            api_groups: only("*"),
+            resources: only("*"),
             verbs: vec!["*".to_owned()],
             ..PolicyRule::default()
         };
         let every_path = PolicyRule {
-            non_resource_urls: all(),
+            non_resource_urls: only("*"),
             verbs: vec!["*".to_owned()],
             ..PolicyRule::default()
         };
@@ -116,12 +119,11 @@ impl EscalationCheck<'_> {
 
         let texts: SortedSet<String> = compact(missing).iter().map(compact_string).collect();
         let texts: Vec<String> = texts.into_iter().collect();
-        let groups: Vec<String> = user.groups.iter().map(|group| format!("\"{group}\"")).collect();
         let mut reason = format!(
             "user \"{}\" (groups=[{}]) is attempting to grant RBAC permissions not currently \
              held:\n{}",
             user.name,
-            groups.join(" "),
+            quoted(&user.groups),
             texts.join("\n")
         );
         if !errors.is_empty() {
@@ -135,14 +137,13 @@ impl EscalationCheck<'_> {
 /// Splits a rule into rules with one verb and one resource, name or path each.
 #[must_use]
 pub fn break_down_rule(rule: &PolicyRule) -> Vec<PolicyRule> {
-    let one = |text: &String| Some(vec![text.clone()]);
     let mut singles = Vec::new();
     for group in or_empty(&rule.api_groups) {
         for resource in or_empty(&rule.resources) {
             for verb in &rule.verbs {
                 let base = PolicyRule {
-                    api_groups: one(group),
-                    resources: one(resource),
+                    api_groups: only(group),
+                    resources: only(resource),
                     verbs: vec![verb.clone()],
                     ..PolicyRule::default()
                 };
@@ -150,11 +151,9 @@ pub fn break_down_rule(rule: &PolicyRule) -> Vec<PolicyRule> {
                 if names.is_empty() {
                     singles.push(base);
                 } else {
-                    singles.extend(
-                        names
-                            .iter()
-                            .map(|name| PolicyRule { resource_names: one(name), ..base.clone() }),
-                    );
+                    for name in names {
+                        singles.push(PolicyRule { resource_names: only(name), ..base.clone() });
+                    }
                 }
             }
         }
@@ -162,7 +161,7 @@ pub fn break_down_rule(rule: &PolicyRule) -> Vec<PolicyRule> {
 
     for url in or_empty(&rule.non_resource_urls) {
         singles.extend(rule.verbs.iter().map(|verb| PolicyRule {
-            non_resource_urls: one(url),
+            non_resource_urls: only(url),
             verbs: vec![verb.clone()],
             ..PolicyRule::default()
         }));
@@ -171,53 +170,46 @@ pub fn break_down_rule(rule: &PolicyRule) -> Vec<PolicyRule> {
     singles
 }
 
+fn only(text: &str) -> Option<Vec<String>> {
+    Some(vec![text.to_owned()])
+}
+
 /// Whether `held` covers `single`, a result of `break_down_rule`.
 fn covers(held: &PolicyRule, single: &PolicyRule) -> bool {
-    let within = |held: &[String], wanted: &[String]| {
-        held.iter().any(|one| one == "*") || wanted.iter().all(|one| held.contains(one))
-    };
-    let resources = |held: &[String], wanted: &[String]| {
-        held.iter().any(|one| one == "*")
-            || wanted.iter().all(|one| {
-                let any = one.split_once('/').map(|(_, part)| format!("*/{part}"));
-                held.contains(one) || any.is_some_and(|any| held.contains(&any))
-            })
-    };
-
     let names = or_empty(&held.resource_names);
     let wanted_names = or_empty(&single.resource_names);
     // A rule with names never covers one without, which is for all names.
     let names_match = names.is_empty()
         || (!wanted_names.is_empty() && wanted_names.iter().all(|one| names.contains(one)));
 
-    within(&held.verbs, &single.verbs)
-        && within(or_empty(&held.api_groups), or_empty(&single.api_groups))
-        && resources(or_empty(&held.resources), or_empty(&single.resources))
+    covers_all(&held.verbs, &single.verbs)
+        && covers_all(or_empty(&held.api_groups), or_empty(&single.api_groups))
+        && covers_resources(or_empty(&held.resources), or_empty(&single.resources))
         && or_empty(&single.non_resource_urls)
             .iter()
             .all(|path| or_empty(&held.non_resource_urls).iter().any(|url| covers_url(url, path)))
         && names_match
 }
 
+fn covers_all(held: &[String], wanted: &[String]) -> bool {
+    held.iter().any(|entry| entry == "*") || wanted.iter().all(|entry| held.contains(entry))
+}
+
+/// Like `covers_all`, but `*/scale` also covers `deployments/scale`.
+fn covers_resources(held: &[String], wanted: &[String]) -> bool {
+    held.iter().any(|resource| resource == "*")
+        || wanted.iter().all(|resource| {
+            let wildcard = resource.split_once('/').map(|(_, part)| format!("*/{part}"));
+            held.contains(resource) || wildcard.is_some_and(|wildcard| held.contains(&wildcard))
+        })
+}
+
 /// Merges simple rules that differ only in their verbs. Source: `policy_compact.go`.
 #[must_use]
 pub fn compact(rules: Vec<PolicyRule>) -> Vec<PolicyRule> {
     let mut compacted: Vec<PolicyRule> = Vec::new();
-    let is_simple = |rule: &PolicyRule| {
-        or_empty(&rule.resource_names).len() <= 1
-            && or_empty(&rule.non_resource_urls).is_empty()
-            && or_empty(&rule.api_groups).len() == 1
-            && or_empty(&rule.resources).len() == 1
-    };
-
     for rule in rules {
-        let same = |other: &&mut PolicyRule| {
-            is_simple(other)
-                && other.api_groups == rule.api_groups
-                && other.resources == rule.resources
-                && or_empty(&other.resource_names) == or_empty(&rule.resource_names)
-        };
-        match compacted.iter_mut().find(same).filter(|_| is_simple(&rule)) {
+        match compacted.iter_mut().find(|other| can_merge(other, &rule)) {
             Some(existing) => {
                 for verb in rule.verbs {
                     if !existing.verbs.contains(&verb) {
@@ -232,6 +224,22 @@ pub fn compact(rules: Vec<PolicyRule>) -> Vec<PolicyRule> {
     compacted
 }
 
+fn can_merge(one: &PolicyRule, other: &PolicyRule) -> bool {
+    is_simple(one)
+        && is_simple(other)
+        && one.api_groups == other.api_groups
+        && one.resources == other.resources
+        && or_empty(&one.resource_names) == or_empty(&other.resource_names)
+}
+
+/// Whether a rule is about one resource, and at most one name.
+fn is_simple(rule: &PolicyRule) -> bool {
+    or_empty(&rule.resource_names).len() <= 1
+        && or_empty(&rule.non_resource_urls).is_empty()
+        && or_empty(&rule.api_groups).len() == 1
+        && or_empty(&rule.resources).len() == 1
+}
+
 /// `{APIGroups:[""], Resources:["pods"], Verbs:["get"]}`. Source: `CompactString`.
 fn compact_string(rule: &PolicyRule) -> String {
     let fields = [
@@ -242,13 +250,15 @@ fn compact_string(rule: &PolicyRule) -> String {
         ("Verbs", rule.verbs.as_slice()),
     ];
 
-    let quoted = |texts: &[String]| {
-        texts.iter().map(|text| format!("\"{text}\"")).collect::<Vec<_>>().join(" ")
-    };
     let fields: Vec<String> = fields
         .iter()
         .filter(|(_, texts)| !texts.is_empty())
         .map(|(name, texts)| format!("{name}:[{}]", quoted(texts)))
         .collect();
     format!("{{{}}}", fields.join(", "))
+}
+
+/// `"a" "b"`.
+fn quoted(texts: &[impl std::fmt::Display]) -> String {
+    texts.iter().map(|text| format!("\"{text}\"")).collect::<Vec<_>>().join(" ")
 }

@@ -115,12 +115,7 @@ impl Index {
         let mut errors = Vec::new();
         for position in self.binding_positions(attributes.user) {
             let binding = &self.bindings[position];
-            // A RoleBinding counts only in its own namespace.
-            if binding
-                .namespace
-                .as_ref()
-                .is_some_and(|namespace| **namespace != *attributes.namespace)
-            {
+            if !binding.applies_in(attributes.namespace) {
                 continue;
             }
 
@@ -142,7 +137,7 @@ impl Index {
         let mut errors = Vec::new();
         for position in self.binding_positions(user) {
             let binding = &self.bindings[position];
-            if binding.namespace.as_ref().is_some_and(|own| **own != *namespace) {
+            if !binding.applies_in(namespace) {
                 continue;
             }
             match binding.rules() {
@@ -167,25 +162,13 @@ impl Index {
     fn explain(&self, position: usize, user: &User) -> String {
         let binding = &self.bindings[position];
         let binding_namespace = binding.namespace.as_deref().unwrap_or_default();
-        let applies = |subject: &&Subject| match subject_key(subject, binding_namespace) {
-            Some(SubjectKey::User(name)) => name == user.name,
-            Some(SubjectKey::Group(name)) => user.is_in(&name),
-            None => false,
-        };
-
-        let subject = binding.subjects.iter().find(applies).map(|subject| {
-            let subject_namespace = subject
-                .namespace
-                .as_deref()
-                .filter(|own| !own.is_empty())
-                .unwrap_or(binding_namespace);
-            let suffix = if subject.kind == "ServiceAccount" {
-                format!("/{subject_namespace}")
-            } else {
-                String::new()
-            };
-            format!("{} \"{}{suffix}\"", subject.kind, subject.name)
-        });
+        let subject =
+            binding.subjects.iter().find(|subject| match subject_key(subject, binding_namespace) {
+                Some(SubjectKey::User(name)) => name == user.name,
+                Some(SubjectKey::Group(name)) => user.is_in(&name),
+                None => false,
+            });
+        let subject = subject.map(|subject| describe_subject(subject, binding_namespace));
 
         let RoleRef { kind, name, .. } = &binding.role;
         format!(
@@ -197,6 +180,11 @@ impl Index {
 }
 
 impl ResolvedBinding {
+    /// A RoleBinding counts only in its own namespace.
+    fn applies_in(&self, namespace: &str) -> bool {
+        self.namespace.as_deref().is_none_or(|own| own == namespace)
+    }
+
     fn rules(&self) -> Option<&[PolicyRule]> {
         match &self.rules {
             Rules::Role(role) => Some(role.rules.as_deref().unwrap_or_default()),
@@ -241,11 +229,25 @@ fn subject_key(subject: &Subject, namespace: &str) -> Option<SubjectKey> {
         "User" => Some(SubjectKey::User(subject.name.as_str().into())),
         "Group" => Some(SubjectKey::Group(subject.name.as_str().into())),
         "ServiceAccount" => {
-            let own =
-                subject.namespace.as_deref().filter(|own| !own.is_empty()).unwrap_or(namespace);
+            let own = account_namespace(subject, namespace);
             let name = service_account::user_name(own, &subject.name);
             (!own.is_empty()).then(|| SubjectKey::User(name.into()))
         }
         _ => None,
+    }
+}
+
+/// A ServiceAccount subject without a namespace is in that of its binding.
+fn account_namespace<'a>(subject: &'a Subject, binding_namespace: &'a str) -> &'a str {
+    subject.namespace.as_deref().filter(|own| !own.is_empty()).unwrap_or(binding_namespace)
+}
+
+/// `User "ann"` or `ServiceAccount "name/namespace"`.
+fn describe_subject(subject: &Subject, binding_namespace: &str) -> String {
+    let Subject { kind, name, .. } = subject;
+    if kind == "ServiceAccount" {
+        format!("{kind} \"{name}/{}\"", account_namespace(subject, binding_namespace))
+    } else {
+        format!("{kind} \"{name}\"")
     }
 }

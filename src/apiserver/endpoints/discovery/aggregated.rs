@@ -12,12 +12,8 @@ pub const AGGREGATED: &str = "application/json;g=apidiscovery.k8s.io;v=v2;as=API
 /// Whether a client with this `Accept` header understands aggregated discovery.
 #[must_use]
 pub fn is_aggregated(accept: &str) -> bool {
-    accept.split(',').any(|wanted| {
-        let has = |word: &str| wanted.split(';').any(|part| part.trim() == word);
-        has("application/json")
-            && has("g=apidiscovery.k8s.io")
-            && has("v=v2")
-            && has("as=APIGroupDiscoveryList")
+    accept.split(',').any(|range| {
+        AGGREGATED.split(';').all(|word| range.split(';').any(|part| part.trim() == word))
     })
 }
 
@@ -35,16 +31,21 @@ pub fn aggregated_apis(catalog: &Catalog) -> Value {
 
 fn list<'g>(groups: impl Iterator<Item = &'g Group>) -> Value {
     let items: Vec<_> = groups.map(group).collect();
-    json!({"kind": "APIGroupDiscoveryList", "apiVersion": "apidiscovery.k8s.io/v2", "metadata": {}, "items": items})
+    json!({
+        "kind": "APIGroupDiscoveryList",
+        "apiVersion": "apidiscovery.k8s.io/v2",
+        "metadata": {},
+        "items": items,
+    })
 }
 
 fn group(group: &Group) -> Value {
     let metadata = if group.name.is_empty() { json!({}) } else { json!({"name": group.name}) };
-    let version = |(version, resources): &(String, Vec<Resource>)| {
+    let mut versions = Vec::new();
+    for (version, resources) in &group.versions {
         let resources: Vec<_> = resources.iter().map(resource).collect();
-        json!({"version": version, "resources": resources, "freshness": "Current"})
-    };
-    let versions: Vec<_> = group.versions.iter().map(version).collect();
+        versions.push(json!({"version": version, "resources": resources, "freshness": "Current"}));
+    }
     json!({"metadata": metadata, "versions": versions})
 }
 

@@ -73,10 +73,8 @@ impl Catalog {
             SortedMap::new();
         for resource in resources {
             let versions = groups.entry(resource.group.clone()).or_default();
-            versions
-                .entry(Reverse(VersionRank::parse(&resource.version)))
-                .or_default()
-                .push(resource);
+            let rank = Reverse(VersionRank::parse(&resource.version));
+            versions.entry(rank).or_default().push(resource);
         }
 
         let core = groups.remove("").map(|versions| Group::new(String::new(), versions));
@@ -118,12 +116,10 @@ impl Catalog {
 
 impl Group {
     fn new(name: String, versions: SortedMap<Reverse<VersionRank>, Vec<Resource>>) -> Self {
-        let sorted = versions.into_values().map(|mut resources| {
+        let sorted = versions.into_iter().map(|(Reverse(rank), mut resources)| {
             resources.stable_sort_by(|one, other| one.plural.cmp(&other.plural));
-            (
-                resources.first().map(|resource| resource.version.clone()).unwrap_or_default(),
-                resources,
-            )
+            let Reverse(version) = rank.name;
+            (version, resources)
         });
         Self { name, versions: sorted.collect() }
     }
@@ -147,6 +143,7 @@ fn priority(group: &str) -> u32 {
 /// Source: `apimachinery/pkg/version/helpers.go`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct VersionRank {
+    /// 0 for a name of another form, then alpha, beta and stable.
     maturity: u8,
     major: u32,
     minor: u32,

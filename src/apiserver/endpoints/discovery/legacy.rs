@@ -24,8 +24,7 @@ pub fn versions(catalog: &Catalog, address: &str) -> Value {
 /// `/apis`: the named groups.
 #[must_use]
 pub fn groups(catalog: &Catalog) -> Value {
-    let groups: Vec<_> =
-        catalog.named.iter().map(|group| Value::Object(group_body(group))).collect();
+    let groups: Vec<_> = catalog.named.iter().map(group_body).collect();
     json!({"kind": "APIGroupList", "apiVersion": "v1", "groups": groups})
 }
 
@@ -33,22 +32,18 @@ pub fn groups(catalog: &Catalog) -> Value {
 #[must_use]
 pub fn group(catalog: &Catalog, name: &str) -> Option<Value> {
     let found = catalog.named.iter().find(|group| group.name == name)?;
-    let mut object =
-        Map::from_iter([("kind".into(), "APIGroup".into()), ("apiVersion".into(), "v1".into())]);
-    object.extend(group_body(found));
-    Some(Value::Object(object))
+    let mut response = group_body(found);
+    response["kind"] = "APIGroup".into();
+    response["apiVersion"] = "v1".into();
+    Some(response)
 }
 
-fn group_body(group: &Group) -> Map<String, Value> {
-    let named =
-        |version: &String| json!({"groupVersion": group.api_version(version), "version": version});
-    let versions: Vec<_> = group.versions.iter().map(|(version, _)| named(version)).collect();
-    let preferred = versions.first().cloned().unwrap_or_default();
-    Map::from_iter([
-        ("name".into(), group.name.clone().into()),
-        ("versions".into(), versions.into()),
-        ("preferredVersion".into(), preferred),
-    ])
+fn group_body(group: &Group) -> Value {
+    let mut versions = Vec::new();
+    for (version, _) in &group.versions {
+        versions.push(json!({"groupVersion": group.api_version(version), "version": version}));
+    }
+    json!({"name": group.name, "versions": versions, "preferredVersion": versions.first()})
 }
 
 /// `/api/v1` and `/apis/apps/v1`: the resources of a group and version; `None` when there is no
@@ -57,26 +52,20 @@ fn group_body(group: &Group) -> Map<String, Value> {
 pub fn resources(catalog: &Catalog, group: &str, version: &str) -> Option<Value> {
     let resources = catalog.resources(group, version)?;
     let api_version = catalog.group(group)?.api_version(version);
-    let mut listed: Vec<_> = resources
-        .iter()
-        .flat_map(|resource| {
-            resource.paths().map(move |(path, part)| (path.clone(), entry(resource, path, part)))
-        })
-        .collect();
+    let mut listed = Vec::new();
+    for resource in resources {
+        listed.extend(resource.paths().map(|(path, part)| entry(resource, path, part)));
+    }
     // By path, as the real server registers them: `pods`, `pods/log`, `podtemplates`.
-    listed.stable_sort_by(|one, other| one.0.cmp(&other.0));
-    let listed: Vec<_> = listed.into_iter().map(|(_, entry)| entry).collect();
+    listed.stable_sort_by(|one, other| one["name"].as_str().cmp(&other["name"].as_str()));
 
-    let mut response = Map::from_iter([
-        ("kind".into(), "APIResourceList".into()),
-        ("groupVersion".into(), api_version.into()),
-        ("resources".into(), listed.into()),
-    ]);
+    let mut response =
+        json!({"kind": "APIResourceList", "groupVersion": api_version, "resources": listed});
     // The real server omits `apiVersion` for the core group, and clients tolerate that.
     if !group.is_empty() {
-        response.insert("apiVersion".into(), "v1".into());
+        response["apiVersion"] = "v1".into();
     }
-    Some(Value::Object(response))
+    Some(response)
 }
 
 /// `metav1.APIResource`.

@@ -141,10 +141,16 @@ impl Resource {
     }
 
     fn from_kind_info(info: &'static KindInfo, group: &str, version: &str) -> Self {
-        let owned = |list: &[&str]| list.iter().map(|one| (*one).to_owned()).collect();
         let mut subresources: Vec<_> =
             info.subresources.iter().map(|name| SubresourceInfo::named(name)).collect();
         subresources.stable_sort_by_key(|subresource| subresource.name);
+        let is_metrics = info.group == metrics::GROUP;
+        let verbs = match info.name {
+            "Namespace" => NAMESPACE_VERBS,
+            _ if is_metrics => READ,
+            _ => STORED_VERBS,
+        };
+
         Self {
             group: group.to_owned(),
             version: version.to_owned(),
@@ -154,13 +160,8 @@ impl Resource {
             short_names: owned(info.short_names),
             is_namespaced: info.scope == Scope::Namespaced,
             categories: owned(info.categories),
-            verbs: match info.name {
-                "Namespace" => NAMESPACE_VERBS,
-                _ if info.group == metrics::GROUP => READ,
-                _ => STORED_VERBS,
-            }
-            .to_vec(),
-            storage_gvk: (info.group != metrics::GROUP)
+            verbs: verbs.to_vec(),
+            storage_gvk: (!is_metrics)
                 .then(|| format!("{}/{}/{}", info.group, info.version, info.name)),
             subresources,
         }
@@ -224,4 +225,8 @@ impl Resource {
         });
         iter::once((self.plural.clone(), None)).chain(subresources)
     }
+}
+
+fn owned(texts: &[&str]) -> Vec<String> {
+    texts.iter().map(|text| (*text).to_owned()).collect()
 }

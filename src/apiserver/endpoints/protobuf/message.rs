@@ -161,9 +161,10 @@ impl Context<'_> {
             (Type::Long, Payload::Varint(bits)) => Value::from(bits.cast_signed()),
             (Type::Double, Payload::Fixed64(bits)) => {
                 let number = f64::from_bits(bits);
-                let unsupported =
-                    || DecodeError::Json(format!("json: unsupported value: {number}"));
-                Value::Number(Number::from_f64(number).ok_or_else(unsupported)?)
+                let Some(finite) = Number::from_f64(number) else {
+                    return Err(DecodeError::Json(format!("json: unsupported value: {number}")));
+                };
+                Value::Number(finite)
             }
             (Type::Message(id), Payload::Bytes(bytes)) => self.message(id, bytes)?,
             (_, other) => return Err(other.unexpected(name)),

@@ -56,11 +56,12 @@ fn decode_at(body: &[u8], depth: usize) -> Result<Value, DecodeError> {
     }
 
     let fields = Fields::get();
-    let unknown = || DecodeError::UnknownKind {
-        api_version: envelope.api_version.clone(),
-        kind: envelope.kind.clone(),
+    let Some(id) = fields.message_for_kind(&envelope.api_version, &envelope.kind) else {
+        return Err(DecodeError::UnknownKind {
+            api_version: envelope.api_version,
+            kind: envelope.kind,
+        });
     };
-    let id = fields.message_for_kind(&envelope.api_version, &envelope.kind).ok_or_else(unknown)?;
 
     let mut object = Map::new();
     object.insert("kind".into(), Value::String(envelope.kind.clone()));

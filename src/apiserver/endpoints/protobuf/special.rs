@@ -20,7 +20,8 @@ pub(super) fn read(
     bytes: &[u8],
     depth: usize,
 ) -> Option<Result<Value, DecodeError>> {
-    Some(match id.1 {
+    let (_, name) = id;
+    Some(match name {
         "Time" | "Timestamp" => time(bytes, false),
         "MicroTime" => time(bytes, true),
         "Quantity" => quantity(bytes),
@@ -157,7 +158,8 @@ fn schema(
     depth: usize,
 ) -> Result<Value, DecodeError> {
     let mut object = Map::new();
-    message::read(fields, (id.0, "JSONSchemaProps"), bytes, depth, &mut object)?;
+    let (package, _) = id;
+    message::read(fields, (package, "JSONSchemaProps"), bytes, depth, &mut object)?;
     Ok(Value::Object(object))
 }
 

@@ -23,11 +23,10 @@ impl Strategy for CustomResourceDefinition {
 
     fn set_defaults(&mut self) {
         let names = &mut self.spec.names;
-        let is_unset = |text: &Option<String>| text.as_ref().is_none_or(String::is_empty);
-        if is_unset(&names.singular) {
+        if names.singular.as_ref().is_none_or(String::is_empty) {
             names.singular = Some(names.kind.to_lowercase());
         }
-        if is_unset(&names.list_kind) && !names.kind.is_empty() {
+        if names.list_kind.as_ref().is_none_or(String::is_empty) && !names.kind.is_empty() {
             names.list_kind = Some(format!("{}List", names.kind));
         }
 
@@ -48,34 +47,19 @@ impl Strategy for CustomResourceDefinition {
     }
 
     fn prepare_for_create(&mut self, now: SimTime) {
-        let condition =
-            |type_: &str, reason: &str, message: &str| CustomResourceDefinitionCondition {
-                type_: type_.into(),
-                status: "True".into(),
-                reason: Some(reason.into()),
-                message: Some(message.into()),
-                last_transition_time: Some(time::time(now)),
-                ..CustomResourceDefinitionCondition::default()
-            };
-
-        let stored = self
-            .spec
-            .versions
-            .iter()
-            .find(|version| version.storage)
-            .map(|version| version.name.clone());
-
+        let stored = self.spec.versions.iter().find(|version| version.storage);
         self.status = Some(CustomResourceDefinitionStatus {
             accepted_names: Some(self.spec.names.clone()),
             conditions: Some(vec![
-                condition("NamesAccepted", "NoConflicts", "no conflicts found"),
+                condition("NamesAccepted", "NoConflicts", "no conflicts found", now),
                 condition(
                     "Established",
                     "InitialNamesAccepted",
                     "the initial names have been accepted",
+                    now,
                 ),
             ]),
-            stored_versions: Some(stored.into_iter().collect()),
+            stored_versions: Some(stored.iter().map(|version| version.name.clone()).collect()),
             ..CustomResourceDefinitionStatus::default()
         });
     }
@@ -119,5 +103,22 @@ impl Strategy for CustomResourceDefinition {
         if new.names.kind != old.names.kind {
             errors.invalid("spec.names.kind", new.names.kind.as_str(), IMMUTABLE);
         }
+    }
+}
+
+/// A condition that became true at `now`.
+fn condition(
+    type_: &str,
+    reason: &str,
+    message: &str,
+    now: SimTime,
+) -> CustomResourceDefinitionCondition {
+    CustomResourceDefinitionCondition {
+        type_: type_.into(),
+        status: "True".into(),
+        reason: Some(reason.into()),
+        message: Some(message.into()),
+        last_transition_time: Some(time::time(now)),
+        ..CustomResourceDefinitionCondition::default()
     }
 }

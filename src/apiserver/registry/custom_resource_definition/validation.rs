@@ -150,6 +150,7 @@ fn validate_group(group: &str, errors: &mut Errors) {
 }
 
 fn validate_versions(spec: &CustomResourceDefinitionSpec, errors: &mut Errors) {
+    // What the versions do not share is checked for each of them.
     let has_schema = !all_versions_share(spec, |version| &version.schema);
     let has_columns = !all_versions_share(spec, |version| &version.additional_printer_columns);
     for (index, version) in spec.versions.iter().enumerate() {
@@ -180,17 +181,14 @@ fn validate_versions(spec: &CustomResourceDefinitionSpec, errors: &mut Errors) {
         }
     }
 
-    let is_repeated = |version: &CustomResourceDefinitionVersion| {
-        spec.versions.iter().filter(|other| other.name == version.name).count() > 1
-    };
-    let checks = [
-        (spec.versions.iter().any(is_repeated), "must contain unique version names"),
-        (
-            spec.versions.iter().filter(|version| version.storage).count() != 1,
-            "must have exactly one version marked as storage version",
-        ),
-    ];
-    for (_, detail) in checks.into_iter().filter(|(is_wrong, _)| *is_wrong) {
+    let names: SortedSet<&str> =
+        spec.versions.iter().map(|version| version.name.as_str()).collect();
+    if names.len() < spec.versions.len() {
+        let detail = "must contain unique version names";
+        errors.invalid_preformatted("spec.versions", &versions_json(spec), detail);
+    }
+    if spec.versions.iter().filter(|version| version.storage).count() != 1 {
+        let detail = "must have exactly one version marked as storage version";
         errors.invalid_preformatted("spec.versions", &versions_json(spec), detail);
     }
 }
@@ -198,15 +196,13 @@ fn validate_versions(spec: &CustomResourceDefinitionSpec, errors: &mut Errors) {
 /// The versions in internal form, without the fields that they all share.
 fn versions_json(spec: &CustomResourceDefinitionSpec) -> String {
     let mut versions = spec.versions.clone();
-    let is_shared = [
-        all_versions_share(spec, |version| &version.schema),
-        all_versions_share(spec, |version| &version.subresources),
-        all_versions_share(spec, |version| &version.additional_printer_columns),
-    ];
+    let share_schema = all_versions_share(spec, |version| &version.schema);
+    let share_subresources = all_versions_share(spec, |version| &version.subresources);
+    let share_columns = all_versions_share(spec, |version| &version.additional_printer_columns);
     for version in &mut versions {
-        version.schema.take_if(|_| is_shared[0]);
-        version.subresources.take_if(|_| is_shared[1]);
-        version.additional_printer_columns.take_if(|_| is_shared[2]);
+        version.schema.take_if(|_| share_schema);
+        version.subresources.take_if(|_| share_subresources);
+        version.additional_printer_columns.take_if(|_| share_columns);
     }
 
     let all: Vec<_> = versions
@@ -370,6 +366,7 @@ fn validate_patterns(schema: &JSONSchemaProps, field: &str, errors: &mut Errors)
         && let Err(error) = regex::Regex::new(pattern)
     {
         let error = error.to_string();
+        // The last line has the reason; those before it draw the pattern.
         let reason = error.lines().next_back().unwrap_or_default().trim_start_matches("error: ");
         let detail = format!(
             "must be a valid regular expression, but isn't: error parsing regexp: {reason}"

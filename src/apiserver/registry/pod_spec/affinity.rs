@@ -107,8 +107,14 @@ fn validate_expression(
     }
 
     errors.all_invalid(field.child("key"), &requirement.key, names::label_key(&requirement.key));
-    for (index, value) in values.iter().enumerate().filter(|_| is_required) {
-        errors.all_invalid(field.child("values").index(index), value, names::label_value(value));
+    if is_required {
+        for (index, value) in values.iter().enumerate() {
+            errors.all_invalid(
+                field.child("values").index(index),
+                value,
+                names::label_value(value),
+            );
+        }
     }
 }
 
@@ -178,8 +184,8 @@ fn validate_pod_term(term: &PodAffinityTerm, field: Path<'_>, errors: &mut Error
         errors.all_invalid(field.child("namespace"), name, names::dns1123_label(name));
     }
 
-    let [matching, mismatching] =
-        [&term.match_label_keys, &term.mismatch_label_keys].map(Option::as_deref);
+    let matching = term.match_label_keys.as_deref();
+    let mismatching = term.mismatch_label_keys.as_deref();
     label_keys::validate(term.label_selector.as_ref(), matching, mismatching, field, errors);
 
     if term.topology_key.is_empty() {

@@ -27,6 +27,8 @@ pub(super) fn validate_all(
     if spec.containers.is_empty() {
         errors.required(containers, "");
     }
+
+    // A name must be unique among containers and init containers together.
     let mut seen = SortedSet::new();
     for (index, container) in spec.containers.iter().enumerate() {
         let field = containers.index(index);
@@ -145,8 +147,9 @@ fn validate_unique_host_ports(containers: &[Container], field: Path<'_>, errors:
     for (index, container) in containers.iter().enumerate() {
         for (port_index, port) in container.ports.iter().flatten().enumerate() {
             let Some(number) = port.host_port.filter(|port| *port != 0) else { continue };
-            let text = |value: &Option<String>| value.clone().unwrap_or_default();
-            let place = format!("{}/{}/{number}", text(&port.protocol), text(&port.host_ip));
+            let protocol = port.protocol.as_deref().unwrap_or_default();
+            let address = port.host_ip.as_deref().unwrap_or_default();
+            let place = format!("{protocol}/{address}/{number}");
             if !seen.insert(place.clone()) {
                 errors.duplicate(
                     field.index(index).child("ports").index(port_index).child("hostPort"),

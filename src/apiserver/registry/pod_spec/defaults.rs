@@ -4,12 +4,6 @@ use crate::registry::{probe, volume};
 use podlab_model::core::{Container, PodSpec};
 
 pub(in crate::registry) fn set_defaults(spec: &mut PodSpec) {
-    let set_if_empty = |value: &mut Option<String>, default: &str| {
-        if value.as_ref().is_none_or(String::is_empty) {
-            *value = Some(default.into());
-        }
-    };
-
     set_if_empty(&mut spec.restart_policy, "Always");
     set_if_empty(&mut spec.dns_policy, "ClusterFirst");
     set_if_empty(&mut spec.scheduler_name, "default-scheduler");
@@ -29,6 +23,12 @@ pub(in crate::registry) fn set_defaults(spec: &mut PodSpec) {
     }
     for volume in spec.volumes.iter_mut().flatten() {
         volume::set_defaults(volume);
+    }
+}
+
+fn set_if_empty(value: &mut Option<String>, default: &str) {
+    if value.as_ref().is_none_or(String::is_empty) {
+        *value = Some(default.into());
     }
 }
 
@@ -63,6 +63,7 @@ pub(in crate::registry) fn default_pull_policy(image: Option<&str>) -> String {
 
 /// Whether an image is named without a tag or digest, or with the tag `latest`.
 fn is_latest(image: &str) -> bool {
+    // Only the last segment can have a tag; a colon before it is that of a registry's port.
     let name = image.rsplit('/').next().unwrap_or_default();
     let (name, digest) = name.split_once('@').unwrap_or((name, ""));
     match name.split_once(':') {

@@ -66,14 +66,10 @@ pub(super) fn validate_config(spec: &PodSpec, field: Path<'_>, errors: &mut Erro
     }
 
     let list = field.child("options");
-    for (index, _) in config
-        .options
-        .iter()
-        .flatten()
-        .enumerate()
-        .filter(|(_, one)| one.name.as_ref().is_none_or(String::is_empty))
-    {
-        errors.required(list.index(index), "must not be empty");
+    for (index, option) in config.options.iter().flatten().enumerate() {
+        if option.name.as_ref().is_none_or(String::is_empty) {
+            errors.required(list.index(index), "must not be empty");
+        }
     }
 }
 

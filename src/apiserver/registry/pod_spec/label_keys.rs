@@ -94,7 +94,8 @@ pub(super) fn validate(
     field: Path<'_>,
     errors: &mut Errors,
 ) {
-    let [matching, mismatching] = [matching, mismatching].map(Option::unwrap_or_default);
+    let matching = matching.unwrap_or_default();
+    let mismatching = mismatching.unwrap_or_default();
     for (part, keys) in [("matchLabelKeys", matching), ("mismatchLabelKeys", mismatching)] {
         if !keys.is_empty() && selector.is_none() {
             errors.forbidden(
@@ -109,12 +110,11 @@ pub(super) fn validate(
     }
 
     // `fill_in` adds one expression per key, so a second one came from the user.
-    let mut seen: SortedSet<&str> = selector
-        .iter()
-        .flat_map(|it| it.match_labels.iter().flatten())
-        .map(|(key, _)| &**key)
-        .collect();
-    for expression in selector.iter().flat_map(|it| it.match_expressions.iter().flatten()) {
+    let labels = selector.iter().flat_map(|selector| selector.match_labels.iter().flatten());
+    let mut seen: SortedSet<&str> = labels.map(|(key, _)| key.as_str()).collect();
+    for expression in
+        selector.iter().flat_map(|selector| selector.match_expressions.iter().flatten())
+    {
         let key = expression.key.as_str();
         if !seen.insert(key)
             && let Some(index) = matching.iter().rposition(|one| one == key)

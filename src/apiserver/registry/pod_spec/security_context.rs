@@ -67,7 +67,7 @@ pub(super) fn validate_container(context: &SecurityContext, field: Path<'_>, err
     if context.allow_privilege_escalation != Some(false) {
         return;
     }
-    let reported = serde_json::to_value(context).unwrap_or_default();
+    let reported = serde_json::json!(context);
     if context.privileged == Some(true) {
         let detail = "cannot set `allowPrivilegeEscalation` to false and `privileged` to true";
         errors.invalid(field, reported.clone(), detail);
@@ -82,20 +82,13 @@ pub(super) fn validate_container(context: &SecurityContext, field: Path<'_>, err
 }
 
 fn validate_sysctls(sysctls: &[Sysctl], field: Path<'_>, errors: &mut Errors) {
-    let is_plain = |ch: char| ch.is_ascii_lowercase() || ch.is_ascii_digit();
-    let is_segment = |text: &str| {
-        text.starts_with(is_plain)
-            && text.ends_with(is_plain)
-            && text.chars().all(|ch| is_plain(ch) || matches!(ch, '-' | '_'))
-    };
-
     let mut seen = SortedSet::new();
     for (index, sysctl) in sysctls.iter().enumerate() {
         let name = sysctl.name.as_str();
         let item = field.index(index);
         if name.is_empty() {
             errors.required(item.child("name"), "");
-        } else if name.len() > SYSCTL_LENGTH_MAX || !name.split(['.', '/']).all(is_segment) {
+        } else if name.len() > SYSCTL_LENGTH_MAX || !name.split(['.', '/']).all(is_sysctl_segment) {
             let detail = format!(
                 "must have at most {SYSCTL_LENGTH_MAX} characters and match regex {SYSCTL_PATTERN}"
             );
@@ -104,6 +97,13 @@ fn validate_sysctls(sysctls: &[Sysctl], field: Path<'_>, errors: &mut Errors) {
             errors.duplicate(item.child("name"), name);
         }
     }
+}
+
+fn is_sysctl_segment(text: &str) -> bool {
+    let is_plain = |letter: char| letter.is_ascii_lowercase() || letter.is_ascii_digit();
+    text.starts_with(is_plain)
+        && text.ends_with(is_plain)
+        && text.chars().all(|letter| is_plain(letter) || matches!(letter, '-' | '_'))
 }
 
 fn validate_id(id: Option<i64>, field: Path<'_>, errors: &mut Errors) {
@@ -126,7 +126,7 @@ fn validate_seccomp(profile: Option<&SeccompProfile>, field: Path<'_>, errors: &
     match profile.localhost_profile.as_deref() {
         None if is_local => errors.required(place, "must be set when seccomp type is Localhost"),
         Some(_) if !is_local => {
-            let reported = serde_json::to_value(profile).unwrap_or_default();
+            let reported = serde_json::json!(profile);
             errors.invalid(place, reported, "can only be set when seccomp type is Localhost");
         }
         Some(path) => crate::registry::volume::validate_descending_path(path, place, errors),

@@ -14,27 +14,26 @@ pub(in crate::registry) fn validate(
 ) {
     for (index, toleration) in tolerations.iter().enumerate() {
         let field = field.index(index);
-        let text = |value: &'_ Option<String>| value.clone().unwrap_or_default();
-        let key = text(&toleration.key);
-        let value = text(&toleration.value);
-        let operator = text(&toleration.operator);
-        let effect = text(&toleration.effect);
+        let key = toleration.key.as_deref().unwrap_or_default();
+        let value = toleration.value.as_deref().unwrap_or_default();
+        let operator = toleration.operator.as_deref().unwrap_or_default();
+        let effect = toleration.effect.as_deref().unwrap_or_default();
 
         if !key.is_empty() {
-            errors.all_invalid(field.child("key"), &key, names::label_key(&key));
+            errors.all_invalid(field.child("key"), key, names::label_key(key));
         } else if operator != "Exists" {
             let detail = "operator must be Exists when `key` is empty, which means \"match all \
-                values and all keys\"";
-            errors.invalid(field.child("operator"), operator.as_str(), detail);
+                 values and all keys\"";
+            errors.invalid(field.child("operator"), operator, detail);
         }
         if toleration.toleration_seconds.is_some() && effect != "NoExecute" {
             let detail = "effect must be 'NoExecute' when `tolerationSeconds` is set";
-            errors.invalid(field.child("effect"), effect.as_str(), detail);
+            errors.invalid(field.child("effect"), effect, detail);
         }
 
-        match operator.as_str() {
+        match operator {
             "Equal" | "" => {
-                let messages = names::label_value(&value);
+                let messages = names::label_value(value);
                 if !messages.is_empty() {
                     errors.invalid(field.child("operator"), value, messages.join(";"));
                 }
@@ -49,7 +48,7 @@ pub(in crate::registry) fn validate(
         }
 
         if !effect.is_empty() {
-            errors.one_of(field.child("effect"), Some(&effect), &EFFECTS);
+            errors.one_of(field.child("effect"), Some(effect), &EFFECTS);
         }
     }
 }

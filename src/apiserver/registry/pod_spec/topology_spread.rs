@@ -24,10 +24,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
 
         let action = constraint.when_unsatisfiable.as_str();
         errors.one_of(field.child("whenUnsatisfiable"), Some(action), &ACTIONS);
-        let kind = |one: &TopologySpreadConstraint| {
-            (one.topology_key.clone(), one.when_unsatisfiable.clone())
-        };
-        if constraints[index + 1..].iter().any(|other| kind(other) == kind(constraint)) {
+        if constraints[index + 1..].iter().any(|other| is_duplicate(other, constraint)) {
             let pair = format!("{{{}, {action}}}", constraint.topology_key);
             errors.duplicate(field.child("{topologyKey, whenUnsatisfiable}"), pair);
         }
@@ -63,4 +60,8 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
             errors,
         );
     }
+}
+
+fn is_duplicate(one: &TopologySpreadConstraint, other: &TopologySpreadConstraint) -> bool {
+    one.topology_key == other.topology_key && one.when_unsatisfiable == other.when_unsatisfiable
 }

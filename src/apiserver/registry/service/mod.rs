@@ -67,17 +67,15 @@ impl Strategy for Service {
         spec.session_affinity.get_or_insert_with(|| "None".into());
         if spec.session_affinity.as_deref() == Some("ClientIP") {
             let config = spec.session_affinity_config.get_or_insert_default();
-            config
-                .client_ip
-                .get_or_insert_default()
-                .timeout_seconds
-                .get_or_insert(DEFAULT_AFFINITY_SECONDS);
+            let client_ip = config.client_ip.get_or_insert_default();
+            client_ip.timeout_seconds.get_or_insert(DEFAULT_AFFINITY_SECONDS);
         } else if spec.session_affinity.as_deref() == Some("None") {
             spec.session_affinity_config = None;
         }
 
         for port in spec.ports.iter_mut().flatten() {
             port.protocol.get_or_insert_with(|| "TCP".into());
+            // The target port defaults to the Service's own, also where it is zero or empty.
             let number = port.port;
             let target = port.target_port.get_or_insert(IntOrString::Int(number));
             if matches!(target, IntOrString::Int(0))

@@ -166,10 +166,14 @@ fn validate_node_ports(spec: &ServiceSpec, errors: &mut Errors) {
     let all = spec.ports.iter().flatten().enumerate();
     let given: Vec<_> = all.filter(|(_, port)| port.node_port.unwrap_or(0) != 0).collect();
 
-    for (index, _) in given.iter().filter(|_| spec.kind() == "ClusterIP") {
-        let detail = "may not be used when `type` is 'ClusterIP'";
-        errors.forbidden(format_args!("spec.ports[{index}].nodePort"), detail);
+    if spec.kind() == "ClusterIP" {
+        for (index, _) in &given {
+            let detail = "may not be used when `type` is 'ClusterIP'";
+            errors.forbidden(format_args!("spec.ports[{index}].nodePort"), detail);
+        }
     }
+
+    // TCP and UDP may share a node port.
     for (index, port) in given {
         if !seen.insert((port.protocol.as_deref(), port.node_port)) {
             errors.duplicate(format_args!("spec.ports[{index}].nodePort"), port.node_port);

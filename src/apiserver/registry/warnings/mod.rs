@@ -65,7 +65,8 @@ fn warn_name(object: &Object, warnings: &mut Vec<String>) {
 /// Source: `pkg/api/service/warnings.go`.
 fn warn_service(service: &Service, warnings: &mut Vec<String>) {
     let Some(spec) = &service.spec else { return };
-    let has = |text: &Option<String>| text.as_ref().is_some_and(|text| !text.is_empty());
+    let has_balancer_ip = spec.load_balancer_ip.as_ref().is_some_and(|ip| !ip.is_empty());
+    let has_external_name = spec.external_name.as_ref().is_some_and(|name| !name.is_empty());
     let has_external_ips = spec.external_ips.as_ref().is_some_and(|ips| !ips.is_empty());
     let is_external = spec.type_.as_deref() == Some("ExternalName");
     let is_headless = spec.cluster_ip.as_deref() == Some("None");
@@ -73,13 +74,15 @@ fn warn_service(service: &Service, warnings: &mut Vec<String>) {
     if is_headless {
         let affinity = spec.session_affinity.as_deref().unwrap_or("None");
         let ignored = [
-            (has(&spec.load_balancer_ip), "spec.loadBalancerIP"),
+            (has_balancer_ip, "spec.loadBalancerIP"),
             (has_external_ips, "spec.externalIPs"),
             (affinity != "None", "spec.SessionAffinity"),
         ];
-        let ignored = ignored.iter().filter(|(is_set, _)| *is_set);
-        warnings
-            .extend(ignored.map(|(_, field)| format!("{field} is ignored for headless services")));
+        for (is_set, field) in ignored {
+            if is_set {
+                warnings.push(format!("{field} is ignored for headless services"));
+            }
+        }
     }
 
     if has_external_ips && !is_headless && !is_external {
@@ -91,7 +94,7 @@ fn warn_service(service: &Service, warnings: &mut Vec<String>) {
     if is_external && has_external_ips {
         warnings.push("spec.externalIPs is ignored when spec.type is \"ExternalName\"".into());
     }
-    if !is_external && has(&spec.external_name) {
+    if !is_external && has_external_name {
         warnings.push("spec.externalName is ignored when spec.type is not \"ExternalName\"".into());
     }
     if spec.traffic_distribution.as_deref() == Some("PreferClose") {

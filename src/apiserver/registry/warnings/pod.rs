@@ -5,6 +5,7 @@
 use podlab_engine::SortedMap;
 use podlab_model::core::{
     Container, ContainerPort, EnvVar, NodeSelectorTerm, PodAffinityTerm, PodSpec,
+    WeightedPodAffinityTerm,
 };
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::quantity::Quantity;
@@ -71,17 +72,19 @@ pub(super) fn collect(path: &str, meta: &ObjectMeta, spec: &PodSpec, warnings: &
         warnings,
     );
 
-    let secrets = || spec.image_pull_secrets.iter().flatten().map(|secret| secret.name.as_str());
+    let secrets = spec.image_pull_secrets.iter().flatten().map(|secret| secret.name.as_str());
     warn_duplicates(
-        secrets(),
+        secrets.clone(),
         |index, name| {
             format!("{spec_path}.imagePullSecrets[{index}].name: duplicate name \"{name}\"")
         },
         warnings,
     );
-    for (index, _) in secrets().enumerate().filter(|(_, name)| name.is_empty()) {
-        warnings
-            .push(format!("{spec_path}.imagePullSecrets[{index}].name: invalid empty name \"\""));
+    for (index, name) in secrets.enumerate() {
+        if name.is_empty() {
+            let path = format!("{spec_path}.imagePullSecrets[{index}].name");
+            warnings.push(format!("{path}: invalid empty name \"\""));
+        }
     }
 
     let init = spec.init_containers.iter().flatten().enumerate();
@@ -107,44 +110,47 @@ pub(super) fn collect(path: &str, meta: &ObjectMeta, spec: &PodSpec, warnings: &
 
 fn warn_node_labels(spec_path: &str, spec: &PodSpec, warnings: &mut Vec<String>) {
     for key in spec.node_selector.iter().flatten().map(|(key, _)| key) {
-        warnings.extend(
-            node_label_deprecation(key)
-                .map(|message| format!("{spec_path}.nodeSelector[{key}]: {message}")),
-        );
-    }
-
-    let mut term = |path: String, term: &NodeSelectorTerm| {
-        for (index, one) in term.match_expressions.iter().flatten().enumerate() {
-            let warning =
-                |message| format!("{path}.matchExpressions[{index}].key: {} is {message}", one.key);
-            warnings.extend(node_label_deprecation(&one.key).map(warning));
+        if let Some(message) = node_label_deprecation(key) {
+            warnings.push(format!("{spec_path}.nodeSelector[{key}]: {message}"));
         }
-    };
+    }
 
     let affinity = spec.affinity.as_ref().and_then(|affinity| affinity.node_affinity.as_ref());
     let required =
         affinity.and_then(|one| one.required_during_scheduling_ignored_during_execution.as_ref());
     for (index, one) in required.iter().flat_map(|one| &one.node_selector_terms).enumerate() {
         let path = "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms";
-        term(format!("{spec_path}.{path}[{index}]"), one);
+        warn_node_term(&format!("{spec_path}.{path}[{index}]"), one, warnings);
     }
 
     let preferred =
         affinity.and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref());
     for (index, one) in preferred.into_iter().flatten().enumerate() {
         let path = "affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution";
-        term(format!("{spec_path}.{path}[{index}].preference"), &one.preference);
+        warn_node_term(
+            &format!("{spec_path}.{path}[{index}].preference"),
+            &one.preference,
+            warnings,
+        );
     }
 
     for (index, one) in spec.topology_spread_constraints.iter().flatten().enumerate() {
         let path = format!("{spec_path}.topologySpreadConstraints[{index}]");
         let key = &one.topology_key;
-        warnings.extend(
-            node_label_deprecation(key)
-                .map(|message| format!("{path}.topologyKey: {key} is {message}")),
-        );
+        if let Some(message) = node_label_deprecation(key) {
+            warnings.push(format!("{path}.topologyKey: {key} is {message}"));
+        }
         if one.label_selector.is_none() {
             warnings.push(format!("{path}.labelSelector: {NO_SELECTOR}"));
+        }
+    }
+}
+
+fn warn_node_term(path: &str, term: &NodeSelectorTerm, warnings: &mut Vec<String>) {
+    for (index, expression) in term.match_expressions.iter().flatten().enumerate() {
+        let key = &expression.key;
+        if let Some(message) = node_label_deprecation(key) {
+            warnings.push(format!("{path}.matchExpressions[{index}].key: {key} is {message}"));
         }
     }
 }
@@ -253,40 +259,41 @@ fn port_clash(one: &ContainerPort, other: &ContainerPort) -> Option<&'static str
 
 fn warn_affinity(spec_path: &str, spec: &PodSpec, warnings: &mut Vec<String>) {
     let Some(affinity) = &spec.affinity else { return };
-    let mut check = |path: String, term: &PodAffinityTerm| {
-        if term.label_selector.is_none() {
-            warnings.push(format!("{path}.labelSelector: {NO_SELECTOR}"));
-        }
-    };
+    if let Some(pods) = &affinity.pod_affinity {
+        let required = pods.required_during_scheduling_ignored_during_execution.as_deref();
+        let preferred = pods.preferred_during_scheduling_ignored_during_execution.as_deref();
+        warn_pod_terms(&format!("{spec_path}.affinity.podAffinity"), required, preferred, warnings);
+    }
+    if let Some(pods) = &affinity.pod_anti_affinity {
+        let required = pods.required_during_scheduling_ignored_during_execution.as_deref();
+        let preferred = pods.preferred_during_scheduling_ignored_during_execution.as_deref();
+        warn_pod_terms(
+            &format!("{spec_path}.affinity.podAntiAffinity"),
+            required,
+            preferred,
+            warnings,
+        );
+    }
+}
 
+fn warn_pod_terms(
+    path: &str,
+    required: Option<&[PodAffinityTerm]>,
+    preferred: Option<&[WeightedPodAffinityTerm]>,
+    warnings: &mut Vec<String>,
+) {
     const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
     const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
-    let affinity_terms = affinity.pod_affinity.as_ref().map(|one| {
-        let required = one.required_during_scheduling_ignored_during_execution.as_deref();
-        (
-            "podAffinity",
-            required,
-            one.preferred_during_scheduling_ignored_during_execution.as_deref(),
-        )
-    });
-    let anti_affinity_terms = affinity.pod_anti_affinity.as_ref().map(|one| {
-        let required = one.required_during_scheduling_ignored_during_execution.as_deref();
-        (
-            "podAntiAffinity",
-            required,
-            one.preferred_during_scheduling_ignored_during_execution.as_deref(),
-        )
-    });
 
-    for (which, required, preferred) in affinity_terms.into_iter().chain(anti_affinity_terms) {
-        for (index, term) in required.unwrap_or_default().iter().enumerate() {
-            check(format!("{spec_path}.affinity.{which}.{REQUIRED}[{index}]"), term);
+    for (index, term) in required.unwrap_or_default().iter().enumerate() {
+        if term.label_selector.is_none() {
+            warnings.push(format!("{path}.{REQUIRED}[{index}].labelSelector: {NO_SELECTOR}"));
         }
-        for (index, term) in preferred.unwrap_or_default().iter().enumerate() {
-            check(
-                format!("{spec_path}.affinity.{which}.{PREFERRED}[{index}].podAffinityTerm"),
-                &term.pod_affinity_term,
-            );
+    }
+    for (index, weighted) in preferred.unwrap_or_default().iter().enumerate() {
+        if weighted.pod_affinity_term.label_selector.is_none() {
+            let path = format!("{path}.{PREFERRED}[{index}].podAffinityTerm");
+            warnings.push(format!("{path}.labelSelector: {NO_SELECTOR}"));
         }
     }
 }
