@@ -17,7 +17,10 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
         "" => default_class(ctx),
         name => match lookup::<PriorityClass>(ctx.store, "", name) {
             None => {
-                return Err(forbidden(pod, &format!("no PriorityClass with name {name} was found")));
+                return Err(forbidden(
+                    pod,
+                    &format!("no PriorityClass with name {name} was found"),
+                ));
             }
             found => found,
         },

@@ -34,6 +34,7 @@ impl Strategy for Pod {
         }
         resources::default_pod_requests(spec);
         pod_spec::set_defaults(spec);
+        pod_spec::default_host_ports(spec);
 
         for container in spec.ephemeral_containers.iter_mut().flatten() {
             pod_subresources::default_ephemeral_container(container);

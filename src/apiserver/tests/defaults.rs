@@ -72,3 +72,22 @@ fn a_pod_cannot_choose_its_preemption_policy() {
          the given PriorityClass name"
     );
 }
+
+#[test]
+fn the_host_network_gives_host_ports_to_a_pod_but_not_to_a_template() {
+    let mut cluster = cluster();
+    let mut pod = pod("web");
+    pod["spec"]["hostNetwork"] = json!(true);
+    pod["spec"]["containers"][0]["ports"] = json!([{"containerPort": 80}]);
+    let template = json!({"apiVersion": "v1", "kind": "PodTemplate", "metadata": {"name": "web"},
+        "template": {"spec": pod["spec"]}});
+
+    let pod = object(create(&mut cluster, pod)).to_value();
+    let template = object(create(&mut cluster, template)).to_value();
+
+    assert_eq!(pod["spec"]["containers"][0]["ports"][0]["hostPort"], 80);
+    assert_eq!(
+        template["template"]["spec"]["containers"][0]["ports"],
+        json!([{"containerPort": 80, "protocol": "TCP"}])
+    );
+}

@@ -17,12 +17,27 @@ pub(in crate::registry) fn set_defaults(spec: &mut PodSpec) {
     }
     spec.service_account.clone_from(&spec.service_account_name);
 
-    let host_network = spec.host_network == Some(true);
     for container in spec.containers.iter_mut().chain(spec.init_containers.iter_mut().flatten()) {
-        default_container(container, host_network);
+        default_container(container);
     }
     for volume in spec.volumes.iter_mut().flatten() {
         volume::set_defaults(volume);
+    }
+}
+
+/// With `hostNetwork`, a container's port is a port of the node. Applies to Pods, not to templates.
+/// Source: `defaultHostNetworkPorts`.
+pub(in crate::registry) fn default_host_ports(spec: &mut PodSpec) {
+    if spec.host_network != Some(true) {
+        return;
+    }
+
+    for container in spec.containers.iter_mut().chain(spec.init_containers.iter_mut().flatten()) {
+        for port in container.ports.iter_mut().flatten() {
+            if port.host_port.unwrap_or(0) == 0 {
+                port.host_port = Some(port.container_port);
+            }
+        }
     }
 }
 
@@ -32,7 +47,7 @@ fn set_if_empty(value: &mut Option<String>, default: &str) {
     }
 }
 
-fn default_container(container: &mut Container, host_network: bool) {
+fn default_container(container: &mut Container) {
     if container.image_pull_policy.as_ref().is_none_or(String::is_empty) {
         container.image_pull_policy = Some(default_pull_policy(container.image.as_deref()));
     }
@@ -43,9 +58,6 @@ fn default_container(container: &mut Container, host_network: bool) {
 
     for port in container.ports.iter_mut().flatten() {
         port.protocol.get_or_insert_with(|| "TCP".into());
-        if host_network {
-            port.host_port.get_or_insert(port.container_port);
-        }
     }
     for env in container.env.iter_mut().flatten() {
         if let Some(field) = env.value_from.as_mut().and_then(|from| from.field_ref.as_mut()) {

@@ -23,7 +23,7 @@ use super::volume;
 
 pub(super) use affinity::validate_node_selector;
 pub(super) use container::validate_pod_only;
-pub(super) use defaults::{default_pull_policy, set_defaults};
+pub(super) use defaults::{default_host_ports, default_pull_policy, set_defaults};
 pub(super) use label_keys::fill_in as fill_in_label_keys;
 
 const RESTART_POLICIES: [&str; 3] = ["Always", "OnFailure", "Never"];
