@@ -1,4 +1,4 @@
-//! Requests and limits of containers.
+//! Requests and limits of containers, and of a Pod as a whole.
 
 use std::collections::BTreeMap;
 
@@ -44,8 +44,7 @@ pub(super) fn default_pod_requests(spec: &mut PodSpec) {
     let Some(limits) = limits.filter(|limits| !limits.is_empty()) else { return };
 
     // Huge pages cannot be overcommitted, so their request always comes from the limit.
-    let containers = PodSpec { resources: None, overhead: None, ..spec.clone() };
-    let sums = pod_totals::requests(&containers).into_iter();
+    let sums = pod_totals::requests(&containers_alone(spec)).into_iter();
     let sums = sums.filter(|(resource, _)| !resource.starts_with(HUGE_PAGES));
 
     let defaults = sums.map(|(resource, sum)| (resource, sum.into())).chain(limits);
@@ -55,23 +54,111 @@ pub(super) fn default_pod_requests(spec: &mut PodSpec) {
     }
 }
 
-/// Source: `validateResourceRequirements`.
+/// The spec without what it says about the resources of the Pod as a whole.
+fn containers_alone(spec: &PodSpec) -> PodSpec {
+    PodSpec { resources: None, overhead: None, ..spec.clone() }
+}
+
+/// Validates the resources of a container.
 pub(super) fn validate(
     resources: Option<&ResourceRequirements>,
     field: Path<'_>,
     errors: &mut Errors,
 ) {
-    let Some(resources) = resources else { return };
+    if let Some(resources) = resources {
+        validate_requirements(resources, validate_container_name, field, errors);
+    }
+}
+
+/// Validates `spec.resources`, whose path is `field`. Source: `validatePodResources`.
+pub(super) fn validate_pod_level(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
+    let Some(resources) = &spec.resources else { return };
+    if spec.os.as_ref().is_some_and(|os| os.name == "windows") {
+        return errors.forbidden(field, "may not be set for a windows pod");
+    }
+
+    if resources.claims.is_some() {
+        errors.forbidden(field.child("claims"), "claims may not be set for Resources at pod-level");
+    }
+    validate_requirements(resources, validate_pod_level_name, field, errors);
+    validate_containers_fit(spec, resources, field, errors);
+}
+
+/// Source: `validatePodResourceConsistency`.
+fn validate_containers_fit(
+    spec: &PodSpec,
+    pod: &ResourceRequirements,
+    field: Path<'_>,
+    errors: &mut Errors,
+) {
+    let containers = containers_alone(spec);
+    for (resource, sum) in pod_totals::requests(&containers) {
+        if let Some(request) = amount_below(pod.requests.as_ref(), &resource, sum) {
+            let detail =
+                format!("must be greater than or equal to aggregate container requests of {sum}");
+            errors.invalid(field.child("requests").key(&resource), request, detail);
+        }
+    }
+
+    // Limits may add up to more than the Pod's, except those that cannot be overcommitted.
+    for (resource, sum) in pod_totals::limits(&containers) {
+        if resource.starts_with(HUGE_PAGES)
+            && let Some(limit) = amount_below(pod.limits.as_ref(), &resource, sum)
+        {
+            let detail =
+                format!("must be greater than or equal to aggregate container limits of {sum}");
+            errors.invalid(field.child("limits").key(&resource), limit, detail);
+        }
+    }
+
+    // Upstream reports a container's limit at a path below the Pod's resources.
+    let list = field.child("containers");
+    for (index, container) in spec.containers.iter().enumerate() {
+        let limits = container.resources.as_ref().and_then(|resources| resources.limits.as_ref());
+        for (resource, amount) in limits.into_iter().flatten() {
+            if let Ok(own) = Quantity::parse(&amount.0)
+                && let Some(limit) = amount_below(pod.limits.as_ref(), resource, own)
+            {
+                let detail = format!("must be less than or equal to pod limits of {limit}");
+                errors.invalid(
+                    list.index(index).key(resource).child("limits"),
+                    amount.0.as_str(),
+                    detail,
+                );
+            }
+        }
+    }
+}
+
+/// The amount of `resource` in `amounts`, if it is there and less than `needed`.
+fn amount_below<'a>(
+    amounts: Option<&'a BTreeMap<String, WireQuantity>>,
+    resource: &str,
+    needed: Quantity,
+) -> Option<&'a str> {
+    let amount = &amounts?.get(resource)?.0;
+    (Quantity::parse(amount).ok()? < needed).then_some(amount)
+}
+
+/// Source: `validateResourceRequirements`.
+fn validate_requirements(
+    resources: &ResourceRequirements,
+    validate_name: fn(&str, Path<'_>, &mut Errors),
+    field: Path<'_>,
+    errors: &mut Errors,
+) {
     let limits = resources.limits.as_ref();
     let requests = resources.requests.as_ref();
     let limits_field = field.child("limits");
     let requests_field = field.child("requests");
 
     for (resource, amount) in limits.into_iter().flatten() {
+        validate_name(resource, limits_field.key(resource), errors);
         validate_amount(resource, amount, limits_field.key(resource), errors);
     }
 
     for (resource, amount) in requests.into_iter().flatten() {
+        validate_name(resource, requests_field.key(resource), errors);
         validate_amount(resource, amount, requests_field.key(resource), errors);
 
         // Huge pages and extended resources cannot be overcommitted: request must equal limit.
@@ -109,26 +196,48 @@ fn is_native(name: &str) -> bool {
     !name.contains('/') || name.contains("kubernetes.io/")
 }
 
-/// Source: `validateContainerResourceName`, `ValidateResourceQuantityValue`.
-fn validate_amount(resource: &str, amount: &WireQuantity, field: Path<'_>, errors: &mut Errors) {
-    let is_standard = matches!(resource, "cpu" | "memory" | "ephemeral-storage")
-        || resource.starts_with(HUGE_PAGES);
-    if !is_standard {
-        let messages = names::label_key(resource);
-        let is_valid_name = messages.is_empty();
-        errors.all_invalid(field, resource, messages);
-        if is_valid_name && !resource.contains('/') {
-            if !NON_CONTAINER_RESOURCES.contains(&resource) {
-                errors.invalid(
-                    field,
-                    resource,
-                    "must be a standard resource type or fully qualified",
-                );
-            }
-            errors.invalid(field, resource, "must be a standard resource for containers");
-        }
+/// Source: `validateContainerResourceName`.
+fn validate_container_name(resource: &str, field: Path<'_>, errors: &mut Errors) {
+    if is_container_resource(resource) {
+        return;
     }
 
+    validate_name(resource, field, errors);
+    if names::label_key(resource).is_empty() && !resource.contains('/') {
+        errors.invalid(field, resource, "must be a standard resource for containers");
+    }
+}
+
+/// Source: `validatePodResourceName`.
+fn validate_pod_level_name(resource: &str, field: Path<'_>, errors: &mut Errors) {
+    if !pod_totals::is_pod_level(resource) && validate_name(resource, field, errors) {
+        errors.unsupported(field, resource, &["cpu", HUGE_PAGES, "memory"]);
+    }
+}
+
+/// Returns whether this can be the name of a resource at all. Source: `validateResourceName`.
+fn validate_name(resource: &str, field: Path<'_>, errors: &mut Errors) -> bool {
+    let messages = names::label_key(resource);
+    if !messages.is_empty() {
+        errors.all_invalid(field, resource, messages);
+        return false;
+    }
+
+    let is_known = resource.contains('/')
+        || is_container_resource(resource)
+        || NON_CONTAINER_RESOURCES.contains(&resource);
+    if !is_known {
+        errors.invalid(field, resource, "must be a standard resource type or fully qualified");
+    }
+    is_known
+}
+
+fn is_container_resource(resource: &str) -> bool {
+    matches!(resource, "cpu" | "memory" | "ephemeral-storage") || resource.starts_with(HUGE_PAGES)
+}
+
+/// Source: `ValidateResourceQuantityValue`.
+fn validate_amount(resource: &str, amount: &WireQuantity, field: Path<'_>, errors: &mut Errors) {
     let Ok(quantity) = Quantity::parse(&amount.0) else { return };
     if quantity.sign() < 0 {
         errors.invalid(field, amount.0.as_str(), "must be greater than or equal to 0");

@@ -107,3 +107,43 @@ fn a_quota_may_limit_huge_pages_and_count_pods_in_a_scope() {
         create(&mut cluster(), quota).unwrap();
     }
 }
+
+#[test]
+fn the_resources_of_the_whole_pod_are_validated() {
+    let cases = [
+        (
+            json!({"requests": {"cpu": "2"}, "limits": {"cpu": "1"}}),
+            "requests: Invalid value: \"2\": must be less than or equal to cpu limit of 1",
+        ),
+        (
+            json!({"requests": {"ephemeral-storage": "1Gi"}}),
+            "requests[ephemeral-storage]: Unsupported value: \"ephemeral-storage\": \
+             supported values: \"cpu\", \"hugepages-\", \"memory\"",
+        ),
+        (
+            json!({"claims": [{"name": "gpu"}]}),
+            "claims: Forbidden: claims may not be set for Resources at pod-level",
+        ),
+        (
+            json!({"requests": {"cpu": "100m"}}),
+            "requests[cpu]: Invalid value: \"100m\": \
+             must be greater than or equal to aggregate container requests of 200m",
+        ),
+        (
+            json!({"limits": {"cpu": "300m"}}),
+            "containers[0][cpu].limits: Invalid value: \"500m\": \
+             must be less than or equal to pod limits of 300m",
+        ),
+    ];
+
+    let mut cluster = cluster();
+    for (resources, error) in cases {
+        let mut pod = pod_with_own_resources("web", resources);
+        pod["spec"]["containers"][0]["resources"] =
+            json!({"requests": {"cpu": "200m"}, "limits": {"cpu": "500m"}});
+
+        let message = rejection(create(&mut cluster, pod));
+
+        assert_eq!(message, format!("Pod \"web\" is invalid: spec.resources.{error}"));
+    }
+}

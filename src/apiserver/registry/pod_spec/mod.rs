@@ -1,8 +1,8 @@
 //! Defaulting and validation of the `PodSpec` of Pods and templates. Errors are reported in
 //! upstream's order.
 //!
-//! Source: `pkg/apis/core/validation/validation.go`, `ValidatePodSpec`. Not modelled: Windows,
-//! AppArmor and the validation of the resources of the whole Pod.
+//! Source: `pkg/apis/core/validation/validation.go`, `ValidatePodSpec`. Not modelled: AppArmor,
+//! and most rules for Windows.
 
 mod affinity;
 mod container;
@@ -19,7 +19,7 @@ use crate::field_path::Path;
 use podlab_model::core::PodSpec;
 use podlab_model::names;
 
-use super::volume;
+use super::{resources, volume};
 
 pub(super) use affinity::validate_node_selector;
 pub(super) use container::validate_pod_only;
@@ -36,6 +36,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &m
         errors,
     );
     container::validate_all(spec, field, &volumes, errors);
+    resources::validate_pod_level(spec, field.child("resources"), errors);
     container::validate_host_ports(spec, field, is_pod, errors);
 
     errors.one_of(field.child("restartPolicy"), spec.restart_policy.as_deref(), &RESTART_POLICIES);
