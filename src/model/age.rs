@@ -26,6 +26,7 @@ pub fn human_age(now: SimTime, since: SimTime) -> String {
 /// [`human_duration`] of whole seconds, which may be negative when clocks disagree.
 #[must_use]
 pub fn human_seconds(seconds: i64) -> String {
+    // The unit changes at 2 and 10 minutes, 3 and 8 hours, 2 and 8 days, and 2 and 8 years.
     match seconds {
         ..-1 => "<invalid>".into(),
         -1 => "0s".into(),

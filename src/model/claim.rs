@@ -8,10 +8,10 @@ use super::{Meta, Pod, Quantity};
 /// ephemeral volume.
 #[must_use]
 pub fn name_for(pod: &Pod, volume: &Volume) -> Option<String> {
-    let named = volume.persistent_volume_claim.as_ref().map(|source| source.claim_name.clone());
-    named.or_else(|| {
-        volume.ephemeral.as_ref().map(|_| format!("{}-{}", pod.metadata.name(), volume.name))
-    })
+    if let Some(source) = &volume.persistent_volume_claim {
+        return Some(source.claim_name.clone());
+    }
+    volume.ephemeral.as_ref().map(|_| format!("{}-{}", pod.metadata.name(), volume.name))
 }
 
 /// The size that a bound claim asks for, if that is more than it has.

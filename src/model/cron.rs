@@ -131,7 +131,6 @@ fn parse_field(text: &str, bounds: &Bounds) -> Result<BitSet, CronError> {
 
 /// Parses `number`, `number-number` or `*`, each with an optional `/step`. Source: `getRange`.
 fn parse_range(text: &str, bounds: &Bounds) -> Result<BitSet, CronError> {
-    let fail = |message: String| Err(CronError(message));
     let halves: Vec<&str> = text.split('/').collect();
     let ends: Vec<&str> = halves[0].split('-').collect();
     let mut is_star = matches!(ends[0], "*" | "?");
@@ -191,6 +190,10 @@ fn parse_number(text: &str) -> Result<u32, CronError> {
             "failed to parse int from {text}: strconv.Atoi: parsing {text:?}: invalid syntax"
         ))),
     }
+}
+
+fn fail(message: String) -> Result<BitSet, CronError> {
+    Err(CronError(message))
 }
 
 #[cfg(test)]

@@ -35,11 +35,13 @@ pub fn inline_source(volume: &Volume) -> Option<CSIPersistentVolumeSource> {
 #[must_use]
 pub fn persistent_source(volume: &PersistentVolume) -> Option<CSIPersistentVolumeSource> {
     let spec = volume.spec.as_ref()?;
-    let gce = spec
-        .gce_persistent_disk
-        .as_ref()
-        .map(|disk| gce_pd(disk, volume.metadata.label(ZONE_LABEL)));
-    gce.or_else(|| spec.aws_elastic_block_store.as_ref().map(aws_ebs)).or_else(|| spec.csi.clone())
+    if let Some(disk) = &spec.gce_persistent_disk {
+        return Some(gce_pd(disk, volume.metadata.label(ZONE_LABEL)));
+    }
+    if let Some(disk) = &spec.aws_elastic_block_store {
+        return Some(aws_ebs(disk));
+    }
+    spec.csi.clone()
 }
 
 /// The last segment of `projects/p/zones/z/disks/data` or `aws://us-east-1a/vol-1`.

@@ -4,7 +4,7 @@
 //! by content for the life of the process, so the same CRD has the same pointer in every fork of
 //! the world. The order of interning never matters, because kinds are compared by group and plural.
 
-use std::cmp::Ordering;
+use std::cmp::{Ordering, Reverse};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::{Mutex, PoisonError};
@@ -99,7 +99,6 @@ impl CustomKind {
     /// up where the kind is served.
     pub(super) fn definition_spec(self) -> CustomResourceDefinitionSpec {
         let info = &self.0.info;
-        let owned = |texts: &[&str]| Some(texts.iter().map(|text| (*text).to_owned()).collect());
         CustomResourceDefinitionSpec {
             group: info.group.into(),
             names: CustomResourceDefinitionNames {
@@ -176,7 +175,8 @@ pub fn kinds_of(definition: &CustomResourceDefinition) -> Vec<Kind> {
 /// Like [`kinds_of`], given only the spec.
 #[must_use]
 pub fn kinds_of_spec(spec: &CustomResourceDefinitionSpec) -> Vec<Kind> {
-    let content = serde_json::to_string(spec).expect("a spec is plain data");
+    // Going through a `Value` reuses the code that writes every other CRD.
+    let content = serde_json::to_value(spec).expect("a spec is plain data").to_string();
     let mut known = INTERNED.lock().unwrap_or_else(PoisonError::into_inner);
     let infos =
         *known.entry(content).or_insert_with(|| Box::leak(build_infos(spec).into_boxed_slice()));
@@ -285,6 +285,10 @@ fn printer_columns(
     (columns, cells)
 }
 
+fn owned(texts: &[&str]) -> Option<Vec<String>> {
+    Some(texts.iter().map(|text| (*text).to_owned()).collect())
+}
+
 fn leak_str(text: &str) -> &'static str {
     Box::leak(text.to_owned().into_boxed_str())
 }
@@ -296,21 +300,22 @@ fn leak_list(texts: Option<&[String]>) -> &'static [&'static str] {
 /// Stable versions before betas before alphas, newest first; names of any other form last, by the
 /// alphabet.
 /// Source: `apimachinery/pkg/version/helpers.go`.
-fn version_sort_key(version: &str) -> (u8, std::cmp::Reverse<(u32, u32)>, String) {
-    let parsed = || -> Option<(u8, u32, u32)> {
-        let rest = version.strip_prefix('v')?;
-        for (rank, word) in [(1, "beta"), (2, "alpha")] {
-            if let Some((major, minor)) = rest.split_once(word) {
-                return Some((rank, major.parse().ok()?, minor.parse().ok()?));
-            }
-        }
-        Some((0, rest.parse().ok()?, 0))
-    };
-
-    match parsed() {
-        Some((rank, major, minor)) => (rank, std::cmp::Reverse((major, minor)), String::new()),
-        None => (3, std::cmp::Reverse((0, 0)), version.to_owned()),
+fn version_sort_key(version: &str) -> impl Ord + use<> {
+    match parse_version(version) {
+        Some((rank, major, minor)) => (rank, Reverse((major, minor)), String::new()),
+        None => (3, Reverse((0, 0)), version.to_owned()),
     }
+}
+
+/// The rank (0 for stable, 1 for beta, 2 for alpha) and the two numbers of `v2beta1`.
+fn parse_version(version: &str) -> Option<(u8, u32, u32)> {
+    let rest = version.strip_prefix('v')?;
+    for (rank, word) in [(1, "beta"), (2, "alpha")] {
+        if let Some((major, minor)) = rest.split_once(word) {
+            return Some((rank, major.parse().ok()?, minor.parse().ok()?));
+        }
+    }
+    Some((0, rest.parse().ok()?, 0))
 }
 
 #[cfg(test)]

@@ -30,6 +30,7 @@ pub fn field<'s>(schema: &'s JSONSchemaProps, name: &str) -> Option<&'s JSONSche
     }
 }
 
+/// `spec` and `replicas` give `spec.replicas`; the root's path is empty.
 #[must_use]
 pub fn child_path(path: &str, name: &str) -> String {
     if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") }
@@ -65,6 +66,7 @@ pub fn prune(value: &mut Value, schema: &JSONSchemaProps, path: &str, unknown: &
     }
 }
 
+/// Fills in the `default` of every property that is unset, at any depth.
 pub fn apply_defaults(value: &mut Value, schema: &JSONSchemaProps) {
     match value {
         Value::Array(elements) => {

@@ -47,8 +47,8 @@ fn split_subscript(path: &str) -> Option<(&str, &str)> {
 
 /// `app="web"`, one per line.
 fn format_map(map: Option<&BTreeMap<String, String>>) -> String {
-    let line = |(key, value): (&String, &String)| format!("{key}={value:?}");
-    map.into_iter().flatten().map(line).collect::<Vec<_>>().join("\n")
+    let lines = map.into_iter().flatten().map(|(key, value)| format!("{key}={value:?}"));
+    lines.collect::<Vec<_>>().join("\n")
 }
 
 /// Finds a regular or init container by name.
@@ -69,19 +69,20 @@ pub fn resource(
     divisor: Option<&WireQuantity>,
     allocatable: &BTreeMap<String, String>,
 ) -> Result<String, String> {
-    let unsupported = || format!("unsupported container resource : {path}");
-    let (list, name) = path.split_once('.').ok_or_else(unsupported)?;
     let resources = container.resources.as_ref();
-    let map = match list {
-        "limits" => resources.and_then(|resources| resources.limits.as_ref()),
-        "requests" => resources.and_then(|resources| resources.requests.as_ref()),
-        _ => return Err(unsupported()),
+    let (map, name, fallback) = match path.split_once('.') {
+        Some(("limits", name)) => {
+            (resources.and_then(|resources| resources.limits.as_ref()), name, allocatable.get(name))
+        }
+        Some(("requests", name)) => {
+            (resources.and_then(|resources| resources.requests.as_ref()), name, None)
+        }
+        _ => return Err(format!("unsupported container resource : {path}")),
     };
 
-    let set = map.and_then(|map| map.get(name)).map(|quantity| quantity.0.clone());
-    let text = set.or_else(|| allocatable.get(name).filter(|_| list == "limits").cloned());
-    let amount =
-        Quantity::parse(text.as_deref().unwrap_or("0")).map_err(|error| error.to_string())?;
+    let given = map.and_then(|map| map.get(name)).map(|quantity| &quantity.0);
+    let text = given.or(fallback).map_or("0", String::as_str);
+    let amount = Quantity::parse(text).map_err(|error| error.to_string())?;
 
     let divisor = divisor
         .map(|divisor| divisor.0.as_str())

@@ -133,16 +133,19 @@ fn split_terms(selector: &str) -> Vec<&str> {
         .collect()
 }
 
+/// The field, whether the term is negated, and the value.
 fn split_term(term: &str) -> Option<(&str, bool, &str)> {
-    let at = term
-        .char_indices()
-        .find(|&(at, _)| term[at..].starts_with("!=") || term[at..].starts_with('='))?
-        .0;
-    let (field, rest) = term.split_at(at);
+    let (field, rest) = term.split_at(operator_at(term)?);
     match rest.strip_prefix("!=") {
         Some(value) => Some((field, true, value)),
         None => Some((field, false, rest.strip_prefix("==").or(rest.strip_prefix('='))?)),
     }
+}
+
+/// Where the first `=`, `==` or `!=` begins.
+fn operator_at(term: &str) -> Option<usize> {
+    let equals = term.find('=')?;
+    Some(if term[..equals].ends_with('!') { equals - 1 } else { equals })
 }
 
 fn escape(value: &str) -> String {

@@ -47,11 +47,12 @@ fn parse_line(line: &'static str) -> Option<(&'static str, GoType)> {
     }
 
     let (name, fields) = line.split_once(": ")?;
-    let field = |text: &'static str| {
-        let mut words = text.split(' ');
-        Some(GoField { name: words.next()?, json: words.next()?, go_type: words.next()? })
-    };
-    Some((name, GoType::Struct(fields.split(", ").filter_map(field).collect())))
+    Some((name, GoType::Struct(fields.split(", ").filter_map(parse_field).collect())))
+}
+
+fn parse_field(text: &'static str) -> Option<GoField> {
+    let mut words = text.split(' ');
+    Some(GoField { name: words.next()?, json: words.next()?, go_type: words.next()? })
 }
 
 /// Prints `value` as `go_type` (such as `v1.PodTemplateSpec`) for hashing.
@@ -64,28 +65,21 @@ pub fn dump(go_type: &str, value: &Value) -> String {
 
 /// Appends a value, prefixed with `(type)` if `with_type` is set.
 fn write(out: &mut String, go_type: &str, value: &Value, with_type: bool) {
-    let write_type = |out: &mut String| {
-        if with_type {
-            out.extend(["(", go_type, ")"]);
-        }
-    };
-
-    if let Some(target) = go_type.strip_prefix('*') {
-        match value {
-            Value::Null => {
-                write_type(out);
-                out.push_str("<nil>");
-            }
-            _ => {
-                out.push_str(if with_type { "" } else { "<*>" });
-                write_type(out);
-                write(out, target, value, false);
-            }
-        }
-        return;
+    if with_type {
+        out.extend(["(", go_type, ")"]);
     }
 
-    write_type(out);
+    if let Some(target) = go_type.strip_prefix('*') {
+        if value.is_null() {
+            return out.push_str("<nil>");
+        }
+        // Without the type, this mark is all that tells a pointer from its target.
+        if !with_type {
+            out.push_str("<*>");
+        }
+        return write(out, target, value, false);
+    }
+
     if let Some(GoType::Struct(fields)) = table().get(go_type) {
         return write_struct(out, fields, value);
     }
@@ -134,9 +128,9 @@ fn write_map(out: &mut String, element: &str, value: &Value) {
         return out.push_str("<nil>");
     };
 
-    let sorted: SortedMap<_, _> = entries.iter().collect();
+    // A JSON object iterates in the order of its keys, as `SortKeys` does.
     out.push_str("map[");
-    for (index, (key, item)) in sorted.into_iter().enumerate() {
+    for (index, (key, item)) in entries.iter().enumerate() {
         out.push_str(if index > 0 { " " } else { "" });
         out.extend([key, ":"]);
         write(out, element, item, false);
@@ -202,7 +196,8 @@ fn write_quantity(out: &mut String, value: &Value) {
     let _ = write!(
         out,
         "{{i:(resource.int64Amount){{value:(int64){number} scale:(resource.Scale){scale}}} \
-         d:(resource.infDecAmount){{Dec:(*inf.Dec)<nil>}} s:(string){cached_text} Format:(resource.Format){format}}}"
+         d:(resource.infDecAmount){{Dec:(*inf.Dec)<nil>}} s:(string){cached_text} \
+              Format:(resource.Format){format}}}"
     );
 }
 
@@ -221,10 +216,10 @@ pub fn fnv32(bytes: &[u8]) -> u32 {
 /// 128-bit FNV-1a.
 #[must_use]
 pub fn fnv128a(bytes: &[u8]) -> u128 {
-    let fold = |hash: u128, byte: &u8| {
-        (hash ^ u128::from(*byte)).wrapping_mul(0x0000_0000_0100_0000_0000_0000_0000_013b)
-    };
-    bytes.iter().fold(0x6c62_272e_07bb_0142_62b8_2175_6295_c58d, fold)
+    const OFFSET_BASIS: u128 = 0x6c62_272e_07bb_0142_62b8_2175_6295_c58d;
+    const PRIME: u128 = 0x0000_0000_0100_0000_0000_0000_0000_013b;
+
+    bytes.iter().fold(OFFSET_BASIS, |hash, byte| (hash ^ u128::from(*byte)).wrapping_mul(PRIME))
 }
 
 /// Go's `SafeEncodeString` of a decimal number: an alphabet without vowels, so that no words form.

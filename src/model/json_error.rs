@@ -8,6 +8,7 @@ pub fn describe(text: &str, error: &serde_json::Error) -> (usize, String) {
     let line_start: usize =
         text.split_inclusive('\n').take(error.line().saturating_sub(1)).map(str::len).sum();
     let mut offset = (line_start + error.column().saturating_sub(1)).min(text.len());
+    // serde_json counts columns in bytes, and may point into a character.
     while !text.is_char_boundary(offset) {
         offset -= 1;
     }
@@ -49,6 +50,7 @@ pub fn describe_base64(message: &str) -> Option<String> {
     let at = match message.rsplit_once("offset ") {
         Some((_, at)) if is_base64 => at.trim_end_matches('.').parse().ok()?,
         _ => message
+            // Go names the start of the incomplete group of four.
             .strip_prefix("Invalid input length: ")
             .map(|length| length.parse::<usize>().unwrap_or(0) / 4 * 4)?,
     };

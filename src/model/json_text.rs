@@ -17,9 +17,9 @@ pub fn compact(value: &Value) -> String {
             format!("[{}]", items.iter().map(compact).collect::<Vec<_>>().join(","))
         }
         Value::Object(pairs) => {
-            let pair =
-                |(key, value): (&String, &Value)| format!("{}:{}", quote(key), compact(value));
-            format!("{{{}}}", pairs.iter().map(pair).collect::<Vec<_>>().join(","))
+            let pairs =
+                pairs.iter().map(|(key, value)| format!("{}:{}", quote(key), compact(value)));
+            format!("{{{}}}", pairs.collect::<Vec<_>>().join(","))
         }
         scalar => format_scalar(scalar),
     }
@@ -40,13 +40,12 @@ pub fn indent(compact: &str) -> String {
     let mut text = String::new();
     let mut depth = 0_usize;
     let mut in_string = false;
-    let new_line = |depth: usize| format!("\n{}", "  ".repeat(depth));
 
     let mut chars = compact.trim_end().chars().peekable();
     while let Some(ch) = chars.next() {
         if !in_string && matches!(ch, '}' | ']') {
             depth = depth.saturating_sub(1);
-            text += &new_line(depth);
+            new_line(&mut text, 2 * depth);
         }
 
         text.push(ch);
@@ -58,9 +57,9 @@ pub fn indent(compact: &str) -> String {
             '{' | '[' if matches!(chars.peek(), Some('}' | ']')) => text.extend(chars.next()),
             '{' | '[' => {
                 depth += 1;
-                text += &new_line(depth);
+                new_line(&mut text, 2 * depth);
             }
-            ',' => text += &new_line(depth),
+            ',' => new_line(&mut text, 2 * depth),
             ':' => text.push(' '),
             _ => {}
         }
@@ -77,16 +76,11 @@ fn write_indented(text: &mut String, value: &Value, depth: usize) {
         scalar => return text.push_str(&format_scalar(scalar)),
     };
 
-    let new_line = |text: &mut String, depth: usize| {
-        text.push('\n');
-        text.extend(std::iter::repeat_n(' ', depth * INDENT));
-    };
-
     text.push(open);
     let items = value.as_array().into_iter().flatten().map(|item| (None, item));
     let pairs = value.as_object().into_iter().flatten().map(|(key, item)| (Some(key), item));
     for (index, (key, item)) in items.chain(pairs).enumerate() {
-        new_line(text, depth + 1);
+        new_line(text, (depth + 1) * INDENT);
         if let Some(key) = key {
             text.push_str(&quote(key));
             text.push_str(": ");
@@ -97,8 +91,13 @@ fn write_indented(text: &mut String, value: &Value, depth: usize) {
         }
     }
 
-    new_line(text, depth);
+    new_line(text, depth * INDENT);
     text.push(close);
+}
+
+fn new_line(text: &mut String, spaces: usize) {
+    text.push('\n');
+    text.extend(std::iter::repeat_n(' ', spaces));
 }
 
 fn format_scalar(value: &Value) -> String {
@@ -114,6 +113,8 @@ fn quote(text: &str) -> String {
     if !plain.contains(['<', '>', '&', '\u{2028}', '\u{2029}']) {
         return plain;
     }
+
+    // Go escapes these so that the JSON is safe inside HTML and JavaScript.
     let html = plain.replace('<', "\\u003c").replace('>', "\\u003e").replace('&', "\\u0026");
     html.replace('\u{2028}', "\\u2028").replace('\u{2029}', "\\u2029")
 }

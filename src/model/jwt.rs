@@ -68,9 +68,11 @@ impl Key {
     #[must_use]
     pub fn verify(&self, token: &str) -> Option<Value> {
         let (text, signature) = token.rsplit_once('.')?;
-        self.0
-            .verify(text.as_bytes(), &URL_SAFE_NO_PAD.decode(signature).ok()?)
-            .then(|| unverified_claims(token))?
+        let signature = URL_SAFE_NO_PAD.decode(signature).ok()?;
+        if !self.0.verify(text.as_bytes(), &signature) {
+            return None;
+        }
+        unverified_claims(token)
     }
 }
 
@@ -114,15 +116,19 @@ impl Signer for Hmac {
         };
         key.resize(SHA256_BLOCK_BYTES, 0);
 
-        let padded = |byte: u8| key.iter().map(|one| one ^ byte).collect::<Vec<u8>>();
-        let inner = Sha256::new().chain_update(padded(0x36)).chain_update(text).finalize();
-        Sha256::new().chain_update(padded(0x5c)).chain_update(inner).finalize().to_vec()
+        let inner = Sha256::new().chain_update(padded(&key, 0x36)).chain_update(text).finalize();
+        Sha256::new().chain_update(padded(&key, 0x5c)).chain_update(inner).finalize().to_vec()
     }
+}
+
+fn padded(key: &[u8], pad: u8) -> Vec<u8> {
+    key.iter().map(|byte| byte ^ pad).collect()
 }
 
 #[must_use]
 pub fn unverified_claims(token: &str) -> Option<Value> {
-    serde_json::from_slice(&URL_SAFE_NO_PAD.decode(token.split('.').nth(1)?).ok()?).ok()
+    let claims = URL_SAFE_NO_PAD.decode(token.split('.').nth(1)?).ok()?;
+    serde_json::from_slice(&claims).ok()
 }
 
 #[cfg(test)]

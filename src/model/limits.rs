@@ -73,6 +73,7 @@ impl Limit {
     /// Its value in a cluster of `nodes` nodes.
     #[must_use]
     pub fn for_nodes(self, nodes: u64) -> u64 {
+        // The largest cluster that Kubernetes supports.
         let nodes = nodes.min(5_000);
         match self {
             Self::Pods => (10_000 + PODS_PER_NODE * nodes).min(210_000),
@@ -150,7 +151,8 @@ impl Limit {
         let of = if self.is_in_bytes() { "of " } else { "" };
         let consequence = self.consequence();
         format!(
-            "podlab holds at most {value} {of}{self} here (its own limit, not one of Kubernetes); {consequence}"
+            "podlab holds at most {value} {of}{self} here (its own limit, not one of \
+                     Kubernetes); {consequence}"
         )
     }
 }

@@ -72,19 +72,21 @@ pub fn pod_metrics() -> Kind {
 pub fn kinds() -> &'static [Kind; 2] {
     static KINDS: OnceLock<[Kind; 2]> = OnceLock::new();
     KINDS.get_or_init(|| {
-        let only = |spec: &CustomResourceDefinitionSpec| {
-            *kinds_of_spec(spec).first().expect("the definition has one served version")
-        };
+        let containers = [".containers[*].usage.cpu", ".containers[*].usage.memory"];
         [
-            only(&definition("NodeMetrics", "nodes", "Cluster", &[".usage.cpu", ".usage.memory"])),
-            only(&definition(
-                "PodMetrics",
-                "pods",
-                "Namespaced",
-                &[".containers[*].usage.cpu", ".containers[*].usage.memory"],
+            only_kind(&definition(
+                "NodeMetrics",
+                "nodes",
+                "Cluster",
+                &[".usage.cpu", ".usage.memory"],
             )),
+            only_kind(&definition("PodMetrics", "pods", "Namespaced", &containers)),
         ]
     })
+}
+
+fn only_kind(spec: &CustomResourceDefinitionSpec) -> Kind {
+    *kinds_of_spec(spec).first().expect("the definition has one served version")
 }
 
 #[must_use]
@@ -98,13 +100,9 @@ fn definition(
     scope: &str,
     cells: &[&str; 2],
 ) -> CustomResourceDefinitionSpec {
-    let column = |(name, path): (&str, &str)| CustomResourceColumnDefinition {
-        name: name.into(),
-        type_: "string".into(),
-        json_path: path.into(),
-        ..CustomResourceColumnDefinition::default()
-    };
-    let columns = [("cpu", cells[0]), ("memory", cells[1]), ("Window", ".window")];
+    let columns =
+        vec![column("cpu", cells[0]), column("memory", cells[1]), column("Window", ".window")];
+
     CustomResourceDefinitionSpec {
         group: GROUP.into(),
         names: CustomResourceDefinitionNames {
@@ -118,10 +116,19 @@ fn definition(
             name: VERSION.into(),
             served: true,
             storage: true,
-            additional_printer_columns: Some(columns.map(column).into()),
+            additional_printer_columns: Some(columns),
             ..CustomResourceDefinitionVersion::default()
         }],
         ..CustomResourceDefinitionSpec::default()
+    }
+}
+
+fn column(name: &str, path: &str) -> CustomResourceColumnDefinition {
+    CustomResourceColumnDefinition {
+        name: name.into(),
+        type_: "string".into(),
+        json_path: path.into(),
+        ..CustomResourceColumnDefinition::default()
     }
 }
 
@@ -149,8 +156,9 @@ impl Usage {
     }
 
     fn from_value(value: &Value) -> Option<Self> {
-        let amount = |name: &str| Quantity::parse(value.get(name)?.as_str()?).ok();
-        Some(Self { cpu: amount("cpu")?, memory: amount("memory")? })
+        let cpu = Quantity::parse(value["cpu"].as_str()?).ok()?;
+        let memory = Quantity::parse(value["memory"].as_str()?).ok()?;
+        Some(Self { cpu, memory })
     }
 }
 
@@ -172,9 +180,11 @@ impl PodMetrics {
     pub fn to_object(&self) -> Option<Object> {
         let mut fields = Map::new();
         self.sample_window.write_fields(&mut fields);
-        let container =
-            |(name, usage): (&String, &Usage)| json!({"name": name, "usage": usage.to_value()});
-        fields.insert("containers".into(), self.containers.iter().map(container).collect());
+        let containers = self
+            .containers
+            .iter()
+            .map(|(name, usage)| json!({"name": name, "usage": usage.to_value()}));
+        fields.insert("containers".into(), containers.collect());
         build_object(pod_metrics(), &self.metadata, fields)
     }
 
@@ -190,11 +200,13 @@ impl PodMetrics {
         if Kind::Custom(custom.kind) != pod_metrics() {
             return None;
         }
-        let containers = custom.fields.get("containers")?.as_array()?;
-        let container = |one: &Value| {
-            Some((one.get("name")?.as_str()?.to_owned(), Usage::from_value(one.get("usage")?)?))
-        };
-        let containers = containers.iter().map(container).collect::<Option<_>>()?;
+
+        let mut containers = BTreeMap::new();
+        for container in custom.fields.get("containers")?.as_array()? {
+            let name = container["name"].as_str()?;
+            containers.insert(name.to_owned(), Usage::from_value(&container["usage"])?);
+        }
+
         Some(Self {
             metadata: custom.metadata.clone(),
             sample_window: SampleWindow::from_custom(custom)?,
@@ -205,13 +217,12 @@ impl PodMetrics {
     /// The sum over all containers.
     #[must_use]
     pub fn total(&self) -> Usage {
-        let add = |all: Usage, one: &Usage| Usage {
-            cpu: all.cpu + one.cpu,
-            memory: all.memory + one.memory,
-        };
-        self.containers
-            .values()
-            .fold(Usage { cpu: Quantity::ZERO, memory: Quantity::from_bytes(0) }, add)
+        let mut total = Usage { cpu: Quantity::ZERO, memory: Quantity::from_bytes(0) };
+        for container in self.containers.values() {
+            total.cpu += container.cpu;
+            total.memory += container.memory;
+        }
+        total
     }
 }
 

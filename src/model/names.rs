@@ -25,8 +25,8 @@ pub fn dns1123_label(value: &str) -> Vec<String> {
             "must not contain dots".into()
         } else {
             regex_error(
-                "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start \
-                 and end with an alphanumeric character",
+                "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or \
+                     '-', and must start and end with an alphanumeric character",
                 DNS1123_LABEL,
                 &["my-name", "123-abc"],
             )
@@ -47,8 +47,8 @@ pub fn dns1035_label(value: &str) -> Vec<String> {
     let mut errors = too_long(value, LABEL_LENGTH_MAX, "characters");
     if !is_dns_label(value) || !value.starts_with(|first: char| first.is_ascii_lowercase()) {
         errors.push(regex_error(
-            "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic \
-             character, and end with an alphanumeric character",
+            "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start \
+                 with an alphabetic character, and end with an alphanumeric character",
             DNS1035_LABEL,
             &["my-name", "abc-123"],
         ));
@@ -62,8 +62,9 @@ pub fn wildcard_dns1123_subdomain(value: &str) -> Vec<String> {
     let mut errors = too_long(value, SUBDOMAIN_LENGTH_MAX, "characters");
     if !value.strip_prefix("*.").is_some_and(is_subdomain) {
         errors.push(regex_error(
-            "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist \
-             of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character",
+            "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS \
+                 subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and \
+                 end with an alphanumeric character",
             &format!(r"\*\.{DNS1123_SUBDOMAIN}"),
             &["*.example.com"],
         ));
@@ -75,9 +76,6 @@ pub fn wildcard_dns1123_subdomain(value: &str) -> Vec<String> {
 /// prefix and a name.
 #[must_use]
 pub fn label_key(value: &str) -> Vec<String> {
-    let message = "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character";
-    let format_error = || regex_error(message, LABEL_KEY, &["MyName", "my.name", "123-abc"]);
-
     let mut errors = Vec::new();
     let name = match value.split('/').collect::<Vec<_>>()[..] {
         [name] => name,
@@ -93,8 +91,9 @@ pub fn label_key(value: &str) -> Vec<String> {
         }
         _ => {
             return vec![format!(
-                "a valid label key {} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')",
-                format_error()
+                "a valid label key {} with an optional DNS subdomain prefix and '/' (e.g. \
+                         'example.com/MyName')",
+                label_key_format_error()
             )];
         }
     };
@@ -108,9 +107,15 @@ pub fn label_key(value: &str) -> Vec<String> {
             .map(|message| format!("name part {message}")),
     );
     if !is_label_text(name) {
-        errors.push(format!("name part {}", format_error()));
+        errors.push(format!("name part {}", label_key_format_error()));
     }
     errors
+}
+
+fn label_key_format_error() -> String {
+    let message = "must consist of alphanumeric characters, '-', '_' or '.', and must start and \
+         end with an alphanumeric character";
+    regex_error(message, LABEL_KEY, &["MyName", "my.name", "123-abc"])
 }
 
 /// Values of labels; empty is fine.
@@ -119,8 +124,8 @@ pub fn label_value(value: &str) -> Vec<String> {
     let mut errors = too_long(value, LABEL_LENGTH_MAX, "bytes");
     if !value.is_empty() && !is_label_text(value) {
         errors.push(regex_error(
-            "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must \
-             start and end with an alphanumeric character",
+            "a valid label must be an empty string or consist of alphanumeric characters, '-', \
+                 '_' or '.', and must start and end with an alphanumeric character",
             &format!("({LABEL_KEY})?"),
             &["MyValue", "my_value", "12345"],
         ));
@@ -136,9 +141,9 @@ pub fn env_var_name(value: &str) -> Vec<String> {
         errors.push("environment variable name must be non-empty".into());
     }
     if !value.bytes().all(|byte| matches!(byte, b' '..=b'~') && byte != b'=') {
-        errors.push(
-            "a valid environment variable name must consist only of printable ASCII characters other than '='".into(),
-        );
+        let message = "a valid environment variable name must consist only of printable ASCII \
+             characters other than '='";
+        errors.push(message.into());
     }
     errors
 }
@@ -154,6 +159,8 @@ pub fn config_map_key(value: &str) -> Vec<String> {
             &["key.name", "KEY_NAME", "key-name"],
         ));
     }
+
+    // Names that begin with `..` are those of the kubelet's own entries in a volume.
     match value {
         "." | ".." => errors.push(format!("must not be '{value}'")),
         _ if value.starts_with("..") => errors.push("must not start with '..'".into()),
@@ -233,22 +240,20 @@ pub fn http_header(value: &str) -> Vec<String> {
 #[must_use]
 pub fn port_name(value: &str) -> Vec<String> {
     let mut errors = too_long(value, PORT_NAME_LENGTH_MAX, "characters");
-    let mut report_if = |bad: bool, message: &str| errors.extend(bad.then(|| message.to_owned()));
-    let allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
-
-    report_if(
-        value.is_empty() || !value.bytes().all(allowed),
-        "must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)",
-    );
-    report_if(
-        !value.bytes().any(|byte| byte.is_ascii_lowercase()),
-        "must contain at least one letter (a-z)",
-    );
-    report_if(value.contains("--"), "must not contain consecutive hyphens");
-    report_if(
-        value.starts_with('-') || value.ends_with('-'),
-        "must not begin or end with a hyphen",
-    );
+    if value.is_empty() || !value.bytes().all(is_dns_label_byte) {
+        errors
+            .push("must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)".into());
+    }
+    // Without a letter, a name could be taken for a port number.
+    if !value.bytes().any(|byte| byte.is_ascii_lowercase()) {
+        errors.push("must contain at least one letter (a-z)".into());
+    }
+    if value.contains("--") {
+        errors.push("must not contain consecutive hyphens".into());
+    }
+    if value.starts_with('-') || value.ends_with('-') {
+        errors.push("must not begin or end with a hyphen".into());
+    }
     errors
 }
 
@@ -295,8 +300,8 @@ fn subdomain(value: &str, unit: &str) -> Vec<String> {
     let mut errors = too_long(value, SUBDOMAIN_LENGTH_MAX, unit);
     if !is_subdomain(value) {
         errors.push(regex_error(
-            "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must \
-             start and end with an alphanumeric character",
+            "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, \
+                 '-' or '.', and must start and end with an alphanumeric character",
             DNS1123_SUBDOMAIN,
             &["example.com"],
         ));
@@ -331,8 +336,11 @@ fn is_subdomain(value: &str) -> bool {
 }
 
 fn is_dns_label(value: &str) -> bool {
-    let plain = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
-    first_and_last_match(value, plain) && value.bytes().all(|byte| plain(byte) || byte == b'-')
+    first_and_last_match(value, |byte| byte != b'-') && value.bytes().all(is_dns_label_byte)
+}
+
+fn is_dns_label_byte(byte: u8) -> bool {
+    byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-'
 }
 
 fn is_label_text(value: &str) -> bool {

@@ -14,9 +14,23 @@ pub struct NodeTerms(Vec<Term>);
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Term {
     labels: Vec<Requirement>,
-    names: Vec<(Operator, Vec<String>)>,
+    names: Vec<NameRequirement>,
     /// An invalid requirement makes the whole term match nothing.
     is_valid: bool,
+}
+
+/// A requirement on `metadata.name`, the only field that a term may select by.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct NameRequirement {
+    /// `In` or `NotIn`.
+    operator: Operator,
+    names: Vec<String>,
+}
+
+impl NameRequirement {
+    fn matches(&self, name: &str) -> bool {
+        self.names.iter().any(|listed| listed == name) == (self.operator == Operator::In)
+    }
 }
 
 impl NodeTerms {
@@ -40,8 +54,8 @@ impl NodeTerms {
             let mut lists = term
                 .names
                 .iter()
-                .filter(|(operator, _)| *operator == Operator::In)
-                .map(|(_, names)| names);
+                .filter(|requirement| requirement.operator == Operator::In)
+                .map(|requirement| &requirement.names);
             let mut names = lists.next()?.clone();
             for other in lists {
                 names.retain(|name| other.contains(name));
@@ -67,7 +81,8 @@ impl Term {
                 Some(operator @ (Operator::In | Operator::NotIn))
                     if field.key == "metadata.name" =>
                 {
-                    parsed.names.push((operator, field.values.clone().unwrap_or_default()));
+                    let names = field.values.clone().unwrap_or_default();
+                    parsed.names.push(NameRequirement { operator, names });
                 }
                 _ => parsed.is_valid = false,
             }
@@ -78,12 +93,9 @@ impl Term {
     }
 
     fn matches(&self, name: &str, labels: &Labels) -> bool {
-        let name_matches = |(operator, names): &(Operator, Vec<String>)| {
-            names.iter().any(|one| one == name) == (*operator == Operator::In)
-        };
         self.is_valid
-            && self.labels.iter().all(|one| one.matches(labels))
-            && self.names.iter().all(name_matches)
+            && self.labels.iter().all(|requirement| requirement.matches(labels))
+            && self.names.iter().all(|requirement| requirement.matches(name))
     }
 }
 

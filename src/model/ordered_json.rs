@@ -22,13 +22,27 @@ const TOP_LEVEL_MARKERS: [&str; 6] = [
     "serverAddressByClientCIDRs",
 ];
 
+/// A field of a Go type.
+#[derive(Clone, Copy)]
+struct Declared<'a> {
+    name: &'a str,
+    /// The type of the value, or of its items or entries.
+    message: Option<MessageId>,
+    cardinality: Cardinality,
+}
+
+impl<'a> Declared<'a> {
+    /// A field of which only the name is known.
+    fn untyped(name: &'a str) -> Self {
+        Self { name, message: None, cardinality: Cardinality::Single }
+    }
+}
+
 /// Encodes an object or a list.
 #[must_use]
 pub fn encode(object: &Value) -> String {
-    let string_field = |name: &str| object[name].as_str().unwrap_or_default();
-    let message = Fields::get().message_for_kind(string_field("apiVersion"), string_field("kind"));
     let mut text = String::new();
-    write(&mut text, object, message);
+    write(&mut text, object, message_of(object));
     text.push('\n');
     text
 }
@@ -38,11 +52,15 @@ pub fn encode(object: &Value) -> String {
 /// Source: evanphx/json-patch, which decodes lazily.
 #[must_use]
 pub fn encode_patched(object: &Value, patch: &Value) -> String {
-    let string_field = |name: &str| object[name].as_str().unwrap_or_default();
-    let message = Fields::get().message_for_kind(string_field("apiVersion"), string_field("kind"));
     let mut text = String::new();
-    write_patched(&mut text, object, patch, message);
+    write_patched(&mut text, object, patch, message_of(object));
     text
+}
+
+fn message_of(object: &Value) -> Option<MessageId> {
+    let api_version = object["apiVersion"].as_str().unwrap_or_default();
+    let kind = object["kind"].as_str().unwrap_or_default();
+    Fields::get().message_for_kind(api_version, kind)
 }
 
 fn write_patched(text: &mut String, value: &Value, patch: &Value, message: Option<MessageId>) {
@@ -52,30 +70,32 @@ fn write_patched(text: &mut String, value: &Value, patch: &Value, message: Optio
 
     let mut known = Vec::new();
     collect_declared_fields(message, &mut known);
-    let pairs = fields.iter().map(|(name, value)| {
-        let field = known.iter().find(|(one, ..)| one == name);
-        let (inner, shape) =
-            field.map_or((None, Cardinality::Single), |(_, inner, shape)| (*inner, *shape));
-        move |text: &mut String| {
-            text.push_str(&json_text::compact(&Value::from(name.as_str())));
-            text.push(':');
-            match (changes.get(name), shape, value) {
-                (Some(change), ..) => write_patched(text, value, change, inner),
-                (None, Cardinality::Map, Value::Object(entries)) => write_map(text, entries, inner),
-                _ => write(text, value, inner),
-            }
+
+    text.push('{');
+    for (index, (name, value)) in fields.iter().enumerate() {
+        let declared = known.iter().copied().find(|field| field.name == name);
+        let field = declared.unwrap_or(Declared::untyped(name));
+        write_key(text, index, name);
+        match changes.get(name) {
+            Some(change) => write_patched(text, value, change, field.message),
+            None => write_field(text, value, field),
         }
-    });
-    write_joined(text, ('{', '}'), pairs);
+    }
+    text.push('}');
 }
 
 fn write(text: &mut String, value: &Value, message: Option<MessageId>) {
     match value {
         Value::Object(fields) => write_object(text, fields, message),
         Value::Array(items) => {
-            let items =
-                items.iter().map(|item| move |text: &mut String| write(text, item, message));
-            write_joined(text, ('[', ']'), items);
+            text.push('[');
+            for (index, item) in items.iter().enumerate() {
+                if index > 0 {
+                    text.push(',');
+                }
+                write(text, item, message);
+            }
+            text.push(']');
         }
         scalar => text.push_str(&json_text::compact(scalar)),
     }
@@ -84,72 +104,62 @@ fn write(text: &mut String, value: &Value, message: Option<MessageId>) {
 fn write_object(text: &mut String, fields: &Map<String, Value>, message: Option<MessageId>) {
     // Candidates in the order of output; a name counts where it first appears, so fields that the
     // Go type does not declare come last.
-    let plain = |name| (name, None, Cardinality::Single);
-    let is_top_level = TOP_LEVEL_MARKERS.iter().any(|name| fields.contains_key(*name));
-    let mut names: Vec<_> = TYPE_META.into_iter().filter(|_| is_top_level).map(plain).collect();
-    collect_declared_fields(message, &mut names);
-    names.push(plain("metadata"));
-    names.extend(fields.keys().map(|name| plain(name.as_str())));
+    let mut order = Vec::new();
+    if TOP_LEVEL_MARKERS.iter().any(|name| fields.contains_key(*name)) {
+        order.extend(TYPE_META.map(Declared::untyped));
+    }
+    collect_declared_fields(message, &mut order);
+    order.push(Declared::untyped("metadata"));
+    order.extend(fields.keys().map(|name| Declared::untyped(name)));
 
-    let mut seen = SortedSet::new();
-    let present = names.into_iter().filter(|(name, ..)| seen.insert(*name));
-    let present = present
-        .filter_map(|(name, message, shape)| Some((name, fields.get(name)?, message, shape)));
-
-    let pairs = present.map(|(name, value, message, shape)| {
-        move |text: &mut String| {
-            text.push_str(&json_text::compact(&Value::from(name)));
-            text.push(':');
-            match (shape, value) {
-                (Cardinality::Map, Value::Object(entries)) => write_map(text, entries, message),
-                _ => write(text, value, message),
-            }
+    let mut written = SortedSet::new();
+    text.push('{');
+    for field in order {
+        if let Some(value) = fields.get(field.name)
+            && written.insert(field.name)
+        {
+            write_key(text, written.len() - 1, field.name);
+            write_field(text, value, field);
         }
-    });
+    }
+    text.push('}');
+}
 
-    write_joined(text, ('{', '}'), pairs);
+fn write_field(text: &mut String, value: &Value, field: Declared<'_>) {
+    match (field.cardinality, value) {
+        (Cardinality::Map, Value::Object(entries)) => write_map(text, entries, field.message),
+        _ => write(text, value, field.message),
+    }
 }
 
 /// Writes the entries sorted by key.
 fn write_map(text: &mut String, entries: &Map<String, Value>, message: Option<MessageId>) {
-    let pairs = entries.iter().map(|(key, value)| {
-        move |text: &mut String| {
-            text.push_str(&json_text::compact(&Value::from(key.as_str())));
-            text.push(':');
-            write(text, value, message);
-        }
-    });
-    write_joined(text, ('{', '}'), pairs);
+    text.push('{');
+    for (index, (key, value)) in entries.iter().enumerate() {
+        write_key(text, index, key);
+        write(text, value, message);
+    }
+    text.push('}');
 }
 
-fn write_joined(
-    text: &mut String,
-    (open, close): (char, char),
-    parts: impl Iterator<Item = impl FnOnce(&mut String)>,
-) {
-    text.push(open);
-    for (index, part) in parts.enumerate() {
-        if index > 0 {
-            text.push(',');
-        }
-        part(text);
+/// Writes what precedes the value of the entry at `index` of an object.
+fn write_key(text: &mut String, index: usize, key: &str) {
+    if index > 0 {
+        text.push(',');
     }
-    text.push(close);
+    text.push_str(&json_text::compact(&Value::from(key)));
+    text.push(':');
 }
 
 /// Appends the fields of a message in declaration order, flattening inlined messages.
-fn collect_declared_fields(
-    message: Option<MessageId>,
-    order: &mut Vec<(&str, Option<MessageId>, Cardinality)>,
-) {
-    for field in message
-        .and_then(|id| Fields::get().message(id))
-        .into_iter()
-        .flat_map(|message| &message.fields)
-    {
+fn collect_declared_fields(message: Option<MessageId>, order: &mut Vec<Declared<'_>>) {
+    let Some(message) = message.and_then(|id| Fields::get().message(id)) else { return };
+    for field in &message.fields {
         let inner = if let Type::Message(id) = field.type_ { Some(id) } else { None };
         match field.json {
-            Some(name) => order.push((name, inner, field.cardinality)),
+            Some(name) => {
+                order.push(Declared { name, message: inner, cardinality: field.cardinality })
+            }
             None => collect_declared_fields(inner, order),
         }
     }

@@ -28,9 +28,11 @@ pub fn still_served(
     let (_, kind, deprecated, removed) = REMOVED.into_iter().find(|(beta, kind, _, removed)| {
         *beta == api_version && kind.name() == name && server.minor < *removed
     })?;
+
     let successor = kind.api_version();
     let warning = format!(
-        "{api_version} {name} is deprecated in v1.{deprecated}+, unavailable in v1.{removed}+; use {successor} {name}"
+        "{api_version} {name} is deprecated in v1.{deprecated}+, unavailable in v1.{removed}+; \
+             use {successor} {name}"
     );
     Some((kind, (server.minor >= deprecated).then_some(warning)))
 }

@@ -133,38 +133,42 @@ impl Resources {
 /// override those of the containers.
 #[must_use]
 pub fn pod_requests(spec: &PodSpec) -> Resources {
-    let list = |resources: Option<&ResourceRequirements>| {
-        Resources::of(resources.and_then(|all| all.requests.as_ref()))
-    };
-    pod_sum(spec, list)
+    pod_sum(spec, requests_of)
+}
+
+fn requests_of(resources: Option<&ResourceRequirements>) -> Resources {
+    Resources::of(resources.and_then(|all| all.requests.as_ref()))
+}
+
+fn limits_of(resources: Option<&ResourceRequirements>) -> Resources {
+    Resources::of(resources.and_then(|all| all.limits.as_ref()))
 }
 
 /// A Pod's effective limits, computed like its requests. A container without a limit adds nothing.
 #[must_use]
 pub fn pod_limits(spec: &PodSpec) -> Resources {
-    let list = |resources: Option<&ResourceRequirements>| {
-        Resources::of(resources.and_then(|all| all.limits.as_ref()))
-    };
-    pod_sum(spec, list)
+    pod_sum(spec, limits_of)
 }
 
 /// A Pod's requests for node scoring, with defaults for containers that have none.
 #[must_use]
 pub fn non_zero_requests(spec: &PodSpec) -> NonZeroRequests {
-    let list = |resources: Option<&ResourceRequirements>| {
-        let requests = resources.and_then(|all| all.requests.as_ref());
-        let has_request = |name: &str| requests.is_some_and(|list| list.contains_key(name));
-        let mut amounts = Resources::of(requests);
-        if !has_request("cpu") {
-            amounts.milli_cpu = DEFAULT_MILLI_CPU;
-        }
-        if !has_request("memory") {
-            amounts.memory = DEFAULT_MEMORY;
-        }
-        amounts
-    };
-    let sum = pod_sum(spec, list);
+    let sum = pod_sum(spec, requests_or_defaults);
     NonZeroRequests { milli_cpu: sum.milli_cpu, memory: sum.memory }
+}
+
+fn requests_or_defaults(resources: Option<&ResourceRequirements>) -> Resources {
+    let requests = resources.and_then(|all| all.requests.as_ref());
+    let mut amounts = Resources::of(requests);
+
+    // A request of zero that is written down stays zero.
+    if requests.is_none_or(|list| !list.contains_key("cpu")) {
+        amounts.milli_cpu = DEFAULT_MILLI_CPU;
+    }
+    if requests.is_none_or(|list| !list.contains_key("memory")) {
+        amounts.memory = DEFAULT_MEMORY;
+    }
+    amounts
 }
 
 fn pod_sum(spec: &PodSpec, list: impl Fn(Option<&ResourceRequirements>) -> Resources) -> Resources {
@@ -259,8 +263,9 @@ impl QosClass {
 /// Only CPU and memory count.
 #[must_use]
 pub fn qos_class(spec: &PodSpec) -> QosClass {
-    let containers = || spec.containers.iter().chain(spec.init_containers.iter().flatten());
-    let of_containers = containers()
+    // Pod-level resources decide alone if they are set.
+    let containers = spec.containers.iter().chain(spec.init_containers.iter().flatten());
+    let of_containers = containers
         .filter(|_| spec.resources.is_none())
         .map(|container| container.resources.as_ref());
     let counted = spec.resources.iter().map(Some).chain(of_containers);
@@ -269,8 +274,8 @@ pub fn qos_class(spec: &PodSpec) -> QosClass {
     let mut limits = [0_i64; 2];
     let mut all_limited = true;
     for resources in counted {
-        let requested = Resources::of(resources.and_then(|all| all.requests.as_ref()));
-        let limited = Resources::of(resources.and_then(|all| all.limits.as_ref()));
+        let requested = requests_of(resources);
+        let limited = limits_of(resources);
         all_limited &= limited.milli_cpu > 0 && limited.memory > 0;
         for (index, name) in ["cpu", "memory"].into_iter().enumerate() {
             requests[index] = requests[index].saturating_add(requested.amount(name).max(0));

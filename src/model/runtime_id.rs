@@ -7,14 +7,16 @@ use std::fmt::Write;
 #[must_use]
 pub fn hexadecimal(number: u64) -> String {
     let mut state = number;
-    let mut word = || {
-        state = state.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mixed = (state ^ (state >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        mixed ^ (mixed >> 31)
-    };
     let mut digits = String::with_capacity(64);
-    write!(digits, "{:016x}{:016x}{:016x}{:016x}", word(), word(), word(), word())
-        .expect("writing to a String cannot fail");
+    for _ in 0..4 {
+        state = state.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        write!(digits, "{:016x}", mix(state)).expect("writing to a String cannot fail");
+    }
     digits
+}
+
+fn mix(state: u64) -> u64 {
+    let mixed = (state ^ (state >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+    let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+    mixed ^ (mixed >> 31)
 }

@@ -14,9 +14,6 @@ pub fn is_tolerated(tolerations: &[Toleration], taint: &Taint) -> bool {
 /// all keys.
 #[must_use]
 pub fn tolerates(toleration: &Toleration, taint: &Taint) -> bool {
-    let fits = |wanted: &Option<String>, actual: &str| {
-        wanted.as_deref().is_none_or(|text| text.is_empty() || text == actual)
-    };
     if !fits(&toleration.effect, &taint.effect) || !fits(&toleration.key, &taint.key) {
         return false;
     }
@@ -28,6 +25,10 @@ pub fn tolerates(toleration: &Toleration, taint: &Taint) -> bool {
         }
         Some(operator) => operator == "Exists",
     }
+}
+
+fn fits(wanted: &Option<String>, actual: &str) -> bool {
+    wanted.as_deref().is_none_or(|text| text.is_empty() || text == actual)
 }
 
 /// `dedicated=db:NoSchedule`, as kubectl writes a taint.

@@ -58,13 +58,10 @@ fn format_hunks(edits: &[(Edit, &str)]) -> String {
 }
 
 fn write_hunk(edits: &[(Edit, &str)], from: usize, to: usize, text: &mut String) {
-    let lines = |range: std::ops::Range<usize>, other: Edit| {
-        edits.get(range).unwrap_or_default().iter().filter(|(edit, _)| *edit != other).count()
-    };
-    let old_before = lines(0..from, Edit::Added);
-    let new_before = lines(0..from, Edit::Removed);
-    let old = lines(from..to, Edit::Added);
-    let new = lines(from..to, Edit::Removed);
+    let old_before = count_without(&edits[..from], Edit::Added);
+    let new_before = count_without(&edits[..from], Edit::Removed);
+    let old = count_without(&edits[from..to], Edit::Added);
+    let new = count_without(&edits[from..to], Edit::Removed);
 
     text.push_str(&format!("@@ -{},{old} +{},{new} @@\n", old_before + 1, new_before + 1));
     for (edit, line) in &edits[from..to] {
@@ -78,8 +75,18 @@ fn write_hunk(edits: &[(Edit, &str)], from: usize, to: usize, text: &mut String)
     }
 }
 
+/// The lines of one side: those that are not only on the other.
+fn count_without(edits: &[(Edit, &str)], other_side: Edit) -> usize {
+    edits.iter().filter(|(edit, _)| *edit != other_side).count()
+}
+
+fn unchanged(lines: &[String]) -> impl Iterator<Item = (Edit, &str)> {
+    lines.iter().map(|line| (Edit::Unchanged, line.as_str()))
+}
+
 /// The edit script from the longest common subsequence.
 fn lcs_edits<'a>(old: &'a [String], new: &'a [String]) -> Vec<(Edit, &'a str)> {
+    // Most changes are small, so the equal ends are cut off before the quadratic part.
     let prefix = old.iter().zip(new).take_while(|(one, other)| one == other).count();
     let old_rest = &old[prefix..];
     let new_rest = &new[prefix..];
@@ -88,7 +95,6 @@ fn lcs_edits<'a>(old: &'a [String], new: &'a [String]) -> Vec<(Edit, &'a str)> {
     let old_middle = &old_rest[..old_rest.len() - suffix];
     let new_middle = &new_rest[..new_rest.len() - suffix];
 
-    let unchanged = |lines: &'a [String]| lines.iter().map(|line| (Edit::Unchanged, line.as_str()));
     let mut edits: Vec<_> = unchanged(&old[..prefix]).collect();
     if old_middle.len().saturating_mul(new_middle.len()) <= TABLE_CELLS_MAX {
         diff_by_table(old_middle, new_middle, &mut edits);
@@ -181,9 +187,7 @@ impl<'a> Matcher<'a> {
         }
 
         self.compare(old.start..at_old, new.start..at_new, edits);
-        edits.extend(
-            self.old[at_old..at_old + length].iter().map(|line| (Edit::Unchanged, line.as_str())),
-        );
+        edits.extend(unchanged(&self.old[at_old..at_old + length]));
         self.compare(at_old + length..old.end, at_new + length..new.end, edits);
     }
 

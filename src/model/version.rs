@@ -51,7 +51,10 @@ impl FromStr for Version {
         Self::releases().rfind(|release| release.number() == number).ok_or_else(|| {
             let oldest = Self::OLDEST;
             let current = Self::CURRENT;
-            format!("podlab has no release \"{text}\"; choose one from {oldest} to {current}, with a patch number up to {PATCH_MAX}")
+            format!(
+                "podlab has no release \"{text}\"; choose one from {oldest} to {current}, with a \
+                     patch number up to {PATCH_MAX}"
+            )
         })
     }
 }

@@ -8,7 +8,7 @@
 //! ignores them upstream.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use ::cel::common::types::CelString;
 use ::cel::common::value::CowVal;
@@ -74,16 +74,15 @@ pub struct AccessCheck {
 
 impl AccessCheck {
     fn from_attributes(attributes: &Value) -> Self {
-        let text = |field: &str| attributes[field].as_str().unwrap_or_default().to_owned();
         Self {
-            account: text("serviceAccount"),
-            verb: text("verb"),
-            group: text("group"),
-            resource: text("resource"),
-            subresource: text("subresource"),
-            namespace: text("namespace"),
-            name: text("name"),
-            path: text("path"),
+            account: attribute(attributes, "serviceAccount"),
+            verb: attribute(attributes, "verb"),
+            group: attribute(attributes, "group"),
+            resource: attribute(attributes, "resource"),
+            subresource: attribute(attributes, "subresource"),
+            namespace: attribute(attributes, "namespace"),
+            name: attribute(attributes, "name"),
+            path: attribute(attributes, "path"),
             key: attributes.to_string(),
         }
     }
@@ -93,20 +92,20 @@ impl CelAuthorizer {
     /// Takes the undecided check on which evaluation failed, if any.
     #[must_use]
     pub fn take_pending(&self) -> Option<AccessCheck> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).pending.take()
+        self.lock().pending.take()
     }
 
     pub fn record_decision(&self, check: &AccessCheck, is_allowed: bool, reason: &str) {
         let decision = json!({"allowed": is_allowed, "reason": reason});
-        self.0
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .decided
-            .insert(check.key.clone(), decision);
+        self.lock().decided.insert(check.key.clone(), decision);
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Decisions> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn decide(&self, attributes: &Value) -> Result<Value, String> {
-        let mut decisions = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut decisions = self.lock();
         let check = AccessCheck::from_attributes(attributes);
         if let Some(decision) = decisions.decided.get(&check.key) {
             return Ok(decision.clone());
@@ -126,18 +125,16 @@ impl CelAuthorizer {
         for name in METHOD_NAMES {
             let checker = self.clone();
             let handler: Handler = Box::new(move |call| {
-                let failed = |reason: String| ExecutionError::function_error(name, reason);
-                let this =
-                    call.this.as_ref().and_then(|this| value::to_json(&**this)).unwrap_or_default();
-                let text = |arg: &CowVal<'_, '_>| {
-                    arg.downcast_ref::<CelString<'_>>().map(|text| text.inner().to_owned())
+                let result = match string_arguments(&call.args) {
+                    Some(args) => {
+                        let this = call.this.as_ref().and_then(|this| value::to_json(&**this));
+                        call_method(name, this.unwrap_or_default(), &args, &checker)
+                    }
+                    None => Err("no such overload".to_owned()),
                 };
-                let args: Option<Vec<String>> = call.args.iter().map(text).collect();
-                let args = args.ok_or_else(|| failed("no such overload".to_owned()))?;
-
-                call_method(name, this, &args, &checker)
+                result
                     .map(|result| CowVal::Owned(value::from_json(&result)))
-                    .map_err(failed)
+                    .map_err(|reason| ExecutionError::function_error(name, reason))
             });
             context.add_function(name, handler).map_err(|error| error.to_string())?;
         }
@@ -148,6 +145,17 @@ impl CelAuthorizer {
     }
 }
 
+fn attribute(attributes: &Value, name: &str) -> String {
+    attributes[name].as_str().unwrap_or_default().to_owned()
+}
+
+/// `None` if one of them is not a string.
+fn string_arguments(args: &[CowVal<'_, '_>]) -> Option<Vec<String>> {
+    args.iter().map(|arg| Some(arg.downcast_ref::<CelString<'_>>()?.inner().to_owned())).collect()
+}
+
+/// `this` holds the attributes that the chain of calls has set so far, or after `check` the
+/// decision.
 fn call_method(
     name: &str,
     mut this: Value,

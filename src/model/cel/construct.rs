@@ -14,7 +14,7 @@ use ::cel::common::value::{CowVal, Val};
 use ::cel::{Env, ExecutionError, StructType};
 use podlab_engine::SortedSet;
 use regex::Regex;
-use serde_json::{Map, Value};
+use serde_json::Value;
 
 use super::value;
 
@@ -121,7 +121,8 @@ fn check_type_names(value: &Value, expected: &str, errors: &mut Vec<String>) {
 
             if type_ != expected {
                 errors.push(format!(
-                    "unexpected type name \"{type_}\", expected \"{expected}\", which matches field name path from root Object type"
+                    "unexpected type name \"{type_}\", expected \"{expected}\", which matches \
+                         field name path from root Object type"
                 ));
             }
 
@@ -142,11 +143,7 @@ fn strip_type_names(value: &Value) -> Value {
     match value {
         Value::Object(fields) => {
             let fields = fields.iter().filter(|(name, _)| *name != TYPE_KEY);
-            Value::Object(
-                fields
-                    .map(|(name, value)| (name.clone(), strip_type_names(value)))
-                    .collect::<Map<_, _>>(),
-            )
+            fields.map(|(name, value)| (name.clone(), strip_type_names(value))).collect()
         }
         Value::Array(items) => Value::Array(items.iter().map(strip_type_names).collect()),
         other => other.clone(),

@@ -27,7 +27,7 @@ enum StaticType {
 impl StaticType {
     fn single(type_: Type) -> Self {
         match type_ {
-            Type::Message(id) if !SCALAR_MESSAGES.contains(&id.1) => Self::Message(id),
+            Type::Message(id @ (_, name)) if !SCALAR_MESSAGES.contains(&name) => Self::Message(id),
             _ => Self::Unknown,
         }
     }
@@ -52,9 +52,11 @@ impl StaticType {
 /// Returns the errors in `cel-go`'s format. Custom kinds are not checked.
 #[must_use]
 pub fn undefined_fields(source: &str, kind: Kind) -> Vec<String> {
-    let root = Fields::get()
-        .message_for_kind(&kind.api_version(), kind.name())
-        .filter(|_| !matches!(kind, Kind::Custom(_)));
+    if matches!(kind, Kind::Custom(_)) {
+        return Vec::new();
+    }
+
+    let root = Fields::get().message_for_kind(&kind.api_version(), kind.name());
     let (Some(root), Ok(program)) = (root, ENVIRONMENT.compile(source)) else { return Vec::new() };
 
     let names = ["object", "oldObject"].map(|name| (name.to_owned(), StaticType::Message(root)));
@@ -83,6 +85,7 @@ impl Checker<'_> {
             Expr::Select(select) => {
                 let container = self.infer(&select.operand);
                 let field = self.select(container, &select.field, expression.id);
+                // `has(a.b)` checks the field like any other access, but gives a bool.
                 if select.test { StaticType::Unknown } else { field }
             }
             Expr::Call(call) => {

@@ -126,9 +126,9 @@ pub fn evaluate(source: &str, scope: &Scope) -> Result<Value, String> {
         .map_err(|errors| format!("compilation failed: {}", format_parse_errors(&errors)))?;
 
     let context = build_context(scope, env)?;
-    let failed =
-        |error| format!("expression '{source}' resulted in error: {}", error_message(&error));
-    let value = Computed::resolve_val(program.expression(), &context).map_err(failed)?;
+    let value = Computed::resolve_val(program.expression(), &context).map_err(|error| {
+        format!("expression '{source}' resulted in error: {}", error_message(&error))
+    })?;
     value::to_json(&*value).ok_or_else(|| format!("expression '{source}' gives no plain value"))
 }
 

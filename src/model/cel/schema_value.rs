@@ -45,17 +45,9 @@ const RESERVED: [&str; 21] = [
 
 pub(super) fn convert(value: &Value, schema: &JSONSchemaProps) -> Any {
     match value {
-        Value::Object(fields) => {
-            let names = schema.properties.as_ref();
-            let entry = |(name, value): (&String, &Value)| {
-                let typed = field(schema, name)
-                    .map_or_else(|| value::from_json(value), |schema| convert(value, schema));
-                // Only declared properties are escaped, not map keys.
-                let is_field = names.is_some_and(|names| names.contains_key(name));
-                (if is_field { escape_field_name(name) } else { name.clone() }, typed)
-            };
-            Box::new(Map::new(fields.iter().map(entry)))
-        }
+        Value::Object(fields) => Box::new(Map::new(
+            fields.iter().map(|(name, value)| convert_entry(name, value, schema)),
+        )),
         Value::Array(elements) => match items(schema) {
             Some(schema) => {
                 Box::new(List::new(elements.iter().map(|element| convert(element, schema))))
@@ -69,6 +61,19 @@ pub(super) fn convert(value: &Value, schema: &JSONSchemaProps) -> Any {
         }
         other => value::from_json(other),
     }
+}
+
+/// `parent` is the schema of the object that has this entry.
+fn convert_entry(name: &str, value: &Value, parent: &JSONSchemaProps) -> (String, Any) {
+    let typed = match field(parent, name) {
+        Some(schema) => convert(value, schema),
+        None => value::from_json(value),
+    };
+
+    // Only declared properties are escaped, not map keys.
+    let is_property = parent.properties.as_ref().is_some_and(|names| names.contains_key(name));
+    let key = if is_property { escape_field_name(name) } else { name.to_owned() };
+    (key, typed)
 }
 
 fn escape_field_name(name: &str) -> String {
@@ -86,18 +91,15 @@ fn convert_formatted_string(text: &str, format: Option<&str>) -> Option<Any> {
         "date" => ("timestamp(text)", format!("{text}T00:00:00Z")),
         "duration" => ("duration(text)", text.to_owned()),
         "byte" => {
-            return BASE64_STANDARD
-                .decode(text)
-                .ok()
-                .map(|bytes| Box::new(CelBytes::from(bytes)) as Any);
+            let bytes = BASE64_STANDARD.decode(text).ok()?;
+            return Some(Box::new(CelBytes::from(bytes)));
         }
         _ => return None,
     };
 
     // CEL's own conversion functions parse the text, so both accept the same forms.
     let program = ENVIRONMENT.compile(function).ok()?;
-    let context =
-        build_context(&Scope::default().with("text", &Value::from(text)), Arc::clone(&ENVIRONMENT))
-            .ok()?;
+    let scope = Scope::default().with("text", &Value::from(text));
+    let context = build_context(&scope, Arc::clone(&ENVIRONMENT)).ok()?;
     Some(Computed::resolve_val(program.expression(), &context).ok()?.clone_as_boxed())
 }

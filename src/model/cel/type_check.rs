@@ -19,20 +19,22 @@ const DYN: &str = "dyn";
 const FUNCTIONS: [(&str, &str); 8] = [
     (
         "bool",
-        "_==_ _!=_ _<_ _<=_ _>_ _>=_ _&&_ _||_ !_ @in _in_ in @not_strictly_false contains startsWith endsWith matches isSorted isQuantity \
-         isInteger isGreaterThan isLessThan isIP isCIDR isURL isSemver containsIP containsCIDR isUnspecified isLoopback \
-         isLinkLocalMulticast isLinkLocalUnicast isGlobalUnicast ip.isCanonical allowed errored hasValue bool sets.contains \
-         sets.equivalent sets.intersects",
+        "_==_ _!=_ _<_ _<=_ _>_ _>=_ _&&_ _||_ !_ @in _in_ in @not_strictly_false contains \
+             startsWith endsWith matches isSorted isQuantity isInteger isGreaterThan isLessThan isIP \
+             isCIDR isURL isSemver containsIP containsCIDR isUnspecified isLoopback \
+             isLinkLocalMulticast isLinkLocalUnicast isGlobalUnicast ip.isCanonical allowed errored \
+             hasValue bool sets.contains sets.equivalent sets.intersects",
     ),
     (
         "int",
-        "size indexOf lastIndexOf compareTo asInteger sign family prefixLength major minor patch int getFullYear getMonth getDate \
-         getDayOfMonth getDayOfWeek getDayOfYear getHours getMinutes getSeconds getMilliseconds",
+        "size indexOf lastIndexOf compareTo asInteger sign family prefixLength major minor patch \
+             int getFullYear getMonth getDate getDayOfMonth getDayOfWeek getDayOfYear getHours \
+             getMinutes getSeconds getMilliseconds",
     ),
     (
         "string",
-        "string lowerAscii upperAscii trim replace substring join charAt format getScheme getHost getHostname getPort getEscapedPath \
-         reason error jsonpatch.escapeKey strings.quote find",
+        "string lowerAscii upperAscii trim replace substring join charAt format getScheme getHost \
+             getHostname getPort getEscapedPath reason error jsonpatch.escapeKey strings.quote find",
     ),
     ("double", "double asApproximateFloat"),
     ("kubernetes.Quantity", "quantity"),
@@ -40,13 +42,14 @@ const FUNCTIONS: [(&str, &str); 8] = [
     ("timestamp", "timestamp"),
     (
         "dyn",
-        "_+_ _-_ _*_ _/_ _%_ -_ _[_] _?_:_ _[?_] _?._ dyn orValue or value optional.of optional.none optional.ofNonZeroValue optMap \
-         optFlatMap sum min max first last split findAll reverse slice flatten sort sortBy distinct range lists.range ip cidr url \
-         semver uint bytes type add sub path resource subresource group serviceAccount namespace name check \
-         fieldSelector labelSelector getQuery masked validate authorizer format.named format.dns1123Label \
-         format.dns1123Subdomain format.dns1035Label format.qualifiedName format.dns1123LabelPrefix \
-         format.dns1123SubdomainPrefix format.dns1035LabelPrefix format.labelValue format.uri \
-         format.uuid format.byte format.date format.datetime",
+        "_+_ _-_ _*_ _/_ _%_ -_ _[_] _?_:_ _[?_] _?._ dyn orValue or value optional.of \
+             optional.none optional.ofNonZeroValue optMap optFlatMap sum min max first last split \
+             findAll reverse slice flatten sort sortBy distinct range lists.range ip cidr url semver \
+             uint bytes type add sub path resource subresource group serviceAccount namespace name \
+             check fieldSelector labelSelector getQuery masked validate authorizer format.named \
+             format.dns1123Label format.dns1123Subdomain format.dns1035Label format.qualifiedName \
+             format.dns1123LabelPrefix format.dns1123SubdomainPrefix format.dns1035LabelPrefix \
+         format.labelValue format.uri format.uuid format.byte format.date format.datetime",
     ),
 ];
 
@@ -66,9 +69,10 @@ const GLOBALS: [(&str, &str); 7] = [
 const FIELDS: [(&str, &str); 9] = [
     (
         "kubernetes.AdmissionRequest",
-        "kind:kubernetes.GroupVersionKind resource:kubernetes.GroupVersionResource subResource:string \
-         requestKind:kubernetes.GroupVersionKind requestResource:kubernetes.GroupVersionResource requestSubResource:string \
-         name:string namespace:string operation:string userInfo:kubernetes.UserInfo dryRun:bool options:dyn",
+        "kind:kubernetes.GroupVersionKind resource:kubernetes.GroupVersionResource \
+             subResource:string requestKind:kubernetes.GroupVersionKind \
+             requestResource:kubernetes.GroupVersionResource requestSubResource:string name:string \
+             namespace:string operation:string userInfo:kubernetes.UserInfo dryRun:bool options:dyn",
     ),
     ("kubernetes.GroupVersionKind", "group:string version:string kind:string"),
     ("kubernetes.GroupVersionResource", "group:string version:string resource:string"),
@@ -78,13 +82,15 @@ const FIELDS: [(&str, &str); 9] = [
     ),
     (
         "kubernetes.Namespace",
-        "metadata:kubernetes.NamespaceMetadata spec:kubernetes.NamespaceSpec status:kubernetes.NamespaceStatus",
+        "metadata:kubernetes.NamespaceMetadata spec:kubernetes.NamespaceSpec \
+             status:kubernetes.NamespaceStatus",
     ),
     (
         "kubernetes.NamespaceMetadata",
-        "name:string generateName:string namespace:string labels:map(string,string) annotations:map(string,string) UID:string \
-         creationTimestamp:timestamp deletionGracePeriodSeconds:int deletionTimestamp:timestamp generation:int \
-         resourceVersion:string finalizers:list(string)",
+        "name:string generateName:string namespace:string labels:map(string,string) \
+             annotations:map(string,string) UID:string creationTimestamp:timestamp \
+             deletionGracePeriodSeconds:int deletionTimestamp:timestamp generation:int \
+             resourceVersion:string finalizers:list(string)",
     ),
     ("kubernetes.NamespaceSpec", "finalizers:list(string)"),
     ("kubernetes.NamespaceStatus", "conditions:list(kubernetes.NamespaceCondition) phase:string"),
@@ -162,6 +168,7 @@ impl Checker<'_> {
                 let range = self.infer(&loop_.iter_range);
                 let accumulator_type = self.infer(&loop_.accu_init);
 
+                // Macros such as `all` and `map` expand to a loop with an accumulator.
                 let before = self.locals.len();
                 self.locals.push((loop_.accu_var.clone(), accumulator_type));
                 let item =
@@ -172,6 +179,8 @@ impl Checker<'_> {
                 );
 
                 self.infer(&loop_.loop_cond);
+                // The accumulator starts as an empty list, whose element type shows only in the
+                // step.
                 self.locals[before].1 = self.infer(&loop_.loop_step);
                 let result_type = self.infer(&loop_.result);
                 self.locals.truncate(before);
@@ -216,6 +225,8 @@ impl Checker<'_> {
 
     fn call_type(&mut self, name: &str, arg_types: &[String], id: u64) -> String {
         match return_type(name) {
+            // The table does not have every operator and every function of a library, so these
+            // pass.
             None if name.contains(['@', '_', '.']) => DYN.to_owned(),
             None => {
                 self.report(id, &undeclared(name));
@@ -298,15 +309,15 @@ fn unify<'a>(one: &'a str, other: &'a str) -> &'a str {
 
 /// A `dyn` operand takes the other operand's type if only one overload is possible.
 fn arithmetic_type<'a>(one: &'a str, other: &'a str) -> &'a str {
-    let has_single_overload = |type_: &str| {
-        matches!(type_, "int" | "uint" | "double" | "string" | "bytes")
-            || type_.starts_with("list(")
-    };
     match (one, other) {
         (one, DYN) if has_single_overload(one) => one,
         (DYN, other) if has_single_overload(other) => other,
         _ => unify(one, other),
     }
+}
+
+fn has_single_overload(type_: &str) -> bool {
+    matches!(type_, "int" | "uint" | "double" | "string" | "bytes") || type_.starts_with("list(")
 }
 
 fn undeclared(name: &str) -> String {
@@ -322,8 +333,9 @@ fn qualified_name(call: &CallExpr) -> Option<String> {
 
 /// `None` for an unknown function.
 fn return_type(function: &str) -> Option<&'static str> {
-    let has_function = |names: &str| names.split_whitespace().any(|name| name == function);
-    FUNCTIONS.iter().find(|(_, names)| has_function(names)).map(|(type_, _)| *type_)
+    let found =
+        FUNCTIONS.iter().find(|(_, names)| names.split_whitespace().any(|name| name == function));
+    found.map(|(type_, _)| *type_)
 }
 
 /// Formats an error with its source line and a caret.

@@ -146,16 +146,12 @@ impl Val for Map {
     }
 
     fn equals(&self, other: &dyn Val) -> bool {
-        other.downcast_ref::<Self>().is_some_and(|other| {
-            let same = |key: &String, entry: &Entry| {
-                other
-                    .entries()
-                    .get(key)
-                    .is_some_and(|other_entry| entry.value.equals(&*other_entry.value))
-            };
-            self.entries().len() == other.entries().len()
-                && self.entries().iter().all(|(key, entry)| same(key, entry))
-        })
+        let Some(other) = other.downcast_ref::<Self>() else { return false };
+        let others = other.entries();
+        self.entries().len() == others.len()
+            && self.entries().iter().all(|(key, entry)| {
+                others.get(key).is_some_and(|other| entry.value.equals(&*other.value))
+            })
     }
 
     fn clone_as_boxed<'v>(&self) -> Box<dyn Val + 'v> {
@@ -380,32 +376,22 @@ pub fn to_json(value: &dyn Val) -> Option<Value> {
     }
 
     if let Some(list) = value.downcast_ref::<List>() {
-        return list
-            .0
-            .iter()
-            .map(|element| to_json(&**element))
-            .collect::<Option<Vec<_>>>()
-            .map(Value::Array);
+        return list.0.iter().map(|element| to_json(&**element)).collect();
     }
 
     if let Some(list) = value.downcast_ref::<CelList>() {
-        return list
-            .inner()
-            .iter()
-            .map(|element| to_json(&**element))
-            .collect::<Option<Vec<_>>>()
-            .map(Value::Array);
+        return list.inner().iter().map(|element| to_json(&**element)).collect();
     }
 
     if let Some(map) = value.downcast_ref::<CelMap>() {
-        // Sort the keys: the iteration order of `CelMap` is not deterministic.
-        let mut fields = SortedMap::new();
+        // The order of a `CelMap` differs from run to run, but a JSON map sorts its keys.
+        let mut fields = serde_json::Map::new();
         let mut keys = map.as_iterable()?.iter();
         while let Some(key) = keys.next() {
             let name = key.downcast_ref::<CelString>()?.inner().to_owned();
             fields.insert(name, to_json(&*map.as_indexer()?.get(key).ok()?)?);
         }
-        return Some(Value::Object(fields.into_iter().collect()));
+        return Some(Value::Object(fields));
     }
 
     Some(match cel::Value::try_from(value).ok()? {

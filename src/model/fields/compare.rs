@@ -60,20 +60,16 @@ impl Granularity {
         other: Option<&Value>,
         schema: MergeSchema<'_>,
     ) -> Self {
-        let is_absent = |value: Option<&Value>| value.is_none_or(Value::is_null);
-        let fits = |test: fn(&Value) -> bool| {
-            [one, other].into_iter().all(|value| is_absent(value) || value.is_some_and(test))
-        };
         let maps = [as_map(one), as_map(other)];
         let lists = [as_list(one), as_list(other)];
 
         if maps.iter().flatten().any(|map| !map.is_empty())
-            && fits(Value::is_object)
+            && both_are(one, other, Value::is_object)
             && !schema.is_atomic_map()
         {
             Self::Map
         } else if lists.iter().flatten().any(|list| !list.is_empty())
-            && fits(Value::is_array)
+            && both_are(one, other, Value::is_array)
             && schema.is_associative()
         {
             Self::List
@@ -83,8 +79,17 @@ impl Granularity {
     }
 }
 
-/// The values under one key, before and after.
-type Values<'v> = (Vec<&'v Value>, Vec<&'v Value>);
+/// Whether each of two values is absent, null or of a type.
+fn both_are(one: Option<&Value>, other: Option<&Value>, has_type: fn(&Value) -> bool) -> bool {
+    one.into_iter().chain(other).all(|value| value.is_null() || has_type(value))
+}
+
+/// The list elements that have one key, before and after.
+#[derive(Default)]
+struct Values<'v> {
+    old: Vec<&'v Value>,
+    new: Vec<&'v Value>,
+}
 
 struct Walker {
     path: Vec<PathElement>,
@@ -144,12 +149,10 @@ impl Walker {
             );
         }
 
-        for (name, value) in new
-            .into_iter()
-            .flatten()
-            .filter(|(name, _)| old.is_none_or(|old| !old.contains_key(*name)))
-        {
-            self.descend(PathElement::field(name), None, Some(value), schema.field(name));
+        for (name, value) in new.into_iter().flatten() {
+            if old.is_none_or(|old| !old.contains_key(name)) {
+                self.descend(PathElement::field(name), None, Some(value), schema.field(name));
+            }
         }
     }
 
@@ -162,16 +165,16 @@ impl Walker {
         let mut elements: SortedMap<PathElement, Values<'_>> = SortedMap::new();
         for item in old.into_iter().flatten() {
             if let Ok(element) = schema.path_element(item) {
-                elements.entry(element).or_default().0.push(item);
+                elements.entry(element).or_default().old.push(item);
             }
         }
         for item in new.into_iter().flatten() {
             if let Ok(element) = schema.path_element(item) {
-                elements.entry(element).or_default().1.push(item);
+                elements.entry(element).or_default().new.push(item);
             }
         }
 
-        for (element, (old, new)) in elements {
+        for (element, Values { old, new }) in elements {
             self.compare_elements(element, &old, &new, schema.elements());
         }
     }

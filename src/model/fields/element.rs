@@ -93,8 +93,6 @@ impl PathElement {
         if !kind.ends_with(':') {
             return Err(format!("missing colon: {name}"));
         }
-        let json =
-            |text: &str| serde_json::from_str::<Value>(text).map_err(|error| error.to_string());
         Ok(Some(match kind {
             "f:" => Self::field(content),
             "v:" => Self::Item(Scalar::from_value(&json(content)?).ok_or("not a scalar")?),
@@ -106,14 +104,18 @@ impl PathElement {
             "k:" => {
                 let value = json(content)?;
                 let keys = value.as_object().ok_or("not an object")?;
-                let key = |(name, value): (&String, &Value)| {
-                    Some((name.clone(), Scalar::from_value(value)?))
-                };
-                Self::Key(keys.iter().map(key).collect::<Option<_>>().ok_or("not a scalar")?)
+                let keys = keys
+                    .iter()
+                    .map(|(name, value)| Some((name.clone(), Scalar::from_value(value)?)));
+                Self::Key(keys.collect::<Option<_>>().ok_or("not a scalar")?)
             }
             _ => return Ok(None),
         }))
     }
+}
+
+fn json(text: &str) -> Result<Value, String> {
+    serde_json::from_str(text).map_err(|error| error.to_string())
 }
 
 impl fmt::Display for PathElement {

@@ -83,6 +83,7 @@ fn merge_lists(live: &[Value], applied: &[Value], schema: MergeSchema<'_>) -> Ve
     let mut common: VecDeque<&PathElement> = common.collect();
     let mut next = common.pop_front();
 
+    // `next` is the first item of both lists, in the order of `applied`, that is not merged yet.
     let mut done: SortedSet<&PathElement> = SortedSet::new();
     let mut merged = Vec::new();
     let mut left = 0;

@@ -157,6 +157,7 @@ impl<'s> MergeSchema<'s> {
         if keys.is_empty() {
             return set_item(item);
         }
+
         let Value::Object(map) = item else {
             let what = if item.is_null() { "a null element" } else { "non-map elements" };
             return Err(format!("associative list with keys may not have {what}"));
@@ -164,28 +165,23 @@ impl<'s> MergeSchema<'s> {
 
         let mut found = Vec::new();
         for (name, default) in &keys {
-            let value = map.get(*name).and_then(Scalar::from_value);
-            found
-                .extend(value.or_else(|| default.clone()).map(|value| ((*name).to_owned(), value)));
+            let value = map.get(*name).and_then(Scalar::from_value).or_else(|| default.clone());
+            if let Some(value) = value {
+                found.push(((*name).to_owned(), value));
+            }
         }
+
+        // The order of the keys in the schema must not matter for the identity of an item.
         found.stable_sort();
         Ok(PathElement::Key(found))
     }
 
     fn keys(self) -> Vec<(&'s str, Option<Scalar>)> {
         match self.0 {
-            Node::List(keys, _) => {
-                let text = |text: &str| Scalar::Text(text.to_owned());
-                keys.iter().map(|key| (key.name, key.default.map(text))).collect()
-            }
+            Node::List(keys, _) => keys.iter().map(|key| (key.name, key.default_value())).collect(),
             Node::Schema(schema) => {
-                let default = |name: &str| {
-                    let key = custom_schema::field(custom_schema::items(schema)?, name)?;
-                    Scalar::from_value(&key.default.as_ref()?.0)
-                        .filter(|value| *value != Scalar::Null)
-                };
                 let names = schema.x_kubernetes_list_map_keys.iter().flatten();
-                names.map(|name| (name.as_str(), default(name))).collect()
+                names.map(|name| (name.as_str(), default_of_key(schema, name))).collect()
             }
             _ => Vec::new(),
         }
@@ -221,6 +217,12 @@ impl<'s> MergeSchema<'s> {
     }
 }
 
+/// The default that the schema of a list gives to one of the keys of its items.
+fn default_of_key(list: &JSONSchemaProps, name: &str) -> Option<Scalar> {
+    let key = custom_schema::field(custom_schema::items(list)?, name)?;
+    Scalar::from_value(&key.default.as_ref()?.0).filter(|value| *value != Scalar::Null)
+}
+
 fn has_property(schema: &JSONSchemaProps, name: &str) -> bool {
     schema.properties.as_ref().is_some_and(|properties| properties.contains_key(name))
 }
@@ -238,6 +240,20 @@ fn set_item(item: &Value) -> Result<PathElement, String> {
     }
 }
 
+impl Key {
+    /// Reads `name` or `protocol=TCP`.
+    fn parse(text: &'static str) -> Self {
+        match text.split_once('=') {
+            Some((name, default)) => Self { name, default: Some(default) },
+            None => Self { name: text, default: None },
+        }
+    }
+
+    fn default_value(&self) -> Option<Scalar> {
+        self.default.map(|text| Scalar::Text(text.to_owned()))
+    }
+}
+
 impl Table {
     fn rule(&self, type_: &str, field: &str) -> Option<&Rule> {
         self.types.get(type_)?.get(field)
@@ -249,6 +265,8 @@ impl Table {
             let Some((head, fields)) = line.split_once(": ") else { continue };
             let head: Vec<_> = head.split(' ').collect();
             let name = head.last().copied().unwrap_or_default();
+
+            // Only the line of a kind begins with its API version.
             if let [version, kind, ..] = head[..] {
                 table.roots.insert((version, kind), name);
             }
@@ -275,12 +293,8 @@ fn parse_rule(text: &'static str) -> (&'static str, Rule) {
     } else if let Some((name, keys)) =
         field.strip_suffix(']').and_then(|field| field.split_once('['))
     {
-        let key = |text: &'static str| {
-            let (name, default) =
-                text.split_once('=').map_or((text, None), |(name, value)| (name, Some(value)));
-            Key { name, default }
-        };
-        let keys: Vec<_> = keys.split(',').filter(|key| !key.is_empty()).map(key).collect();
+        let keys: Vec<_> = keys.split(',').filter(|key| !key.is_empty()).map(Key::parse).collect();
+        // The table is read once and lives as long as the process.
         (name, Node::List(keys.leak(), type_))
     } else {
         (field, Node::Struct(type_))

@@ -92,41 +92,46 @@ impl FieldSet {
     #[must_use]
     pub fn intersection(&self, other: &Self) -> Self {
         let members = self.members.intersection(&other.members).cloned().collect();
-        let both = |(element, child): (&PathElement, &Self)| {
-            let child = child.intersection(other.children.get(element)?);
-            (!child.is_empty()).then(|| (element.clone(), child))
-        };
-        Self { members, children: self.children.iter().filter_map(both).collect() }
+        let children = self
+            .map_children(|element, child| Some(child.intersection(other.children.get(element)?)));
+        Self { members, children }
     }
 
     #[must_use]
     pub fn difference(&self, other: &Self) -> Self {
         let members = self.members.difference(&other.members).cloned().collect();
-        let remaining = |(element, child): (&PathElement, &Self)| {
-            let child = other
-                .children
-                .get(element)
-                .map_or_else(|| child.clone(), |removed| child.difference(removed));
-            (!child.is_empty()).then(|| (element.clone(), child))
-        };
-        Self { members, children: self.children.iter().filter_map(remaining).collect() }
+        let children = self.map_children(|element, child| match other.children.get(element) {
+            Some(removed) => Some(child.difference(removed)),
+            None => Some(child.clone()),
+        });
+        Self { members, children }
     }
 
     /// The fields that are neither in `other` nor below one of its members.
     #[must_use]
     pub fn recursive_difference(&self, other: &Self) -> Self {
         let members = self.members.difference(&other.members).cloned().collect();
-        let remaining = |(element, child): (&PathElement, &Self)| {
-            if other.members.contains(element) {
-                return None;
+        let children = self.map_children(|element, child| match other.children.get(element) {
+            _ if other.members.contains(element) => None,
+            Some(removed) => Some(child.recursive_difference(removed)),
+            None => Some(child.clone()),
+        });
+        Self { members, children }
+    }
+
+    /// What `change` makes of each child. Empty ones are left out, so that equal sets compare
+    /// equal.
+    fn map_children(
+        &self,
+        change: impl Fn(&PathElement, &Self) -> Option<Self>,
+    ) -> SortedMap<PathElement, Self> {
+        let mut children = SortedMap::new();
+        for (element, child) in &self.children {
+            if let Some(changed) = change(element, child).filter(|changed| !changed.is_empty()) {
+                children.insert(element.clone(), changed);
             }
-            let child = other
-                .children
-                .get(element)
-                .map_or_else(|| child.clone(), |removed| child.recursive_difference(removed));
-            (!child.is_empty()).then(|| (element.clone(), child))
-        };
-        Self { members, children: self.children.iter().filter_map(remaining).collect() }
+        }
+        children
     }
 
     /// All paths in upstream's order: the members of a level, then its children.
@@ -163,7 +168,9 @@ impl FieldSet {
         // The key "." says that a field with children is a member itself.
         for (element, child) in self.children.iter().filter(|(_, child)| !child.is_empty()) {
             let mut below = child.to_value();
-            if let (Value::Object(below), true) = (&mut below, self.members.contains(element)) {
+            if let Value::Object(below) = &mut below
+                && self.members.contains(element)
+            {
                 below.insert(".".into(), Value::Object(Map::new()));
             }
             map.insert(element.to_fields_v1_key(), below);
@@ -176,9 +183,10 @@ impl FieldSet {
     pub fn from_value(value: &Value) -> Result<Self, String> {
         let mut set = Self::default();
         for (name, below) in value.as_object().into_iter().flatten() {
-            let Some(element) = (if name == "." { None } else { PathElement::parse(name)? }) else {
+            if name == "." {
                 continue;
-            };
+            }
+            let Some(element) = PathElement::parse(name)? else { continue };
 
             let child = Self::from_value(below)?;
             let is_leaf = below.as_object().is_none_or(Map::is_empty);

@@ -17,7 +17,8 @@ pub enum ColumnsError {
     Column(String),
     /// A path with braces in the wrong places.
     #[error(
-        "unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{{name1.name2}}' or '{{.name1.name2}}'"
+        "unexpected path string, expected a 'name1.name2' or '.name1.name2' or \
+             '{{name1.name2}}' or '{{.name1.name2}}'"
     )]
     Path,
     /// A path that fails to parse or to evaluate.
@@ -37,14 +38,14 @@ impl CustomColumns {
         if spec.is_empty() {
             return Err(ColumnsError::Empty);
         }
-        let columns = spec.split(',').map(|part| {
-            let mut halves = part.splitn(2, ':');
-            let (Some(header), Some(path)) = (halves.next(), halves.next()) else {
-                return Err(ColumnsError::Column(part.to_owned()));
-            };
-            Ok((header.to_owned(), Template::parse(&relaxed_jsonpath(path)?)?))
-        });
-        Ok(Self { columns: columns.collect::<Result<_, _>>()? })
+
+        let mut columns = Vec::new();
+        for part in spec.split(',') {
+            let (header, path) =
+                part.split_once(':').ok_or_else(|| ColumnsError::Column(part.to_owned()))?;
+            columns.push((header.to_owned(), Template::parse(&relaxed_jsonpath(path)?)?));
+        }
+        Ok(Self { columns })
     }
 
     /// The headers, left to right.
@@ -71,6 +72,7 @@ fn relaxed_jsonpath(path: &str) -> Result<String, ColumnsError> {
     if path.is_empty() {
         return Ok(String::new());
     }
+
     let inside = path.strip_prefix('{').and_then(|path| path.strip_suffix('}')).unwrap_or(path);
     let dotless = inside.strip_prefix('.').filter(|rest| !rest.is_empty()).unwrap_or(inside);
     if dotless.is_empty() || dotless.contains(['{', '}']) {

@@ -84,6 +84,7 @@ impl Evaluator<'_> {
                 continue;
             }
 
+            // A range without `{end}` reaches to the end of the enclosing block.
             let body = at + 1..self.ends[at].unwrap_or(block.end);
             match self.ends[at] {
                 Some(end) => block.start = end + 1,
@@ -116,7 +117,7 @@ fn eval_action<'v>(
                 return Err("not in range, nothing to end".into());
             }
             Step::Identifier(word) => return Err(format!("unrecognized identifier {word}")),
-            _ => values = self::eval_step(step, values)?,
+            _ => values = eval_step(step, values)?,
         }
     }
     Ok((values, control))
@@ -258,16 +259,9 @@ fn eval_comparison(
     operator: &str,
     right: &[Step],
 ) -> Result<bool, ErrorMessage> {
-    let side = |steps| -> Result<Option<Value>, ErrorMessage> {
-        let mut found = walk(steps, vec![Cow::Borrowed(value)])?;
-        if found.len() > 1 {
-            return Err("can only compare one element at a time".into());
-        }
-        Ok(found.pop().map(Cow::into_owned))
-    };
-
-    let Some(left) = side(left)? else { return Ok(false) };
-    let Some(right) = side(right)? else { return Ok(false) };
+    // A side that finds nothing fails the filter, and is no error.
+    let Some(left) = operand(left, value)? else { return Ok(false) };
+    let Some(right) = operand(right, value)? else { return Ok(false) };
 
     let is_ordered = matches!(operator, "<" | ">" | "<=" | ">=");
     if !is_ordered && !matches!(operator, "==" | "!=") {
@@ -283,6 +277,15 @@ fn eval_comparison(
         "<=" => order.is_le(),
         _ => order.is_ge(),
     })
+}
+
+/// The one value that a side of a comparison finds in `value`.
+fn operand(steps: &[Step], value: &Value) -> Result<Option<Value>, ErrorMessage> {
+    let mut found = walk(steps, vec![Cow::Borrowed(value)])?;
+    if found.len() > 1 {
+        return Err("can only compare one element at a time".into());
+    }
+    Ok(found.pop().map(Cow::into_owned))
 }
 
 /// Go's template comparison: both sides must have the same basic type, and booleans are unordered.

@@ -22,8 +22,9 @@ pub enum JsonPathError {
     Parse { template: String, problem: String },
     /// Evaluation against the object failed.
     #[error(
-        "error executing jsonpath {template:?}: Error executing template: {problem}. Printing more information for \
-         debugging the template:\n\ttemplate was:\n\t\t{template}\n\tobject given to jsonpath engine was:\n\t\t{object}\n\n"
+        "error executing jsonpath {template:?}: Error executing template: {problem}. Printing \
+             more information for debugging the template:\n\ttemplate was:\n\t\t{template}\n\t\
+             object given to jsonpath engine was:\n\t\t{object}\n\n"
     )]
     Execute {
         template: String,

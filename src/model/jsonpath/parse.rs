@@ -138,11 +138,8 @@ impl<'t> ActionParser<'t> {
         let digits = self.rest[sign..].find(|ch: char| ch != '.' && !ch.is_numeric());
         let text = self.take(digits.map_or(self.rest.len(), |digits| sign + digits));
 
-        let plain = text.strip_prefix('+').unwrap_or(text);
-        let float = || plain.parse().ok().and_then(Number::from_f64).map(Value::Number);
-        let number = plain.parse::<i64>().ok().map(Value::from).or_else(float);
-        self.steps
-            .push(Step::Literal(number.ok_or_else(|| format!("cannot parse number {text}"))?));
+        let number = parse_number(text).ok_or_else(|| format!("cannot parse number {text}"))?;
+        self.steps.push(Step::Literal(number));
         Ok(())
     }
 
@@ -187,7 +184,6 @@ impl<'t> ActionParser<'t> {
         let text = self.take(end);
         self.rest = self.rest[1..].strip_prefix(']').ok_or("unclosed array expect ]")?;
 
-        let is_operator = |ch| matches!(ch, '!' | '<' | '>' | '=');
         let operator = text.find(is_operator).filter(|&at| at > 0);
         let split = operator.and_then(|at| {
             let length = text[at..].find(|ch| !is_operator(ch))?;
@@ -202,6 +198,19 @@ impl<'t> ActionParser<'t> {
         });
         Ok(())
     }
+}
+
+/// An integer if possible, because comparisons tell integers from floats.
+fn parse_number(text: &str) -> Option<Value> {
+    let plain = text.strip_prefix('+').unwrap_or(text);
+    match plain.parse::<i64>() {
+        Ok(integer) => Some(integer.into()),
+        Err(_) => Number::from_f64(plain.parse().ok()?).map(Value::Number),
+    }
+}
+
+fn is_operator(ch: char) -> bool {
+    matches!(ch, '!' | '<' | '>' | '=')
 }
 
 /// The offset of a filter's closing parenthesis, ignoring any inside the first quoted string.
@@ -225,25 +234,30 @@ fn filter_end(text: &str) -> Option<usize> {
 /// Parses `from:to:step`; each part is optional.
 fn slice(text: &str) -> Result<Slice, ErrorMessage> {
     let parts: Vec<&str> = text.split(':').collect();
-    let is_number = |part: &&str| {
-        part.strip_prefix('-').unwrap_or(part).bytes().all(|byte| byte.is_ascii_digit())
-    };
-    if parts.len() > 3 || !parts.iter().all(is_number) {
+    if parts.len() > 3 || !parts.iter().all(|part| has_only_digits(part)) {
         return Err(format!("invalid array index {text}"));
     }
 
-    let number = |index: usize| match parts.get(index).copied().unwrap_or_default() {
-        "" => Ok(None),
-        part => {
-            part.parse::<i64>().map(Some).map_err(|_| format!("array index {part} is not a number"))
-        }
-    };
-
-    let from = number(0)?;
+    let from = bound(&parts, 0)?;
     let is_index = parts.len() == 1;
     // The sum wraps as in Go; evaluation then finds `from` out of bounds.
-    let to = if is_index { Some(from.unwrap_or(0).wrapping_add(1)) } else { number(1)? };
-    Ok(Slice { from, to, is_index, step: number(2)? })
+    let to = if is_index { Some(from.unwrap_or(0).wrapping_add(1)) } else { bound(&parts, 1)? };
+    Ok(Slice { from, to, is_index, step: bound(&parts, 2)? })
+}
+
+/// A leading minus is allowed.
+fn has_only_digits(part: &str) -> bool {
+    part.strip_prefix('-').unwrap_or(part).bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// One part of a slice; `None` if it is omitted.
+fn bound(parts: &[&str], index: usize) -> Result<Option<i64>, ErrorMessage> {
+    match parts.get(index) {
+        None | Some(&"") => Ok(None),
+        Some(part) => {
+            part.parse().map(Some).map_err(|_| format!("array index {part} is not a number"))
+        }
+    }
 }
 
 fn is_terminator(ch: char) -> bool {
@@ -255,12 +269,12 @@ fn unquote(text: &str) -> Option<String> {
     let mut plain = String::with_capacity(text.len());
     let mut chars = text.chars();
     while let Some(ch) = chars.next() {
-        let ch = if ch == '\\' {
-            chars.next()?
-        } else {
+        if ch != '\\' {
             plain.push(ch);
             continue;
-        };
+        }
+
+        let ch = chars.next()?;
         let (digits, radix) = match ch {
             'x' => (2, 16),
             'u' => (4, 16),

@@ -54,6 +54,8 @@ fn metadata(meta: &mut ObjectMeta, visitor: &mut impl Visitor) {
         visitor,
     );
     times([&mut meta.creation_timestamp, &mut meta.deletion_timestamp], visitor);
+
+    // Only the values: the keys are the same in similar objects, and stay in the template.
     for map in [&mut meta.labels, &mut meta.annotations].into_iter().flatten() {
         for value in map.values_mut() {
             visitor.text(value);

@@ -68,10 +68,16 @@ fn hash(value: impl Hash) -> u64 {
 /// Packs objects. What it has packed before affects only their size.
 #[derive(Clone, Debug, Default)]
 pub struct Packer {
-    /// Templates with the number of their uses, by [`group_of`].
-    groups: FastMap<u64, Vec<(Arc<Template>, u32)>>,
+    /// By [`group_of`].
+    groups: FastMap<u64, Vec<UsedTemplate>>,
     values: Values,
     differences: Vec<u8>,
+}
+
+#[derive(Clone, Debug)]
+struct UsedTemplate {
+    template: Arc<Template>,
+    uses: u32,
 }
 
 impl Packer {
@@ -91,16 +97,18 @@ impl Packer {
         }
 
         let group = self.groups.entry(group).or_default();
-        let found = group.iter().rposition(|(template, _)| template.fits(object));
-        let at = found.filter(|at| group[*at].1 < USES_MAX).unwrap_or_else(|| {
+        let found = group.iter().rposition(|used| used.template.fits(object));
+        let at = found.filter(|at| group[*at].uses < USES_MAX).unwrap_or_else(|| {
+            // The new template replaces a worn one, or else the oldest of a full group.
             if let Some(at) = found.or((group.len() == GROUP_LENGTH_MAX).then_some(0)) {
                 group.remove(at);
             }
-            group.push((Arc::new(Template::new(object.clone(), self.values.clone())), 0));
+            let template = Arc::new(Template::new(object.clone(), self.values.clone()));
+            group.push(UsedTemplate { template, uses: 0 });
             group.len() - 1
         });
 
-        let (template, uses) = &mut group[at];
+        let UsedTemplate { template, uses } = &mut group[at];
         *uses += 1;
         self.differences.clear();
         template.write_differences(&self.values, &mut self.differences);

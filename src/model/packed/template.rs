@@ -27,6 +27,7 @@ impl Template {
 
     pub(super) fn fits(&self, emptied: &Object) -> bool {
         match (&self.emptied, emptied) {
+            // Specs are large and shared between revisions, so their addresses are compared.
             (Object::Deployment(own), Object::Deployment(other)) => {
                 is_same(&own.spec, &other.spec)
                     && own.status == other.status

@@ -135,14 +135,9 @@ impl DiffOptions {
             }
             (Value::Array(before), Value::Array(after)) if rule.merges_lists() => {
                 let diff = self.diff_lists(before, after, child, rule)?;
-                let mut put = |key: String, list: Vec<Value>| {
-                    if !list.is_empty() {
-                        patch.insert(key, Value::Array(list));
-                    }
-                };
-                put(key.to_owned(), diff.patch);
-                put(format!("{DELETE_FROM_LIST}/{key}"), diff.deleted);
-                put(format!("{SET_ORDER}/{key}"), diff.order);
+                insert_unless_empty(patch, key.to_owned(), diff.patch);
+                insert_unless_empty(patch, format!("{DELETE_FROM_LIST}/{key}"), diff.deleted);
+                insert_unless_empty(patch, format!("{SET_ORDER}/{key}"), diff.order);
             }
             _ if self.changes && before != after => {
                 patch.insert(key.to_owned(), after.clone());
@@ -206,12 +201,7 @@ impl DiffOptions {
         patch.extend(deleted);
 
         // `$setElementOrder` goes with every change of the list, and with a mere reordering.
-        let keys = |list: &[Value]| {
-            list.iter()
-                .map(|element| merge_key.value_of(element).cloned())
-                .collect::<Result<Vec<_>, _>>()
-        };
-        let is_moved = self.changes && keys(before)? != keys(after)?;
+        let is_moved = self.changes && keys(before, merge_key)? != keys(after, merge_key)?;
         let order = if is_moved || !patch.is_empty() {
             after
                 .iter()
@@ -244,6 +234,16 @@ impl DiffOptions {
     }
 }
 
+fn insert_unless_empty(patch: &mut Object, key: String, list: Vec<Value>) {
+    if !list.is_empty() {
+        patch.insert(key, Value::Array(list));
+    }
+}
+
+fn keys(list: &[Value], merge_key: MergeKey) -> Result<Vec<&Value>, PatchError> {
+    list.iter().map(|element| merge_key.value_of(element)).collect()
+}
+
 /// An element before and after.
 type Pair<'l> = (Option<&'l Value>, Option<&'l Value>);
 
@@ -253,16 +253,9 @@ fn pair_by_key<'l>(
     after: &'l [Value],
     merge_key: MergeKey,
 ) -> Result<Vec<Pair<'l>>, PatchError> {
-    let sorted = |list: &'l [Value]| -> Result<Vec<(String, &'l Value)>, PatchError> {
-        let named =
-            list.iter().map(|element| Ok((go_print(merge_key.value_of(element)?), element)));
-        let mut named = named.collect::<Result<Vec<_>, PatchError>>()?;
-        named.stable_sort_by(|one, other| one.0.cmp(&other.0));
-        Ok(named)
-    };
+    let mut before = sorted_by_key(before, merge_key)?.into_iter().peekable();
+    let mut after = sorted_by_key(after, merge_key)?.into_iter().peekable();
 
-    let mut before = sorted(before)?.into_iter().peekable();
-    let mut after = sorted(after)?.into_iter().peekable();
     let mut pairs = Vec::new();
     loop {
         let order = match (before.peek(), after.peek()) {
@@ -275,6 +268,16 @@ fn pair_by_key<'l>(
         let new = if order.is_ge() { after.next() } else { None };
         pairs.push((old.map(|named| named.1), new.map(|named| named.1)));
     }
+}
+
+/// Each element with its key as Go prints it: upstream compares the texts, also of numbers.
+fn sorted_by_key(list: &[Value], merge_key: MergeKey) -> Result<Vec<(String, &Value)>, PatchError> {
+    let mut named = Vec::with_capacity(list.len());
+    for element in list {
+        named.push((go_print(merge_key.value_of(element)?), element));
+    }
+    named.stable_sort_by(|one, other| one.0.cmp(&other.0));
+    Ok(named)
 }
 
 /// The element reduced to its key.

@@ -49,7 +49,8 @@ fn error_message(operation: &PatchOperation, kind: &PatchErrorKind) -> String {
         PatchOperation::Test(_) => format!("testing value {path} failed: test failed"),
         PatchOperation::Remove(_) => {
             format!(
-                "error in remove for path: '{path}': Unable to remove nonexistent key: {key}: missing value"
+                "error in remove for path: '{path}': Unable to remove nonexistent key: {key}: \
+                     missing value"
             )
         }
         PatchOperation::Replace(_) => {
@@ -72,12 +73,14 @@ fn error_message(operation: &PatchOperation, kind: &PatchErrorKind) -> String {
         }
         PatchOperation::Move(_) => {
             format!(
-                "move operation does not apply: doc is missing destination path: {path}: missing value"
+                "move operation does not apply: doc is missing destination path: {path}: missing \
+                     value"
             )
         }
         PatchOperation::Copy(_) => {
             format!(
-                "copy operation does not apply: doc is missing destination path: {path}: missing value"
+                "copy operation does not apply: doc is missing destination path: {path}: missing \
+                     value"
             )
         }
     }

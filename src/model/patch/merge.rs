@@ -26,13 +26,15 @@ pub fn two_way(original: &Value, modified: &Value) -> Value {
 /// (`jsonmergepatch.CreateThreeWayJSONMergePatch`).
 #[must_use]
 pub fn three_way(original: &Value, modified: &Value, current: &Value) -> Value {
-    let map = |value: &Value| value.as_object().cloned().unwrap_or_default();
-    let original = map(original);
-    let modified = map(modified);
-    let current = map(current);
+    // `original` is null on the first apply.
+    let empty = Map::new();
+    let original = original.as_object().unwrap_or(&empty);
+    let modified = modified.as_object().unwrap_or(&empty);
+    let current = current.as_object().unwrap_or(&empty);
 
-    let added = filter_nulls(two_way_maps(&current, &modified), false);
-    let removed = filter_nulls(two_way_maps(&original, &modified), true);
+    // Deletions come from `original`, so that the fields that others have set stay.
+    let added = filter_nulls(two_way_maps(current, modified), false);
+    let removed = filter_nulls(two_way_maps(original, modified), true);
 
     let mut patch = Value::Object(removed);
     overlay(&mut patch, Value::Object(added));

@@ -73,6 +73,7 @@ impl Merge {
                 object.insert(key, value);
                 return Ok(());
             }
+
             let name = name.strip_prefix('/').ok_or(PatchError::PrimitiveList)?;
             if let (Some(Value::Array(items)), Value::Array(deleted)) =
                 (object.get_mut(name), &value)
@@ -118,17 +119,14 @@ impl Merge {
         }
 
         let kept = list.as_array().ok_or(PatchError::RetainKeys)?;
-        let is_kept = |key: &String| kept.iter().any(|name| name == key.as_str());
-        let must_be_retained =
-            |key: &str| !key.starts_with(DELETE_FROM_LIST) && !key.starts_with(SET_ORDER);
-        if patch
-            .iter()
-            .any(|(key, value)| !value.is_null() && must_be_retained(key) && !is_kept(key))
-        {
-            return Err(PatchError::RetainKeys);
+        for (key, value) in patch.iter() {
+            let is_data = !value.is_null() && !is_list_directive(key);
+            if is_data && !is_listed(kept, key) {
+                return Err(PatchError::RetainKeys);
+            }
         }
 
-        object.retain(|key, _| is_kept(key));
+        object.retain(|key, _| is_listed(kept, key));
         Ok(())
     }
 
@@ -215,13 +213,12 @@ impl Merge {
         match value {
             Value::Object(map) if map.contains_key(DIRECTIVE) => None,
             Value::Object(map) => {
-                let keeps = |key: &str, value: &Value| {
-                    let is_directive = [RETAIN_KEYS, SET_ORDER, DELETE_FROM_LIST]
-                        .iter()
-                        .any(|name| key.starts_with(name));
-                    self == Self::IntoPatch || !value.is_null() && !is_directive
-                };
-                let kept = map.into_iter().filter(|(key, value)| keeps(key, value));
+                let kept = map.into_iter().filter(|(key, value)| {
+                    self == Self::IntoPatch
+                        || !value.is_null()
+                            && !is_list_directive(key)
+                            && !key.starts_with(RETAIN_KEYS)
+                });
                 Some(Value::Object(
                     kept.filter_map(|(key, value)| Some((key, self.strip_directives(value)?)))
                         .collect(),
@@ -249,14 +246,21 @@ impl Merge {
     }
 }
 
+fn is_list_directive(key: &str) -> bool {
+    key.starts_with(SET_ORDER) || key.starts_with(DELETE_FROM_LIST)
+}
+
+fn is_listed(names: &[Value], key: &str) -> bool {
+    names.iter().any(|name| name == key)
+}
+
 /// Applies `$patch: delete` and `$patch: replace` elements. Returns the remaining live and patch
 /// elements.
 fn apply_list_directives(
-    live: Vec<Value>,
+    mut live: Vec<Value>,
     patch: Vec<Value>,
     merge_key: MergeKey,
 ) -> Result<(Vec<Value>, Vec<Value>), PatchError> {
-    let mut live = live;
     let mut plain = Vec::new();
     let mut replaces = false;
     for element in patch {
@@ -294,12 +298,18 @@ fn validate_order(patch: &[Value], order: &[Value], merge_key: MergeKey) -> Resu
         match merge_key.position(rest, element)? {
             Some(at) => rest = &rest[at + 1..],
             None => {
-                let print = |list: &[Value]| go_print(&Value::Array(list.to_vec()));
-                return Err(PatchError::Order { patch: print(patch), order: print(order) });
+                return Err(PatchError::Order {
+                    patch: print_list(patch),
+                    order: print_list(order),
+                });
             }
         }
     }
     Ok(())
+}
+
+fn print_list(list: &[Value]) -> String {
+    go_print(&Value::Array(list.to_vec()))
 }
 
 fn into_list(value: Option<Value>) -> Result<Option<Vec<Value>>, PatchError> {

@@ -30,6 +30,7 @@ pub(super) fn quantity(text: &str) -> Result<Quantity, QuantityError> {
 /// Fast path for an integer with a common suffix, which covers nearly all quantities and runs for
 /// every Pod.
 fn parse_fast(text: &[u8]) -> Option<Quantity> {
+    // Fifteen digits cannot overflow below.
     let digits = text.iter().take_while(|byte| byte.is_ascii_digit()).count();
     if digits == 0 || digits > 15 {
         return None;
@@ -168,6 +169,7 @@ fn parse_digits(parts: &Parts<'_>) -> (i128, i32, bool) {
 
 /// `digits` × 10^`power`, rounded up when `power` is negative.
 fn scale(digits: i128, is_inexact: bool, power: i32) -> i128 {
+    // Capped, because `pow` would overflow.
     let factor = |power: u32| 10i128.pow(power.min(POWER_MAX));
     match power {
         _ if digits == 0 => i128::from(is_inexact),

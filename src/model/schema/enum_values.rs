@@ -14,14 +14,18 @@ static ENUM_MEANINGS: LazyLock<Vec<SortedMap<&str, &str>>> = LazyLock::new(|| {
         .lines()
         .filter(|it| !it.starts_with('#'))
         .collect();
-    let entry = |line: &&'static str| {
-        line.split_once(' ').map(|(value, meaning)| (value.trim_matches('"'), meaning))
-    };
+
     lines
         .split(|line| line.is_empty())
-        .map(|paragraph| paragraph.iter().filter_map(entry).collect())
+        .map(|paragraph| paragraph.iter().copied().filter_map(parse_meaning).collect())
         .collect()
 });
+
+/// Reads a value, which may be quoted, and its meaning.
+fn parse_meaning(line: &str) -> Option<(&str, &str)> {
+    let (value, meaning) = line.split_once(' ')?;
+    Some((value.trim_matches('"'), meaning))
+}
 
 /// Adds the enum values of a type's fields, which the `k8s_openapi` schemas lack.
 pub(super) fn add_values(name: &str, schema: &mut Value) {
@@ -47,14 +51,15 @@ fn add_message_enums(fields: &Fields, id: MessageId, properties: &mut Map<String
 }
 
 fn add_field_enum(field: &Field, property: &mut Map<String, Value>) {
+    // The file does not name the types, so the paragraph that has all values is the field's.
     let meanings = ENUM_MEANINGS
         .iter()
         .find(|all| field.enum_values.iter().all(|value| all.contains_key(value)));
-    let line = |value: &&str| match meanings {
+    let values = field.enum_values.iter().map(|value| match meanings {
         Some(meanings) => format!(" - `{value:?}` {}", meanings[value]),
         None => format!(" - `{value:?}`"),
-    };
-    let values: Vec<_> = field.enum_values.iter().map(line).collect();
+    });
+    let values: Vec<_> = values.collect();
 
     let description = property.get("description").and_then(Value::as_str).unwrap_or_default();
     let description = format!("{description}\n\nPossible enum values:\n{}", values.join("\n"));

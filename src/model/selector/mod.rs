@@ -48,8 +48,8 @@ impl Selector {
     /// ReplicationControllers.
     #[must_use]
     pub fn from_labels(labels: &Labels) -> Self {
-        let equals = |(key, value): (&String, &String)| Requirement::equals(key, value);
-        Self::from_requirements(labels.iter().map(equals).collect())
+        let requirements = labels.iter().map(|(key, value)| Requirement::equals(key, value));
+        Self::from_requirements(requirements.collect())
     }
 
     /// Converts a `LabelSelector`: an absent one selects nothing, an empty one everything.

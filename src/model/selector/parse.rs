@@ -39,15 +39,12 @@ pub(super) fn selector(text: &str) -> Result<Vec<Requirement>, SelectorError> {
             Token::Word(_) | Token::Symbol("!") => {
                 let requirement = parser.requirement();
                 requirements.push(requirement.map_err(|error| {
-                    syntax_error(format!("unable to parse requirement: {error}"))
+                    SelectorError(format!("unable to parse requirement: {error}"))
                 })?);
             }
             Token::End => return Ok(requirements),
             other => {
-                return Err(syntax_error(format!(
-                    "found '{}', expected: !, identifier, or 'end of string'",
-                    other.text()
-                )));
+                return Err(unexpected(other, "!, identifier, or 'end of string'"));
             }
         }
 
@@ -55,18 +52,8 @@ pub(super) fn selector(text: &str) -> Result<Vec<Requirement>, SelectorError> {
         match (parser.next(), parser.peek()) {
             (Token::End, _) => return Ok(requirements),
             (Token::Symbol(","), Token::Word(_) | Token::Symbol("!")) => {}
-            (Token::Symbol(","), other) => {
-                return Err(syntax_error(format!(
-                    "found '{}', expected: identifier after ','",
-                    other.text()
-                )));
-            }
-            (other, _) => {
-                return Err(syntax_error(format!(
-                    "found '{}', expected: ',' or 'end of string'",
-                    other.text()
-                )));
-            }
+            (Token::Symbol(","), other) => return Err(unexpected(other, "identifier after ','")),
+            (other, _) => return Err(unexpected(other, "',' or 'end of string'")),
         }
     }
 }
@@ -87,8 +74,6 @@ impl<'t> Parser<'t> {
     }
 
     fn lex(&self) -> (Token<'t>, &'t str) {
-        let is_blank = |ch| matches!(ch, ' ' | '\t' | '\r' | '\n');
-        let is_symbol = |ch| "=!(),><".contains(ch);
         let rest = self.rest.trim_start_matches(is_blank);
 
         let length = match rest.chars().next() {
@@ -116,7 +101,7 @@ impl<'t> Parser<'t> {
             first = self.next();
         }
         let Token::Word(key) = first else {
-            return Err(syntax_error(format!("found '{}', expected: identifier", first.text())));
+            return Err(unexpected(first, "identifier"));
         };
 
         // Upstream reports the key without a path, which Go prints as `<nil>`.
@@ -148,12 +133,7 @@ impl<'t> Parser<'t> {
             Token::Symbol("!=") => Operator::NotEquals,
             Token::Symbol(">") => Operator::GreaterThan,
             Token::Symbol("<") => Operator::LessThan,
-            other => {
-                return Err(syntax_error(format!(
-                    "found '{}', expected: {OPERATORS}",
-                    other.text()
-                )));
-            }
+            other => return Err(unexpected(other, OPERATORS)),
         })
     }
 
@@ -163,7 +143,7 @@ impl<'t> Parser<'t> {
         }
         match self.next() {
             Token::Word(value) => Ok(value),
-            other => Err(syntax_error(format!("found '{}', expected: identifier", other.text()))),
+            other => Err(unexpected(other, "identifier")),
         }
     }
 
@@ -171,13 +151,11 @@ impl<'t> Parser<'t> {
     fn values(&mut self) -> Result<SortedSet<&'t str>, SelectorError> {
         let open = self.next();
         if open != Token::Symbol("(") {
-            return Err(syntax_error(format!("found '{}' expected: '('", open.text())));
+            // Upstream has no comma in this one message.
+            return Err(SelectorError(format!("found '{}' expected: '('", open.text())));
         }
         if !matches!(self.peek(), Token::Word(_) | Token::Symbol("," | ")")) {
-            return Err(syntax_error(format!(
-                "found '{}', expected: ',', ')' or identifier",
-                self.peek().text()
-            )));
+            return Err(unexpected(self.peek(), "',', ')' or identifier"));
         }
 
         let mut values = SortedSet::new();
@@ -188,10 +166,7 @@ impl<'t> Parser<'t> {
                     values.insert(value);
                     is_empty_item = false;
                     if !matches!(self.peek(), Token::Symbol("," | ")")) {
-                        return Err(syntax_error(format!(
-                            "found '{}', expected: ',' or ')'",
-                            self.peek().text()
-                        )));
+                        return Err(unexpected(self.peek(), "',' or ')'"));
                     }
                 }
                 Token::Symbol(symbol @ ("," | ")")) => {
@@ -203,17 +178,20 @@ impl<'t> Parser<'t> {
                         return Ok(values);
                     }
                 }
-                other => {
-                    return Err(syntax_error(format!(
-                        "found '{}', expected: ',', or identifier",
-                        other.text()
-                    )));
-                }
+                other => return Err(unexpected(other, "',', or identifier")),
             }
         }
     }
 }
 
-fn syntax_error(message: String) -> SelectorError {
-    SelectorError(message)
+fn is_blank(ch: char) -> bool {
+    matches!(ch, ' ' | '\t' | '\r' | '\n')
+}
+
+fn is_symbol(ch: char) -> bool {
+    "=!(),><".contains(ch)
+}
+
+fn unexpected(found: Token<'_>, expected: &str) -> SelectorError {
+    SelectorError(format!("found '{}', expected: {expected}", found.text()))
 }

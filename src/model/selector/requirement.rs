@@ -92,10 +92,9 @@ impl Requirement {
     #[must_use]
     pub fn matches(&self, labels: &Labels) -> bool {
         let label = labels.get(&self.key);
-        let listed = || label.is_some_and(|value| self.values.contains(value));
         match self.operator {
-            Operator::In | Operator::Equals | Operator::DoubleEquals => listed(),
-            Operator::NotIn | Operator::NotEquals => !listed(),
+            Operator::In | Operator::Equals | Operator::DoubleEquals => self.lists(label),
+            Operator::NotIn | Operator::NotEquals => !self.lists(label),
             Operator::Exists => label.is_some(),
             Operator::DoesNotExist => label.is_none(),
             Operator::GreaterThan => {
@@ -105,6 +104,10 @@ impl Requirement {
                 self.integers(label).is_some_and(|(actual, bound)| actual < bound)
             }
         }
+    }
+
+    fn lists(&self, label: Option<&String>) -> bool {
+        label.is_some_and(|value| self.values.contains(value))
     }
 
     fn integers(&self, label: Option<&String>) -> Option<(i64, i64)> {
@@ -146,6 +149,7 @@ impl fmt::Display for Requirement {
         let mut values = self.values.clone();
         values.stable_sort();
         let values = values.join(",");
+
         match self.operator {
             Operator::Equals => write!(f, "{key}={values}"),
             Operator::DoubleEquals => write!(f, "{key}=={values}"),

@@ -53,7 +53,8 @@ impl Budget {
         };
 
         let message = format!(
-            "{TOO_LARGE}: with aliases written out, the input passes {limit} in line {}; split it or repeat less",
+            "{TOO_LARGE}: with aliases written out, the input passes {limit} in line {}; split it \
+                 or repeat less",
             place.line
         );
         Err(ReadError::plain(place, message))

@@ -7,7 +7,7 @@ use podlab_engine::SortedMap;
 use serde_json::{Map, Value};
 
 use super::budget::Size;
-use super::error::{Collection, ReadError, ScanFailure};
+use super::error::{Collection, ReadError, ScanFailure, has_token};
 use super::loss::{Loss, LossKind};
 use super::resolve;
 use super::span::{Children, Place, Span, Spans};
@@ -365,8 +365,7 @@ fn leading_tab(text: &str) -> Option<usize> {
         *next += line.len();
         Some((at, line))
     });
-    let (at, line) =
-        lines.find(|(_, line)| !line.trim().is_empty() && !line.trim_start().starts_with('#'))?;
+    let (at, line) = lines.find(|(_, line)| has_token(line))?;
     let blanks = &line[..line.len() - line.trim_start().len()];
     blanks.find('\t').map(|tab| at + tab)
 }

@@ -151,11 +151,15 @@ impl ScanFailure<'_> {
     /// The line, from 0, of the next token: where libyaml notices that something before it is
     /// unfinished.
     fn next_token_line(&self) -> usize {
-        let is_token =
-            |line: &str| !line.trim_start().is_empty() && !line.trim_start().starts_with('#');
         let mut following = self.text.lines().enumerate().skip(self.line + 1);
         following
-            .find(|(_, line)| is_token(line))
+            .find(|(_, line)| has_token(line))
             .map_or_else(|| self.end_line(), |(number, _)| number)
     }
+}
+
+/// Whether a line is neither blank nor a comment.
+pub(super) fn has_token(line: &str) -> bool {
+    let content = line.trim_start();
+    !content.is_empty() && !content.starts_with('#')
 }

@@ -158,11 +158,10 @@ fn float(text: &str) -> Option<Number> {
         None => (body, None),
     };
 
-    let digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
     let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
     let has_digits = !whole.is_empty() || !fraction.is_empty();
-    let exponent_fits = exponent.is_none_or(|exponent| !exponent.is_empty() && digits(exponent));
-    if !(has_digits && digits(whole) && digits(fraction) && exponent_fits) {
+    let exponent_fits = exponent.is_none_or(|exponent| !exponent.is_empty() && is_digits(exponent));
+    if !(has_digits && is_digits(whole) && is_digits(fraction) && exponent_fits) {
         return None;
     }
 
@@ -172,4 +171,8 @@ fn float(text: &str) -> Option<Number> {
         return Some((float as i64).into());
     }
     Number::from_f64(float)
+}
+
+fn is_digits(text: &str) -> bool {
+    text.bytes().all(|byte| byte.is_ascii_digit())
 }

@@ -48,16 +48,17 @@ fn declare_cidr(env: &mut Env) -> Result<(), DeclarationError> {
 }
 
 fn parse_ip(text: &str) -> Result<Ip, String> {
-    if text
-        .split_once('%')
-        .is_some_and(|(address, zone)| !zone.is_empty() && address.parse::<IpAddr>().is_ok())
+    if let Some((address, zone)) = text.split_once('%')
+        && !zone.is_empty()
+        && address.parse::<IpAddr>().is_ok()
     {
         return Err(format!("IP address {text:?} with zone value is not allowed"));
     }
 
     let address = text.parse().map_err(|_| {
         format!(
-            "IP Address {text:?} parse error during conversion from string: ParseAddr({text:?}): unable to parse IP"
+            "IP Address {text:?} parse error during conversion from string: ParseAddr({text:?}): \
+                 unable to parse IP"
         )
     })?;
     reject_ipv4_mapped(text, address).map(|()| Ip(address))

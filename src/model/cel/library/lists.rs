@@ -76,9 +76,13 @@ fn extreme<'b, 'v>(function: &str, side: Ordering, list: &(dyn Val + 'v)) -> Cal
         }
     }
 
-    let empty_error =
-        || ExecutionError::function_error(function, format!("{function} called on empty list"));
-    best.map(|best| CowVal::Owned(best.clone_as_boxed())).ok_or_else(empty_error)
+    match best {
+        Some(best) => Ok(CowVal::Owned(best.clone_as_boxed())),
+        None => Err(ExecutionError::function_error(
+            function,
+            format!("{function} called on empty list"),
+        )),
+    }
 }
 
 fn index_of<'b, 'v>(args: Vec<CowVal<'b, 'v>>) -> CallResult<'b, 'v> {

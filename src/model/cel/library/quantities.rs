@@ -28,10 +28,9 @@ pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
 }
 
 fn quantity(text: &CelString<'_>) -> Result<Amount, ExecutionError> {
-    let to_error = |error: crate::quantity::QuantityError| {
-        ExecutionError::function_error("quantity", error.to_string())
-    };
-    Quantity::parse(text.inner()).map(Amount).map_err(to_error)
+    Quantity::parse(text.inner())
+        .map(Amount)
+        .map_err(|error| ExecutionError::function_error("quantity", error))
 }
 
 fn is_quantity(text: &CelString<'_>) -> CelBool {
@@ -47,9 +46,10 @@ fn is_integer(amount: &Amount) -> CelBool {
 }
 
 fn as_integer(amount: &Amount) -> Result<CelInt, ExecutionError> {
-    let to_error =
-        || ExecutionError::function_error("asInteger", "cannot convert value to integer");
-    is_whole(amount).then(|| CelInt::from(amount.0.value())).ok_or_else(to_error)
+    if !is_whole(amount) {
+        return Err(ExecutionError::function_error("asInteger", "cannot convert value to integer"));
+    }
+    Ok(CelInt::from(amount.0.value()))
 }
 
 fn as_approximate_float(amount: &Amount) -> CelDouble {

@@ -16,9 +16,9 @@ pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
 }
 
 fn compile(pattern: &CelString<'_>) -> Result<Regex, ExecutionError> {
-    let to_error =
-        |error| ExecutionError::function_error("matches", format!("error parsing regexp: {error}"));
-    Regex::new(pattern.inner()).map_err(to_error)
+    Regex::new(pattern.inner()).map_err(|error| {
+        ExecutionError::function_error("matches", format!("error parsing regexp: {error}"))
+    })
 }
 
 fn matches(text: &CelString<'_>, pattern: &CelString<'_>) -> Result<CelBool, ExecutionError> {

@@ -107,9 +107,6 @@ fn parse_host(authority: &str) -> Result<String, String> {
         host.rfind(':').map_or("", |colon| &host[colon..])
     };
 
-    let is_port = |port: &str| {
-        port.strip_prefix(':').is_some_and(|port| port.bytes().all(|digit| digit.is_ascii_digit()))
-    };
     if !port.is_empty() && !is_port(port) {
         return Err(format!("invalid port {port:?} after host"));
     }
@@ -119,6 +116,11 @@ fn parse_host(authority: &str) -> Result<String, String> {
     }
     check_escapes(host)?;
     Ok(host.to_owned())
+}
+
+/// Whether this is a colon and digits, of which there may be none.
+fn is_port(text: &str) -> bool {
+    text.strip_prefix(':').is_some_and(|port| port.bytes().all(|digit| digit.is_ascii_digit()))
 }
 
 fn check_escapes(text: &str) -> Result<(), String> {
@@ -132,19 +134,18 @@ fn check_escapes(text: &str) -> Result<(), String> {
 }
 
 fn url(text: &CelString<'_>) -> Result<Url, ExecutionError> {
-    let to_error = |why| {
-        ExecutionError::function_error(
-            "url",
-            format!("URL parse error during conversion from string: {why}"),
-        )
-    };
     if let Some(error) = parse_error(text.inner()) {
-        return Err(to_error(error));
+        return Err(conversion_error(error));
     }
 
     // Request URIs have no fragment, so the check above treats it as part of the path.
     let without_fragment = text.inner().split('#').next().unwrap_or_default();
-    parse(without_fragment).map_err(to_error)
+    parse(without_fragment).map_err(conversion_error)
+}
+
+fn conversion_error(why: String) -> ExecutionError {
+    let message = format!("URL parse error during conversion from string: {why}");
+    ExecutionError::function_error("url", message)
 }
 
 fn is_url(text: &CelString<'_>) -> CelBool {
@@ -177,8 +178,8 @@ fn get_port(url: &Url) -> CelString<'static> {
 
 fn get_escaped_path(url: &Url) -> CelString<'static> {
     // A validly encoded path is returned as is. Source: `validEncoded`.
-    let is_allowed = |ch: char| ch.is_ascii_alphanumeric() || "-_.~!$&'()*+,;=:@[]%/".contains(ch);
-    if url.path.chars().all(is_allowed) {
+    if url.path.chars().all(|ch| ch.is_ascii_alphanumeric() || "-_.~!$&'()*+,;=:@[]%/".contains(ch))
+    {
         return CelString::from(url.path.clone());
     }
 
@@ -187,8 +188,6 @@ fn get_escaped_path(url: &Url) -> CelString<'static> {
 }
 
 fn get_query(url: &Url) -> Map {
-    let decode =
-        |text: &str| percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned();
     let mut found: SortedMap<String, Vec<Any>> = SortedMap::new();
 
     // Go drops pairs that contain a semicolon or an invalid escape.
@@ -199,4 +198,9 @@ fn get_query(url: &Url) -> Map {
     }
 
     Map::new(found.into_iter().map(|(key, values)| (key, Box::new(List::new(values)) as Any)))
+}
+
+/// In a query, `+` stands for a space.
+fn decode(text: &str) -> String {
+    percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned()
 }

@@ -13,7 +13,6 @@ const INSERTION_MAX: usize = 20;
 /// A stable merge sort. The order has cycles (`2` < `10` < `1a` < `2`), on which the sorts of the
 /// standard library may panic.
 pub(super) fn sort(entries: &mut [Entry<'_>]) {
-    let is_before = |one: &Entry<'_>, other: &Entry<'_>| compare(one.0, other.0).is_lt();
     if entries.len() <= INSERTION_MAX {
         for unsorted in 1..entries.len() {
             let mut at = unsorted;
@@ -37,6 +36,10 @@ pub(super) fn sort(entries: &mut [Entry<'_>]) {
             right.next_if(|next| left.peek().is_none_or(|first| is_before(next, first)));
         *entry = *from_right.or_else(|| left.next()).expect("the halves hold every entry");
     }
+}
+
+fn is_before(one: &Entry<'_>, other: &Entry<'_>) -> bool {
+    compare(one.0, other.0).is_lt()
 }
 
 fn compare(one: &str, other: &str) -> Ordering {
@@ -64,6 +67,7 @@ fn number(key: &[char], at: usize, other: &[char]) -> (i64, usize) {
     let meets_zero = key[at] == '0' || other[at] == '0';
     let shared = key[..at].iter().rev().take_while(|ch| ch.is_numeric());
     let mut number = i64::from(meets_zero && shared.into_iter().any(|&digit| digit != '0'));
+
     let digits = key[at..].iter().take_while(|ch| ch.is_numeric());
     let mut end = at;
     for &digit in digits {

@@ -3,7 +3,7 @@
 use std::sync::LazyLock;
 
 use jiff::civil::Date;
-use regex::Regex;
+use regex::{Captures, Regex};
 
 use super::Writer;
 use crate::yaml::resolve;
@@ -154,29 +154,38 @@ fn is_timestamp(text: &str) -> bool {
             .expect("the pattern is valid")
     });
 
-    let date = || {
-        let parts = TIMESTAMP.captures(text)?;
-        Date::new(parts[1].parse().ok()?, parts[2].parse().ok()?, parts[3].parse().ok()?).ok()
-    };
-    // Nearly every text fails the first test, which is cheap.
-    text.as_bytes().get(4) == Some(&b'-') && date().is_some()
+    // Nearly every text fails this test, which is cheap.
+    if text.as_bytes().get(4) != Some(&b'-') {
+        return false;
+    }
+    TIMESTAMP.captures(text).and_then(|parts| date_of(&parts)).is_some()
+}
+
+fn date_of(parts: &Captures<'_>) -> Option<Date> {
+    Date::new(parts[1].parse().ok()?, parts[2].parse().ok()?, parts[3].parse().ok()?).ok()
 }
 
 /// YAML 1.1 sexagesimal numbers such as `12:30:45`:
 /// `^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$`.
 fn is_base60(text: &str) -> bool {
     let body = text.strip_prefix(['+', '-']).unwrap_or(text);
-    let is_digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit() || byte == b'_');
     let Some((first, rest)) = body.split_once(':') else { return false };
     let (sixties, fraction) = rest.split_once('.').unwrap_or((rest, ""));
 
-    let is_sixty = |part: &str| match part.as_bytes() {
-        [digit] => digit.is_ascii_digit(),
-        [b'0'..=b'5', digit] => digit.is_ascii_digit(),
-        _ => false,
-    };
     let starts = first.starts_with(|digit: char| digit.is_ascii_digit());
     starts && is_digits(first) && is_digits(fraction) && sixties.split(':').all(is_sixty)
+}
+
+fn is_digits(part: &str) -> bool {
+    part.bytes().all(|byte| byte.is_ascii_digit() || byte == b'_')
+}
+
+/// Whether the text is a number from 0 to 59.
+fn is_sixty(part: &str) -> bool {
+    match part.as_bytes() {
+        [digit] | [b'0'..=b'5', digit] => digit.is_ascii_digit(),
+        _ => false,
+    }
 }
 
 /// Whether the text contains a YAML indicator that requires quoting.
