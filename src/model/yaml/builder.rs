@@ -62,13 +62,13 @@ impl<'t, 'r> Builder<'t, 'r> {
         if let Some((offset, _)) = text.char_indices().find(|(_, ch)| is_control(*ch)) {
             let relative = Place::at(text, offset);
             return Err(ReadError::yaml(
-                to_file_position(start, relative),
+                start.plus(relative),
                 "yaml: control characters are not allowed",
             ));
         }
 
         if let Some(indented) = leading_tab(text) {
-            let place = to_file_position(start, Place::at(text, indented));
+            let place = start.plus(Place::at(text, indented));
             let line_prefix = if place.line == start.line {
                 String::new()
             } else {
@@ -326,7 +326,7 @@ impl<'t, 'r> Builder<'t, 'r> {
             column: marker.col() + 1,
             offset: marker.byte_offset().unwrap_or_default(),
         };
-        to_file_position(self.start, relative)
+        self.start.plus(relative)
     }
 
     fn source(&self, span: Span) -> &'t str {
@@ -346,15 +346,6 @@ fn depth(value: &Value) -> usize {
     let items = value.as_array().into_iter().flatten();
     let fields = value.as_object().into_iter().flat_map(Map::values);
     items.chain(fields).map(|child| 1 + depth(child)).max().unwrap_or(0)
-}
-
-/// Converts a position in the part that begins at `start` to a position in the file.
-const fn to_file_position(start: Place, relative: Place) -> Place {
-    Place {
-        line: start.line + relative.line - 1,
-        column: relative.column,
-        offset: start.offset + relative.offset,
-    }
 }
 
 /// The offset of a tab that indents the first content line; `granit_parser` would accept it as

@@ -103,12 +103,12 @@ fn count_values(text: &str, budget: &mut Budget) -> Result<(), ReadError> {
 
 /// JSON is valid YAML, so the YAML parser supplies the spans.
 fn document(value: Value, source: &str, start: Place, end: Place) -> Document {
-    // Columns are wrong if the value starts mid-line, so it then gets one span for the whole.
-    let whole = || Spans::new(Span { start, end }, Children::None);
     match Builder::read(source, start, &mut Reader::default()) {
-        Ok(Some(read)) if start.column == 1 => Document { value, ..read },
-        Ok(Some(read)) => Document { value, spans: whole(), duplicates: read.duplicates },
-        _ => Document { value, spans: whole(), duplicates: Vec::new() },
+        Ok(Some(read)) => Document { value, ..read },
+        _ => {
+            let spans = Spans::new(Span { start, end }, Children::None);
+            Document { value, spans, duplicates: Vec::new() }
+        }
     }
 }
 

@@ -27,10 +27,15 @@ impl Place {
 
     /// The place at the end of a text that begins here.
     pub(super) fn after(self, text: &str) -> Self {
-        let relative = Self::at(text, text.len());
+        self.plus(Self::at(text, text.len()))
+    }
+
+    /// Converts a place in a text that begins here to a place in the file.
+    pub(super) const fn plus(self, relative: Self) -> Self {
+        // Only the first line of the text begins in this column.
         let column =
             if relative.line == 1 { self.column + relative.column - 1 } else { relative.column };
-        Self { line: self.line + relative.line - 1, column, offset: self.offset + text.len() }
+        Self { line: self.line + relative.line - 1, column, offset: self.offset + relative.offset }
     }
 }
 

@@ -330,3 +330,17 @@ fn manifests_that_only_begin_like_json_are_yaml() {
         assert!(manifests(text).unwrap_err().starts_with("json: offset"), "{text}");
     }
 }
+
+#[test]
+fn columns_count_the_indentation_of_a_flow_document() {
+    // YAML, and JSON, which takes another way through the reader.
+    for text in ["   {abc: 1,\n de: 2}\n", "   {\"a\": 1,\n\"d\": 2}\n"] {
+        let document = &Reader::default().read_manifests("f", text).unwrap()[0];
+        let places: Vec<_> = (document.value.as_object().unwrap().keys())
+            .map(|key| document.spans.find(&format!("/{key}")).unwrap().value.start)
+            .collect();
+
+        assert_eq!(places[0], Place { line: 1, column: 10, offset: 9 }, "{text}");
+        assert_eq!(places[1], Place { line: 2, column: 6, offset: 17 }, "{text}");
+    }
+}
