@@ -3,16 +3,16 @@
 //!
 //! Models `staging/src/k8s.io/csi-translation-lib/plugins`.
 
-use super::Meta;
 use super::core::{
     AWSElasticBlockStoreVolumeSource, CSIPersistentVolumeSource, GCEPersistentDiskVolumeSource,
     PersistentVolume, Volume,
 };
+use super::{Meta, well_known};
 
 pub const GCE_PD_DRIVER: &str = "pd.csi.storage.gke.io";
 pub const AWS_EBS_DRIVER: &str = "ebs.csi.aws.com";
 /// The well-known label of nodes and of in-tree volumes.
-pub const ZONE_LABEL: &str = "topology.kubernetes.io/zone";
+pub const ZONE_LABEL: &str = well_known::ZONE_LABEL;
 
 /// The driver that serves the provisioner of a StorageClass.
 #[must_use]

@@ -8,11 +8,12 @@
 //! metadata, spec and status, because a cluster can hold hundreds of thousands of Pods.
 //!
 //! Reading order: [`kind`], [`object`], [`pod`], [`pod_status`], [`node`], [`meta`], [`lazy_meta`],
-//! [`key`], [`time`], [`mod@decode`], [`value_reader`], [`custom_kind`], [`custom_object`],
-//! [`custom_schema`], [`gateway`], [`conversion`], [`cron`]; then values and formats: [`quantity`],
-//! [`selector`], [`field_selector`], [`names`], [`age`], [`text`], [`yaml`], [`json_read`],
-//! [`json_text`], [`patch`], [`fields`], [`jsonpath`], [`suggest`], [`unified_diff`], [`go_dump`],
-//! [`mod@cel`], [`api_types`], [`schema`], [`fidelity`], [`packed`], [`pod_event`].
+//! [`well_known`], [`key`], [`time`], [`mod@decode`], [`value_reader`], [`custom_kind`],
+//! [`custom_object`], [`custom_schema`], [`gateway`], [`conversion`], [`cron`]; then values and
+//! formats: [`quantity`], [`selector`], [`field_selector`], [`names`], [`age`], [`text`], [`yaml`],
+//! [`json_read`], [`json_text`], [`patch`], [`fields`], [`jsonpath`], [`suggest`],
+//! [`unified_diff`], [`go_dump`], [`mod@cel`], [`api_types`], [`schema`], [`fidelity`], [`packed`],
+//! [`pod_event`].
 
 pub mod age;
 pub mod api_types;
@@ -73,6 +74,7 @@ pub mod toleration;
 pub mod unified_diff;
 pub mod value_reader;
 pub mod version;
+pub mod well_known;
 pub mod yaml;
 
 pub use custom_kind::CustomKind;

@@ -2,19 +2,17 @@
 //!
 //! Source: `plugin/pkg/admission/network/defaultingressclass/admission.go`.
 
-use podlab_model::Meta;
 use podlab_model::networking::{Ingress, IngressClass};
+use podlab_model::{Meta, well_known};
 
 use super::default_storage_class::newest_default;
 use super::{AdmissionCtx, lookup_all};
 
 const IS_DEFAULT_ANNOTATION: &str = "ingressclass.kubernetes.io/is-default-class";
-/// The predecessor of `spec.ingressClassName`.
-const LEGACY_CLASS_ANNOTATION: &str = "kubernetes.io/ingress.class";
 
 pub(super) fn admit(ingress: &mut Ingress, ctx: &AdmissionCtx<'_>) {
     let has_class = ingress.spec.as_ref().is_some_and(|spec| spec.ingress_class_name.is_some());
-    if has_class || ingress.metadata.annotation(LEGACY_CLASS_ANNOTATION).is_some() {
+    if has_class || ingress.metadata.annotation(well_known::INGRESS_CLASS_ANNOTATION).is_some() {
         return;
     }
 

@@ -4,16 +4,16 @@
 //! `plugin/pkg/admission/storage/storageclass/setdefault/admission.go`,
 //! `component-helpers/storage/volume`.
 
-use podlab_model::Meta;
 use podlab_model::core::PersistentVolumeClaim;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::storage::StorageClass;
+use podlab_model::{Meta, well_known};
 
 use super::{AdmissionCtx, lookup_all};
 
 const IS_DEFAULT_ANNOTATIONS: [&str; 2] = [
-    "storageclass.kubernetes.io/is-default-class",
-    "storageclass.beta.kubernetes.io/is-default-class",
+    well_known::DEFAULT_STORAGE_CLASS_ANNOTATION,
+    well_known::BETA_DEFAULT_STORAGE_CLASS_ANNOTATION,
 ];
 
 pub(super) fn admit(claim: &mut PersistentVolumeClaim, ctx: &AdmissionCtx<'_>) {

@@ -3,10 +3,10 @@
 //!
 //! Source: `plugin/pkg/admission/defaulttolerationseconds/admission.go`.
 
-use podlab_model::Pod;
 use podlab_model::core::Toleration;
+use podlab_model::{Pod, well_known};
 
-const TAINTS: [&str; 2] = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
+const TAINTS: [&str; 2] = [well_known::NOT_READY_TAINT, well_known::UNREACHABLE_TAINT];
 /// `--default-not-ready-toleration-seconds`, `--default-unreachable-toleration-seconds`.
 const SECONDS: i64 = 300;
 

@@ -6,11 +6,11 @@
 use crate::stored::Stored;
 use podlab_etcd::Store;
 use podlab_model::core::Node;
-use podlab_model::{Meta, Pod};
+use podlab_model::{Meta, Pod, well_known};
 
 use super::lookup;
 
-const LABELS: [&str; 2] = ["topology.kubernetes.io/zone", "topology.kubernetes.io/region"];
+const LABELS: [&str; 2] = [well_known::ZONE_LABEL, well_known::REGION_LABEL];
 
 /// Called when a Pod is assigned to a node.
 pub(crate) fn copy_topology_labels(pod: &mut Pod, store: &Store<Stored>) {

@@ -4,14 +4,16 @@
 //! Source: `plugin/pkg/admission/nodetaint/admission.go`.
 
 use podlab_model::core::{Node, Taint};
-
-const NOT_READY: &str = "node.kubernetes.io/not-ready";
+use podlab_model::well_known;
 
 pub(super) fn admit(node: &mut Node) {
     let taints = node.spec.get_or_insert_default().taints.get_or_insert_default();
-    if taints.iter().all(|taint| taint.key != NOT_READY || taint.effect != "NoSchedule") {
+    if taints
+        .iter()
+        .all(|taint| taint.key != well_known::NOT_READY_TAINT || taint.effect != "NoSchedule")
+    {
         taints.push(Taint {
-            key: NOT_READY.into(),
+            key: well_known::NOT_READY_TAINT.into(),
             effect: "NoSchedule".into(),
             ..Taint::default()
         });

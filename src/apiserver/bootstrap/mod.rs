@@ -9,7 +9,6 @@ mod policy;
 
 use std::net::IpAddr;
 
-use podlab_model::Object;
 use podlab_model::core::{
     EndpointAddress, EndpointPort, EndpointSubset, Endpoints, Namespace, Service, ServicePort,
     ServiceSpec,
@@ -17,6 +16,7 @@ use podlab_model::core::{
 use podlab_model::discovery::{self, EndpointConditions, EndpointSlice};
 use podlab_model::metav1::{IntOrString, ObjectMeta};
 use podlab_model::scheduling::PriorityClass;
+use podlab_model::{Object, well_known};
 
 use super::registry;
 
@@ -88,7 +88,7 @@ fn api_endpoints(servers: &[IpAddr]) -> Endpoints {
     };
 
     // The API server writes its own slice, so the mirroring controller must not make one.
-    let metadata = api_meta(&[("endpointslice.kubernetes.io/skip-mirror", "true")]);
+    let metadata = api_meta(&[(well_known::SKIP_MIRROR_LABEL, "true")]);
     Endpoints { metadata, subsets: Some(vec![subset]) }
 }
 
@@ -106,7 +106,7 @@ fn api_slice(servers: &[IpAddr]) -> EndpointSlice {
     };
 
     EndpointSlice {
-        metadata: api_meta(&[("kubernetes.io/service-name", API_SERVICE_NAME)]),
+        metadata: api_meta(&[(well_known::SERVICE_NAME_LABEL, API_SERVICE_NAME)]),
         address_type: "IPv4".into(),
         endpoints: Some(endpoints.collect()),
         ports: Some(vec![port]),

@@ -11,7 +11,7 @@ use crate::decode;
 use crate::status::{Reason, Status};
 use podlab_engine::SimTime;
 use podlab_model::fields::{Comparison, FieldSet, MergeSchema, gather, merge, remove, validate};
-use podlab_model::{Kind, Meta, Object, json_text};
+use podlab_model::{Kind, Meta, Object, json_text, well_known};
 
 use super::conflict::{Conflict, conflict_status};
 use super::manager::{Managers, Operation, OwnedFields, entry_time};
@@ -19,7 +19,6 @@ use super::update::{WriteTarget, strip_unmanaged, to_go_value, zero_value};
 
 /// kubectl's default field manager, which may take over fields written by client-side apply.
 const KUBECTL: &str = "kubectl";
-const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 /// The manager assigned to existing fields when an object without managed fields is first applied.
 const BEFORE_FIRST_APPLY: &str = "before-first-apply";
 
@@ -235,7 +234,8 @@ fn client_side_applied_fields(
     shape: MergeSchema<'_>,
     kind: Kind,
 ) -> Option<FieldSet> {
-    let text = live.annotation(LAST_APPLIED).filter(|text| !text.is_empty())?;
+    let text =
+        live.annotation(well_known::LAST_APPLIED_ANNOTATION).filter(|text| !text.is_empty())?;
     let applied: Value = serde_json::from_str(text).ok()?;
     if applied["apiVersion"].as_str() != Some(&kind.api_version()) {
         return None;
@@ -249,15 +249,16 @@ fn client_side_applied_fields(
 
 /// Updates kubectl's last-applied annotation if the object has one.
 fn update_last_applied(object: &mut Value, configuration: &Value) {
-    if text(&object["metadata"]["annotations"][LAST_APPLIED]).is_empty() {
+    if text(&object["metadata"]["annotations"][well_known::LAST_APPLIED_ANNOTATION]).is_empty() {
         return;
     }
 
     let mut applied = configuration.clone();
     if let Some(Value::Object(annotations)) = applied.pointer_mut("/metadata/annotations") {
-        annotations.remove(LAST_APPLIED);
+        annotations.remove(well_known::LAST_APPLIED_ANNOTATION);
     }
-    object["metadata"]["annotations"][LAST_APPLIED] = (json_text::compact(&applied) + "\n").into();
+    object["metadata"]["annotations"][well_known::LAST_APPLIED_ANNOTATION] =
+        (json_text::compact(&applied) + "\n").into();
 }
 
 /// `spec.containers[0].image` as `.spec.containers[name="app"].image`.

@@ -3,7 +3,7 @@
 
 use crate::field_errors::Errors;
 use podlab_model::core::{ConfigMap, Secret};
-use podlab_model::{ByteString, Meta, json_error, names};
+use podlab_model::{ByteString, Meta, json_error, names, well_known};
 
 use super::Strategy;
 
@@ -115,7 +115,7 @@ fn validate_type(secret: &Secret, errors: &mut Errors) {
         "kubernetes.io/dockercfg" => require_json(secret, ".dockercfg", errors),
         "kubernetes.io/dockerconfigjson" => require_json(secret, ".dockerconfigjson", errors),
         "kubernetes.io/service-account-token" => {
-            let account = "kubernetes.io/service-account.name";
+            let account = well_known::SERVICE_ACCOUNT_NAME_ANNOTATION;
             if secret.metadata.annotation(account).is_none_or(str::is_empty) {
                 errors.required(format_args!("metadata.annotations[{account}]"), "");
             }

@@ -8,17 +8,15 @@ use serde_json::json;
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_engine::SimTime;
-use podlab_model::Meta;
 use podlab_model::batch::{Job, JobSpec, JobStatus};
 use podlab_model::core::{Affinity, Container, PodTemplateSpec};
 use podlab_model::metav1::LabelSelector;
 use podlab_model::selector::Selector;
+use podlab_model::{Meta, well_known};
 
 use super::{Strategy, internal_form, pod_failure_policy, pod_template};
 
-/// The labels that join Pods to their Job. Source: `batch.ControllerUidLabel` and its legacy form.
-const CONTROLLER_UID: &str = "batch.kubernetes.io/controller-uid";
-const LEGACY_CONTROLLER_UID: &str = "controller-uid";
+/// Set on the Pods beside the UID of the Job. Source: `batch.JobNameLabel` and its legacy form.
 const JOB_NAME: &str = "batch.kubernetes.io/job-name";
 const LEGACY_JOB_NAME: &str = "job-name";
 /// Source: `maxParallelismForIndexedJob`.
@@ -220,14 +218,17 @@ fn generate_selector(spec: &mut JobSpec, uid: &str, name: &str) {
     for (key, value) in [
         (LEGACY_JOB_NAME, name),
         (JOB_NAME, name),
-        (LEGACY_CONTROLLER_UID, uid),
-        (CONTROLLER_UID, uid),
+        (well_known::LEGACY_JOB_CONTROLLER_UID_LABEL, uid),
+        (well_known::JOB_CONTROLLER_UID_LABEL, uid),
     ] {
         labels.insert(key.to_owned(), value.to_owned());
     }
 
     let selector = spec.selector.get_or_insert_with(LabelSelector::default);
-    selector.match_labels.get_or_insert_default().insert(CONTROLLER_UID.into(), uid.to_owned());
+    selector
+        .match_labels
+        .get_or_insert_default()
+        .insert(well_known::JOB_CONTROLLER_UID_LABEL.into(), uid.to_owned());
 }
 
 /// Also used for the `jobTemplate` of CronJobs.

@@ -13,11 +13,10 @@ use podlab_model::core::{
     PodSpec, PodStatus, Toleration,
 };
 use podlab_model::resources::qos_class;
-use podlab_model::{LazyPodStatus, Meta, Pod, time};
+use podlab_model::{LazyPodStatus, Meta, Pod, time, well_known};
 
 use super::{Strategy, internal_form, pod_spec, pod_subresources, resources};
 
-const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 const UPDATE_FORBIDDEN: &str = "pod updates may not change fields other than \
     `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` \
     (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be \
@@ -297,5 +296,5 @@ fn has_prefix(
 
 /// Whether this is the mirror Pod by which a kubelet reports a static Pod.
 pub(crate) fn is_mirror(pod: &Pod) -> bool {
-    pod.metadata.annotation(MIRROR_ANNOTATION).is_some()
+    pod.metadata.annotation(well_known::MIRROR_POD_ANNOTATION).is_some()
 }

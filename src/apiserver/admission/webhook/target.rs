@@ -10,14 +10,13 @@ use crate::admission::{lookup, lookup_all};
 use crate::stored::Stored;
 use podlab_engine::{Sort, Stream};
 use podlab_etcd::Store;
-use podlab_model::Meta;
 use podlab_model::admissionregistration::{ServiceReference, WebhookClientConfig};
 use podlab_model::core::Service;
 use podlab_model::discovery::EndpointSlice;
+use podlab_model::{Meta, well_known};
 
 /// Source: `SetDefaults_ServiceReference`.
 const DEFAULT_PORT: i32 = 443;
-const SERVICE_NAME_LABEL: &str = "kubernetes.io/service-name";
 
 pub(super) struct Target {
     pub(super) url: String,
@@ -84,7 +83,7 @@ fn pick_endpoint(
     let port_name = service_port.name.as_deref().unwrap_or_default();
     let mut found = Vec::new();
     for slice in lookup_all::<EndpointSlice>(store, &reference.namespace) {
-        if slice.metadata.label(SERVICE_NAME_LABEL) == Some(name) {
+        if slice.metadata.label(well_known::SERVICE_NAME_LABEL) == Some(name) {
             found.extend(ready_addresses(&slice, port_name));
         }
     }

@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use podlab_model::core::{PersistentVolume, Service};
 use podlab_model::metav1::ObjectMeta;
-use podlab_model::{Meta, Object, names};
+use podlab_model::{Meta, Object, names, well_known};
 
 use super::Template;
 
@@ -119,7 +119,7 @@ fn warn_volume(volume: &PersistentVolume, warnings: &mut Vec<String>) {
 }
 
 fn warn_ingress(meta: &ObjectMeta, warnings: &mut Vec<String>) {
-    const CLASS: &str = "kubernetes.io/ingress.class";
+    const CLASS: &str = well_known::INGRESS_CLASS_ANNOTATION;
     if meta.annotation(CLASS).is_some() {
         warnings.push(format!(
             "annotation \"{CLASS}\" is deprecated, please use 'spec.ingressClassName' instead"

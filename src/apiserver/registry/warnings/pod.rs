@@ -9,17 +9,18 @@ use podlab_model::core::{
 };
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::quantity::Quantity;
+use podlab_model::well_known;
 
 /// Source: `deprecatedNodeLabels`.
 const DEPRECATED_NODE_LABELS: [(&str, &str); 5] = [
-    ("beta.kubernetes.io/arch", "deprecated since v1.14; use \"kubernetes.io/arch\" instead"),
-    ("beta.kubernetes.io/os", "deprecated since v1.14; use \"kubernetes.io/os\" instead"),
+    (well_known::BETA_ARCH_LABEL, "deprecated since v1.14; use \"kubernetes.io/arch\" instead"),
+    (well_known::BETA_OS_LABEL, "deprecated since v1.14; use \"kubernetes.io/os\" instead"),
     (
-        "failure-domain.beta.kubernetes.io/region",
+        well_known::BETA_REGION_LABEL,
         "deprecated since v1.17; use \"topology.kubernetes.io/region\" instead",
     ),
     (
-        "failure-domain.beta.kubernetes.io/zone",
+        well_known::BETA_ZONE_LABEL,
         "deprecated since v1.17; use \"topology.kubernetes.io/zone\" instead",
     ),
     (
