@@ -88,5 +88,5 @@ fn a_change_reaches_the_methods_and_no_other_owner() {
     let mut after = Arc::clone(&before);
     LazyPodStatus::make_mut(&mut after).phase = Some("Failed".into());
     assert_eq!((before.phase(), after.phase()), ("Running", "Failed"));
-    assert_eq!(after.container_statuses, before.container_statuses);
+    assert_eq!(after.expanded().container_statuses, before.expanded().container_statuses);
 }

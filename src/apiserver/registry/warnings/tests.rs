@@ -11,7 +11,7 @@ use podlab_model::{Object, Pod};
 #[test]
 fn pods_are_warned_about_what_is_odd_but_allowed() {
     let mut pod = Pod::default();
-    pod.metadata.name = Some("a.b".into());
+    pod.metadata.make_mut().name = Some("a.b".into());
     *pod.spec_mut() = podlab_model::from_value(json!({
         "nodeSelector": {"beta.kubernetes.io/os": "linux"},
         "containers": [{
