@@ -101,6 +101,7 @@ pub fn apply_defaults(value: &mut Value, schema: &JSONSchemaProps) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use podlab_engine::Sort;
     use serde_json::json;
 
     fn schema() -> JSONSchemaProps {
@@ -124,7 +125,7 @@ mod tests {
             value,
             json!({"spec": {"size": 1, "free": {"any": 1}, "map": {"k": "v"}, "list": [{"a": "1"}]}})
         );
-        unknown.sort();
+        unknown.stable_sort();
         assert_eq!(unknown, ["other", "spec.list[0].b", "spec.odd"]);
     }
 
