@@ -1,8 +1,9 @@
 //! The requests and limits of a whole Pod as quantities. The sums are those of
 //! [`podlab_model::resources`], which counts in integers; this puts their units back.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
+use podlab_engine::SortedSet;
 use podlab_model::Quantity;
 use podlab_model::core::{PodSpec, ResourceRequirements};
 use podlab_model::metav1::WireQuantity;
@@ -29,7 +30,7 @@ pub(crate) fn is_pod_level(resource: &str) -> bool {
     matches!(resource, "cpu" | "memory") || resource.starts_with("hugepages-")
 }
 
-/// Those of the Pod itself, then of its containers, then of its init containers.
+/// The requirements of the Pod itself, then of its containers, then of its init containers.
 fn requirements(spec: &PodSpec) -> impl Iterator<Item = &ResourceRequirements> {
     let containers = spec.containers.iter().chain(spec.init_containers.iter().flatten());
     spec.resources.iter().chain(containers.filter_map(|container| container.resources.as_ref()))
@@ -37,8 +38,12 @@ fn requirements(spec: &PodSpec) -> impl Iterator<Item = &ResourceRequirements> {
 
 /// The sum of each resource that one of `lists` names.
 fn with_units(sums: &Resources, lists: &[&ResourceList]) -> Totals {
-    let names: BTreeSet<&String> = lists.iter().flat_map(|list| list.keys()).collect();
-    names.into_iter().map(|name| (name.clone(), total(name, sums.amount(name), lists))).collect()
+    let names: SortedSet<&String> = lists.iter().flat_map(|list| list.keys()).collect();
+    let mut totals = Totals::new();
+    for name in names {
+        totals.insert(name.clone(), total(name, sums.amount(name), lists));
+    }
+    totals
 }
 
 fn total(name: &str, sum: i64, lists: &[&ResourceList]) -> Quantity {

@@ -30,6 +30,7 @@ pub fn field<'s>(schema: &'s JSONSchemaProps, name: &str) -> Option<&'s JSONSche
     }
 }
 
+/// `spec` and `replicas` give `spec.replicas`; the root's path is empty.
 #[must_use]
 pub fn child_path(path: &str, name: &str) -> String {
     if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") }
@@ -65,6 +66,7 @@ pub fn prune(value: &mut Value, schema: &JSONSchemaProps, path: &str, unknown: &
     }
 }
 
+/// Fills in the `default` of every property that is unset, at any depth.
 pub fn apply_defaults(value: &mut Value, schema: &JSONSchemaProps) {
     match value {
         Value::Array(elements) => {
@@ -99,6 +101,7 @@ pub fn apply_defaults(value: &mut Value, schema: &JSONSchemaProps) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use podlab_engine::Sort;
     use serde_json::json;
 
     fn schema() -> JSONSchemaProps {
@@ -122,7 +125,7 @@ mod tests {
             value,
             json!({"spec": {"size": 1, "free": {"any": 1}, "map": {"k": "v"}, "list": [{"a": "1"}]}})
         );
-        unknown.sort();
+        unknown.stable_sort();
         assert_eq!(unknown, ["other", "spec.list[0].b", "spec.odd"]);
     }
 

@@ -5,6 +5,8 @@
 use std::borrow::Cow;
 use std::fmt;
 
+use podlab_engine::Sort;
+
 /// A syntax error in a field selector, or an unsupported field.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FieldSelectorError {
@@ -48,7 +50,7 @@ impl FieldSelector {
     pub fn parse(selector: &str) -> Result<Self, FieldSelectorError> {
         let mut parts = split_terms(selector);
         // Upstream sorts the terms too, which decides the error that is reported first.
-        parts.sort_unstable();
+        parts.stable_sort();
         let terms = parts.into_iter().filter(|part| !part.is_empty()).map(|part| {
             let (field, is_negated, value) = split_term(part).ok_or_else(|| {
                 FieldSelectorError::Term { selector: selector.to_owned(), term: part.to_owned() }
@@ -131,16 +133,19 @@ fn split_terms(selector: &str) -> Vec<&str> {
         .collect()
 }
 
+/// The field, whether the term is negated, and the value.
 fn split_term(term: &str) -> Option<(&str, bool, &str)> {
-    let at = term
-        .char_indices()
-        .find(|&(at, _)| term[at..].starts_with("!=") || term[at..].starts_with('='))?
-        .0;
-    let (field, rest) = term.split_at(at);
+    let (field, rest) = term.split_at(operator_at(term)?);
     match rest.strip_prefix("!=") {
         Some(value) => Some((field, true, value)),
         None => Some((field, false, rest.strip_prefix("==").or(rest.strip_prefix('='))?)),
     }
+}
+
+/// Where the first `=`, `==` or `!=` begins.
+fn operator_at(term: &str) -> Option<usize> {
+    let equals = term.find('=')?;
+    Some(if term[..equals].ends_with('!') { equals - 1 } else { equals })
 }
 
 fn escape(value: &str) -> String {

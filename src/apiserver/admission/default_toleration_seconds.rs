@@ -3,10 +3,10 @@
 //!
 //! Source: `plugin/pkg/admission/defaulttolerationseconds/admission.go`.
 
-use podlab_model::Pod;
 use podlab_model::core::Toleration;
+use podlab_model::{Pod, well_known};
 
-const TAINTS: [&str; 2] = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
+const TAINTS: [&str; 2] = [well_known::NOT_READY_TAINT, well_known::UNREACHABLE_TAINT];
 /// `--default-not-ready-toleration-seconds`, `--default-unreachable-toleration-seconds`.
 const SECONDS: i64 = 300;
 
@@ -31,9 +31,10 @@ pub(super) fn admit(pod: &mut Pod) {
 }
 
 fn tolerates(pod: &Pod, taint: &str) -> bool {
-    pod.spec.tolerations.iter().flatten().any(|one| {
-        let key = one.key.as_deref().unwrap_or_default();
-        let effect = one.effect.as_deref().unwrap_or_default();
+    pod.spec.tolerations.iter().flatten().any(|toleration| {
+        // An empty key or effect matches every taint.
+        let key = toleration.key.as_deref().unwrap_or_default();
+        let effect = toleration.effect.as_deref().unwrap_or_default();
         (key == taint || key.is_empty()) && matches!(effect, "NoExecute" | "")
     })
 }

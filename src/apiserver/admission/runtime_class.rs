@@ -14,7 +14,7 @@ const UNEXPECTED_OVERHEAD: &str =
     "pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead";
 
 pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) -> Result<(), Box<Status>> {
-    let name = display_name(&pod.metadata).to_owned();
+    let name = display_name(pod.metadata.expanded()).to_owned();
     let forbidden = |reason: &str| Box::new(Status::forbidden(Kind::Pod, &name, reason));
     let Some(class) = pod.spec.runtime_class_name.clone().filter(|class| !class.is_empty()) else {
         return if pod.spec.overhead.is_some() {
@@ -27,6 +27,7 @@ pub(super) fn admit(pod: &mut Pod, ctx: &AdmissionCtx<'_>) -> Result<(), Box<Sta
         return Err(forbidden(&format!("pod rejected: RuntimeClass \"{class}\" not found")));
     };
 
+    // A Pod may repeat the overhead of its class, but not have another.
     let spec = pod.spec_mut();
     let fixed = class.overhead.as_ref().and_then(|overhead| overhead.pod_fixed.clone());
     spec.overhead = match (spec.overhead.take(), fixed) {

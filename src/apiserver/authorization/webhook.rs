@@ -4,11 +4,9 @@
 //!
 //! Source: `apiserver/plugin/pkg/authorizer/webhook`. **Not modelled:** retries of a failed call.
 
-use std::collections::BTreeMap;
-
 use serde_json::{Value, json};
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::admissionregistration::{ServiceReference, WebhookClientConfig};
 use podlab_model::yaml;
 
@@ -71,8 +69,14 @@ pub(super) fn review_spec(attributes: &Attributes<'_>) -> Value {
         json!({"user": user.name, "groups": user.groups, "uid": user.uid, "extra": user.extra});
 
     if attributes.is_resource() {
-        spec["resourceAttributes"] = json!({"verb": verb, "group": group, "resource": resource,
-            "subresource": subresource, "namespace": namespace, "name": name});
+        spec["resourceAttributes"] = json!({
+            "verb": verb,
+            "group": group,
+            "resource": resource,
+            "subresource": subresource,
+            "namespace": namespace,
+            "name": name,
+        });
     } else {
         spec["nonResourceAttributes"] = json!({"verb": verb, "path": path});
     }
@@ -113,7 +117,7 @@ impl Answer {
 
 /// The last answer to each review, by the JSON of its `spec`.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Answers(BTreeMap<String, Answer>);
+pub(crate) struct Answers(SortedMap<String, Answer>);
 
 impl Answers {
     pub(super) fn get(&self, attributes: &Attributes<'_>) -> Option<&Answer> {
@@ -130,7 +134,8 @@ impl Answers {
             self.0.clear();
         }
 
-        self.0
-            .extend(results.map(|(spec, result)| (spec.clone(), Answer::new(result, config, now))));
+        for (spec, result) in results {
+            self.0.insert(spec.clone(), Answer::new(result, config, now));
+        }
     }
 }

@@ -1,9 +1,9 @@
 //! One priority level: its seats, and queues that are chosen by shuffle sharding and served by
 //! start-time fair queuing.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::VecDeque;
 
-use podlab_engine::{Seed, SimDuration, SimTime};
+use podlab_engine::{Seed, SimDuration, SimTime, SortedMap, SortedSet};
 
 use super::work::Work;
 use crate::effect::Inbound;
@@ -41,7 +41,7 @@ struct Queue {
 pub struct Level {
     capacity: Capacity,
     executing: Vec<Entry>,
-    queues: BTreeMap<u64, Queue>,
+    queues: SortedMap<u64, Queue>,
     virtual_time: SimDuration,
     rejected: u64,
 }
@@ -87,10 +87,9 @@ impl Level {
         }
 
         // Shuffle sharding: a heavy flow can fill only the queues of its own hand.
-        let length =
-            |number: &u64| self.queues.get(number).map_or(0, |queue| queue.waiting.len() as u64);
-        let shortest = self.hand(flow).into_iter().min_by_key(length);
-        let Some(number) = shortest.filter(|number| length(number) < self.capacity.queue_length)
+        let shortest = self.hand(flow).into_iter().min_by_key(|number| self.queue_length(*number));
+        let Some(number) =
+            shortest.filter(|number| self.queue_length(*number) < self.capacity.queue_length)
         else {
             self.rejected += 1;
             return false;
@@ -105,12 +104,17 @@ impl Level {
         true
     }
 
+    fn queue_length(&self, number: u64) -> u64 {
+        self.queues.get(&number).map_or(0, |queue| queue.waiting.len() as u64)
+    }
+
     pub(super) fn next_wake(&self) -> Option<SimTime> {
         let heads = self.queues.values().filter_map(|queue| queue.waiting.front());
         self.executing.iter().chain(heads).map(|entry| entry.until).min()
     }
 
-    /// Finished requests with their work, and those that timed out without.
+    /// Removes the requests that have finished, each with its work, and those that have waited too
+    /// long, with `None`.
     pub(super) fn take_due(&mut self, now: SimTime) -> Vec<(Box<Inbound>, Option<Work>)> {
         let finished = self.executing.extract_if(.., |entry| entry.until <= now);
         let mut due: Vec<_> = finished.map(|entry| (entry.inbound, Some(entry.work))).collect();
@@ -126,10 +130,10 @@ impl Level {
     }
 
     /// The queues that a flow may use, which depend on nothing but its identity.
-    fn hand(&self, flow: &str) -> BTreeSet<u64> {
+    fn hand(&self, flow: &str) -> SortedSet<u64> {
         let Capacity { queues, hand_size, .. } = self.capacity;
         let mut hash = Seed(0).stream(flow);
-        let mut hand = BTreeSet::new();
+        let mut hand = SortedSet::new();
         while (hand.len() as u64) < hand_size.min(queues).min(HAND_SIZE_MAX) {
             hand.insert(hash.below(queues));
         }

@@ -7,6 +7,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::LabelSelector;
+use podlab_engine::Sort;
 
 mod parse;
 mod requirement;
@@ -47,8 +48,8 @@ impl Selector {
     /// ReplicationControllers.
     #[must_use]
     pub fn from_labels(labels: &Labels) -> Self {
-        let equals = |(key, value): (&String, &String)| Requirement::equals(key, value);
-        Self::from_requirements(labels.iter().map(equals).collect())
+        let requirements = labels.iter().map(|(key, value)| Requirement::equals(key, value));
+        Self::from_requirements(requirements.collect())
     }
 
     /// Converts a `LabelSelector`: an absent one selects nothing, an empty one everything.
@@ -84,7 +85,7 @@ impl Selector {
 
     #[must_use]
     pub fn from_requirements(mut requirements: Vec<Requirement>) -> Self {
-        requirements.sort_by(|one, other| one.key().cmp(other.key()));
+        requirements.stable_sort_by(|one, other| one.key().cmp(other.key()));
         Self { requirements, selects_nothing: false }
     }
 

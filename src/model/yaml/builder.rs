@@ -1,14 +1,13 @@
 //! Builds a JSON value and its source spans from YAML parser events.
 
-use std::collections::BTreeMap;
-
 use granit_parser::{
     Event, Marker, Parser, ScalarStyle, ScanError, Span as Marked, StrInput, StructureStyle,
 };
+use podlab_engine::SortedMap;
 use serde_json::{Map, Value};
 
 use super::budget::Size;
-use super::error::{Collection, ReadError, ScanFailure};
+use super::error::{Collection, ReadError, ScanFailure, has_token};
 use super::loss::{Loss, LossKind};
 use super::resolve;
 use super::span::{Children, Place, Span, Spans};
@@ -42,7 +41,7 @@ pub(super) struct Builder<'t, 'r> {
     parser: Parser<'t, StrInput<'t>>,
     text: &'t str,
     start: Place,
-    anchors: BTreeMap<usize, Node>,
+    anchors: SortedMap<usize, Node>,
     duplicates: Vec<Duplicate>,
     /// Values read, and how many of them came out of aliases.
     decoded: usize,
@@ -63,13 +62,13 @@ impl<'t, 'r> Builder<'t, 'r> {
         if let Some((offset, _)) = text.char_indices().find(|(_, ch)| is_control(*ch)) {
             let relative = Place::at(text, offset);
             return Err(ReadError::yaml(
-                to_file_position(start, relative),
+                start.plus(relative),
                 "yaml: control characters are not allowed",
             ));
         }
 
         if let Some(indented) = leading_tab(text) {
-            let place = to_file_position(start, Place::at(text, indented));
+            let place = start.plus(Place::at(text, indented));
             let line_prefix = if place.line == start.line {
                 String::new()
             } else {
@@ -89,7 +88,7 @@ impl<'t, 'r> Builder<'t, 'r> {
             parser,
             text,
             start,
-            anchors: BTreeMap::new(),
+            anchors: SortedMap::new(),
             duplicates: Vec::new(),
             decoded: 0,
             aliased: 0,
@@ -268,7 +267,7 @@ impl<'t, 'r> Builder<'t, 'r> {
         let mut size = Size::of_one_value(0);
         // Where each key was written first. Overriding a key that came from `<<` is not a
         // duplicate.
-        let mut written = BTreeMap::new();
+        let mut written = SortedMap::new();
         loop {
             let (event, marked) = self.next()?;
             if matches!(event, Event::MappingEnd) {
@@ -327,7 +326,7 @@ impl<'t, 'r> Builder<'t, 'r> {
             column: marker.col() + 1,
             offset: marker.byte_offset().unwrap_or_default(),
         };
-        to_file_position(self.start, relative)
+        self.start.plus(relative)
     }
 
     fn source(&self, span: Span) -> &'t str {
@@ -349,15 +348,6 @@ fn depth(value: &Value) -> usize {
     items.chain(fields).map(|child| 1 + depth(child)).max().unwrap_or(0)
 }
 
-/// Converts a position in the part that begins at `start` to a position in the file.
-const fn to_file_position(start: Place, relative: Place) -> Place {
-    Place {
-        line: start.line + relative.line - 1,
-        column: relative.column,
-        offset: start.offset + relative.offset,
-    }
-}
-
 /// The offset of a tab that indents the first content line; `granit_parser` would accept it as
 /// whitespace.
 fn leading_tab(text: &str) -> Option<usize> {
@@ -366,8 +356,7 @@ fn leading_tab(text: &str) -> Option<usize> {
         *next += line.len();
         Some((at, line))
     });
-    let (at, line) =
-        lines.find(|(_, line)| !line.trim().is_empty() && !line.trim_start().starts_with('#'))?;
+    let (at, line) = lines.find(|(_, line)| has_token(line))?;
     let blanks = &line[..line.len() - line.trim_start().len()];
     blanks.find('\t').map(|tab| at + tab)
 }

@@ -3,8 +3,7 @@
 //!
 //! Source: `pod-security-admission/policy/{visitor,helpers}.go`.
 
-use std::collections::BTreeSet;
-
+use podlab_engine::SortedSet;
 use podlab_model::core::{ContainerPort, Lifecycle, PodSpec, Probe, SecurityContext};
 
 pub(super) struct ContainerView<'a> {
@@ -43,6 +42,16 @@ pub(super) fn all_containers(spec: &PodSpec) -> Vec<ContainerView<'_>> {
     regular.chain(ephemeral).collect()
 }
 
+/// The names of the containers that have a security context with this property.
+pub(super) fn names_where<'a>(
+    containers: &[ContainerView<'a>],
+    has_property: fn(&SecurityContext) -> bool,
+) -> Vec<&'a str> {
+    let matching =
+        containers.iter().filter(|container| container.context.is_some_and(has_property));
+    matching.map(|container| container.name).collect()
+}
+
 /// `container "a"` or `containers "a", "b"`.
 pub(super) fn format_containers(names: &[&str]) -> String {
     format!("{} {}", plural("container", "containers", names.len()), quoted(names))
@@ -53,7 +62,7 @@ pub(super) fn quoted(items: &[&str]) -> String {
     items.iter().map(|item| format!("\"{item}\"")).collect::<Vec<_>>().join(", ")
 }
 
-pub(super) fn quoted_set(items: &BTreeSet<&str>) -> String {
+pub(super) fn quoted_set(items: &SortedSet<&str>) -> String {
     quoted(&items.iter().copied().collect::<Vec<_>>())
 }
 

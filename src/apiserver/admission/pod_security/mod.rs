@@ -12,12 +12,12 @@ mod containers;
 mod policy;
 mod restricted;
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use crate::field_errors::Errors;
 use crate::registry::Template;
 use crate::status::Status;
+use podlab_engine::{Sort, SortedMap, SortedSet};
 use podlab_model::core::{Container, Namespace, PodSpec};
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, Object, Pod};
@@ -73,7 +73,7 @@ pub(super) fn validate(
                 );
                 return Err(Box::new(Status::forbidden(
                     Kind::Pod,
-                    display_name(&pod.metadata),
+                    display_name(pod.metadata.expanded()),
                     &reason,
                 )));
             }
@@ -104,28 +104,29 @@ fn namespace_policy(ctx: &AdmissionCtx<'_>) -> Option<Policy> {
 /// The metadata and spec of a Pod, or of a workload's Pod template.
 fn extract_pod_spec(object: &Object) -> Option<(&ObjectMeta, &PodSpec)> {
     match object {
-        Object::Pod(pod) => Some((&pod.metadata, &pod.spec)),
+        Object::Pod(pod) => Some((pod.metadata.expanded(), &pod.spec)),
         _ => Template::of(object).map(|template| (template.meta, template.spec)),
     }
 }
 
 /// Whether a Pod update needs to be evaluated. Source: `isSignificantPodUpdate`.
 fn is_significant_update(pod: &Pod, old: &Pod) -> bool {
-    let differ = |new: &[Container], old: &[Container]| {
-        new.len() != old.len() || new.iter().zip(old).any(|(new, old)| new.image != old.image)
-    };
-    let init = |pod: &Pod| pod.spec.init_containers.clone().unwrap_or_default();
-    let old_ephemeral =
-        |name: &str| old.spec.ephemeral_containers.iter().flatten().find(|one| one.name == name);
+    let init = pod.spec.init_containers.as_deref().unwrap_or_default();
+    let old_init = old.spec.init_containers.as_deref().unwrap_or_default();
+    if images_differ(&pod.spec.containers, &old.spec.containers) || images_differ(init, old_init) {
+        return true;
+    }
 
-    differ(&pod.spec.containers, &old.spec.containers)
-        || differ(&init(pod), &init(old))
-        || pod
-            .spec
-            .ephemeral_containers
-            .iter()
-            .flatten()
-            .any(|new| old_ephemeral(&new.name).is_none_or(|old| old.image != new.image))
+    // Ephemeral containers can be added, so they are matched by name.
+    let old_ephemeral = old.spec.ephemeral_containers.as_deref().unwrap_or_default();
+    pod.spec.ephemeral_containers.iter().flatten().any(|new| {
+        let old = old_ephemeral.iter().find(|old| old.name == new.name);
+        old.is_none_or(|old| old.image != new.image)
+    })
+}
+
+fn images_differ(new: &[Container], old: &[Container]) -> bool {
+    new.len() != old.len() || new.iter().zip(old).any(|(new, old)| new.image != old.image)
 }
 
 /// The violations in reporting order: baseline checks first, then restricted ones.
@@ -141,11 +142,11 @@ fn evaluate(level: LevelVersion, meta: &ObjectMeta, spec: &PodSpec) -> Vec<Viola
 }
 
 fn format_violations(violations: &[Violation]) -> String {
-    let describe = |violation: &Violation| match violation.detail.as_str() {
+    let texts = violations.iter().map(|violation| match violation.detail.as_str() {
         "" => violation.reason.to_owned(),
         detail => format!("{} ({detail})", violation.reason),
-    };
-    violations.iter().map(describe).collect::<Vec<_>>().join(", ")
+    });
+    texts.collect::<Vec<_>>().join(", ")
 }
 
 /// Validates the labels, and warns about existing Pods that violate a stricter level.
@@ -187,17 +188,16 @@ fn validate_namespace(
 fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut AdmissionCtx<'_>) {
     let pods = lookup_all::<Pod>(ctx.store, namespace);
 
-    // One Pod of each controller first, then the others.
-    let mut controllers = BTreeSet::new();
-    let is_first = |pod: &&std::sync::Arc<Pod>| {
-        pod.metadata.controller().is_none_or(|one| controllers.insert(one.uid.clone()))
-    };
-    let (first, others): (Vec<_>, Vec<_>) = pods.iter().partition(is_first);
+    // One Pod of each controller comes first, so that the limit cuts off only replicas.
+    let mut controllers = SortedSet::new();
+    let (first, others): (Vec<_>, Vec<_>) = pods.iter().partition(|pod| {
+        pod.metadata.controller().is_none_or(|owner| controllers.insert(owner.uid.as_str()))
+    });
 
     let total = pods.len();
-    let mut by_reasons: BTreeMap<String, Offenders<'_>> = BTreeMap::new();
+    let mut by_reasons: SortedMap<String, Offenders<'_>> = SortedMap::new();
     for pod in first.into_iter().chain(others).take(MAX_PODS) {
-        let violations = evaluate(level, &pod.metadata, &pod.spec);
+        let violations = evaluate(level, pod.metadata.expanded(), &pod.spec);
         if violations.is_empty() {
             continue;
         }
@@ -226,7 +226,7 @@ fn warn_about_existing_pods(namespace: &str, level: LevelVersion, ctx: &mut Admi
 
     let mut lines: Vec<String> =
         by_reasons.iter().map(|(reasons, pods)| format!("{pods}: {reasons}")).collect();
-    lines.sort();
+    lines.stable_sort();
     ctx.warnings.extend(lines.into_iter().map(Into::into));
 }
 
