@@ -93,7 +93,7 @@ spec:
       zh-Hans: 按 `x`，输入 `证书`，按 Enter，然后等待。
   - say:
       en: |
-        kubectl no longer trusts the API server. Renew the certificates on the master:
+        kubectl no longer trusts the API server. Renew the certificates on the control-plane node:
 
             ssh master-1 kubeadm certs renew all
             kubectl get nodes
@@ -103,7 +103,7 @@ spec:
             scp master-1:/etc/kubernetes/admin.conf ~/.kube/config
             kubectl scale deployment web --replicas=3
       zh-Hant: |
-        kubectl 不再信任 API server。到 master 上更新憑證：
+        kubectl 不再信任 API server。到控制平面節點上更新憑證：
 
             ssh master-1 kubeadm certs renew all
             kubectl get nodes
@@ -113,7 +113,7 @@ spec:
             scp master-1:/etc/kubernetes/admin.conf ~/.kube/config
             kubectl scale deployment web --replicas=3
       zh-Hans: |
-        kubectl 不再信任 API server。到 master 上更新证书：
+        kubectl 不再信任 API server。到控制平面节点上更新证书：
 
             ssh master-1 kubeadm certs renew all
             kubectl get nodes
@@ -181,7 +181,7 @@ spec:
       zh-Hans: 运行 `ssh master-1 'crictl stop $(crictl ps -q --name ^kube-)'`。
   - say:
       en: |
-        Kubelets normally renew their own certificates, but old-1 has `rotateCertificates: false`. It needs a new one from the master:
+        Kubelets normally renew their own certificates, but old-1 has `rotateCertificates: false`. It needs a new one from the control-plane node:
 
             ssh old-1 journalctl -u kubelet
             ssh master-1 'kubeadm kubeconfig user --org system:nodes --client-name system:node:old-1 > kubelet.conf'
@@ -189,7 +189,7 @@ spec:
 
         **Your task:** get its kubelet to use the new file. The kubelet is a systemd service.
       zh-Hant: |
-        kubelet 通常會自己更新憑證，但 old-1 設了 `rotateCertificates: false`，需要由 master 簽發新的：
+        kubelet 通常會自己更新憑證，但 old-1 設了 `rotateCertificates: false`，需要由控制平面節點簽發新的：
 
             ssh old-1 journalctl -u kubelet
             ssh master-1 'kubeadm kubeconfig user --org system:nodes --client-name system:node:old-1 > kubelet.conf'
@@ -197,7 +197,7 @@ spec:
 
         **任務：**讓它的 kubelet 改用新檔案。kubelet 是一個 systemd 服務。
       zh-Hans: |
-        kubelet 通常会自己更新证书，但 old-1 设了 `rotateCertificates: false`，需要由 master 签发新的：
+        kubelet 通常会自己更新证书，但 old-1 设了 `rotateCertificates: false`，需要由控制平面节点签发新的：
 
             ssh old-1 journalctl -u kubelet
             ssh master-1 'kubeadm kubeconfig user --org system:nodes --client-name system:node:old-1 > kubelet.conf'
@@ -279,19 +279,19 @@ spec:
       zh-Hans: kubelet 要有有效的证书才能重新注册。请给它新证书并重启。
   debrief:
     en: |
-      **Renewing a file does not reload it.** After `kubeadm certs renew all`, restart the control plane Pods on every master and copy the new admin.conf.
+      **Renewing a file does not reload it.** After `kubeadm certs renew all`, restart the control plane Pods on every control-plane node and copy the new admin.conf.
 
       A kubelet requests its next certificate with its current one, so rotation cannot help once that has expired.
 
       `kubeadm upgrade` also renews the certificates. Upgrade at least once a year, and alert on the expiry date.
     zh-Hant: |
-      **更新檔案不等於重新載入。**執行 `kubeadm certs renew all` 之後，要重新啟動每台 master 上的控制平面 Pod，並複製新的 admin.conf。
+      **更新檔案不等於重新載入。**執行 `kubeadm certs renew all` 之後，要重新啟動每台控制平面節點上的控制平面 Pod，並複製新的 admin.conf。
 
       kubelet 是用目前的憑證申請下一張，所以一旦過期，輪替就幫不上忙。
 
       `kubeadm upgrade` 也會更新憑證。每年至少升級一次，並針對到期日設定警報。
     zh-Hans: |
-      **更新文件不等于重新加载。**运行 `kubeadm certs renew all` 之后，要重启每台 master 上的控制平面 Pod，并复制新的 admin.conf。
+      **更新文件不等于重新加载。**运行 `kubeadm certs renew all` 之后，要重启每台控制平面节点上的控制平面 Pod，并复制新的 admin.conf。
 
       kubelet 是用目前的证书申请下一张，所以一旦过期，轮换就帮不上忙。
 

@@ -4,11 +4,11 @@ metadata:
   name: ha-masters
   labels: {track: control-plane, level: "2", order: "83"}
 spec:
-  title: {en: "Masters die one by one", zh-Hant: "master 一台一台倒下", zh-Hans: "master 一台一台倒下"}
+  title: {en: "Losing the control plane", zh-Hant: "控制平面節點一台一台倒下", zh-Hans: "控制平面节点一台一台倒下"}
   summary:
     en: Three control plane nodes and a busy shop. How many can fail, and what still works?
-    zh-Hant: 三台 master，一間營業中的商店。可以死幾台？死了之後還有什麼能用？
-    zh-Hans: 三台 master，一家营业中的商店。可以死几台？死了之后还有什么能用？
+    zh-Hant: 三台控制平面節點，一間營業中的商店。可以死幾台？死了之後還有什麼能用？
+    zh-Hans: 三台控制平面节点，一家营业中的商店。可以死几台？死了之后还有什么能用？
   minutes: 12
   maps: [CKA/cluster-architecture, KCNA/cloud-native-architecture]
   cluster:
@@ -42,21 +42,21 @@ spec:
   steps:
   - say:
       en: |
-        Each of the three control plane nodes (masters) runs etcd, an API server, a scheduler and a controller manager. A load
+        Each of the three control-plane nodes runs etcd, an API server, a scheduler and a controller manager. A load
         balancer fronts the API servers. Only the scheduler that holds the lease is active:
 
             kubectl get leases -n kube-system
 
         The client **shop** keeps calling `http://web`. Open the **etcd view** (`7`) and find the leader.
       zh-Hant: |
-        三台控制平面節點（master）各跑一份 etcd、API server、scheduler 和 controller manager。API server 前面有負載平衡器。scheduler 只有一個在做事，
+        三台控制平面節點各跑一份 etcd、API server、scheduler 和 controller manager。API server 前面有負載平衡器。scheduler 只有一個在做事，
         就是握有 lease 的那個：
 
             kubectl get leases -n kube-system
 
         用戶端 **shop** 一直在連 `http://web`。打開 **etcd 畫面**（`7`），看看誰是 leader。
       zh-Hans: |
-        三台控制平面节点（master）各跑一份 etcd、API server、scheduler 和 controller manager。API server 前面有负载均衡器。scheduler 只有一个在做事，
+        三台控制平面节点各跑一份 etcd、API server、scheduler 和 controller manager。API server 前面有负载均衡器。scheduler 只有一个在做事，
         就是握有 lease 的那个：
 
             kubectl get leases -n kube-system
@@ -86,7 +86,7 @@ spec:
 
         This can take 15 seconds. If master-1 held a lease, it has to expire before another node takes over.
       zh-Hant: |
-        關掉第一台 master。打開故障選單（`x`），對 **master-1** 選**關閉電源**。
+        關掉第一台控制平面節點。打開故障選單（`x`），對 **master-1** 選**關閉電源**。
 
         然後當作沒事一樣繼續工作：
 
@@ -94,7 +94,7 @@ spec:
 
         如果十幾秒都沒動靜：master-1 手上握著 lease，要等它過期，別台才能接手。
       zh-Hans: |
-        关掉第一台 master。打开故障菜单（`x`），对 **master-1** 选**关闭电源**。
+        关掉第一台控制平面节点。打开故障菜单（`x`），对 **master-1** 选**关闭电源**。
 
         然后当作没事一样继续工作：
 
@@ -103,17 +103,17 @@ spec:
         如果十几秒都没动静：master-1 手上握着 lease，要等它过期，别台才能接手。
     goal:
       title:
-        en: one master is down, and web was scaled to 3
-        zh-Hant: 少一台 master，web 仍擴到 3
-        zh-Hans: 少一台 master，web 仍扩到 3
+        en: one control-plane node is down, and web was scaled to 3
+        zh-Hant: 少一台控制平面節點，web 仍擴到 3
+        zh-Hans: 少一台控制平面节点，web 仍扩到 3
       expr: etcd().up == 2 && etcd().leader != '' && get('Deployment', 'default', 'web').readyReplicas == 3
     hints:
-    - en: The fault menu can power off masters, like any other machine.
-      zh-Hant: 故障選單專門弄壞東西；master 也是機器。
-      zh-Hans: 故障菜单专门弄坏东西；master 也是机器。
-    - en: A refused command was sent to the dead master. The load balancer notices within seconds, so try again.
-      zh-Hant: 指令如果被拒絕，是它正好送到死掉的 master；負載平衡器幾秒內就會發現。再試一次。
-      zh-Hans: 命令如果被拒绝，是它正好送到死掉的 master；负载均衡器几秒内就会发现。再试一次。
+    - en: The fault menu can power off control-plane nodes, like any other machine.
+      zh-Hant: 故障選單專門弄壞東西；控制平面節點也是機器。
+      zh-Hans: 故障菜单专门弄坏东西；控制平面节点也是机器。
+    - en: A refused command was sent to the dead control-plane node. The load balancer notices within seconds, so try again.
+      zh-Hant: 指令如果被拒絕，是它正好送到死掉的控制平面節點；負載平衡器幾秒內就會發現。再試一次。
+      zh-Hans: 命令如果被拒绝，是它正好送到死掉的控制平面节点；负载均衡器几秒内就会发现。再试一次。
     - en: "`x`, power off master-1, enter; then `kubectl scale deployment web --replicas=3`"
       zh-Hant: 按 `x`，選 master-1 的關閉電源，enter；然後 `kubectl scale deployment web --replicas=3`
       zh-Hans: 按 `x`，选 master-1 的关闭电源，enter；然后 `kubectl scale deployment web --replicas=3`
@@ -123,20 +123,20 @@ spec:
 
             kubectl scale deployment web --replicas=5
 
-        Read the error. (If it says *refused*, you reached a dead master. Try again and wait for the last one to answer.) Watch
+        Read the error. (If it says *refused*, you reached a dead control-plane node. Try again and wait for the last one to answer.) Watch
         the load (`9`) for 30 seconds.
       zh-Hant: |
         三台裡的兩台仍然有共識。現在把 **master-2** 也關掉，試著改點什麼：
 
             kubectl scale deployment web --replicas=5
 
-        讀讀回來的訊息（如果是 *refused*，那是送到死掉的 master：再試一次，等最後一台怎麼回答），看看流量（`9`）。給它半分鐘。
+        讀讀回來的訊息（如果是 *refused*，那是送到死掉的控制平面節點：再試一次，等最後一台怎麼回答），看看流量（`9`）。給它半分鐘。
       zh-Hans: |
         三台里的两台仍然有共识。现在把 **master-2** 也关掉，试着改点什么：
 
             kubectl scale deployment web --replicas=5
 
-        读读回来的消息（如果是 *refused*，那是送到死掉的 master：再试一次，等最后一台怎么回答），看看流量（`9`）。给它半分钟。
+        读读回来的消息（如果是 *refused*，那是送到死掉的控制平面节点：再试一次，等最后一台怎么回答），看看流量（`9`）。给它半分钟。
     predict:
       ask: {en: "What will the customer notice?", zh-Hant: "顧客會察覺到什麼？", zh-Hans: "顾客会察觉到什么？"}
       options:
@@ -145,9 +145,9 @@ spec:
       - {en: "Requests get slower", zh-Hant: "請求變慢", zh-Hans: "请求变慢"}
       answer: 0
       because:
-        en: Containers run on the workers, and kube-proxy keeps its rules. Customer requests never pass through a master.
-        zh-Hant: 容器在 worker 上跑，kube-proxy 也留著手上的規則。顧客的請求從來不經過 master。
-        zh-Hans: 容器在 worker 上跑，kube-proxy 也留着手上的规则。顾客的请求从来不经过 master。
+        en: Containers run on the workers, and kube-proxy keeps its rules. Customer requests never pass through a control-plane node.
+        zh-Hant: 容器在 worker 上跑，kube-proxy 也留著手上的規則。顧客的請求從來不經過控制平面節點。
+        zh-Hans: 容器在 worker 上跑，kube-proxy 也留着手上的规则。顾客的请求从来不经过控制平面节点。
     goal:
       title:
         en: quorum is lost, and shop loses nothing for 20 s
@@ -156,7 +156,7 @@ spec:
       expr: etcd().up == 1 && !etcd().quorum && load('shop').totalSince(10) > 50 && load('shop').lostSince(10) == 0
       hold: 20s
     hints:
-    - en: The last master is running, but it can't commit anything alone.
+    - en: The last control-plane node is running, but it can't commit anything alone.
       zh-Hant: 三台只剩一台。它活著，但不能獨自決定任何事。
       zh-Hans: 三台只剩一台。它活着，但不能独自决定任何事。
     - en: The commands are meant to fail. What matters is that the shop is still served.
@@ -175,16 +175,16 @@ spec:
         把 **master-3** 也关掉。控制平面完全没了。过个十秒，在拓扑画面（`2`）看看 Pod。
     goal:
       title:
-        en: no master is left, and shop is still served
-        zh-Hant: 一台 master 都不剩，shop 的請求仍正常
-        zh-Hans: 一台 master 都不剩，shop 的请求仍正常
+        en: no control-plane node is left, and shop is still served
+        zh-Hant: 一台控制平面節點都不剩，shop 的請求仍正常
+        zh-Hans: 一台控制平面节点都不剩，shop 的请求仍正常
       expr: etcd().up == 0 && load('shop').totalSince(10) > 50 && load('shop').lostSince(10) == 0
       hold: 10s
     hints:
     - en: Everything that matters to the customer runs on the workers.
       zh-Hant: 對顧客重要的東西都在 worker 上。
       zh-Hans: 对顾客重要的东西都在 worker 上。
-    - en: Power off the third master like the others.
+    - en: Power off the third control-plane node like the others.
       zh-Hant: 第三台跟前兩台一樣可以關掉。
       zh-Hans: 第三台跟前两台一样可以关掉。
     - en: "`x`, power off master-3, enter; then wait."
@@ -194,15 +194,15 @@ spec:
       en: |
         As long as nothing goes wrong, nobody notices. But lost Pods aren't replaced, and nobody can deploy.
 
-        **Your task:** bring back as many masters as you need (`x`, **power on**), and scale `web` to 4.
+        **Your task:** bring back as many control-plane nodes as you need (`x`, **power on**), and scale `web` to 4.
       zh-Hant: |
         只要不出事，就沒有人察覺。但現在死掉的 Pod 不會有人補，也沒有人能部署。
 
-        **任務**：把需要的 master 救回來（`x`，**開啟電源**），把 `web` 擴到 4。
+        **任務**：把需要的控制平面節點救回來（`x`，**開啟電源**），把 `web` 擴到 4。
       zh-Hans: |
         只要不出事，就没有人察觉。但现在死掉的 Pod 不会有人补，也没有人能部署。
 
-        **任务**：把需要的 master 救回来（`x`，**开启电源**），把 `web` 扩到 4。
+        **任务**：把需要的控制平面节点救回来（`x`，**开启电源**），把 `web` 扩到 4。
     goal:
       title:
         en: a leader is elected, and web was scaled to 4
@@ -210,7 +210,7 @@ spec:
         zh-Hans: 选出 leader，web 扩到 4
       expr: etcd().quorum && etcd().leader != '' && get('Deployment', 'default', 'web').readyReplicas == 4
     hints:
-    - {en: "One master isn't enough. Why not?", zh-Hant: "只有一台不夠。為什麼？", zh-Hans: "只有一台不够。为什么？"}
+    - {en: "One control-plane node isn't enough. Why not?", zh-Hant: "只有一台不夠。為什麼？", zh-Hans: "只有一台不够。为什么？"}
     - when: etcd().up == 1
       say:
         en: One of three isn't a majority, so it can't win an election. Bring back one more.

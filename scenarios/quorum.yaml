@@ -31,17 +31,17 @@ spec:
   steps:
   - say:
       en: |
-        Every object of this cluster is stored in etcd, which has one member on each of the three masters. Before you break anything, take a backup. `ssh` works at the prompt (`;`), even when kubectl does not:
+        Every object of this cluster is stored in etcd, which has one member on each of the three control-plane nodes. Before you break anything, take a backup. `ssh` works at the prompt (`;`), even when kubectl does not:
 
             ssh master-1 etcdctl member list
             ssh master-1 etcdctl snapshot save backup.db
       zh-Hant: |
-        這個叢集的所有物件都存在 etcd 裡，三台 master 上各有一個成員。動手破壞之前，先做備份。命令列（`;`）也能執行 `ssh`，即使 kubectl 不能用也一樣：
+        這個叢集的所有物件都存在 etcd 裡，三台控制平面節點上各有一個成員。動手破壞之前，先做備份。命令列（`;`）也能執行 `ssh`，即使 kubectl 不能用也一樣：
 
             ssh master-1 etcdctl member list
             ssh master-1 etcdctl snapshot save backup.db
       zh-Hans: |
-        这个集群的所有对象都存在 etcd 里，三台 master 上各有一个成员。动手破坏之前，先做备份。命令行（`;`）也能运行 `ssh`，即使 kubectl 不能用也一样：
+        这个集群的所有对象都存在 etcd 里，三台控制平面节点上各有一个成员。动手破坏之前，先做备份。命令行（`;`）也能运行 `ssh`，即使 kubectl 不能用也一样：
 
             ssh master-1 etcdctl member list
             ssh master-1 etcdctl snapshot save backup.db
@@ -72,9 +72,9 @@ spec:
         zh-Hans: 已保存快照
       expr: etcd().snapshots > 0
     hints:
-    - en: "`etcdctl` is installed on the masters."
-      zh-Hant: master 上裝有 `etcdctl`。
-      zh-Hans: master 上装有 `etcdctl`。
+    - en: "`etcdctl` is installed on the control-plane nodes."
+      zh-Hant: 控制平面節點上裝有 `etcdctl`。
+      zh-Hans: 控制平面节点上装有 `etcdctl`。
     - en: Each member has all the data, so one snapshot is enough.
       zh-Hant: 每個成員都有完整的資料，所以一份快照就夠了。
       zh-Hans: 每个成员都有完整的数据，所以一份快照就够了。

@@ -107,21 +107,21 @@ spec:
       zh-Hans: 运行 `kubectl apply -f flow.yaml`。
   - say:
       en: |
-        kubeadm upgrades one minor version at a time. Install the new kubeadm on the master and ask it for a plan:
+        kubeadm upgrades one minor version at a time. Install the new kubeadm on the control-plane node and ask it for a plan:
 
             ssh master-1 apt-get install -y kubeadm=1.32.9-1.1
             ssh master-1 kubeadm upgrade plan
 
         **Your task:** run the command that the plan recommends on master-1, with `--yes`.
       zh-Hant: |
-        kubeadm 一次只能升級一個次要版本。在 master 上安裝新版 kubeadm，並查看升級計畫：
+        kubeadm 一次只能升級一個次要版本。在控制平面節點上安裝新版 kubeadm，並查看升級計畫：
 
             ssh master-1 apt-get install -y kubeadm=1.32.9-1.1
             ssh master-1 kubeadm upgrade plan
 
         **任務：**在 master-1 上執行計畫建議的指令，並加上 `--yes`。
       zh-Hans: |
-        kubeadm 一次只能升级一个次要版本。在 master 上安装新版 kubeadm，并查看升级计划：
+        kubeadm 一次只能升级一个次要版本。在控制平面节点上安装新版 kubeadm，并查看升级计划：
 
             ssh master-1 apt-get install -y kubeadm=1.32.9-1.1
             ssh master-1 kubeadm upgrade plan
@@ -320,16 +320,16 @@ spec:
 
       A removed API breaks manifests and clients, not stored objects, so you may notice only at the next deployment.
 
-      With several masters, the first runs `kubeadm upgrade apply` and the others `kubeadm upgrade node`.
+      With several control-plane nodes, the first runs `kubeadm upgrade apply` and the others `kubeadm upgrade node`.
     zh-Hant: |
       **順序：**修正已棄用的 API、儲存 etcd 快照、升級控制平面，再逐一排空並升級節點。不要跳過次要版本。
 
       API 被移除時，壞掉的是 manifest 和用戶端，而不是已儲存的物件，所以可能到下次部署才會發現。
 
-      有多台 master 時，第一台執行 `kubeadm upgrade apply`，其他的執行 `kubeadm upgrade node`。
+      有多台控制平面節點時，第一台執行 `kubeadm upgrade apply`，其他的執行 `kubeadm upgrade node`。
     zh-Hans: |
       **顺序：**修正已弃用的 API、保存 etcd 快照、升级控制平面，再逐一排空并升级节点。不要跳过次要版本。
 
       API 被移除时，坏掉的是 manifest 和客户端，而不是已保存的对象，所以可能到下次部署才会发现。
 
-      有多台 master 时，第一台运行 `kubeadm upgrade apply`，其他的运行 `kubeadm upgrade node`。
+      有多台控制平面节点时，第一台运行 `kubeadm upgrade apply`，其他的运行 `kubeadm upgrade node`。

@@ -9,7 +9,7 @@ spec:
     zh-Hant: "四種認證，四種授權"
     zh-Hans: "四种认证，四种授权"
   summary:
-    en: "An old cluster has collected certificates, tokens, passwords and four authorisers. Find out who gets in, and why."
+    en: "An old cluster has collected certificates, tokens, passwords and four authorizers. Find out who gets in, and why."
     zh-Hant: "一個老叢集累積了憑證、權杖、密碼和四個授權器。查清楚誰進得來，以及為什麼。"
     zh-Hans: "一个老集群累积了证书、令牌、密码和四个鉴权器。查清楚谁进得来，以及为什么。"
   minutes: 20
@@ -237,7 +237,7 @@ spec:
         zh-Hans: "不行，谁都挡不住"
       answer: 1
       because:
-        en: "Despite its name, AlwaysDeny answers “no opinion”, so the next authoriser is asked. It only blocks requests when nothing else allows them."
+        en: "Despite its name, AlwaysDeny answers “no opinion”, so the next authorizer is asked. It only blocks requests when nothing else allows them."
         zh-Hant: "AlwaysDeny 的回答其實是「沒有意見」，所以會繼續問下一個授權器。只有全都不允許時，請求才會被拒絕。"
         zh-Hans: "AlwaysDeny 的回答其实是“没有意见”，所以会继续问下一个鉴权器。只有全都不允许时，请求才会被拒绝。"
     goal:
@@ -271,7 +271,7 @@ spec:
             ssh master-1 'crictl stop $(crictl ps -q --name kube-apiserver)'
   - say:
       en: |
-        The company's **webhook** denies developers access to Secrets, but Dana can read them anyway. Authorisers are asked in order, and the first to allow or deny decides:
+        The company's **webhook** denies developers access to Secrets, but Dana can read them anyway. Authorizers are asked in order, and the first to allow or deny decides:
 
             ssh master-1 grep mode /etc/kubernetes/manifests/kube-apiserver.yaml
 

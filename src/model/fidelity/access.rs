@@ -37,7 +37,7 @@ pub(super) const ROWS: &[Row] = &[
         "Role",
         "all fields",
         Modelled,
-        "Each request is authorised against the current roles and bindings.",
+        "Each request is authorized against the current roles and bindings.",
     ),
     row(
         "RoleBinding",

@@ -34,7 +34,7 @@ pub(super) const ROWS: &[Row] = &[
     ),
     row(
         "API",
-        "authorisation by Node and RBAC, access reviews",
+        "authorization by Node and RBAC, access reviews",
         Modelled,
         "Escalation checks and the reasons of refusals included.",
     ),
@@ -47,7 +47,7 @@ pub(super) const ROWS: &[Row] = &[
     ),
     row(
         "API",
-        "webhook authorisation",
+        "webhook authorization",
         Simplified,
         "The webhook is called for resource requests, impersonation and access reviews, without \
          retries. Other checks reuse its last answer.",
