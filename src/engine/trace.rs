@@ -1,12 +1,18 @@
 //! The causal trace: each recorded action points to the one that caused it. The `why` command
 //! follows these parent links.
+//!
+//! The text of a cause is for people. What a program needs to know about a cause is its *detail*: a
+//! value of any type, which the trace keeps beside it.
 
+use std::any::Any;
 use std::sync::Arc;
 
 use super::time::SimTime;
 
 /// Records per chunk; whole chunks are shared between a world and its checkpoints.
 const CHUNK_LEN: usize = 1024;
+/// A detail is stored only once if it equals one of this many before it.
+const RECENT_DETAILS: usize = 8;
 
 /// Identifies a [`Cause`] in the trace.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -40,15 +46,51 @@ pub struct Cause {
     pub verb: &'static str,
     /// `pods/default/web-1`; empty if there is no object.
     pub object: Arc<str>,
-    /// Free-form detail; may be empty.
+    /// For people to read; may be empty. Programs read [`Trace::detail`] instead.
     pub text: Arc<str>,
 }
 
 /// The graph of causes of one world.
 #[derive(Clone, Debug, Default)]
 pub struct Trace {
-    chunks: Vec<Arc<Vec<Cause>>>,
+    chunks: Vec<Arc<Chunk>>,
     recording: Recording,
+}
+
+/// Up to [`CHUNK_LEN`] causes in a row.
+#[derive(Clone, Debug)]
+struct Chunk {
+    causes: Vec<Cause>,
+    /// For each cause, the index of its detail in `details`.
+    detail_indices: Vec<Option<u16>>,
+    details: Vec<Arc<dyn Any + Send + Sync>>,
+}
+
+impl Chunk {
+    fn new() -> Self {
+        Self {
+            causes: Vec::with_capacity(CHUNK_LEN),
+            detail_indices: Vec::with_capacity(CHUNK_LEN),
+            details: Vec::new(),
+        }
+    }
+
+    fn push(&mut self, cause: Cause, detail_index: Option<u16>) {
+        self.causes.push(cause);
+        self.detail_indices.push(detail_index);
+    }
+
+    /// The index of `detail`. Most of a long trace is the same few periodic actions, so they share
+    /// their details.
+    fn intern<D: Any + PartialEq + Send + Sync>(&mut self, detail: D) -> u16 {
+        let mut recent = (0..self.details.len()).rev().take(RECENT_DETAILS);
+        let known = recent.find(|index| self.details[*index].downcast_ref() == Some(&detail));
+        let index = known.unwrap_or_else(|| {
+            self.details.push(Arc::new(detail));
+            self.details.len() - 1
+        });
+        u16::try_from(index).expect("a chunk has no more details than causes")
+    }
 }
 
 /// Whether the trace stores causes.
@@ -83,28 +125,62 @@ impl Trace {
             return cause.parent;
         }
 
-        match self.chunks.last_mut() {
-            Some(chunk) if chunk.len() < CHUNK_LEN => Arc::make_mut(chunk).push(cause),
-            _ => {
-                let mut chunk = Vec::with_capacity(CHUNK_LEN);
-                chunk.push(cause);
-                self.chunks.push(Arc::new(chunk));
-            }
+        self.open_chunk().push(cause, None);
+        self.last_id()
+    }
+
+    /// Like [`Trace::record`], with a detail that [`Trace::detail`] returns.
+    pub fn record_with<D>(&mut self, cause: Cause, detail: D) -> CauseId
+    where
+        D: Any + PartialEq + Send + Sync,
+    {
+        if self.recording == Recording::Off {
+            return cause.parent;
         }
 
+        let chunk = self.open_chunk();
+        let index = chunk.intern(detail);
+        chunk.push(cause, Some(index));
+        self.last_id()
+    }
+
+    /// The chunk that has room for the next cause. It is copied first if a checkpoint shares it.
+    fn open_chunk(&mut self) -> &mut Chunk {
+        if self.chunks.last().is_none_or(|chunk| chunk.causes.len() == CHUNK_LEN) {
+            self.chunks.push(Arc::new(Chunk::new()));
+        }
+        Arc::make_mut(self.chunks.last_mut().expect("there is a chunk"))
+    }
+
+    fn last_id(&self) -> CauseId {
         // IDs count from 1, because 0 is `CauseId::NONE`.
         CauseId(u32::try_from(self.len()).unwrap_or(u32::MAX))
     }
 
     #[must_use]
     pub fn get(&self, id: CauseId) -> Option<&Cause> {
+        let (chunk, offset) = self.locate(id)?;
+        chunk.causes.get(offset)
+    }
+
+    /// The detail of a cause, if it was recorded with one of this type.
+    #[must_use]
+    pub fn detail<D: Any>(&self, id: CauseId) -> Option<&D> {
+        let (chunk, offset) = self.locate(id)?;
+        let index = (*chunk.detail_indices.get(offset)?)?;
+        chunk.details[usize::from(index)].downcast_ref()
+    }
+
+    /// The chunk of a cause, and its place there.
+    fn locate(&self, id: CauseId) -> Option<(&Chunk, usize)> {
         let index = (id.0 as usize).checked_sub(1)?;
-        self.chunks.get(index / CHUNK_LEN)?.get(index % CHUNK_LEN)
+        Some((self.chunks.get(index / CHUNK_LEN)?, index % CHUNK_LEN))
     }
 
     #[must_use]
     pub fn len(&self) -> usize {
-        self.chunks.last().map_or(0, |last| (self.chunks.len() - 1) * CHUNK_LEN + last.len())
+        let Some((last, full)) = self.chunks.split_last() else { return 0 };
+        full.len() * CHUNK_LEN + last.causes.len()
     }
 
     #[must_use]
@@ -161,6 +237,41 @@ mod tests {
         let bind = trace.record(cause(create, "bind"));
         let verbs: Vec<_> = trace.chain(bind).map(|(_, cause)| cause.verb).collect();
         assert_eq!(verbs, ["bind", "create", "apply"]);
+    }
+
+    #[test]
+    fn a_detail_stays_with_its_cause_across_chunks() {
+        let mut trace = Trace::default();
+        let mut expected = Vec::new();
+        for number in 0..3 * CHUNK_LEN {
+            let plain = trace.record(cause(CauseId::NONE, "plain"));
+            let detailed = trace.record_with(cause(plain, "detailed"), number / 5);
+            expected.extend([(plain, None), (detailed, Some(number / 5))]);
+        }
+
+        for (id, detail) in expected {
+            assert_eq!(trace.detail::<usize>(id).copied(), detail);
+            assert_eq!(trace.detail::<bool>(id), None);
+        }
+        assert_eq!(trace.detail::<usize>(CauseId::NONE), None);
+    }
+
+    #[test]
+    fn a_detail_that_recurs_is_stored_once() {
+        let mut trace = Trace::default();
+        for number in 0..100 {
+            trace.record_with(cause(CauseId::NONE, "renew"), number % 2);
+        }
+        assert_eq!(trace.chunks[0].details.len(), 2);
+    }
+
+    #[test]
+    fn without_recording_the_parent_gets_no_detail() {
+        let mut trace = Trace::default();
+        let parent = trace.record(cause(CauseId::NONE, "a"));
+        trace.set_recording(Recording::Off);
+        assert_eq!(trace.record_with(cause(parent, "b"), true), parent);
+        assert_eq!(trace.detail::<bool>(parent), None);
     }
 
     #[test]
