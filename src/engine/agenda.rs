@@ -17,6 +17,7 @@ pub struct Agenda<S> {
     far: BinaryHeap<Entry<S>>,
     /// The instant of the last signal that was taken.
     now: SimTime,
+    /// Counts the signals, to order those of one instant.
     sequence: u64,
 }
 
@@ -42,8 +43,9 @@ impl<S> Agenda<S> {
 
     /// Takes the next signal and the instant at which it is due.
     pub fn pop(&mut self) -> Option<(SimTime, S)> {
-        let entry =
-            if self.near.peek() > self.far.peek() { self.near.pop() } else { self.far.pop() }?;
+        // The greater entry is the earlier one, and any entry is greater than `None`.
+        let heap = if self.near.peek() > self.far.peek() { &mut self.near } else { &mut self.far };
+        let entry = heap.pop()?;
         self.now = entry.at;
         Some((entry.at, entry.signal))
     }

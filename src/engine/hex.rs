@@ -1,6 +1,6 @@
 //! Bytes as hexadecimal digits, the way digests and tokens are shown.
 
-const DIGITS: &[u8; 16] = b"0123456789abcdef";
+pub(crate) const DIGITS: &[u8; 16] = b"0123456789abcdef";
 
 /// Two lowercase digits for each byte.
 #[must_use]

@@ -60,19 +60,20 @@ impl History {
 
 impl fmt::Display for Divergence {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let show = |entry: &Option<HistoryEntry>| {
-            entry.as_ref().map_or_else(
-                || "the history ended".to_owned(),
-                |entry| format!("{} {}", entry.at, entry.line),
-            )
-        };
         write!(
             f,
             "the runs part at event {}:\n  first:  {}\n  second: {}",
             self.index,
-            show(&self.first),
-            show(&self.second)
+            describe(self.first.as_ref()),
+            describe(self.second.as_ref())
         )
+    }
+}
+
+fn describe(entry: Option<&HistoryEntry>) -> String {
+    match entry {
+        Some(entry) => format!("{} {}", entry.at, entry.line),
+        None => "the history ended".to_owned(),
     }
 }
 
@@ -84,7 +85,9 @@ mod tests {
     fn the_first_divergence_is_named() {
         let history = |lines: &[&str]| {
             let mut history = History::new();
-            lines.iter().for_each(|line| history.push(SimTime::ZERO, *line));
+            for line in lines {
+                history.push(SimTime::ZERO, *line);
+            }
             history
         };
         assert_eq!(history(&["a", "b"]).first_divergence(&history(&["a", "b"])), None);

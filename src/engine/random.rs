@@ -5,14 +5,15 @@
 use rand_core::Rng;
 use rand_pcg::Pcg64Mcg;
 
-use super::fnv;
 use super::time::SimDuration;
+use super::{fnv, hex};
 
 /// The alphabet of generated names: no vowels and no look-alikes. Source:
 /// `k8s.io/apimachinery/pkg/util/rand`.
 const NAME_ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
 
-const HEX: &[u8; 16] = b"0123456789abcdef";
+/// Where the digits of each byte begin in the text of a UUID. The gaps are its dashes.
+const UUID_OFFSETS: [usize; 16] = [0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34];
 
 /// The seed of a world, from which every stream is derived.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,6 +27,7 @@ impl Seed {
     /// The stream of `owner`; the same seed and owner give the same stream.
     #[must_use]
     pub fn stream(self, owner: &str) -> Stream {
+        // The generator has 128 bits of state, so the name is hashed twice.
         let high = fnv::extend_64a(self.0 ^ fnv::BASIS_64, owner.as_bytes());
         let low = fnv::extend_64a(high ^ 0x9e37_79b9_7f4a_7c15, owner.as_bytes());
         Stream(Pcg64Mcg::new((u128::from(high) << 64) | u128::from(low)))
@@ -63,8 +65,12 @@ impl Stream {
 
     /// `length` characters of the alphabet that Kubernetes uses for generated names.
     pub fn name_suffix(&mut self, length: usize) -> String {
-        let mut letter = || NAME_ALPHABET[self.below(NAME_ALPHABET.len() as u64) as usize] as char;
-        (0..length).map(|_| letter()).collect()
+        (0..length).map(|_| self.name_letter()).collect()
+    }
+
+    fn name_letter(&mut self) -> char {
+        let index = self.below(NAME_ALPHABET.len() as u64);
+        char::from(NAME_ALPHABET[index as usize])
     }
 
     /// A version 4 UUID.
@@ -88,11 +94,9 @@ impl Stream {
 #[must_use]
 pub fn uuid_text(bytes: [u8; 16]) -> String {
     let mut text = vec![b'-'; 36];
-    for (byte, at) in
-        bytes.into_iter().zip([0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34])
-    {
-        text[at] = HEX[usize::from(byte >> 4)];
-        text[at + 1] = HEX[usize::from(byte & 0xf)];
+    for (byte, at) in bytes.into_iter().zip(UUID_OFFSETS) {
+        text[at] = hex::DIGITS[usize::from(byte >> 4)];
+        text[at + 1] = hex::DIGITS[usize::from(byte & 0xf)];
     }
     String::from_utf8(text).expect("digits are ASCII")
 }

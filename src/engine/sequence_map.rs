@@ -1,12 +1,15 @@
 //! A map from increasing numbers to things in flight, such as requests, that finish in roughly the
 //! order in which they started.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
+
+use super::sorted::SortedMap;
 
 /// With more empty slots than this beyond the number of values, the oldest value counts as a
 /// straggler.
 const GAPS_MAX: usize = 64;
 
+/// Values by their number, most of them in a queue that the number indexes.
 #[derive(Clone, Debug)]
 pub struct SequenceMap<V> {
     /// The values from number `first` on. The front slot is never empty.
@@ -16,12 +19,12 @@ pub struct SequenceMap<V> {
     len: usize,
     /// Values with numbers below `first`. One that never finishes must not keep a slot alive for
     /// every number after it.
-    stragglers: BTreeMap<u64, V>,
+    stragglers: SortedMap<u64, V>,
 }
 
 impl<V> Default for SequenceMap<V> {
     fn default() -> Self {
-        Self { slots: VecDeque::new(), first: 0, len: 0, stragglers: BTreeMap::new() }
+        Self { slots: VecDeque::new(), first: 0, len: 0, stragglers: SortedMap::new() }
     }
 }
 
@@ -38,6 +41,7 @@ impl<V> SequenceMap<V> {
             self.first = number;
         }
 
+        // Numbers that were skipped get empty slots.
         let index = self
             .index_of(number)
             .filter(|index| *index >= self.slots.len())
@@ -75,7 +79,7 @@ impl<V> SequenceMap<V> {
         straggler.or_else(|| Some((self.first, self.slots.front()?.as_ref()?)))
     }
 
-    /// By number.
+    /// The entries in the order of their numbers.
     pub fn iter(&self) -> impl Iterator<Item = (u64, &V)> {
         let recent = (self.first..)
             .zip(&self.slots)

@@ -93,6 +93,7 @@ impl SimDuration {
     /// Parses a Go duration: `30s`, `1m30s`, `1.5h`, `500ms`.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
+        // Zero is the only number that needs no unit.
         if text == "0" {
             return Some(Self::ZERO);
         }
@@ -100,6 +101,7 @@ impl SimDuration {
         let mut total = 0_u64;
         let mut rest = text;
         while !rest.is_empty() {
+            // Each round takes one number and its unit.
             let digits = rest.find(|c: char| !c.is_ascii_digit() && c != '.')?;
             let (number, tail) = rest.split_at(digits);
             let end = tail.find(|c: char| c.is_ascii_digit() || c == '.').unwrap_or(tail.len());
@@ -212,6 +214,7 @@ fn parse_component(number: &str, unit: &str) -> Option<u64> {
         return None;
     }
 
+    // Integer arithmetic, digit by digit: a float would round `0.1s`.
     let whole: u64 = if whole.is_empty() { 0 } else { whole.parse().ok()? };
     let mut total = whole.checked_mul(unit)?;
     let mut place = unit;
