@@ -1,10 +1,9 @@
 //! The informers of one process by kind, shared by all its controllers.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_apiserver::CallId;
-use podlab_engine::VecMap;
+use podlab_engine::{SortedMap, VecMap};
 use podlab_model::{Kind, Pod, Resource};
 
 use super::component::Incoming;
@@ -15,7 +14,7 @@ use super::store::Store;
 pub struct Caches {
     /// By [`Kind::number`].
     built_in: Vec<Option<Box<Informer>>>,
-    custom: BTreeMap<Kind, Informer>,
+    custom: SortedMap<Kind, Informer>,
     /// The kind of each watch that has delivered events.
     watches: VecMap<CallId, Kind>,
 }

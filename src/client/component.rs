@@ -172,7 +172,11 @@ impl Ctx<'_> {
     /// A request with this object as its body.
     #[must_use]
     pub fn request_with(&self, verb: Verb, object: impl Into<Object>) -> Request {
-        let object = object.into();
+        self.request_with_object(verb, object.into())
+    }
+
+    /// Not generic, so that it is compiled once and not for every kind.
+    fn request_with_object(&self, verb: Verb, object: Object) -> Request {
         let request = self.request(verb, object.kind(), object.namespace());
         request.named(object.shared_name()).body(Body::Object(object))
     }
@@ -198,19 +202,14 @@ impl Ctx<'_> {
         text: impl Into<Arc<str>>,
     ) -> CauseId {
         if self.trace.is_recording() {
-            let actor = Arc::clone(&self.identity.actor);
-            let object = object.into();
-            let text = text.into();
-            self.cause = self.trace.record(Cause {
-                parent: self.cause,
-                at: self.now,
-                actor,
-                verb,
-                object,
-                text,
-            });
+            let cause = self.new_cause(verb, object.into(), text.into());
+            self.cause = self.trace.record(cause);
         }
-
         self.cause
+    }
+
+    fn new_cause(&self, verb: &'static str, object: Arc<str>, text: Arc<str>) -> Cause {
+        let actor = Arc::clone(&self.identity.actor);
+        Cause { parent: self.cause, at: self.now, actor, verb, object, text }
     }
 }

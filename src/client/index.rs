@@ -1,10 +1,10 @@
 //! An index of a store that is built on first use, and dropped when it has not been read for a long
 //! time. Most indices of most stores are never read.
 
-use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, OnceLock};
 
+use podlab_engine::SortedMap;
 use podlab_model::Object;
 use podlab_model::meta::is_same_text;
 
@@ -13,8 +13,8 @@ use podlab_model::meta::is_same_text;
 const UNREAD_MOVES_MIN: usize = 64;
 
 /// Slots by [`sort_key`].
-type Group = BTreeMap<Arc<str>, usize>;
-type Groups = BTreeMap<Arc<str>, Group>;
+type Group = SortedMap<Arc<str>, usize>;
+type Groups = SortedMap<Arc<str>, Group>;
 
 #[derive(Debug)]
 pub(super) struct Index {

@@ -3,11 +3,10 @@
 //!
 //! Models `staging/src/k8s.io/client-go/tools/cache/reflector.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_apiserver::{CallId, List, Payload, Reason, Status, Verb, WatchEvent, WatchEventKind};
-use podlab_engine::{CauseId, SimDuration};
+use podlab_engine::{CauseId, SimDuration, SortedMap};
 use podlab_model::{Kind, Meta, Object};
 
 use super::component::{Ctx, Incoming, Timer};
@@ -214,7 +213,7 @@ impl Informer {
     /// Replaces the contents of the store with a new list, and returns the differences.
     fn replace(&mut self, list: List, ctx: &mut Ctx<'_>) -> Vec<Delta> {
         let name_of = |object: &Object| (object.namespace().to_owned(), object.name().to_owned());
-        let listed: BTreeMap<_, Object> =
+        let listed: SortedMap<_, Object> =
             list.items.into_iter().map(|object| (name_of(&object), object)).collect();
         let gone: Vec<_> =
             self.store.iter().map(name_of).filter(|name| !listed.contains_key(name)).collect();

@@ -1,7 +1,7 @@
 //! A hash table from namespace and name to the slot of an object in a store.
 //!
 //! It has no iterator, so the order of its entries cannot influence a run. With tens of thousands
-//! of objects a lookup is much faster than in a BTreeMap, which compares some twenty names.
+//! of objects a lookup is much faster than in a sorted map, which compares some twenty names.
 
 /// A hash table with linear probing from names to slots. Removal moves later entries back, so that
 /// no probe sequence is interrupted.
@@ -111,7 +111,7 @@ impl NameIndex {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeMap;
+    use podlab_engine::SortedMap;
 
     use super::*;
     use podlab_engine::Seed;
@@ -120,7 +120,7 @@ mod tests {
     fn the_index_behaves_like_a_map_even_when_hashes_collide() {
         let mut random = Seed(1).stream("names");
         let mut index = NameIndex::default();
-        let mut model = BTreeMap::new();
+        let mut model = SortedMap::new();
         for _ in 0..20_000 {
             let slot = random.below(300) as usize;
             // Ten names to a hash, and neighbouring hashes.

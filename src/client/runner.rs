@@ -1,11 +1,11 @@
 //! Runs one controller: fills its work queue, reconciles its keys, and executes its plans.
 
 use std::any::Any;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 use podlab_apiserver::{Body, CallId, Outcome, User};
-use podlab_engine::{CauseId, SimDuration, SimTime};
+use podlab_engine::{CauseId, SimDuration, SimTime, SortedMap};
 use podlab_model::{Kind, ObjectKey};
 
 use super::caches::Caches;
@@ -28,8 +28,8 @@ pub struct Runner {
     /// Reused between calls to save allocations: a dozen controllers see each change of a Pod.
     collected: Enqueue,
     recorder: Recorder,
-    running: BTreeMap<ObjectKey, Running>,
-    calls: BTreeMap<CallId, Box<(ObjectKey, Call)>>,
+    running: SortedMap<ObjectKey, Running>,
+    calls: SortedMap<CallId, Box<(ObjectKey, Call)>>,
     /// When the next timer for delayed keys runs out.
     wake_at: Option<SimTime>,
     /// The key that was reconciled last, and when.
@@ -66,8 +66,8 @@ impl Runner {
             queue,
             collected: Enqueue::new(SimTime::ZERO, CauseId::NONE),
             recorder,
-            running: BTreeMap::new(),
-            calls: BTreeMap::new(),
+            running: SortedMap::new(),
+            calls: SortedMap::new(),
             wake_at: None,
             last: None,
             account: None,

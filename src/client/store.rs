@@ -1,8 +1,7 @@
 //! The store of an informer: the last known state of each object, with indices by owner and by
 //! node.
 
-use std::collections::BTreeMap;
-
+use podlab_engine::SortedMap;
 use podlab_model::meta::is_same_text;
 use podlab_model::{Meta, Object, Pod, Resource};
 
@@ -64,8 +63,8 @@ impl Store {
         let groups = (!self.is_empty()).then(|| self.by_namespace.groups(&self.slots));
         groups
             .into_iter()
-            .flat_map(BTreeMap::values)
-            .flat_map(BTreeMap::values)
+            .flat_map(SortedMap::values)
+            .flat_map(SortedMap::values)
             .filter_map(|slot| self.slots[*slot].as_ref())
     }
 
@@ -108,7 +107,7 @@ impl Store {
         index: &'a Index,
         group: &str,
     ) -> impl Iterator<Item = &'a Object> + use<'a> {
-        let slots = index.groups(&self.slots).get(group).into_iter().flat_map(BTreeMap::values);
+        let slots = index.groups(&self.slots).get(group).into_iter().flat_map(SortedMap::values);
         slots.filter_map(|slot| self.slots[*slot].as_ref())
     }
 
@@ -144,7 +143,7 @@ mod tests {
     #[test]
     fn the_pods_of_a_node_are_right_however_long_nobody_has_asked() {
         let mut store = Store::default();
-        let mut model = BTreeMap::new();
+        let mut model = SortedMap::new();
         let mut random = Seed(1).stream("store");
         for unread in [1, 10, 500, 1, 500] {
             for _ in 0..unread {

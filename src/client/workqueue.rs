@@ -3,9 +3,9 @@
 //!
 //! Models `staging/src/k8s.io/client-go/util/workqueue`.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::VecDeque;
 
-use podlab_engine::{CauseId, SimDuration, SimTime};
+use podlab_engine::{CauseId, SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_model::ObjectKey;
 
 /// First and longest back-off of one key. Source: `default_rate_limiters.go`,
@@ -20,12 +20,12 @@ pub struct WorkQueue {
     backoff_max: SimDuration,
     ready: VecDeque<ObjectKey>,
     /// Keys to be processed, each with its latest cause. A key can be here and in `processing`.
-    dirty: BTreeMap<ObjectKey, CauseId>,
-    processing: BTreeSet<ObjectKey>,
-    failures: BTreeMap<ObjectKey, u32>,
-    delayed: BTreeMap<(SimTime, u64), (ObjectKey, CauseId)>,
+    dirty: SortedMap<ObjectKey, CauseId>,
+    processing: SortedSet<ObjectKey>,
+    failures: SortedMap<ObjectKey, u32>,
+    delayed: SortedMap<(SimTime, u64), (ObjectKey, CauseId)>,
     /// The entry of each delayed key in [`delayed`](Self::delayed).
-    delays: BTreeMap<ObjectKey, (SimTime, u64)>,
+    delays: SortedMap<ObjectKey, (SimTime, u64)>,
     sequence: u64,
 }
 
@@ -43,11 +43,11 @@ impl WorkQueue {
             backoff_initial: initial,
             backoff_max: max,
             ready: VecDeque::new(),
-            dirty: BTreeMap::new(),
-            processing: BTreeSet::new(),
-            failures: BTreeMap::new(),
-            delayed: BTreeMap::new(),
-            delays: BTreeMap::new(),
+            dirty: SortedMap::new(),
+            processing: SortedSet::new(),
+            failures: SortedMap::new(),
+            delayed: SortedMap::new(),
+            delays: SortedMap::new(),
             sequence: 0,
         }
     }

@@ -5,14 +5,12 @@
 //! Pod before its first container, and the time that scheduling, pulls and starts take. They ask
 //! [`Ctx::is_fast_start`](podlab_client::Ctx::is_fast_start).
 
-use std::collections::BTreeMap;
-
 use podlab_apiserver::{CallId, WatchEvent};
 use podlab_client::Incoming;
 use podlab_controllers::node_ipam::CidrSet;
 use podlab_controllers::ttl::TtlController;
 use podlab_engine::trace::Recording;
-use podlab_engine::{CauseId, SimDuration};
+use podlab_engine::{CauseId, SimDuration, SortedMap};
 use podlab_kubelet::NodePreset;
 use podlab_model::Kind;
 
@@ -30,7 +28,7 @@ pub(crate) struct FastStart {
     pub(crate) is_on: bool,
     /// Stands for all causes that were not recorded.
     pub(crate) cause: CauseId,
-    batches: BTreeMap<(ActorId, CallId), Vec<WatchEvent>>,
+    batches: SortedMap<(ActorId, CallId), Vec<WatchEvent>>,
 }
 
 impl Cluster {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort};
 use podlab_machine::fs::{Directory, Node};
 use podlab_machine::kernel::{Container, Sandbox};
 use podlab_machine::{ContainerState, LogLine, Machine, ProcessInfo, SignalRecord};
@@ -66,7 +66,7 @@ pub fn inspect_pod(cluster: &Cluster, pod: &ObjectKey) -> Option<PodInspection> 
     let ip = sandboxes.last()?.config.ip.map(|ip| ip.to_string()).unwrap_or_default();
     let mut containers: Vec<&Container> =
         sandboxes.iter().flat_map(|sandbox| sandbox.containers.values()).collect();
-    containers.sort_by_key(|container| container.id);
+    containers.stable_sort_by_key(|container| container.id);
 
     // Only the newest instance of each container.
     let newest = |container: &&Container| {

@@ -1,12 +1,11 @@
 //! How a Pod was terminated, event by event: deletion, endpoint removal, preStop hook, signals,
 //! exits, lost requests. Read from the causal trace, the nodes and the network.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::timed_event::TimedEvent;
 use podlab_cluster::Cluster;
-use podlab_engine::{Cause, SimDuration, SimTime};
+use podlab_engine::{Cause, SimDuration, SimTime, Sort, SortedMap};
 use podlab_machine::{LogLine, Signal, SignalOutcome, SignalRecord, SignalSender};
 use podlab_model::{Kind, ObjectKey};
 
@@ -179,10 +178,10 @@ pub fn pod_terminations(cluster: &Cluster) -> Vec<PodTermination> {
     for termination in &mut terminations {
         add_container_events(cluster, termination);
         add_network_events(cluster, termination);
-        termination.moments.sort_by_key(|event| (event.at, event.what.rank()));
+        termination.moments.stable_sort_by_key(|event| (event.at, event.what.rank()));
     }
 
-    terminations.sort_by_key(|termination| termination.started_at);
+    terminations.stable_sort_by_key(|termination| termination.started_at);
     terminations.reverse();
     terminations
 }
@@ -193,7 +192,7 @@ fn terminations_in_trace(cluster: &Cluster) -> Vec<PodTermination> {
         cluster.trace().iter().rev().take(CAUSES_MAX).map(|(_, cause)| cause).collect();
 
     let mut done = Vec::new();
-    let mut open: BTreeMap<String, PodTermination> = BTreeMap::new();
+    let mut open: SortedMap<String, PodTermination> = SortedMap::new();
     for cause in causes.into_iter().rev() {
         let Some((path, container)) = split_pod_path(&cause.object) else { continue };
         let Some(what) = termination_event(cause, container) else { continue };
@@ -376,7 +375,7 @@ fn add_network_events(cluster: &Cluster, termination: &mut PodTermination) {
                 Some((network.removal_programmed_at(&node.name, removed)?, &node.name))
             })
             .collect();
-        programmed.sort();
+        programmed.stable_sort();
         let count = programmed.len();
         let shown = programmed.into_iter().enumerate().filter(|(index, (_, name))| {
             count <= NODES_SHOWN_MAX || *index == 0 || index + 1 == count || clients.contains(*name)

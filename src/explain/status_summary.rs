@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use podlab_cluster::view::ComponentState;
 use podlab_cluster::{Cluster, ComponentName};
+use podlab_engine::Sort;
 use podlab_model::autoscaling::HorizontalPodAutoscaler;
 use podlab_model::core::{
     ContainerState, ContainerStatus, Event, Namespace, Node, PersistentVolumeClaim,
@@ -201,7 +202,7 @@ fn claim_summary(
 /// The Events about an object, oldest first.
 fn events(cluster: &Cluster, key: &ObjectKey) -> Vec<Arc<Event>> {
     let mut own = cluster.events_about(key);
-    own.sort_by_key(|event| event.last_timestamp.as_ref().map(|time| time.0));
+    own.stable_sort_by_key(|event| event.last_timestamp.as_ref().map(|time| time.0));
     own
 }
 

@@ -1,10 +1,10 @@
 //! The way from a Pod to its data: Pod, claim, volume, disk and node, and the link at which the Pod
 //! waits.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
+use podlab_engine::SortedSet;
 use podlab_model::core::{Node, PersistentVolume, PersistentVolumeClaim, Volume};
 use podlab_model::csi_migration::ZONE_LABEL;
 use podlab_model::{Meta, Object, ObjectKey, Pod, Resource, claim};
@@ -59,7 +59,7 @@ pub struct VolumeChain<'a> {
 #[must_use]
 pub fn chain_starts(pods: &[Object], claims: &[Object], volumes: &[Object]) -> Vec<ChainStart> {
     let mut starts = Vec::new();
-    let mut used = BTreeSet::new();
+    let mut used = SortedSet::new();
     for pod in pods.iter().filter_map(Pod::of).filter(|pod| !pod.is_terminal()) {
         for (index, volume) in pod.spec.volumes.iter().flatten().enumerate() {
             let claim = claim::name_for(pod, volume);

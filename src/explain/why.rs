@@ -6,7 +6,7 @@ use std::sync::Arc;
 use podlab_cluster::Cluster;
 use podlab_controllers::RolloutStatus;
 use podlab_controllers::replicaset::ranking::DeletionCriterion;
-use podlab_engine::{CauseId, SimTime};
+use podlab_engine::{CauseId, SimTime, Sort};
 use podlab_machine::SignalRecord;
 use podlab_model::{Kind, ObjectKey, Pod, Resource};
 use podlab_scheduler::{Counterfactual, PreemptionInfo};
@@ -112,7 +112,7 @@ fn signals(cluster: &Cluster, key: &ObjectKey) -> Vec<SignalRecord> {
         }
     }
 
-    signals.sort_by_key(|record| record.at);
+    signals.stable_sort_by_key(|record| record.at);
     signals
 }
 

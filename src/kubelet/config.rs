@@ -183,17 +183,28 @@ impl KubeletConfig {
         } else {
             format!("{cpu_milli}m")
         };
-        let kibi = |bytes: u64| format!("{}Ki", bytes >> 10);
-        let common = |memory: u64, disk: String| {
-            let rows =
-                [("cpu", cpu.clone()), ("memory", kibi(memory)), ("ephemeral-storage", disk)];
-            let rest = [("hugepages-2Mi", "0".to_owned()), ("pods", pods.to_string())];
-            rows.into_iter().chain(rest).map(|(name, text)| (name.to_owned(), text)).collect()
-        };
-
-        self.capacity = common(memory, kibi(disk));
+        let allocatable_memory = memory.saturating_sub(RESERVED_MEMORY);
+        self.capacity = resource_list(&cpu, memory, kibibytes(disk), pods);
         self.allocatable =
-            common(memory.saturating_sub(RESERVED_MEMORY), (disk / 10 * 9).to_string());
+            resource_list(&cpu, allocatable_memory, (disk / 10 * 9).to_string(), pods);
         self
     }
+}
+
+fn resource_list(cpu: &str, memory: u64, disk: String, pods: u32) -> BTreeMap<String, String> {
+    let mut list = BTreeMap::new();
+    for (name, amount) in [
+        ("cpu", cpu.to_owned()),
+        ("memory", kibibytes(memory)),
+        ("ephemeral-storage", disk),
+        ("hugepages-2Mi", "0".to_owned()),
+        ("pods", pods.to_string()),
+    ] {
+        list.insert(name.to_owned(), amount);
+    }
+    list
+}
+
+fn kibibytes(bytes: u64) -> String {
+    format!("{}Ki", bytes >> 10)
 }

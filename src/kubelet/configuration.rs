@@ -8,11 +8,19 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, Sort};
 use podlab_machine::image::spec::parse_duration;
 
 use crate::eviction::{Amount, Signal, Threshold};
 use crate::resources::qos::SYSTEM_CRITICAL;
+
+const DEFAULT_EVICTION_HARD: [(&str, &str); 5] = [
+    ("memory.available", "100Mi"),
+    ("nodefs.available", "10%"),
+    ("nodefs.inodesFree", "5%"),
+    ("imagefs.available", "15%"),
+    ("imagefs.inodesFree", "5%"),
+];
 
 /// Settings of a kubelet, named as in `/var/lib/kubelet/config.yaml`. Spans of time are written
 /// like `1m30s`.
@@ -92,17 +100,13 @@ impl Default for CrashLoopBackOff {
 
 impl Default for KubeletConfiguration {
     fn default() -> Self {
-        let hard = [
-            ("memory.available", "100Mi"),
-            ("nodefs.available", "10%"),
-            ("nodefs.inodesFree", "5%"),
-            ("imagefs.available", "15%"),
-            ("imagefs.inodesFree", "5%"),
-        ];
+        let mut eviction_hard = BTreeMap::new();
+        for (signal, amount) in DEFAULT_EVICTION_HARD {
+            eviction_hard.insert(signal.to_owned(), amount.to_owned());
+        }
+
         Self {
-            eviction_hard: hard
-                .map(|(signal, amount)| (signal.to_owned(), amount.to_owned()))
-                .into(),
+            eviction_hard,
             eviction_soft: BTreeMap::new(),
             eviction_soft_grace_period: BTreeMap::new(),
             eviction_max_pod_grace_period: 0,
@@ -269,7 +273,7 @@ impl KubeletConfiguration {
             );
         }
 
-        groups.sort_by_key(|group| group.priority);
+        groups.stable_sort_by_key(|group| group.priority);
         Ok(groups)
     }
 }

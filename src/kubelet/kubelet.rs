@@ -241,8 +241,15 @@ impl Kubelet {
         action: impl FnOnce(&mut PodWorker, &mut Scope<'_, '_>) -> R,
     ) -> Option<R> {
         let worker = Arc::make_mut(self.workers.get_mut(&number)?);
+        let result = action(worker, &mut scope(&mut self.shared, host, ctx));
+        self.after_worker(number, host, ctx);
+        Some(result)
+    }
+
+    /// What follows every action of a worker. It is not generic, so that it is compiled once.
+    fn after_worker(&mut self, number: PodNumber, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+        let worker = Arc::make_mut(self.workers.get_mut(&number).expect("the worker has just run"));
         let mut scope = scope(&mut self.shared, host, ctx);
-        let result = action(worker, &mut scope);
         worker.take_immediate_steps(&mut scope);
 
         if worker.is_finished() {
@@ -258,7 +265,6 @@ impl Kubelet {
                 mounted.filter_map(|mounted| mounted.device.as_ref().map(ToString::to_string));
             self.node_status.set_volumes_in_use(devices, &mut scope);
         }
-        Some(result)
     }
 
     fn on_pod(&mut self, pod: &Arc<Pod>, is_gone: bool, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {

@@ -54,10 +54,10 @@ impl ObjectCache {
         informer.start(ctx);
         ctx.cause = cause;
 
-        self.watched.insert(
-            ObjectKey::new(kind, namespace, name),
-            WatchedObject { informer, pods: BTreeSet::from([pod]) },
-        );
+        let mut pods = BTreeSet::new();
+        pods.insert(pod);
+        self.watched
+            .insert(ObjectKey::new(kind, namespace, name), WatchedObject { informer, pods });
         Lookup::Unknown
     }
 

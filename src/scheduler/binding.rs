@@ -3,11 +3,10 @@
 //!
 //! Models `bindingCycle` of `pkg/scheduler/schedule_one.go` and `plugins/defaultbinder`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{Body, CallId, Ctx, EventType, Outcome, Reason, Subresource, Timer, Verb};
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedMap};
 use podlab_model::{Kind, Object};
 
 use super::component::{Scheduler, TIMER_BINDING};
@@ -22,11 +21,11 @@ const VOLUME_TIMEOUT: SimDuration = SimDuration::from_secs(600);
 #[derive(Clone, Debug, Default)]
 pub(super) struct Bindings {
     /// Pods that wait for their volumes, by UID.
-    waiting: BTreeMap<Arc<str>, Binding>,
+    waiting: SortedMap<Arc<str>, Binding>,
     /// Requests that bind volumes, each with the UID of its Pod.
-    writes: BTreeMap<CallId, Arc<str>>,
+    writes: SortedMap<CallId, Arc<str>>,
     /// Requests that bind Pods.
-    sent: BTreeMap<CallId, Binding>,
+    sent: SortedMap<CallId, Binding>,
     last_number: u64,
 }
 

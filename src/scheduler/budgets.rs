@@ -3,9 +3,9 @@
 //! Models `filterPodsWithPDBViolation` of
 //! `pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_model::policy::PodDisruptionBudget;
 use podlab_model::{Meta, Object, Selector};
 
@@ -13,7 +13,7 @@ use super::pod_info::PodInfo;
 
 #[derive(Clone, Debug, Default)]
 pub struct Budgets {
-    by_name: BTreeMap<(Arc<str>, Arc<str>), Budget>,
+    by_name: SortedMap<(Arc<str>, Arc<str>), Budget>,
     /// Increases with every change.
     pub epoch: u64,
 }

@@ -3,10 +3,10 @@
 //!
 //! To save memory, only a limited number of Pods is kept, and the details only in small clusters.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
-use podlab_engine::{FastMap, SimTime};
+use podlab_engine::{FastMap, SimTime, Sort, SortedMap};
 
 use super::cycle::{Placement, PluginScores};
 use super::framework::{Code, Diagnosis, NodeOutcome, Profile, Profiles, Reason};
@@ -185,7 +185,7 @@ pub struct Decisions {
     /// The index of the Pod that is dropped next. A new one takes its place.
     oldest: usize,
     /// The names of the Filter plugins, by profile.
-    plugins: BTreeMap<Arc<str>, Arc<[&'static str]>>,
+    plugins: SortedMap<Arc<str>, Arc<[&'static str]>>,
 }
 
 impl Decisions {
@@ -212,7 +212,7 @@ impl Decisions {
     /// With namespace and name, and in their order.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &str, &Decision)> {
         let mut all: Vec<_> = self.by_pod.iter().collect();
-        all.sort_unstable_by_key(|(name, _)| *name);
+        all.stable_sort_by_key(|(name, _)| *name);
         all.into_iter().map(|((namespace, name), decision)| (&**namespace, &**name, decision))
     }
 

@@ -3,7 +3,6 @@
 //!
 //! Models `pkg/scheduler/framework/preemption/executor.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::json;
@@ -11,7 +10,7 @@ use serde_json::json;
 use podlab_client::{
     Body, CallId, Ctx, DeleteOptions, EventType, Outcome, PatchType, Subresource, Verb,
 };
-use podlab_engine::CauseId;
+use podlab_engine::{CauseId, SortedMap};
 use podlab_model::{Kind, Meta, Object, time};
 
 use super::component::Scheduler;
@@ -20,7 +19,7 @@ use super::preemption::{Candidate, VICTIM_REASON};
 
 /// Victims that are being evicted, by the current request.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Evictions(BTreeMap<CallId, Eviction>);
+pub(super) struct Evictions(SortedMap<CallId, Eviction>);
 
 #[derive(Clone, Debug)]
 struct Eviction {

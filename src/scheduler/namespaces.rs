@@ -1,8 +1,8 @@
 //! The labels of namespaces, for affinity terms with a namespace selector.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_model::core::Namespace;
 use podlab_model::selector::Labels;
 use podlab_model::{Meta, Object};
@@ -11,7 +11,7 @@ static NONE: Labels = Labels::new();
 
 #[derive(Clone, Debug, Default)]
 pub struct Namespaces {
-    labels: BTreeMap<Arc<str>, Labels>,
+    labels: SortedMap<Arc<str>, Labels>,
     /// Increases with every change.
     pub epoch: u64,
 }

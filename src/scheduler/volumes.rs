@@ -2,9 +2,9 @@
 //!
 //! Models `pkg/scheduler/framework/plugins/volumebinding/assume_cache.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_model::core::{ObjectReference, PersistentVolume, PersistentVolumeClaim};
 use podlab_model::storage::{CSINode, StorageClass};
 use podlab_model::{Kind, Meta, Object};
@@ -14,13 +14,13 @@ type Name = (Arc<str>, Arc<str>);
 /// All storage objects that VolumeBinding needs.
 #[derive(Clone, Debug, Default)]
 pub struct Volumes {
-    claims: BTreeMap<Name, Arc<PersistentVolumeClaim>>,
-    volumes: BTreeMap<Arc<str>, Arc<PersistentVolume>>,
-    classes: BTreeMap<Arc<str>, Arc<StorageClass>>,
+    claims: SortedMap<Name, Arc<PersistentVolumeClaim>>,
+    volumes: SortedMap<Arc<str>, Arc<PersistentVolume>>,
+    classes: SortedMap<Arc<str>, Arc<StorageClass>>,
     /// The highest number of volumes per driver, by node.
-    limits: BTreeMap<Arc<str>, Vec<(String, i64)>>,
+    limits: SortedMap<Arc<str>, Vec<(String, i64)>>,
     /// Volumes that are reserved for a Pod, each with its claim.
-    assumed: BTreeMap<Arc<str>, Name>,
+    assumed: SortedMap<Arc<str>, Name>,
 }
 
 impl Volumes {

@@ -3,9 +3,9 @@
 //!
 //! Models `pkg/scheduler/framework/plugins/helper/spread.go`, `DefaultSelector`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_model::apps::{ReplicaSet, StatefulSet};
 use podlab_model::core::{ReplicationController, Service};
 use podlab_model::selector::{Labels, Operator, Requirement};
@@ -16,8 +16,8 @@ type Name = (Arc<str>, Arc<str>);
 /// The selectors of Services and controllers.
 #[derive(Clone, Debug, Default)]
 pub struct Workloads {
-    services: BTreeMap<Name, Labels>,
-    owners: BTreeMap<(Kind, Name), Selector>,
+    services: SortedMap<Name, Labels>,
+    owners: SortedMap<(Kind, Name), Selector>,
     /// Increases with every change.
     pub epoch: u64,
 }

@@ -39,13 +39,11 @@ impl Bench {
     pub fn new(nodes: u32, control_planes: u32) -> Result<Self, SpecError> {
         let allocatable =
             [("cpu", "4"), ("memory", "32Gi"), ("pods", "110"), ("ephemeral-storage", "100Gi")];
-        let pool = NodePool {
-            count: nodes,
-            allocatable: allocatable
-                .map(|(name, amount)| (name.to_owned(), amount.to_owned()))
-                .into(),
-            ..NodePool::default()
-        };
+        let mut pool = NodePool { count: nodes, ..NodePool::default() };
+        pool.allocatable.clear();
+        pool.allocatable
+            .extend(allocatable.map(|(name, amount)| (name.to_owned(), amount.to_owned())));
+
         let spec = ClusterSpec {
             control_planes,
             control_plane_nodes: false,

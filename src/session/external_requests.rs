@@ -1,10 +1,9 @@
 //! Requests of clients outside the simulation, such as the real kubectl.
 
-use std::collections::BTreeSet;
-
 use podlab_apiserver::{Request, Subresource, Verb};
 use podlab_cluster::Input;
 use podlab_cluster::external::ExternalMessage;
+use podlab_engine::SortedSet;
 
 use super::session::Session;
 
@@ -30,7 +29,7 @@ impl Session {
                 || request.subresource.is_upgraded()
         };
 
-        let mut open = BTreeSet::new();
+        let mut open = SortedSet::new();
         for entry in self.journal.entries() {
             match &entry.input {
                 Input::Api { call, request } if is_lasting(request) => open.insert(*call),

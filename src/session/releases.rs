@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::time_series::TimeSeries;
 use podlab_cluster::Cluster;
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, Sort};
 use podlab_model::core::{Container, Service};
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 
@@ -53,10 +53,10 @@ pub fn releases(cluster: &Cluster) -> Vec<Release> {
     }
 
     let mut pods = cluster.all::<Pod>();
-    pods.sort_by_key(|pod| (pod.metadata.created_at(), pod.metadata.shared_name()));
+    pods.stable_sort_by_key(|pod| (pod.metadata.created_at(), pod.metadata.shared_name()));
     let mut services = cluster.all::<Service>();
     // In the order of creation. The resource version decides between Services of the same second.
-    services.sort_by_key(|service| {
+    services.stable_sort_by_key(|service| {
         let revision =
             service.metadata.resource_version.as_deref().and_then(|text| text.parse::<u64>().ok());
         (service.metadata.created_at(), revision)

@@ -3,10 +3,9 @@
 //! The container is started as the kubelet would do it: the script is PID 1 of its own namespace,
 //! with a log and without a terminal.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use podlab_engine::{CauseId, SimDuration, SimTime};
+use podlab_engine::{CauseId, SimDuration, SimTime, Sort, SortedSet};
 use podlab_explain::TimedEvent;
 pub use podlab_machine::Signal;
 use podlab_machine::fs::Directory;
@@ -69,7 +68,7 @@ impl Script {
 
         let mut signals: Vec<(SimTime, Signal)> =
             self.signals.iter().map(|(after, it)| (SimTime::ZERO + *after, *it)).collect();
-        signals.sort_by_key(|(at, _)| *at);
+        signals.stable_sort_by_key(|(at, _)| *at);
         let mut signals = signals.into_iter().peekable();
 
         let mut events = Vec::new();
@@ -78,7 +77,7 @@ impl Script {
             machine.container_status(id).is_none_or(|status| status.exit.is_some())
         };
         let mut ledger = Ledger::default();
-        let mut exceeded = BTreeSet::new();
+        let mut exceeded = SortedSet::new();
 
         while !has_exited(&machine) {
             let sent_at = signals.peek().map_or(SimTime::MAX, |(at, _)| *at);
@@ -117,7 +116,7 @@ impl Script {
         events.extend(rotation_note(&machine, id));
         events.extend(container_events(&machine, id));
         // The exit comes last among the events of its instant.
-        events.sort_by_key(|event| (event.at, matches!(event.what, ScriptEvent::Exit(..))));
+        events.stable_sort_by_key(|event| (event.at, matches!(event.what, ScriptEvent::Exit(..))));
         Ok(events)
     }
 

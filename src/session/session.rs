@@ -1,11 +1,11 @@
 //! A session: a scenario being played.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_cluster::{Cluster, ExceededLimit, Fault, FaultError, Input, SpecError};
 use podlab_engine::journal::Entry;
-use podlab_engine::{Journal, SimDuration, SimTime};
+use podlab_engine::{Journal, SimDuration, SimTime, SortedSet};
 use podlab_scenario::{Lesson, LessonAction, Scenario};
 
 use super::attempt::Witness;
@@ -55,7 +55,7 @@ pub struct Session {
     pub(super) keeps_journal: bool,
     pub(super) branch: Branch,
     /// The indexes of the journal's entries that came from the scenario and not from the learner.
-    pub(super) timeline_entries: BTreeSet<usize>,
+    pub(super) timeline_entries: SortedSet<usize>,
     pub(super) checkpoints: Checkpoints,
     pub(super) pace: Pace,
     pub(super) files: Arc<BTreeMap<String, String>>,
@@ -99,7 +99,7 @@ impl Session {
             journal: Journal::new(),
             keeps_journal: true,
             branch: Branch::default(),
-            timeline_entries: BTreeSet::new(),
+            timeline_entries: SortedSet::new(),
             checkpoints: Checkpoints::default(),
             pace: Pace::default(),
             files,

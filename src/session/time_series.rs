@@ -1,9 +1,9 @@
 //! Measurements at a fixed interval, for charts. The cluster does not depend on them.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 
 /// One series of measurements for each key.
 #[derive(Clone, Debug)]
@@ -12,7 +12,7 @@ pub struct TimeSeries<Key, Value> {
     /// Older samples are dropped.
     retention: SimDuration,
     next_at: SimTime,
-    series: Arc<BTreeMap<Key, VecDeque<(SimTime, Value)>>>,
+    series: Arc<SortedMap<Key, VecDeque<(SimTime, Value)>>>,
 }
 
 impl<Key: Ord + Clone, Value: Clone> TimeSeries<Key, Value> {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort};
 use podlab_scenario::Lesson;
 
 use super::checkpoints::Checkpoint;
@@ -84,7 +84,7 @@ impl Session {
     pub fn bookmark(&mut self, name: &str) {
         let now = self.now();
         self.bookmarks.push((now, name.to_owned()));
-        self.bookmarks.sort();
+        self.bookmarks.stable_sort();
     }
 
     /// Oldest first.

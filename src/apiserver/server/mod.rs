@@ -19,10 +19,9 @@ mod timers;
 mod webhooks;
 mod write;
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use podlab_engine::{SequenceMap, SimTime, Stream};
+use podlab_engine::{SequenceMap, SimTime, SortedSet, Stream};
 use podlab_etcd::{AdminResponse, EtcdError, Event, RequestId, Revision};
 use podlab_model::feature_gates::FeatureGates;
 
@@ -67,14 +66,14 @@ pub struct ApiServer {
     /// By [`RequestId`].
     pending: SequenceMap<Box<Pending>>,
     /// The pending requests in `Stage::AwaitRevision`.
-    awaiting_revision: BTreeSet<RequestId>,
+    awaiting_revision: SortedSet<RequestId>,
     next_request: u64,
     /// `deletecollection` requests in progress.
     collections: Vec<CollectionDeletion>,
     next_collection: u64,
     watches: Watches,
     evaluated_objects: u64,
-    timers: BTreeSet<(SimTime, Timer)>,
+    timers: SortedSet<(SimTime, Timer)>,
     /// The next [`Timer::Bookmarks`]. Later deadlines of requests get their timers then: few
     /// requests last so long.
     next_tick: SimTime,
@@ -105,13 +104,13 @@ impl ApiServer {
             ready: false,
             applied: Revision::NONE,
             pending: SequenceMap::default(),
-            awaiting_revision: BTreeSet::new(),
+            awaiting_revision: SortedSet::new(),
             next_request: 0,
             collections: Vec::new(),
             next_collection: 0,
             watches: Watches::default(),
             evaluated_objects: 0,
-            timers: BTreeSet::new(),
+            timers: SortedSet::new(),
             next_tick: SimTime::ZERO,
             event_lease: None,
             next_compaction_revision: None,

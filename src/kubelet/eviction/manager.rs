@@ -2,11 +2,10 @@
 //!
 //! Models `synchronize` in `pkg/kubelet/eviction/eviction_manager.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::EventType;
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, Sort, SortedMap};
 use podlab_machine::Machine;
 
 use super::threshold::{Observation, Resource, Threshold};
@@ -32,9 +31,9 @@ pub struct Pressure {
 #[derive(Clone, Debug, Default)]
 pub struct EvictionManager {
     /// Since when a threshold has been met, by its index in the settings.
-    met_since: BTreeMap<usize, SimTime>,
+    met_since: SortedMap<usize, SimTime>,
     /// When each kind of pressure was last seen.
-    seen_at: BTreeMap<Resource, SimTime>,
+    seen_at: SortedMap<Resource, SimTime>,
     /// The Pod that was evicted last, and when.
     victim: Option<(PodNumber, SimTime)>,
 }
@@ -66,7 +65,7 @@ impl EvictionManager {
         }
 
         // Memory comes before all other resources.
-        met.sort_by_key(|(threshold, _)| threshold.signal.resource() != Resource::Memory);
+        met.stable_sort_by_key(|(threshold, _)| threshold.signal.resource() != Resource::Memory);
         let (threshold, _) = met[0];
         let resource = threshold.signal.resource();
         let text = format!("Attempting to reclaim {}", resource.as_str());

@@ -4,11 +4,10 @@
 //! Models `pkg/kubelet/images/image_gc_manager.go`. The kubelet checks every five minutes which
 //! images are in use, so the time of the last use is no more exact than that.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use podlab_client::EventType;
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
 use podlab_machine::Machine;
 
 use crate::shared::Scope;
@@ -24,7 +23,7 @@ struct ImageRecord {
 
 #[derive(Clone, Debug, Default)]
 pub struct ImageGc {
-    records: BTreeMap<Arc<str>, ImageRecord>,
+    records: SortedMap<Arc<str>, ImageRecord>,
     last_run_at: Option<SimTime>,
     has_failed: bool,
 }
@@ -53,7 +52,7 @@ impl ImageGc {
     /// Records which images exist and which are in use.
     fn update_records(&mut self, machine: &Machine, now: SimTime) {
         let used = images_in_use(machine);
-        let present: BTreeSet<Arc<str>> =
+        let present: SortedSet<Arc<str>> =
             machine.images().map(|image| Arc::clone(&image.reference)).collect();
         self.records.retain(|name, _| present.contains(name));
 
@@ -99,7 +98,7 @@ impl ImageGc {
             // An image in use was marked with the present time just before.
             |record: &ImageRecord| record.used_at < now && now.since(record.seen_at) >= age;
         let mut unused: Vec<_> = self.records.iter().filter(|(_, record)| is_old(record)).collect();
-        unused.sort_by_key(|(_, record)| (record.used_at, record.seen_at));
+        unused.stable_sort_by_key(|(_, record)| (record.used_at, record.seen_at));
         let names: Vec<Arc<str>> = unused.into_iter().map(|(name, _)| Arc::clone(name)).collect();
 
         let mut freed = 0;
@@ -137,7 +136,7 @@ fn remove(name: &str, scope: &mut Scope<'_, '_>) -> u64 {
 }
 
 /// Images of all containers, whether they run or not.
-fn images_in_use(machine: &Machine) -> BTreeSet<Arc<str>> {
+fn images_in_use(machine: &Machine) -> SortedSet<Arc<str>> {
     machine.containers().map(|container| Arc::clone(&container.image.info.reference)).collect()
 }
 

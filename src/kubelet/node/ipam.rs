@@ -1,13 +1,14 @@
 //! Assigns addresses from the Pod CIDR of a node, as the `host-local` plugin does.
 
-use std::collections::BTreeSet;
 use std::net::{IpAddr, Ipv4Addr};
+
+use podlab_engine::SortedSet;
 
 #[derive(Clone, Debug, Default)]
 pub struct Ipam {
     range: Option<(u32, u32)>,
     last: u32,
-    taken: BTreeSet<u32>,
+    taken: SortedSet<u32>,
 }
 
 impl Ipam {

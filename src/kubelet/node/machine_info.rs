@@ -1,5 +1,6 @@
 //! What the status of a Node says about its machine: images, versions and identifiers.
 
+use podlab_engine::Sort;
 use podlab_engine::fnv;
 use podlab_machine::Machine;
 use podlab_model::core::{ContainerImage, NodeSystemInfo};
@@ -17,7 +18,7 @@ pub(crate) fn images(machine: &Machine) -> Option<Vec<ContainerImage>> {
             size_bytes: i64::try_from(image.size).ok(),
         })
         .collect();
-    all.sort_by_key(|image| std::cmp::Reverse(image.size_bytes));
+    all.stable_sort_by_key(|image| std::cmp::Reverse(image.size_bytes));
     all.truncate(IMAGES_MAX);
     Some(all).filter(|all| !all.is_empty())
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{Body, EventType, Outcome, Payload, Reason, Subresource, Timer, Verb};
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedSet};
 use podlab_model::core::{
     DaemonEndpoint, Node, NodeAddress, NodeCondition, NodeDaemonEndpoints, NodeSpec, NodeStatus,
 };
@@ -148,7 +148,7 @@ impl NodeStatusReporter {
         devices: impl Iterator<Item = String>,
         scope: &mut Scope<'_, '_>,
     ) {
-        let all: std::collections::BTreeSet<String> = devices.collect();
+        let all: SortedSet<String> = devices.collect();
         self.volumes_in_use = all.into_iter().collect();
         self.report(scope);
     }
@@ -284,7 +284,9 @@ impl NodeStatusReporter {
         let mut node = Node::default();
         node.metadata.name = Some(config.node.to_string());
         node.metadata.labels = Some(labels);
-        let mut annotations = BTreeMap::from([(MANAGED_ATTACH.to_owned(), "true".to_owned())]);
+
+        let mut annotations = BTreeMap::new();
+        annotations.insert(MANAGED_ATTACH.to_owned(), "true".to_owned());
         let taints = Some(config.taints.clone()).filter(|taints| !taints.is_empty());
         let mut spec = NodeSpec { taints, ..NodeSpec::default() };
         if let Some(NodePreset { pod_cidr, annotation: (key, value) }) = self.preset.as_deref() {
@@ -301,14 +303,6 @@ impl NodeStatusReporter {
 
     fn status(&self, scope: &Scope<'_, '_>) -> NodeStatus {
         let config = &scope.shared.config;
-        let quantities = |own| {
-            Some(
-                with_extended(own, scope)
-                    .iter()
-                    .map(|(name, text)| (name.clone(), WireQuantity(text.clone())))
-                    .collect(),
-            )
-        };
         let address =
             |type_: &str, address: String| NodeAddress { type_: type_.to_owned(), address };
 
@@ -317,8 +311,8 @@ impl NodeStatusReporter {
                 address("InternalIP", config.address.to_string()),
                 address("Hostname", config.node.to_string()),
             ]),
-            capacity: quantities(&config.capacity),
-            allocatable: quantities(&config.allocatable),
+            capacity: Some(quantities(&config.capacity, scope)),
+            allocatable: Some(quantities(&config.allocatable, scope)),
             conditions: Some(self.conditions(scope)),
             daemon_endpoints: Some(NodeDaemonEndpoints {
                 kubelet_endpoint: Some(DaemonEndpoint { port: KUBELET_PORT }),
@@ -391,4 +385,16 @@ fn set_pod_range(node: &Node, shared: &mut Shared) {
     if let Some(range) = node.spec.as_ref().and_then(|spec| spec.pod_cidr.as_deref()) {
         shared.ipam.set_range(range);
     }
+}
+
+/// The capacity or the allocatable resources, as the status has them.
+fn quantities(
+    own: &BTreeMap<String, String>,
+    scope: &Scope<'_, '_>,
+) -> BTreeMap<String, WireQuantity> {
+    let mut quantities = BTreeMap::new();
+    for (name, text) in with_extended(own, scope).iter() {
+        quantities.insert(name.clone(), WireQuantity(text.clone()));
+    }
+    quantities
 }

@@ -6,6 +6,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use podlab_engine::Sort;
 use podlab_model::resources::{QosClass, pod_requests, qos_class};
 
 use super::admission;
@@ -38,7 +39,7 @@ impl Refusal {
 /// Orders the Pods by priority, then by QoS class, then by age.
 pub(crate) fn in_order(pending: &BTreeSet<PodNumber>, workers: &Workers) -> Vec<PodNumber> {
     let mut numbers: Vec<PodNumber> = pending.iter().copied().collect();
-    numbers.sort_by_key(|number| {
+    numbers.stable_sort_by_key(|number| {
         let pod = workers.get(number).map(|worker| &worker.pod);
         let class = match pod.map(|pod| qos_class(&pod.spec)) {
             Some(QosClass::Guaranteed) => 0,

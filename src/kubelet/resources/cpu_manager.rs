@@ -5,9 +5,9 @@
 //! NUMA nodes, policy options, and the checksum of the state file. CPUs are assigned in the order
 //! of their numbers.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_machine::Machine;
 use podlab_machine::fs::{File, Node};
 use podlab_model::core::Container;
@@ -25,7 +25,7 @@ pub struct CpuManager {
     reserved: Option<u32>,
     all: u32,
     /// Exclusive CPUs by UID of the Pod and name of the container.
-    entries: BTreeMap<(Arc<str>, Arc<str>), Vec<u32>>,
+    entries: SortedMap<(Arc<str>, Arc<str>), Vec<u32>>,
 }
 
 /// How many exclusive CPUs a container gets: its request, if the Pod is Guaranteed and the request

@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 
 use podlab_client::EventType;
+use podlab_engine::Sort;
 use podlab_model::resources::{QosClass, qos_class};
 
 use crate::pod::worker::{PodWorker, Source, Termination};
@@ -40,7 +41,7 @@ pub fn victims(
         QosClass::Burstable => 1,
         QosClass::Guaranteed => 2,
     };
-    candidates.sort_by_key(class);
+    candidates.stable_sort_by_key(class);
 
     let fits_without = |gone: &[PodNumber]| {
         let left = others.iter().filter(|other| !gone.contains(&other.number)).copied();

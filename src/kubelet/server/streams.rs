@@ -3,10 +3,8 @@
 //! Models `pkg/kubelet/server/server.go` and `pkg/kubelet/kubelet_pods.go`. The error messages are
 //! those that kubectl shows.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use podlab_client::{ExecOptions, LogOptions, StreamChunk, Timer};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_machine::{
     ContainerId, ExecConfig, ExecId, LogLine, LogStream, Machine, MachineEventKind, StreamOptions,
 };
@@ -35,11 +33,11 @@ impl StreamId {
 /// Open streams and their output.
 #[derive(Clone, Debug, Default)]
 pub struct Streams {
-    followed_logs: BTreeMap<StreamId, FollowedLog>,
+    followed_logs: SortedMap<StreamId, FollowedLog>,
     /// Commands, and users that are attached to a container.
-    sessions: BTreeMap<StreamId, ExecId>,
+    sessions: SortedMap<StreamId, ExecId>,
     /// Attached users whose connection ends with their input.
-    detachable: BTreeSet<StreamId>,
+    detachable: SortedSet<StreamId>,
     output: Vec<(StreamId, Result<OutputPiece, String>)>,
 }
 

@@ -4,12 +4,10 @@
 //! Models `pkg/kubelet/pluginmanager` and `pkg/volume/csi/nodeinfomanager`. The CSINode is created
 //! with the first plugin.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use serde_json::json;
 
 use podlab_client::{Body, Outcome, PatchType, Reason, Timer, Verb};
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, Sort, SortedMap, SortedSet};
 use podlab_machine::ContainerId;
 use podlab_model::core::Node;
 use podlab_model::csi_migration::ZONE_LABEL;
@@ -25,7 +23,7 @@ const RETRY: SimDuration = SimDuration::from_secs(1);
 
 #[derive(Clone, Debug, Default)]
 pub struct CsiNodeReporter {
-    plugins: BTreeSet<ContainerId>,
+    plugins: SortedSet<ContainerId>,
     exists: bool,
 }
 
@@ -38,7 +36,7 @@ impl CsiNodeReporter {
     ) {
         let is_plugin =
             |id: &ContainerId| scope.volumes.node_plugin(*id, None, scope.machine).is_some();
-        let plugins: BTreeSet<_> =
+        let plugins: SortedSet<_> =
             self.plugins.iter().copied().chain(started).filter(is_plugin).collect();
         if plugins != self.plugins {
             self.plugins = plugins;
@@ -54,11 +52,11 @@ impl CsiNodeReporter {
             .iter()
             .filter_map(|id| scope.volumes.node_plugin(*id, zone, scope.machine))
             .collect();
-        drivers.sort_by(|one, other| one.name.cmp(&other.name));
+        drivers.stable_sort_by(|one, other| one.name.cmp(&other.name));
         drivers.dedup();
 
         let keys = drivers.iter().flat_map(|driver| driver.topology_keys.iter().flatten());
-        let labels: BTreeMap<_, _> = keys.filter_map(|key| Some((key, zone?))).collect();
+        let labels: SortedMap<_, _> = keys.filter_map(|key| Some((key, zone?))).collect();
         let patch = |kind, patch| {
             let request = scope.ctx.request(Verb::Patch, kind, "").named(node.metadata.name());
             request.body(Body::Patch(PatchType::Merge, patch))

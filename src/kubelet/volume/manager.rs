@@ -3,11 +3,10 @@
 //!
 //! Models `pkg/kubelet/volumemanager/` and the retry times of `pkg/volume/util/operationexecutor`.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use podlab_client::{Ctx, EventType, Subresource, Verb};
-use podlab_engine::{SimDuration, SimTime, VecMap};
+use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet, VecMap};
 use podlab_machine::{
     Lookup, Machine, MountedVolume, VolumeError, VolumeHandle, VolumeObjects, VolumePlugins,
     VolumeRequest,
@@ -32,7 +31,7 @@ pub struct PodVolumes {
     pub mounted: VecMap<Arc<str>, MountedVolume>,
     /// Copies for `subPath` mounts.
     pub copies: Vec<VolumeHandle>,
-    failures: BTreeMap<Arc<str>, Retry>,
+    failures: SortedMap<Arc<str>, Retry>,
     refresh_at: Option<SimTime>,
     /// The indexes of the volumes on which podlab has given its advice.
     advised: Vec<usize>,
@@ -317,7 +316,7 @@ impl VolumeManager<'_> {
 }
 
 /// Names of volumes that at least one container uses.
-fn mounted_names(pod: &Pod) -> BTreeSet<&str> {
+fn mounted_names(pod: &Pod) -> SortedSet<&str> {
     let inits = pod.spec.init_containers.as_deref().unwrap_or_default();
     let all = inits.iter().chain(&pod.spec.containers);
     all.flat_map(|container| container.volume_mounts.as_deref().unwrap_or_default())

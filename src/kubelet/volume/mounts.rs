@@ -2,8 +2,7 @@
 //!
 //! Models `makeMounts` in `pkg/kubelet/kubelet_pods.go` and `pkg/volume/util/subpath`.
 
-use std::collections::BTreeSet;
-
+use podlab_engine::{Sort, SortedSet};
 use podlab_machine::fs::{Directory, Node, path};
 use podlab_machine::{Mount, MountSource, MountedVolume, VolumeHandle};
 use podlab_model::core::{Container, VolumeMount};
@@ -38,7 +37,7 @@ impl Mounter<'_> {
             mounts.push(self.mount(index, mount, scope)?);
         }
         // Deeper paths are mounted later. Source: containerd's `orderedMounts`.
-        mounts.sort_by_key(|mount| path::parts("/", &mount.path).len());
+        mounts.stable_sort_by_key(|mount| path::parts("/", &mount.path).len());
         Ok(mounts)
     }
 
@@ -110,7 +109,7 @@ fn expand_sub_path(expression: &str, env: &Variables) -> Result<String, String> 
     let unescaped = expression.split("$$").flat_map(|part| part.split("$(").skip(1));
     let names = unescaped.filter_map(|rest| Some(rest.split_once(')')?.0));
     let is_missing = |name: &&str| env.get(name).is_none_or(str::is_empty);
-    let missing: BTreeSet<&str> = names.filter(is_missing).collect();
+    let missing: SortedSet<&str> = names.filter(is_missing).collect();
     if !missing.is_empty() {
         return Err(format!("missing value for {}", Vec::from_iter(missing).join(", ")));
     }

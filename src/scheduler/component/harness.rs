@@ -1,7 +1,5 @@
 //! A small API server for the tests of the scheduler. It logs what the scheduler does.
 
-use std::collections::BTreeMap;
-
 use serde_json::{Value, json};
 
 use crate::Scheduler;
@@ -10,7 +8,7 @@ use podlab_client::{
     Request, Status, Subresource, User, Verb, WatchEvent, WatchEventKind,
 };
 use podlab_engine::trace::Recording;
-use podlab_engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Stream, Trace};
+use podlab_engine::{Agenda, CauseId, Seed, SimDuration, SimTime, SortedMap, Stream, Trace};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 
 const ROUND_TRIP: SimDuration = SimDuration::from_millis(1);
@@ -21,8 +19,8 @@ pub(super) struct Harness {
     /// How many of the next bindings the API rejects.
     pub refuse_bindings: usize,
     now: SimTime,
-    objects: BTreeMap<ObjectKey, Object>,
-    watches: BTreeMap<Kind, CallId>,
+    objects: SortedMap<ObjectKey, Object>,
+    watches: SortedMap<Kind, CallId>,
     agenda: Agenda<Step>,
     effects: EffectBuffer,
     trace: Trace,
@@ -50,8 +48,8 @@ impl Harness {
             scheduler: Scheduler::default(),
             refuse_bindings: 0,
             now: SimTime::ZERO,
-            objects: BTreeMap::new(),
-            watches: BTreeMap::new(),
+            objects: SortedMap::new(),
+            watches: SortedMap::new(),
             agenda: Agenda::new(),
             effects: EffectBuffer::default(),
             trace: Trace::new(Recording::On),

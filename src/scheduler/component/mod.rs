@@ -1,13 +1,12 @@
 //! The kube-scheduler process: watches, leader election, timers, and one scheduling cycle after
 //! another.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
     Caches, CallId, Component, Ctx, Election, Incoming, Informer, LeaderElector, Recorder, Timer,
 };
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::{Kind, Meta};
 
 use super::binding::Bindings;
@@ -64,7 +63,7 @@ pub struct Scheduler {
     pub(super) cache: Cache,
     pub(super) queue: SchedulingQueue,
     /// By the name of the profile.
-    recorders: BTreeMap<Arc<str>, Recorder>,
+    recorders: SortedMap<Arc<str>, Recorder>,
     pub(super) demands: Demands,
     pub(super) bindings: Bindings,
     pub(super) evictions: Evictions,

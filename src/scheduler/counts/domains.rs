@@ -1,9 +1,8 @@
 //! Topology domains: groups the nodes by the value of a label.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_engine::FastMap;
+use podlab_engine::{FastMap, SortedMap};
 
 use crate::snapshot::Snapshot;
 
@@ -21,7 +20,7 @@ pub struct Domains {
 #[derive(Clone, Debug, Default)]
 pub struct Topologies {
     epoch: u64,
-    by_key: BTreeMap<String, Arc<Domains>>,
+    by_key: SortedMap<String, Arc<Domains>>,
 }
 
 impl Domains {

@@ -1,8 +1,9 @@
 //! What is cached between scheduling cycles: equivalence classes of Pods, and the values that
 //! plugins keep.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use podlab_engine::SortedMap;
 
 use crate::counts::{PluginCache, Topologies};
 use crate::framework::Profile;
@@ -21,9 +22,9 @@ const MAX_KINDS: usize = 256;
 #[derive(Debug, Default)]
 pub(super) struct CycleCache {
     /// By number, each with the cycle that used it last.
-    classes: BTreeMap<u64, (u64, EquivalenceClass)>,
+    classes: SortedMap<u64, (u64, EquivalenceClass)>,
     /// By the number of the demand.
-    kinds: BTreeMap<u32, Kind>,
+    kinds: SortedMap<u32, Kind>,
     pub topologies: Topologies,
     /// The class of the Pod that was just found unschedulable, if the cache has all that preemption
     /// needs.

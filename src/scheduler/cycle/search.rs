@@ -6,6 +6,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use podlab_engine::SortedSet;
+
 use crate::framework::{CycleState, Diagnosis, Profile, Rejection};
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
@@ -67,7 +69,7 @@ impl Algorithm {
         snapshot: &Snapshot,
         diagnosis: &mut Diagnosis,
     ) -> Vec<usize> {
-        let node_indexes: BTreeSet<usize> =
+        let node_indexes: SortedSet<usize> =
             nodes.iter().filter_map(|node| snapshot.index_of(node)).collect();
 
         let reason = format!("node(s) didn't satisfy plugin(s) [{}]", by.join(" "));

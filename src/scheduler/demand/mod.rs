@@ -8,9 +8,10 @@ pub mod host_port;
 mod resize;
 pub mod term;
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_engine::fnv;
 use podlab_model::core::{Container, PodSpec, Volume};
 use podlab_model::resources::{NonZeroRequests, non_zero_requests, pod_requests};
@@ -136,7 +137,7 @@ fn limits_nodes(volume: &Volume) -> bool {
 /// Shares demands between Pods of the same template.
 #[derive(Clone, Debug, Default)]
 pub struct Demands {
-    by_hash: BTreeMap<u64, Vec<Arc<Demand>>>,
+    by_hash: SortedMap<u64, Vec<Arc<Demand>>>,
     order: VecDeque<(u64, u32)>,
     last: u32,
 }

@@ -10,7 +10,6 @@ mod fit_check;
 mod node_changes;
 mod pod_changes;
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::component::Scheduler;
@@ -19,6 +18,7 @@ use super::pod_info::PodInfo;
 use super::snapshot::Snapshot;
 
 use fit_check::FitCheck;
+use podlab_engine::SortedSet;
 
 /// A change that would make the Pod schedulable.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -121,7 +121,7 @@ pub fn explain(profile: &Profile, snapshot: &Snapshot, pod: &Arc<PodInfo>) -> Ve
         return Vec::new();
     }
 
-    let mut found: BTreeSet<Counterfactual> = BTreeSet::new();
+    let mut found: SortedSet<Counterfactual> = SortedSet::new();
     found.extend(check.with_smaller_requests());
     found.extend(check.with_tolerations());
     found.extend(check.with_uncordoned_node());

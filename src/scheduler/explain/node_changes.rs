@@ -5,6 +5,7 @@ use std::sync::Arc;
 use crate::node_info::NodeInfo;
 use crate::plugins::node_unschedulable::TAINT_KEY;
 use crate::pod_info::PodInfo;
+use podlab_engine::Sort;
 use podlab_model::core::NodeSelectorRequirement;
 
 use super::Counterfactual;
@@ -107,7 +108,7 @@ impl FitCheck<'_> {
 
     fn after_deleting_on(&self, node: &Arc<NodeInfo>) -> Option<Counterfactual> {
         let mut candidates: Vec<&Arc<PodInfo>> = node.pods.iter().collect();
-        candidates.sort_by_key(|pod| {
+        candidates.stable_sort_by_key(|pod| {
             (pod.demand.requests.milli_cpu, pod.demand.requests.memory, pod.full_name())
         });
         let pod = candidates.iter().find(|other| self.fits_without(other, node))?;

@@ -22,10 +22,12 @@ pub struct CycleState {
 impl CycleState {
     /// Replaces the value of the same type.
     pub fn write<T: Any + Send + Sync>(&mut self, value: T) {
-        let id = TypeId::of::<T>();
-        let value: Arc<dyn Any + Send + Sync> = Arc::new(value);
+        self.replace(TypeId::of::<T>(), Arc::new(value));
+    }
+
+    fn replace(&mut self, id: TypeId, value: Arc<dyn Any + Send + Sync>) {
         match self.values.iter_mut().find(|(known, _)| *known == id) {
-            Some(entry) => entry.1 = value,
+            Some((_, known)) => *known = value,
             None => self.values.push((id, value)),
         }
     }

@@ -2,8 +2,9 @@
 //!
 //! Models `pkg/scheduler/framework/types.go`, `Diagnosis` and `FitError`.
 
-use std::collections::BTreeMap;
 use std::fmt::Write;
+
+use podlab_engine::{Sort, SortedMap};
 
 use super::profile::PluginSet;
 use super::status::{Code, Reason, Rejection};
@@ -151,7 +152,7 @@ impl FitError {
 /// text.
 #[must_use]
 pub fn histogram<'a>(answers: impl Iterator<Item = (&'a [Reason], usize)>) -> String {
-    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut counts: SortedMap<&str, usize> = SortedMap::new();
     for (reasons, count) in answers {
         for reason in reasons {
             *counts.entry(reason).or_default() += count;
@@ -159,6 +160,6 @@ pub fn histogram<'a>(answers: impl Iterator<Item = (&'a [Reason], usize)>) -> St
     }
     let mut lines: Vec<String> =
         counts.into_iter().map(|(reason, count)| format!("{count} {reason}")).collect();
-    lines.sort_unstable();
+    lines.stable_sort();
     if lines.is_empty() { String::new() } else { format!(" {}.", lines.join(", ")) }
 }

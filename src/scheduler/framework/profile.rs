@@ -6,6 +6,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use podlab_engine::Sort;
+
 use crate::node_info::NodeInfo;
 use crate::plugins;
 use crate::pod_info::PodInfo;
@@ -159,9 +161,10 @@ impl Profile {
                     return PreFilterResult::Rejected(index, rejection);
                 }
                 // A node must be allowed by every plugin that names nodes.
-                PreFilterOutcome::Nodes(nodes) => {
-                    let common =
-                        only.take().map_or_else(|| nodes.clone(), |before| &before & &nodes);
+                PreFilterOutcome::Nodes(mut common) => {
+                    if let Some(before) = &only {
+                        common.retain(|node| before.contains(node));
+                    }
                     by.push(plugin.name());
                     if common.is_empty() {
                         return PreFilterResult::Rejected(
@@ -174,7 +177,7 @@ impl Profile {
             }
         }
 
-        by.sort_unstable();
+        by.stable_sort();
         only.map_or(PreFilterResult::All, |nodes| PreFilterResult::Only(nodes, by))
     }
 
@@ -322,7 +325,7 @@ impl Profile {
 }
 
 fn no_common_node(by: &mut [&'static str]) -> String {
-    by.sort_unstable();
+    by.stable_sort();
     match by {
         [only] => format!("node(s) didn't satisfy plugin {only}"),
         _ => format!("node(s) didn't satisfy plugin(s) [{}] simultaneously", by.join(" ")),

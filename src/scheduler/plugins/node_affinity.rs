@@ -4,6 +4,7 @@
 //!
 //! Models `pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go`.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use crate::framework::{
@@ -70,7 +71,11 @@ impl PreFilter for NodeAffinity {
             Some(names) if names.is_empty() => {
                 PreFilterOutcome::Reject(Rejection::unresolvable(REASON_CONFLICT))
             }
-            Some(names) => PreFilterOutcome::Nodes(names.into_iter().map(Arc::from).collect()),
+            Some(names) => {
+                let mut nodes = BTreeSet::new();
+                nodes.extend(names.into_iter().map(Arc::from));
+                PreFilterOutcome::Nodes(nodes)
+            }
         }
     }
 }

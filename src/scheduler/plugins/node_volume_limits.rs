@@ -3,7 +3,6 @@
 //!
 //! Models `pkg/scheduler/framework/plugins/nodevolumelimits/csi.go`.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::framework::{
@@ -13,6 +12,7 @@ use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
 use crate::volumes::Volumes;
+use podlab_engine::{SortedMap, SortedSet};
 use podlab_model::core::{PersistentVolumeClaim, Volume};
 use podlab_model::{Kind, Meta, claim, csi_migration};
 
@@ -26,7 +26,7 @@ type Attached = (String, String);
 
 /// The volumes of the Pod, and all others to check the limits of a node.
 struct Wanted {
-    volumes: BTreeSet<Attached>,
+    volumes: SortedSet<Attached>,
     all: Arc<Volumes>,
 }
 
@@ -53,7 +53,7 @@ impl PreFilter for NodeVolumeLimits {
         snapshot: &Snapshot,
     ) -> PreFilterOutcome {
         let has_limits = pod.demand.has_volumes && snapshot.volumes.has_limits();
-        let volumes = if has_limits { attached(pod, &snapshot.volumes) } else { BTreeSet::new() };
+        let volumes = if has_limits { attached(pod, &snapshot.volumes) } else { SortedSet::new() };
         if volumes.is_empty() {
             return PreFilterOutcome::Skip;
         }
@@ -71,10 +71,10 @@ impl Filter for NodeVolumeLimits {
             return Ok(());
         }
 
-        let held: BTreeSet<Attached> =
+        let held: SortedSet<Attached> =
             node.pods.iter().flat_map(|pod| attached(pod, all)).collect();
-        let mut by_driver: BTreeMap<&str, i64> = BTreeMap::new();
-        for (driver, _) in held.union(volumes) {
+        let mut by_driver: SortedMap<&str, i64> = SortedMap::new();
+        for (driver, _) in held.iter().chain(volumes.difference(&held)) {
             *by_driver.entry(driver).or_default() += 1;
         }
 
@@ -106,9 +106,9 @@ impl Enqueue for NodeVolumeLimits {
 }
 
 /// The CSI volumes of a Pod, including those that do not exist yet.
-fn attached(pod: &PodInfo, volumes: &Volumes) -> BTreeSet<Attached> {
+fn attached(pod: &PodInfo, volumes: &Volumes) -> SortedSet<Attached> {
     if !pod.demand.has_volumes {
-        return BTreeSet::new();
+        return SortedSet::new();
     }
     let resolve = |volume: &Volume| match claim::name_for(&pod.pod, volume) {
         Some(name) => driver_and_handle(volumes.claim(pod.namespace(), &name)?, volumes),

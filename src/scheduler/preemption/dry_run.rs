@@ -7,7 +7,7 @@ use std::sync::Arc;
 use crate::framework::{CycleState, PostFilterContext, Rejection};
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort};
 use podlab_model::time::sim_time;
 
 use super::cost::{Cost, cost};
@@ -119,7 +119,7 @@ fn select_victims(
 
     // Then they are put back one by one: first those that a budget protects, and in each group the
     // most important first. Those that no longer fit are the victims.
-    lower.sort_by_key(|other| importance(other));
+    lower.stable_sort_by_key(|other| importance(other));
     let (violating, others) = context.snapshot.budgets.split(&lower);
     let mut victims = Vec::new();
     let mut violations = 0;
@@ -135,7 +135,7 @@ fn select_victims(
         }
     }
 
-    victims.sort_by_key(|other| importance(other));
+    victims.stable_sort_by_key(|other| importance(other));
     Ok(Candidate { node: Arc::clone(&node.name), victims, violations, rivals: Vec::new() })
 }
 

@@ -15,6 +15,7 @@ mod tests;
 use std::cell::RefCell;
 use std::sync::Arc;
 
+use podlab_engine::Sort;
 use podlab_model::{Meta, Pod};
 
 use cost::Cost;
@@ -110,7 +111,7 @@ fn rivals<'a>(
     others: impl Iterator<Item = &'a usize>,
 ) -> Vec<AlternativeNode> {
     let mut others: Vec<_> = others.filter_map(|other| tried.result_at(*other)).collect();
-    others.sort_by_key(|(other_cost, _)| *other_cost);
+    others.stable_sort_by_key(|(other_cost, _)| *other_cost);
     others
         .into_iter()
         .map(|(other_cost, other)| AlternativeNode::of(other, cost, other_cost))

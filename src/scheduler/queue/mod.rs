@@ -10,11 +10,10 @@ mod queued_pod;
 #[cfg(test)]
 mod tests;
 
-use std::collections::btree_map::Entry;
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use podlab_engine::{CauseId, FastMap, SimDuration, SimTime};
+use podlab_engine::sorted::Entry;
+use podlab_engine::{CauseId, FastMap, SimDuration, SimTime, SortedMap, SortedSet};
 use podlab_model::Meta;
 
 use super::framework::{ClusterEvent, PluginSet, Profiles};
@@ -44,10 +43,10 @@ type Group = (u32, PluginSet);
 pub struct SchedulingQueue {
     /// By UID.
     pods: FastMap<Arc<str>, QueuedPod>,
-    active: BTreeSet<Key>,
-    backoff: BTreeSet<BackoffKey>,
-    unschedulable: BTreeMap<Group, BTreeSet<Arc<str>>>,
-    gated: BTreeSet<Arc<str>>,
+    active: SortedSet<Key>,
+    backoff: SortedSet<BackoffKey>,
+    unschedulable: SortedMap<Group, SortedSet<Arc<str>>>,
+    gated: SortedSet<Arc<str>>,
     sequence: u64,
     backoff_config: Backoff,
 }

@@ -2,13 +2,13 @@
 //!
 //! Models `pkg/scheduler/backend/cache/cache.go`, `addNodeImageStates`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_model::core::Node;
 
 #[derive(Clone, Debug, Default)]
-pub struct Images(BTreeMap<Arc<str>, Image>);
+pub struct Images(SortedMap<Arc<str>, Image>);
 
 #[derive(Clone, Debug, Default)]
 pub struct Image {

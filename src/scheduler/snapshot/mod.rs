@@ -13,7 +13,7 @@ mod nominations;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_engine::FastMap;
+use podlab_engine::{FastMap, Sort, SortedMap};
 use podlab_model::core::Node;
 use podlab_model::node::NodeExt;
 use podlab_model::{Meta, Resource, Resources};
@@ -265,11 +265,11 @@ impl Snapshot {
 
         let mut present: Vec<usize> =
             (0..self.slots.len()).filter(|slot| self.slots[*slot].info.node.is_some()).collect();
-        present.sort_by_key(|slot| self.slots[*slot].sequence);
+        present.stable_sort_by_key(|slot| self.slots[*slot].sequence);
 
         // A search that stops early then still sees nodes of all zones.
         let mut zones: Vec<Vec<usize>> = Vec::new();
-        let mut number_of: BTreeMap<&str, usize> = BTreeMap::new();
+        let mut number_of: SortedMap<&str, usize> = SortedMap::new();
         for slot in present {
             let number = *number_of.entry(&self.slots[slot].zone).or_insert(zones.len());
             if number == zones.len() {

@@ -2,15 +2,16 @@
 //!
 //! Models `pkg/scheduler/backend/queue/nominator.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use podlab_engine::SortedMap;
 
 use crate::pod_info::PodInfo;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Nominations {
-    by_node: BTreeMap<Arc<str>, Vec<Arc<PodInfo>>>,
-    by_pod: BTreeMap<Arc<str>, Arc<str>>,
+    by_node: SortedMap<Arc<str>, Vec<Arc<PodInfo>>>,
+    by_pod: SortedMap<Arc<str>, Arc<str>>,
 }
 
 impl Nominations {

@@ -1,14 +1,13 @@
 //! The inputs of a session as commands that work with any seed, and without an editor or a
 //! terminal.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde_json::{Value, json};
 
 use podlab_apiserver::Verb;
 use podlab_cluster::{Cluster, Fault, Input};
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap, SortedSet};
 use podlab_kubectl::commands::is_read_only;
 use podlab_kubectl::words::{self, quoted};
 use podlab_model::patch::{Schema, merge_two_way, two_way};
@@ -28,7 +27,7 @@ pub(super) struct Action {
 /// The actions up to the solution of the lesson, and what had to be left out.
 pub(super) fn of(session: &Session) -> (Vec<Action>, Vec<String>) {
     let mut actions = Vec::new();
-    let mut omitted = BTreeSet::new();
+    let mut omitted = SortedSet::new();
     let mut past = session.clone();
     let mut known_files = session.scenario.files().clone();
     let steps = session.lesson.steps();
@@ -129,7 +128,7 @@ fn kubectl(session: &Session, cluster: &Cluster, number: u64, line: &str) -> Opt
 
     let lines = if !edits.is_empty() {
         // An editor opens again after an error, so the last text of each object counts.
-        let patches: BTreeMap<_, _> =
+        let patches: SortedMap<_, _> =
             edits.into_iter().flatten().filter_map(|text| as_patch(cluster, text)).collect();
         patches.into_values().collect()
     } else if !typed.is_empty() {

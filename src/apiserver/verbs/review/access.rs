@@ -43,20 +43,15 @@ pub(super) fn review_subject(
     }
     errors.into_result(&format!("{kind}.authorization.k8s.io"))?;
 
-    let texts = |texts: &Vec<String>| texts.iter().map(|text| Arc::from(text.as_str())).collect();
-    let extra = spec
-        .extra
-        .iter()
-        .flatten()
-        .map(|(key, values)| (key.as_str().into(), texts(values)))
-        .collect();
-    let groups = spec.groups.as_ref().map(texts).unwrap_or_default();
-    let user = User {
+    let mut user = User {
         name: name.into(),
-        groups,
-        uid: spec.uid.as_deref().unwrap_or_default().into(),
-        extra,
+        groups: shared_texts(spec.groups.as_deref().unwrap_or_default()),
+        uid: or_empty(&spec.uid).into(),
+        ..User::default()
     };
+    for (key, values) in spec.extra.iter().flatten() {
+        user.extra.insert(key.as_str().into(), shared_texts(values));
+    }
     Ok(evaluate(&user, action, ctx))
 }
 
@@ -132,4 +127,8 @@ fn resource_attributes<'a>(user: &'a User, attrs: &'a ResourceAttributes) -> Att
 
 fn or_empty(text: &Option<String>) -> &str {
     text.as_deref().unwrap_or_default()
+}
+
+fn shared_texts(texts: &[String]) -> Vec<Arc<str>> {
+    texts.iter().map(|text| Arc::from(text.as_str())).collect()
 }

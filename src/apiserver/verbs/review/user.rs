@@ -1,5 +1,7 @@
 //! SelfSubjectReview and TokenReview, which identify the requester and the user of a token.
 
+use std::collections::BTreeMap;
+
 use crate::authentication::ISSUER;
 use crate::request::User;
 use crate::status::Status;
@@ -49,11 +51,11 @@ pub(super) fn review_token(
 }
 
 fn user_info(user: &User) -> UserInfo {
-    let extra: std::collections::BTreeMap<_, _> = user
-        .extra
-        .iter()
-        .map(|(key, values)| (key.to_string(), values.iter().map(ToString::to_string).collect()))
-        .collect();
+    let mut extra = BTreeMap::new();
+    for (key, values) in &user.extra {
+        extra.insert(key.to_string(), values.iter().map(ToString::to_string).collect());
+    }
+
     UserInfo {
         username: Some(user.name.to_string()),
         uid: Some(user.uid.to_string()).filter(|uid| !uid.is_empty()),

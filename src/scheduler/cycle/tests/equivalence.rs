@@ -1,7 +1,6 @@
 //! Compares the fast and the slow path: with the same random cluster, both must make the same
 //! decisions. Also checks invariants.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde_json::{Value, json};
@@ -13,7 +12,7 @@ use crate::fixture::{NodeFixture, PodFixture, node, object, pod};
 use crate::framework::{CycleState, FitError, PostFilterOutcome, Profile};
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
-use podlab_engine::{Seed, Stream};
+use podlab_engine::{Seed, SortedMap, SortedSet, Stream};
 use podlab_model::Kind;
 use podlab_model::core::Taint;
 
@@ -135,9 +134,9 @@ struct World {
     demands: Demands,
     random: Stream,
     tie_break: Stream,
-    placed: BTreeMap<String, (Arc<str>, Arc<PodInfo>)>,
+    placed: SortedMap<String, (Arc<str>, Arc<PodInfo>)>,
     history: Vec<String>,
-    bound: BTreeSet<String>,
+    bound: SortedSet<String>,
 }
 
 impl World {
@@ -159,9 +158,9 @@ impl World {
             demands: Demands::default(),
             random,
             tie_break: Seed(seed).stream("ties"),
-            placed: BTreeMap::new(),
+            placed: SortedMap::new(),
             history: Vec::new(),
-            bound: BTreeSet::new(),
+            bound: SortedSet::new(),
         }
     }
 

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use podlab_engine::SortedSet;
+
 use crate::counts::{BulkContext, Counter, Entries, Mask, Tallies, Tally, Weights};
 use crate::demand::Term;
 use crate::framework::{Bulk, Rejection};
@@ -82,11 +84,7 @@ impl Bulk for InterPodAffinity {
         if !terms.affinity.is_empty() {
             let keys = || {
                 Entries::of(
-                    terms
-                        .affinity
-                        .iter()
-                        .map(|term| term.key.clone())
-                        .collect::<std::collections::BTreeSet<_>>(),
+                    terms.affinity.iter().map(|term| term.key.clone()).collect::<SortedSet<_>>(),
                 )
             };
             let tallies = &mut context.cache.of::<AffinityTallies>().0;

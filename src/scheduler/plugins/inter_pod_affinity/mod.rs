@@ -11,7 +11,7 @@ mod bulk;
 mod filtering;
 mod scoring;
 
-use std::collections::BTreeMap;
+use podlab_engine::SortedMap;
 
 use crate::framework::{Bulk, ClusterEvent, Enqueue, Filter, Hint, Plugin, PreFilter, Score};
 use crate::namespaces::Namespaces;
@@ -46,7 +46,7 @@ impl Default for InterPodAffinity {
 }
 
 /// A number for each topology key and value.
-type Domains = BTreeMap<(String, String), i64>;
+type Domains = SortedMap<(String, String), i64>;
 
 impl Plugin for InterPodAffinity {
     fn name(&self) -> &'static str {

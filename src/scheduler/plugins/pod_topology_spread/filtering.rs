@@ -2,13 +2,12 @@
 //!
 //! Models `filtering.go`.
 
-use std::collections::BTreeMap;
-
 use crate::demand::Constraint;
 use crate::framework::{CycleState, Filter, PreFilter, PreFilterOutcome, Rejection};
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
+use podlab_engine::SortedMap;
 use podlab_model::Meta;
 
 use super::{PodTopologySpread, REASON, REASON_LABEL, has_all_labels, includes};
@@ -17,7 +16,7 @@ use super::{PodTopologySpread, REASON, REASON_LABEL, has_all_labels, includes};
 #[derive(Clone)]
 struct Counted {
     constraints: Vec<Constraint>,
-    domains: Vec<BTreeMap<String, i64>>,
+    domains: Vec<SortedMap<String, i64>>,
 }
 
 impl PreFilter for PodTopologySpread {
@@ -34,7 +33,7 @@ impl PreFilter for PodTopologySpread {
 
         // A domain without matching Pods is entered with 0: it is the minimum that the skew is
         // measured against.
-        let mut domains = vec![BTreeMap::new(); constraints.len()];
+        let mut domains = vec![SortedMap::new(); constraints.len()];
         for node in snapshot.nodes().filter(|node| has_all_labels(&constraints, node)) {
             for (constraint, domains) in constraints.iter().zip(&mut domains) {
                 if includes(constraint, pod, node) {

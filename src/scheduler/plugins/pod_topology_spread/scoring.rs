@@ -3,8 +3,9 @@
 //!
 //! Models `scoring.go`, including its floating-point arithmetic and rounding.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use podlab_engine::SortedMap;
 
 use crate::demand::Constraint;
 use crate::framework::{CycleState, Score};
@@ -19,7 +20,7 @@ use super::{HOSTNAME, PodTopologySpread, has_all_labels, includes};
 struct Counted {
     constraints: Vec<Constraint>,
     /// For each constraint, the Pod counts of all domains with a feasible node.
-    domains: Vec<BTreeMap<String, i64>>,
+    domains: Vec<SortedMap<String, i64>>,
     weights: Vec<f64>,
     /// Whether a feasible node does not have all labels.
     ignored: Vec<bool>,
@@ -45,7 +46,7 @@ impl Score for PodTopologySpread {
         let ignored: Vec<bool> = nodes().map(|node| is_ignored(node)).collect();
 
         // Only domains with a feasible node are compared.
-        let mut domains = vec![BTreeMap::<String, i64>::new(); constraints.len()];
+        let mut domains = vec![SortedMap::<String, i64>::new(); constraints.len()];
         for (node, _) in nodes().zip(&ignored).filter(|(_, ignored)| !**ignored) {
             for (constraint, domains) in
                 constraints.iter().zip(&mut domains).filter(|(one, _)| one.key != HOSTNAME)

@@ -7,6 +7,7 @@
 use std::sync::Arc;
 
 use crate::node_info::NodeInfo;
+use podlab_engine::Sort;
 use podlab_model::core::{
     PersistentVolume, PersistentVolumeClaim, PersistentVolumeClaimSpec, TopologySelectorTerm,
 };
@@ -33,7 +34,7 @@ pub(super) type Match = (Arc<PersistentVolumeClaim>, Found);
 /// The volumes for the claims on a node. `None` if one claim has none. Smaller claims choose first.
 pub(super) fn find(delayed: &[Delayed], node: &NodeInfo) -> Option<Vec<Match>> {
     let mut sorted: Vec<&Delayed> = delayed.iter().collect();
-    sorted.sort_by_key(|one| requested(&one.claim));
+    sorted.stable_sort_by_key(|one| requested(&one.claim));
 
     let mut taken: Vec<&str> = Vec::new();
     let mut found = Vec::new();
