@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use podlab_apiserver::server::CauseDetail;
 use podlab_apiserver::{
     Body, CallId, DeleteOptions, Outcome, Request, Status, StreamChunk, User, Verb, WatchEvent,
 };
@@ -204,6 +205,16 @@ impl Ctx<'_> {
         if self.trace.is_recording() {
             let cause = self.new_cause(verb, object.into(), text.into());
             self.cause = self.trace.record(cause);
+        }
+        self.cause
+    }
+
+    /// Like [`Self::record`], for an action that programs read from the trace. Its verb and text
+    /// come from the detail.
+    pub fn record_detail(&mut self, object: impl Into<Arc<str>>, detail: CauseDetail) -> CauseId {
+        if self.trace.is_recording() {
+            let cause = self.new_cause(detail.verb(), object.into(), detail.to_string().into());
+            self.cause = self.trace.record_with(cause, detail);
         }
         self.cause
     }

@@ -4,7 +4,8 @@
 //! screens put into the user's language.
 //!
 //! **Invariants.** An explanation only reads, and keeps no state between two calls. It knows
-//! nothing of lessons, so it works on any cluster, and on any instant of its past.
+//! nothing of lessons, so it works on any cluster, and on any instant of its past. It reads the
+//! [`CauseDetail`] of a cause, and never takes its verb or text apart.
 //!
 //! | module | the question that it answers |
 //! |---|---|
@@ -15,16 +16,22 @@
 //! | [`service_backends`](mod@service_backends) | Which Pods does this Service reach, and do they listen? |
 //! | [`volume_chain`], [`volume_problem`] | Where is the data of this Pod, and what keeps the Pod from it? |
 
+mod actor;
 pub mod inspect;
 pub mod pod_termination;
 pub mod refusal;
 pub mod service_backends;
 mod status_summary;
+#[cfg(test)]
+mod tests;
 pub mod timed_event;
 pub mod volume_chain;
 pub mod volume_problem;
 pub mod why;
 
+pub use podlab_apiserver::server::CauseDetail;
+
+pub use actor::Actor;
 pub use inspect::{ContainerInspection, PodInspection};
 pub use pod_termination::{PodTermination, TerminationEvent};
 pub use service_backends::{Backend, PortState, ServiceBackends, service_backends};

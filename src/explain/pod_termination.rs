@@ -3,11 +3,13 @@
 
 use std::sync::Arc;
 
-use super::timed_event::TimedEvent;
 use podlab_cluster::Cluster;
 use podlab_engine::{Cause, SimDuration, SimTime, Sort, SortedMap};
 use podlab_machine::{LogLine, Signal, SignalOutcome, SignalRecord, SignalSender};
 use podlab_model::{Kind, ObjectKey};
+
+use super::timed_event::TimedEvent;
+use super::{Actor, CauseDetail};
 
 /// Only this many of the newest causes are read.
 const CAUSES_MAX: usize = 200_000;
@@ -51,7 +53,7 @@ pub enum TerminationEvent {
     },
     /// The preStop hook of this container has started.
     PreStopStarted(Arc<str>),
-    /// The preStop hook of this container has ended; with the verb in the trace.
+    /// The preStop hook of this container has ended. The [verb](CauseDetail::verb) says how.
     PreStopEnded(Arc<str>, &'static str),
     Signalled(Arc<str>, SignalRecord),
     LogLine(Arc<str>, Arc<str>),
@@ -188,14 +190,14 @@ pub fn pod_terminations(cluster: &Cluster) -> Vec<PodTermination> {
 
 /// The terminations in the causal trace, without the events of processes and of the network.
 fn terminations_in_trace(cluster: &Cluster) -> Vec<PodTermination> {
-    let causes: Vec<&Cause> =
-        cluster.trace().iter().rev().take(CAUSES_MAX).map(|(_, cause)| cause).collect();
+    let trace = cluster.trace();
 
     let mut done = Vec::new();
     let mut open: SortedMap<String, PodTermination> = SortedMap::new();
-    for cause in causes.into_iter().rev() {
+    for (id, cause) in trace.iter_from(trace.len().saturating_sub(CAUSES_MAX)) {
+        let Some(detail) = trace.detail::<CauseDetail>(id) else { continue };
         let Some((path, container)) = split_pod_path(&cause.object) else { continue };
-        let Some(what) = termination_event(cause, container) else { continue };
+        let Some(what) = termination_event(cause, detail, container) else { continue };
 
         let begins = matches!(
             what,
@@ -219,7 +221,7 @@ fn terminations_in_trace(cluster: &Cluster) -> Vec<PodTermination> {
             }
         };
 
-        if let Some(node) = cause.actor.strip_prefix("kubelet ") {
+        if let Actor::Kubelet { node } = Actor::named(&cause.actor) {
             termination.node = node.into();
         }
         termination.moments.push(TimedEvent { at: cause.at, what });
@@ -231,7 +233,8 @@ fn terminations_in_trace(cluster: &Cluster) -> Vec<PodTermination> {
                 TerminationEvent::Deleted { .. } | TerminationEvent::EndedByKubelet(_)
             )
         });
-        let is_over = is_last || is_restart && cause.verb == "container exited";
+        let is_exit = matches!(detail, CauseDetail::ContainerExited { .. });
+        let is_over = is_last || is_restart && is_exit;
         if is_over {
             termination.ended_at = Some(cause.at);
             done.push(termination);
@@ -252,38 +255,39 @@ fn split_pod_path(object: &str) -> Option<(&str, &str)> {
     Some(slashes.next().map_or((object, ""), |at| (&object[..at], &object[at + 1..])))
 }
 
-fn termination_event(cause: &Cause, container: &str) -> Option<TerminationEvent> {
+/// `None` for a cause that is no part of a termination.
+fn termination_event(
+    cause: &Cause,
+    detail: &CauseDetail,
+    container: &str,
+) -> Option<TerminationEvent> {
     let container: Arc<str> = container.into();
-    Some(match cause.verb {
+    let is_kubelet = matches!(Actor::named(&cause.actor), Actor::Kubelet { .. });
+    Some(match detail {
         // The final delete of the kubelet only removes the object; it begins nothing.
-        "delete" if !cause.actor.starts_with("kubelet") => {
+        CauseDetail::Deleted if !is_kubelet => {
             TerminationEvent::Deleted { by: Arc::clone(&cause.actor) }
         }
-        "end pod" | "object gone" => TerminationEvent::EndedByKubelet(Arc::clone(&cause.text)),
-        "stop container" => {
-            let grace = cause
-                .text
-                .rsplit_once("(grace ")
-                .and_then(|(_, rest)| rest.strip_suffix("s)")?.parse().ok());
-            let deadline = grace.map(|grace| cause.at + SimDuration::from_secs(grace));
+        CauseDetail::PodEnded { .. } | CauseDetail::PodGone => {
+            TerminationEvent::EndedByKubelet(Arc::clone(&cause.text))
+        }
+        CauseDetail::ContainerStopping { grace_seconds, .. } => {
+            let deadline = Some(cause.at + SimDuration::from_secs(*grace_seconds));
             TerminationEvent::Stopping { container, message: Arc::clone(&cause.text), deadline }
         }
-        "run preStop" => TerminationEvent::PreStopStarted(container),
-        "preStop ended" | "preStop failed" | "preStop cut short" => {
-            TerminationEvent::PreStopEnded(container, cause.verb)
+        CauseDetail::PreStopStarted => TerminationEvent::PreStopStarted(container),
+        CauseDetail::PreStopEnded
+        | CauseDetail::PreStopFailed
+        | CauseDetail::PreStopCutShort { .. } => {
+            TerminationEvent::PreStopEnded(container, detail.verb())
         }
-        "remove from API" => TerminationEvent::RemovedFromApi,
-        "container exited" => return parse_exit(cause),
+        // `add_container_events` fills in the container.
+        CauseDetail::ContainerExited { code, reason } => {
+            TerminationEvent::Exited { container: Arc::default(), code: *code, reason }
+        }
+        CauseDetail::RemovedFromApi => TerminationEvent::RemovedFromApi,
         _ => return None,
     })
-}
-
-/// The exit as the kubelet reports it. Its container is filled in by [`add_container_events`].
-fn parse_exit(cause: &Cause) -> Option<TerminationEvent> {
-    let code = cause.text.strip_prefix("exit code ")?.split(' ').next()?.parse().ok()?;
-    let reasons = ["Completed", "OOMKilled", "StartError", "Unknown"];
-    let reason = reasons.into_iter().find(|reason| cause.text.contains(reason)).unwrap_or("Error");
-    Some(TerminationEvent::Exited { container: Arc::default(), code, reason })
 }
 
 /// Adds signals, log lines and exits of processes.

@@ -1,7 +1,7 @@
 //! Passes request outcomes, timers and events of the machine to the part of the kubelet that waits
 //! for them.
 
-use podlab_client::{Ctx, EventType, Outcome, Timer};
+use podlab_client::{CauseDetail, Ctx, EventType, Outcome, Timer};
 use podlab_engine::CauseId;
 use podlab_machine::MachineEventKind;
 
@@ -162,8 +162,9 @@ impl Kubelet {
             MachineEventKind::ContainerExited { container, exit } => {
                 let Some(number) = owners.containers.get(container).copied() else { return };
                 self.with_worker(number, host, ctx, |worker, scope| {
-                    let text = format!("exit code {} ({})", exit.code, exit.reason.as_str());
-                    scope.ctx.record("container exited", worker.path(), text);
+                    let reason = exit.reason.as_str();
+                    let detail = CauseDetail::ContainerExited { code: exit.code, reason };
+                    scope.ctx.record_detail(worker.path(), detail);
                     worker.on_exit(*container, scope);
                 });
             }

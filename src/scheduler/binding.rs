@@ -5,7 +5,9 @@
 
 use std::sync::Arc;
 
-use podlab_client::{Body, CallId, Ctx, EventType, Outcome, Reason, Subresource, Timer, Verb};
+use podlab_client::{
+    Body, CallId, CauseDetail, Ctx, EventType, Outcome, Reason, Subresource, Timer, Verb,
+};
 use podlab_engine::{SimDuration, SortedMap};
 use podlab_model::{Kind, Object};
 
@@ -52,11 +54,8 @@ impl Scheduler {
         let pod = &binding.queued.info;
 
         if ctx.trace.is_recording() {
-            ctx.record(
-                "bind",
-                Object::from(Arc::clone(&pod.pod)).key().path(),
-                format!("to {}", binding.node),
-            );
+            let path = Object::from(Arc::clone(&pod.pod)).key().path();
+            ctx.record_detail(path, CauseDetail::Bound { node: Arc::clone(&binding.node) });
         }
 
         if self.are_volumes_bound(&binding.reservation) {

@@ -49,6 +49,8 @@ use limits::StoreLimits;
 use pending::{Pending, Stage};
 use timers::Timer;
 
+pub use super::verbs::cause_detail::CauseDetail;
+
 /// One kube-apiserver.
 #[derive(Clone, Debug)]
 pub struct ApiServer {

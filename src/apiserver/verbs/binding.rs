@@ -13,6 +13,7 @@ use podlab_engine::SimTime;
 use podlab_model::core::{PodCondition, PodStatus};
 use podlab_model::{Kind, Meta, Pod, Resource, time};
 
+use super::cause_detail::CauseDetail;
 use super::eviction::subresource_metadata;
 use super::update::{self, Change};
 use super::{CurrentEntry, Reply, Step, WriteCtx, object_of};
@@ -72,11 +73,11 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     bound.status =
         ctx.interner.scheduled_status(&pod.status, now, |status| set_scheduled(status, now));
 
-    let text = || format!("to {node}");
-    ctx.record_cause("bind", &old, Some(entry), text);
+    let detail = CauseDetail::Bound { node: Arc::clone(node) };
+    ctx.record_cause(detail.clone().into(), &old, Some(entry), &String::new);
     let bound = bound.into();
     let ownership = ctx.ownership_after_untracked_update(entry, &old, &bound);
-    let step = update::store(ctx, entry, &old, bound, Change::new("bind", ownership))?;
+    let step = update::store(ctx, entry, &old, bound, Change::new(detail, ownership))?;
     Ok(step.with_reply(Reply::Fixed(Box::new(created_status()))))
 }
 

@@ -67,7 +67,7 @@ fn create_pod_event(ctx: &mut WriteCtx<'_>) -> Option<Step> {
     let event = StoredPodEvent { event, uid: ctx.random.uuid_bytes(), created_at: ctx.now };
     let ownership = ctx.interner.event_ownership(ctx.writer());
 
-    let cause = ctx.record_cause_of("create", || request.key(), None, String::new);
+    let cause = ctx.record_cause_of("create".into(), &|| request.key(), None, &String::new);
     let key = storage_key::for_object(Kind::Event, &request.namespace, &request.name);
     let txn = Txn::create(key.clone(), Stored::of_event(event, cause, ownership), ctx.lease);
     Some(
@@ -186,7 +186,7 @@ fn build_txn(
     let has_generated_name =
         object.common().generate_name.as_ref().is_some_and(|prefix| !prefix.is_empty());
 
-    let cause = ctx.record_cause("create", &object, None, String::new);
+    let cause = ctx.record_cause("create".into(), &object, None, &String::new);
     let key = storage_key::for_object(object.kind(), object.namespace(), object.name());
     let lease = if object.kind() == Kind::Event { ctx.lease } else { None };
     let value = Stored::with_ownership(Record::Object(object), cause, ownership);

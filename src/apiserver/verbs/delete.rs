@@ -17,6 +17,7 @@ use podlab_model::core::PodCondition;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Meta, Object, ObjectKey, Pod, time};
 
+use super::cause_detail::{Action, CauseDetail};
 use super::update::{self, Change};
 use super::{CurrentEntry, Reply, Step, Write, WriteCtx, object_of};
 
@@ -40,7 +41,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     admission::validate_delete(&old, &mut ctx.admission_ctx())?;
 
     let is_eviction = ctx.inbound.request.subresource == Subresource::Eviction;
-    let verb = if is_eviction { "evict" } else { "delete" };
+    let action = if is_eviction { Action::Plain("evict") } else { CauseDetail::Deleted.into() };
 
     let mut object = old.clone();
     if let Object::CustomResourceDefinition(definition) = &mut object {
@@ -58,7 +59,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         if matches!(object, Object::Pod(_)) {
             mark_terminating(&mut object, 0, ctx);
         }
-        return Ok(remove(ctx, entry, object, verb));
+        return Ok(remove(ctx, entry, object, action));
     }
 
     mark_terminating(&mut object, grace, ctx);
@@ -69,7 +70,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     }
 
     let ownership = ctx.ownership_after_untracked_update(entry, &old, &object);
-    let step = update::store(ctx, entry, &old, object, Change::new(verb, ownership))?;
+    let step = update::store(ctx, entry, &old, object, Change::new(action, ownership))?;
     Ok(if is_eviction {
         step.with_reply(Reply::Fixed(Box::new(super::binding::created_status())))
     } else {
@@ -129,7 +130,7 @@ pub(super) fn remove(
     ctx: &mut WriteCtx<'_>,
     entry: &KeyValue<Stored>,
     object: Object,
-    verb: &'static str,
+    action: Action,
 ) -> Step {
     let payload = deletion_response(ctx, entry, &object);
     if ctx.is_dry_run() {
@@ -137,7 +138,7 @@ pub(super) fn remove(
     }
 
     let key = object.key();
-    let cause = ctx.record_cause(verb, &object, Some(entry), String::new);
+    let cause = ctx.record_cause(action, &object, Some(entry), &String::new);
     let etcd_key = storage_key::for_object(key.kind, &key.namespace, &key.name);
     let allocations = match &object {
         Object::Service(service) => AllocationChanges::released_by(service),

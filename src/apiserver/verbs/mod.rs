@@ -6,6 +6,7 @@
 
 mod apply;
 pub(super) mod binding;
+pub(super) mod cause_detail;
 pub(super) mod create;
 pub(super) mod delete;
 pub(super) mod eviction;
@@ -37,6 +38,7 @@ use super::pod_interner::PodInterner;
 use super::request::Payload;
 use super::status::Status;
 use super::stored::{Record, Stored};
+use cause_detail::Action;
 
 /// The etcd entry under the request's key, if any.
 pub(super) type CurrentEntry = Option<Arc<KeyValue<Stored>>>;
@@ -155,48 +157,55 @@ impl WriteCtx<'_> {
     }
 
     /// Records the write in the causal trace; retries reuse the same cause. `entry` is what the
-    /// write replaces.
+    /// write replaces. `text` describes a plain action.
     pub(super) fn record_cause(
         &mut self,
-        verb: &'static str,
+        action: Action,
         object: &Object,
         entry: Option<&KeyValue<Stored>>,
-        text: impl FnOnce() -> String,
+        text: &dyn Fn() -> String,
     ) -> CauseId {
-        self.record_cause_of(verb, || object.key(), entry, text)
+        self.record_cause_of(action, &|| object.key(), entry, text)
     }
 
     /// Like [`Self::record_cause`], without the object.
     pub(super) fn record_cause_of(
         &mut self,
-        verb: &'static str,
-        key: impl FnOnce() -> ObjectKey,
+        action: Action,
+        key: &dyn Fn() -> ObjectKey,
         entry: Option<&KeyValue<Stored>>,
-        text: impl FnOnce() -> String,
+        text: &dyn Fn() -> String,
     ) -> CauseId {
         if let Some(cause) = *self.cause {
             return cause;
         }
-        let parent = self.inbound.cause;
         if !self.trace.is_recording() {
-            return *self.cause.insert(parent);
+            return *self.cause.insert(self.inbound.cause);
         }
 
-        // Most texts are empty, and the default needs no allocation.
-        let text = text();
-        let text = if text.is_empty() { Arc::default() } else { text.into() };
-
-        // The trace is never shortened, and most of a long one is the renewals of the same leases. So
-        // a write shares the path of its object with the write before.
+        // The trace is never shortened, and most of a long one is the renewals of the same leases.
+        // So a write shares the path of its object with the write before.
         let path = key().path();
         let object = match entry.and_then(|entry| self.trace.get(entry.value.cause())) {
             Some(previous) if *previous.object == *path => Arc::clone(&previous.object),
             _ => path.as_str().into(),
         };
 
+        let id = match action {
+            Action::Plain(verb) => self.trace.record(self.new_cause(verb, object, text())),
+            Action::Detailed(detail) => {
+                let cause = self.new_cause(detail.verb(), object, detail.to_string());
+                self.trace.record_with(cause, detail)
+            }
+        };
+        *self.cause.insert(id)
+    }
+
+    fn new_cause(&self, verb: &'static str, object: Arc<str>, text: String) -> Cause {
+        // Most texts are empty, and the default needs no allocation.
+        let text = if text.is_empty() { Arc::default() } else { text.into() };
         let actor = Arc::clone(&self.inbound.actor);
-        let cause = self.trace.record(Cause { parent, at: self.now, actor, verb, object, text });
-        *self.cause.insert(cause)
+        Cause { parent: self.inbound.cause, at: self.now, actor, verb, object, text }
     }
 
     /// Whether the user may grant what this role or binding grants.

@@ -13,6 +13,8 @@ use crate::{decode, registry, storage_key};
 use podlab_etcd::{KeyValue, Txn};
 use podlab_model::{Kind, Meta, Object};
 
+use super::cause_detail::{Action, CauseDetail};
+use super::summary::describe_change;
 use super::{CurrentEntry, Reply, Step, TakenBody, Write, WriteCtx, delete, object_of};
 
 /// Replaces an object, its status, or the finalizers of a namespace.
@@ -153,7 +155,7 @@ fn admit_and_store(
             admission::validate_resize(&object, old, &mut ctx.admission_ctx())?;
 
             let charges = quota_charges(&object, old, ctx)?;
-            store(ctx, entry, old, object, Change { verb: "resize", charges, ownership })
+            store(ctx, entry, old, object, Change { action: "resize".into(), charges, ownership })
         }
         _ => {
             registry::apply_feature_gates(&mut object, Some(old), ctx.gates);
@@ -165,8 +167,12 @@ fn admit_and_store(
             admission::validate(&object, Some(old), &mut ctx.admission_ctx())?;
 
             let charges = quota_charges(&object, old, ctx)?;
-            let verb = if request.verb == Verb::Patch { "patch" } else { "update" };
-            store(ctx, entry, old, object, Change { verb, charges, ownership })
+            let action = match (request.verb, request.kind) {
+                (Verb::Patch, _) => Action::Plain("patch"),
+                (_, Kind::Lease) => CauseDetail::LeaseRenewed.into(),
+                _ => Action::Plain("update"),
+            };
+            store(ctx, entry, old, object, Change { action, charges, ownership })
         }
     }
 }
@@ -182,8 +188,8 @@ fn quota_charges(
 
 /// The bookkeeping that accompanies an update.
 pub(super) struct Change {
-    /// The verb for the causal trace.
-    pub(super) verb: &'static str,
+    /// For the causal trace.
+    pub(super) action: Action,
     /// Quota charges that must commit first.
     pub(super) charges: Vec<resource_quota::Charge>,
     /// The field ownership after the update.
@@ -192,8 +198,8 @@ pub(super) struct Change {
 
 impl Change {
     /// A change without quota charges.
-    pub(super) fn new(verb: &'static str, ownership: Ownership) -> Self {
-        Self { verb, charges: Vec::new(), ownership }
+    pub(super) fn new(action: impl Into<Action>, ownership: Ownership) -> Self {
+        Self { action: action.into(), charges: Vec::new(), ownership }
     }
 }
 
@@ -206,7 +212,7 @@ pub(super) fn store(
     mut object: Object,
     change: Change,
 ) -> Result<Step, Box<Status>> {
-    let Change { verb, charges, mut ownership } = change;
+    let Change { action, charges, mut ownership } = change;
     let allocations = match (&mut object, old) {
         (Object::Service(service), Object::Service(old)) => {
             // Upstream allocates before it computes warnings, so a failed allocation has none.
@@ -218,7 +224,7 @@ pub(super) fn store(
 
     // The update may have removed the last finalizer.
     if delete::is_removable(&object) {
-        return Ok(delete::remove(ctx, entry, object, verb));
+        return Ok(delete::remove(ctx, entry, object, action));
     }
 
     // An update that changes nothing is not written, so it makes no revision and no event.
@@ -232,8 +238,7 @@ pub(super) fn store(
     ctx.converter().convert_for_storage(&mut object)?;
     ownership.deduplicate(&object);
     ctx.interner.intern_metadata(&mut object);
-    let cause = ctx
-        .record_cause(verb, &object, Some(entry), || super::summary::describe_change(old, &object));
+    let cause = ctx.record_cause(action, &object, Some(entry), &|| describe_change(old, &object));
 
     let etcd_key = Arc::clone(&entry.key);
     let lease = if object.kind() == Kind::Event { ctx.lease } else { None };

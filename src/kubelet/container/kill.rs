@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use podlab_client::EventType;
+use podlab_client::{CauseDetail, EventType};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::Signal;
 use podlab_model::Pod;
@@ -61,7 +61,10 @@ impl<'a> Killer<'a> {
     ) {
         let now = scope.now();
         scope.container_event(self.pod, &self.slots[slot], EventType::Normal, "Killing", message);
-        scope.ctx.record("stop container", self.path(slot), format!("{message} (grace {grace}s)"));
+        let detail =
+            CauseDetail::ContainerStopping { message: message.into(), grace_seconds: grace };
+        scope.ctx.record_detail(self.path(slot), detail);
+
         let mut kill = Kill { phase: KillPhase::WaitingForOthers, began_at: now, grace };
         self.slots[slot].kill = Some(kill);
 
@@ -72,7 +75,7 @@ impl<'a> Killer<'a> {
             return;
         };
 
-        scope.ctx.record("run preStop", self.path(slot), "the grace period runs meanwhile");
+        scope.ctx.record_detail(self.path(slot), CauseDetail::PreStopStarted);
         let requester = Requester::Hook(self.number, slot);
         let Some(run) = hook.begin(requester, self.slots[slot].current, self.sandbox, scope) else {
             self.pre_stop_failed(slot, scope);
@@ -99,7 +102,7 @@ impl<'a> Killer<'a> {
         }
         match result {
             HookResult::Done => {
-                scope.ctx.record("preStop ended", self.path(slot), "");
+                scope.ctx.record_detail(self.path(slot), CauseDetail::PreStopEnded);
                 self.signal_or_wait(slot, scope);
             }
             HookResult::Failed { .. } => self.pre_stop_failed(slot, scope),
@@ -114,7 +117,7 @@ impl<'a> Killer<'a> {
             "FailedPreStopHook",
             "PreStopHook failed",
         );
-        scope.ctx.record("preStop failed", self.path(slot), "");
+        scope.ctx.record_detail(self.path(slot), CauseDetail::PreStopFailed);
         self.signal_or_wait(slot, scope);
     }
 
@@ -172,8 +175,8 @@ impl<'a> Killer<'a> {
             match kill.phase {
                 KillPhase::Hook(run, until) if until <= now => {
                     if run != HookRun::Sleep {
-                        let text = format!("not over after {}s of grace; going on", kill.grace);
-                        scope.ctx.record("preStop cut short", self.path(slot), text);
+                        let detail = CauseDetail::PreStopCutShort { grace_seconds: kill.grace };
+                        scope.ctx.record_detail(self.path(slot), detail);
                     }
                     self.signal_or_wait(slot, scope);
                 }

@@ -3,7 +3,9 @@
 //!
 //! Models `SyncTerminatingPod` and `SyncTerminatedPod` in `pkg/kubelet/kubelet.go`.
 
-use podlab_client::{EventType, Outcome};
+use std::sync::Arc;
+
+use podlab_client::{CauseDetail, EventType, Outcome};
 use podlab_engine::SimDuration;
 use podlab_machine::ContainerId;
 use podlab_model::Meta;
@@ -54,11 +56,11 @@ impl PodWorker {
     /// Ends a Pod that nobody deleted: an eviction, a deadline, a rejection.
     pub fn kill_pod(&mut self, termination: Termination, scope: &mut Scope<'_, '_>) {
         if self.stage == Stage::Sync && self.termination.is_none() {
-            scope.ctx.record(
-                "end pod",
-                self.path(),
-                format!("{}: {}", termination.reason, termination.message),
-            );
+            let detail = CauseDetail::PodEnded {
+                reason: Arc::clone(&termination.reason),
+                message: Arc::clone(&termination.message),
+            };
+            scope.ctx.record_detail(self.path(), detail);
             self.cause = scope.cause();
             if termination.is_disruption || &*termination.reason == "Evicted" {
                 let grace = termination.grace.unwrap_or_else(|| self.spec_grace());
@@ -270,7 +272,7 @@ impl PodWorker {
     pub fn on_deleted_from_api(&mut self, scope: &mut Scope<'_, '_>) {
         self.is_gone = true;
         if self.stage == Stage::Sync {
-            scope.ctx.record("object gone", self.path(), "the kubelet stops what still runs of it");
+            scope.ctx.record_detail(self.path(), CauseDetail::PodGone);
             self.cause = scope.cause();
             self.terminate(scope);
         }

@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use podlab_client::{Body, CallId, DeleteOptions, Outcome, Reason, Subresource, Verb};
+use podlab_client::{Body, CallId, CauseDetail, DeleteOptions, Outcome, Reason, Subresource, Verb};
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::{Kind, LazyPodStatus, Meta, Object, Pod, PodPhase};
 
@@ -131,7 +131,7 @@ impl StatusManager<'_> {
         };
         let request = scope.ctx.request(Verb::Delete, Kind::Pod, api.metadata.namespace());
         let request = request.named(api.metadata.name());
-        scope.ctx.record("remove from API", TracePath::of(api), "everything has stopped");
+        scope.ctx.record_detail(TracePath::of(api), CauseDetail::RemovedFromApi);
         let call_id = scope.ctx.send(request.body(Body::Delete(options)));
 
         scope.shared.calls.insert(call_id, Call::Delete(self.number));

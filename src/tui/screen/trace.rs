@@ -5,7 +5,8 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::text::{Line, Span};
 
-use podlab_engine::{Cause, CauseId};
+use podlab_engine::{Cause, CauseId, Trace};
+use podlab_explain::{Actor, CauseDetail};
 use podlab_model::ObjectKey;
 
 use super::filter::Filter;
@@ -43,36 +44,36 @@ impl TraceScreen {
     /// The lines that pass the filter, the newest last.
     fn lines<'a>(&self, context: &ScreenContext<'a>) -> Vec<(CauseId, &'a Cause)> {
         let Some(cluster) = context.cluster() else { return Vec::new() };
+        let trace = cluster.trace();
         let wanted = self.filter.to_lowercase();
-        let passes = |cause: &Cause| {
-            // Notes of the lesson are not part of the cluster.
-            if &*cause.actor == "learner" && cause.verb == "note" {
-                return false;
-            }
-            if self.heartbeats == Heartbeats::Hidden
-                && cause.verb == "update"
-                && cause.object.starts_with("leases/")
-            {
-                return false;
-            }
-            wanted.is_empty()
-                || [&*cause.actor, cause.verb, &*cause.object, &*cause.text]
-                    .iter()
-                    .any(|part| part.to_lowercase().contains(&wanted))
-        };
 
-        let newest =
-            cluster.trace().iter().rev().filter(|(_, cause)| passes(cause)).take(FOUND_MAX);
-        let mut lines: Vec<_> = newest.collect();
+        let shown = trace.iter().rev().filter(|(id, cause)| !self.hides(trace, *id, cause));
+        let found = shown.filter(|(_, cause)| mentions(cause, &wanted));
+        let mut lines: Vec<_> = found.take(FOUND_MAX).collect();
         lines.reverse();
         lines
     }
 
+    /// Whether a cause is left out, whatever the filter.
+    fn hides(&self, trace: &Trace, id: CauseId, cause: &Cause) -> bool {
+        // Notes of the lesson are not part of the cluster.
+        let is_note = Actor::named(&cause.actor) == Actor::Learner;
+        let is_heartbeat = trace.detail(id) == Some(&CauseDetail::LeaseRenewed);
+        is_note || is_heartbeat && self.heartbeats == Heartbeats::Hidden
+    }
+
     fn cursor(&self, lines: &[(CauseId, &Cause)]) -> usize {
         let last = lines.len().saturating_sub(1);
-        self.selected
-            .map_or(last, |selected| lines.partition_point(|(id, _)| *id < selected).min(last))
+        let Some(selected) = self.selected else { return last };
+        // The filter may hide the selected line; then the cursor is on the next one.
+        lines.partition_point(|(id, _)| *id < selected).min(last)
     }
+}
+
+/// Whether a column of the cause contains `wanted`, which is in lower case.
+fn mentions(cause: &Cause, wanted: &str) -> bool {
+    let columns = [&*cause.actor, cause.verb, &*cause.object, &*cause.text];
+    wanted.is_empty() || columns.iter().any(|column| column.to_lowercase().contains(wanted))
 }
 
 fn row(context: &ScreenContext<'_>, id: CauseId, cause: &Cause) -> Vec<Cell> {
@@ -92,10 +93,10 @@ fn row(context: &ScreenContext<'_>, id: CauseId, cause: &Cause) -> Vec<Cell> {
 
 /// Actions of people and faults have other colours than those of components.
 fn actor_meaning(actor: &str) -> Meaning {
-    match actor {
-        "fault" => Meaning::Bad,
-        "kubectl" | "learner" => Meaning::Key,
-        _ => Meaning::Accent,
+    match Actor::named(actor) {
+        Actor::Fault => Meaning::Bad,
+        Actor::Kubectl | Actor::Learner => Meaning::Key,
+        Actor::Kubelet { .. } | Actor::Other(_) => Meaning::Accent,
     }
 }
 
@@ -114,9 +115,9 @@ impl Screen for TraceScreen {
         if let Some(moved) =
             scroll::moved(cursor, action, lines.len(), usize::from(context.body.height) / 2)
         {
-            self.selected =
-                // On the last line the cursor follows the trace again.
-                (moved + 1 < lines.len()).then(|| lines.get(moved).map(|(id, _)| *id)).flatten();
+            // On the last line the cursor follows the trace again.
+            let is_last = moved + 1 >= lines.len();
+            self.selected = if is_last { None } else { Some(lines[moved].0) };
             return vec![UiCommand::Handled];
         }
 

@@ -1,7 +1,7 @@
 //! Describes causes of the trace in the user's language, for the screen `why`.
 
 use podlab_engine::SimTime;
-use podlab_explain::WhyLink;
+use podlab_explain::{Actor, CauseDetail, WhyLink};
 use podlab_model::ObjectKey;
 
 use crate::locale::Locale;
@@ -11,21 +11,27 @@ const CYCLE_LENGTH_MAX: usize = 3;
 
 /// A cause as a sentence: `kube-scheduler binds it to node-1`. `about` is the object that the
 /// sentence calls `it`.
-#[must_use]
-pub fn sentence(locale: &Locale, link: &WhyLink, about: &ObjectKey) -> String {
-    let id = match &*link.actor {
-        "fault" => return fault(locale, link),
-        "kubectl" if link.verb == "run" && link.text.ends_with("apply -f -") => {
-            "did-manifests".to_owned()
-        }
-        _ => format!("did-{}", link.verb.replace(' ', "-")),
+pub(crate) fn describe(
+    locale: &Locale,
+    link: &WhyLink,
+    detail: Option<&CauseDetail>,
+    about: &ObjectKey,
+) -> String {
+    if Actor::named(&link.actor) == Actor::Fault {
+        return fault(locale, link);
+    }
+
+    let (id, text) = match detail {
+        Some(CauseDetail::ManifestsApplied { .. }) => return locale.text("did-manifests"),
+        // The sentence has its own word for "to".
+        Some(CauseDetail::Bound { node }) => ("did-bind".to_owned(), &**node),
+        _ => (format!("did-{}", link.verb.replace(' ', "-")), &*link.text),
     };
     // A verb without a text of its own is shown as the trace has it.
     if !locale.has(&id) {
         return link.sentence();
     }
 
-    let text = link.text.strip_prefix("to ").unwrap_or(&link.text);
     let values = [
         ("who", actor_text(locale, &link.actor).into()),
         ("what", object_text(locale, &link.object, about).into()),
@@ -33,30 +39,35 @@ pub fn sentence(locale: &Locale, link: &WhyLink, about: &ObjectKey) -> String {
     ];
     // Texts put spaces around their values for Latin names, but a value may be Chinese too.
     let sentence = remove_spaces_in_chinese(&locale.with(&id, &values));
-    if text.is_empty() || id == "did-manifests" || sentence.contains(text) {
+    if text.is_empty() || sentence.contains(text) {
         return sentence;
     }
     locale.with("did-how", &[("told", sentence.into()), ("text", text.into())])
 }
 
+/// Like `describe`, for a caller that has no trace: the detail is guessed from the text.
+#[must_use]
+pub fn sentence(locale: &Locale, link: &WhyLink, about: &ObjectKey) -> String {
+    let detail = match (link.verb, link.text.strip_prefix("to ")) {
+        ("bind", Some(node)) => Some(CauseDetail::Bound { node: node.into() }),
+        ("run", _) if link.text.ends_with("apply -f -") => {
+            Some(CauseDetail::ManifestsApplied { command_line: link.text.clone() })
+        }
+        _ => None,
+    };
+    describe(locale, link, detail.as_ref(), about)
+}
+
 /// An injected fault, by its name in the fault palette.
 fn fault(locale: &Locale, link: &WhyLink) -> String {
-    let mut kebab = String::new();
-    for letter in link.verb.chars() {
-        if letter.is_ascii_uppercase() && !kebab.is_empty() {
-            kebab.push('-');
-        }
-        kebab.push(letter.to_ascii_lowercase());
-    }
-
-    let ids = [
-        format!("fault-{kebab}"),
-        format!("fault-{}", kebab.split('-').next().unwrap_or_default()),
-    ];
-    let name = ids
-        .iter()
-        .find(|id| locale.has(id))
-        .map_or_else(|| link.verb.to_owned(), |id| locale.text(id));
+    // Faults that the palette offers as one, such as `StopComponent`, go by their first word.
+    let kebab = kebab_case(link.verb);
+    let first_word = kebab.split('-').next().unwrap_or_default();
+    let ids = [format!("fault-{kebab}"), format!("fault-{first_word}")];
+    let name = match ids.iter().find(|id| locale.has(id)) {
+        Some(id) => locale.text(id),
+        None => link.verb.to_owned(),
+    };
 
     let text = if *link.text == *link.object { "" } else { &link.text };
     let sentence = locale
@@ -68,27 +79,44 @@ fn fault(locale: &Locale, link: &WhyLink) -> String {
     }
 }
 
+/// `NodeDown` as `node-down`.
+fn kebab_case(name: &str) -> String {
+    let mut kebab = String::new();
+    for letter in name.chars() {
+        if letter.is_ascii_uppercase() && !kebab.is_empty() {
+            kebab.push('-');
+        }
+        kebab.push(letter.to_ascii_lowercase());
+    }
+    kebab
+}
+
 /// Removes spaces between Chinese characters; those beside Latin letters stay.
 fn remove_spaces_in_chinese(sentence: &str) -> String {
-    let is_chinese = |letter: char| ('\u{2e80}'..='\u{ffef}').contains(&letter);
-    let letters: Vec<char> = sentence.chars().collect();
-    let is_needless = |place: usize| {
-        let around =
-            place.checked_sub(1).and_then(|before| letters.get(before)).zip(letters.get(place + 1));
-        letters[place] == ' '
-            && around.is_some_and(|(before, after)| is_chinese(*before) && is_chinese(*after))
-    };
-    (0..letters.len()).filter(|place| !is_needless(*place)).map(|place| letters[place]).collect()
+    let mut result = String::with_capacity(sentence.len());
+    let mut before = None;
+    let mut letters = sentence.chars().peekable();
+    while let Some(letter) = letters.next() {
+        let after = letters.peek().copied();
+        if !(letter == ' ' && before.is_some_and(is_chinese) && after.is_some_and(is_chinese)) {
+            result.push(letter);
+        }
+        before = Some(letter);
+    }
+    result
+}
+
+/// Includes the punctuation of full width.
+fn is_chinese(letter: char) -> bool {
+    ('\u{2e80}'..='\u{ffef}').contains(&letter)
 }
 
 fn actor_text(locale: &Locale, actor: &str) -> String {
-    match actor.strip_prefix("kubelet ") {
-        Some(node) => locale.with("did-kubelet", &[("node", node.into())]),
-        None => {
-            let id = format!("did-by-{actor}");
-            if locale.has(&id) { locale.text(&id) } else { actor.to_owned() }
-        }
+    if let Actor::Kubelet { node } = Actor::named(actor) {
+        return locale.with("did-kubelet", &[("node", node.into())]);
     }
+    let id = format!("did-by-{actor}");
+    if locale.has(&id) { locale.text(&id) } else { actor.to_owned() }
 }
 
 /// `Pod web-1`, `container app of Pod web-1`, `it`, `its container app`.
@@ -136,15 +164,9 @@ pub fn collapse_repeats(links: Vec<(SimTime, String)>) -> Vec<ChainEntry> {
         entries.push(ChainEntry::Single(links[next].0, links[next].1.clone()));
         next += 1;
 
-        let repeats = |size: usize| {
-            let sentence = |index: usize| links.get(index).map(|(_, sentence)| sentence);
-            let same = (next..links.len())
-                .take_while(|index| sentence(*index) == sentence(*index - size))
-                .count();
-            same / size
-        };
+        // The shortest cycle that repeats wins.
         let repeated = (1..=CYCLE_LENGTH_MAX.min(next))
-            .map(|size| (size, repeats(size)))
+            .map(|size| (size, count_repeats(&links, next, size)))
             .find(|(_, repeats)| *repeats > 0);
         if let Some((size, repeats)) = repeated {
             next += size * repeats;
@@ -153,6 +175,12 @@ pub fn collapse_repeats(links: Vec<(SimTime, String)>) -> Vec<ChainEntry> {
     }
 
     entries
+}
+
+/// How often the `size` sentences before `next` come again from there on.
+fn count_repeats(links: &[(SimTime, String)], next: usize, size: usize) -> usize {
+    let pairs = links[next..].iter().zip(&links[next - size..]);
+    pairs.take_while(|((_, later), (_, earlier))| later == earlier).count() / size
 }
 
 #[cfg(test)]
