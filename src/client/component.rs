@@ -11,6 +11,7 @@ use podlab_engine::{Cause, CauseId, SimDuration, SimTime, Stream, Trace};
 use podlab_model::{Kind, Meta, Object};
 
 use super::recorder::EventType;
+use super::tuning::Tuning;
 
 /// A process that works through the API: the scheduler, the controller manager, a kubelet.
 pub trait Component {
@@ -95,17 +96,23 @@ pub enum Effect {
 }
 
 /// The effects of one call to a component. The cluster empties it after every call.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub struct EffectBuffer {
     last_call_id: u64,
-    is_fast_start: bool,
+    pub(crate) tuning: &'static Tuning,
     effects: Vec<(CauseId, Effect)>,
 }
 
+impl Default for EffectBuffer {
+    fn default() -> Self {
+        Self { last_call_id: 0, tuning: &Tuning::REAL, effects: Vec::new() }
+    }
+}
+
 impl EffectBuffer {
-    /// See [`Ctx::is_fast_start`].
-    pub fn set_fast_start(&mut self, is_on: bool) {
-        self.is_fast_start = is_on;
+    fn next_call_id(&mut self) -> CallId {
+        self.last_call_id += 1;
+        CallId(self.last_call_id)
     }
 
     /// Takes the effects in order, each with its cause.
@@ -126,33 +133,33 @@ pub struct Ctx<'a> {
     pub random: &'a mut Stream,
     pub trace: &'a mut Trace,
     pub identity: &'a Identity,
+    /// Collects the effects of the call. Only the methods of this type use it.
     pub desk: &'a mut EffectBuffer,
 }
 
 impl Ctx<'_> {
-    /// Whether the cluster is being set up with nobody watching, so that only the settled state
-    /// counts.
+    /// The delays and the event filter that this component is given.
     #[must_use]
-    pub fn is_fast_start(&self) -> bool {
-        self.desk.is_fast_start
+    pub fn tuning(&self) -> &'static Tuning {
+        self.desk.tuning
     }
 
-    /// A fast start keeps the warnings, which explain what has not come up.
+    /// Whether Events of this type are written. Check it before building an expensive message.
     #[must_use]
     pub fn writes_events(&self, event_type: EventType) -> bool {
-        event_type == EventType::Warning || !self.is_fast_start()
+        self.tuning().events.passes(event_type)
     }
 
+    /// Sends a request. Its answer arrives with the ID that this returns.
     pub fn send(&mut self, request: Request) -> CallId {
-        self.desk.last_call_id += 1;
-        let id = CallId(self.desk.last_call_id);
-        self.desk.effects.push((self.cause, Effect::Request(id, Box::new(request))));
+        let id = self.desk.next_call_id();
+        self.emit(Effect::Request(id, Box::new(request)));
         id
     }
 
     /// Sends a request whose answer does not matter, as for Events.
     pub fn send_and_forget(&mut self, request: Request) {
-        self.desk.effects.push((self.cause, Effect::Tell(Box::new(request))));
+        self.emit(Effect::Tell(Box::new(request)));
     }
 
     /// A request with this component's user and user agent.
@@ -183,16 +190,20 @@ impl Ctx<'_> {
     }
 
     pub fn cancel(&mut self, id: CallId) {
-        self.desk.effects.push((self.cause, Effect::Cancel(id)));
+        self.emit(Effect::Cancel(id));
     }
 
     /// Delivers `timer` to this component after `span`.
     pub fn timer(&mut self, span: SimDuration, timer: Timer) {
-        self.desk.effects.push((self.cause, Effect::Timer(span, timer)));
+        self.emit(Effect::Timer(span, timer));
     }
 
     pub fn exit(&mut self, last_log_line: impl Into<Arc<str>>) {
-        self.desk.effects.push((self.cause, Effect::Exit(last_log_line.into())));
+        self.emit(Effect::Exit(last_log_line.into()));
+    }
+
+    fn emit(&mut self, effect: Effect) {
+        self.desk.effects.push((self.cause, effect));
     }
 
     /// Records an action of this component in the trace, and makes it the cause of what follows.

@@ -8,13 +8,14 @@
 //! came through a request or a watch, so it may be out of date, as in Kubernetes.
 //!
 //! Reading order: [`component`], [`store`], [`informer`], [`caches`], [`workqueue`],
-//! [`controller`], [`runner`], [`recorder`], [`leader_election`].
+//! [`controller`], [`runner`], [`recorder`], [`leader_election`], [`tuning`].
 
 pub mod caches;
 mod compat;
 pub mod component;
 pub mod controller;
 mod correlator;
+mod fast_start;
 mod index;
 pub mod informer;
 pub mod leader_election;
@@ -22,6 +23,7 @@ mod name_index;
 pub mod recorder;
 pub mod runner;
 pub mod store;
+pub mod tuning;
 pub mod workqueue;
 
 /// How objects are counted against a ResourceQuota. Admission and the quota controller share it.
@@ -37,6 +39,7 @@ pub use leader_election::{Election, LeaderElector};
 pub use recorder::{EventType, Recorder, reference};
 pub use runner::Runner;
 pub use store::Store;
+pub use tuning::Tuning;
 pub use workqueue::WorkQueue;
 
 // The request types of the API server. Components know the server only through this crate.

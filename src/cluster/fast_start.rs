@@ -2,10 +2,10 @@
 //!
 //! All components run, so any workload ends as it would otherwise. They leave out what only shows
 //! in passing: Normal Events, the trace, the states of a Node before it is ready, the statuses of a
-//! Pod before its first container, and the time that scheduling, pulls and starts take. They ask
-//! [`Ctx::is_fast_start`](podlab_client::Ctx::is_fast_start).
+//! Pod before its first container, and the time that scheduling, pulls and starts take. They know
+//! nothing of a fast start: they are given another [`Tuning`](podlab_client::Tuning).
 
-use podlab_apiserver::{CallId, WatchEvent};
+use podlab_apiserver::{CallId, WatchEvent, WatchEventKind};
 use podlab_client::Incoming;
 use podlab_controllers::node_ipam::CidrSet;
 use podlab_controllers::ttl::TtlController;
@@ -28,6 +28,7 @@ pub(crate) struct FastStart {
     pub(crate) is_on: bool,
     /// Stands for all causes that were not recorded.
     pub(crate) cause: CauseId,
+    /// The events that are held back, by kubelet and watch.
     batches: SortedMap<(ActorId, CallId), Vec<WatchEvent>>,
 }
 
@@ -38,6 +39,8 @@ impl Cluster {
         self.fast_start.cause = self.record(CauseId::NONE, "podlab", "set up", "", text);
         let recording = self.trace.set_recording(Recording::Off);
         self.set_fast_start(true);
+
+        // Only a kubelet that has not registered yet can take a preset.
         if self.steps == 0 {
             self.preset_nodes();
         }
@@ -64,8 +67,12 @@ impl Cluster {
 
     fn set_fast_start(&mut self, is_on: bool) {
         self.fast_start.is_on = is_on;
-        self.actors.iter_mut().for_each(|actor| actor.effects.set_fast_start(is_on));
-        self.control_plane.nodes.iter_mut().for_each(|node| node.server.set_fast_start(is_on));
+        for actor in self.actors.iter_mut() {
+            actor.effects.set_fast_start(is_on);
+        }
+        for node in self.control_plane.nodes.iter_mut() {
+            node.server.set_fast_start(is_on);
+        }
     }
 
     /// Delivers watch events after `delay`, or with the batch that they belong to.
@@ -76,6 +83,7 @@ impl Cluster {
         events: Vec<WatchEvent>,
         delay: SimDuration,
     ) {
+        // Events join an open batch even after the fast start, or they would overtake it.
         if let Some(batch) = self.fast_start.batches.get_mut(&(actor, call_id)) {
             batch.extend(events);
         } else if self.fast_start.is_on
@@ -102,5 +110,5 @@ impl Cluster {
 }
 
 fn is_new_pod(event: &WatchEvent) -> bool {
-    event.kind == podlab_apiserver::WatchEventKind::Added && event.object.kind() == Kind::Pod
+    event.kind == WatchEventKind::Added && event.object.kind() == Kind::Pod
 }

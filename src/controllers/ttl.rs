@@ -75,13 +75,8 @@ impl Controller for TtlController {
     ) -> Plan {
         let Some(node) = caches.get::<Node>("", &key.name) else { return Plan::none() };
         let seconds = self.seconds();
-        // In a fast start a Node comes with the value for the whole cluster, of which this
-        // controller may know only a part.
-        if node
-            .metadata
-            .annotation(ANNOTATION)
-            .is_some_and(|value| value == seconds || ctx.is_fast_start())
-        {
+        let current = node.metadata.annotation(ANNOTATION);
+        if current.is_some_and(|value| value == seconds || ctx.tuning().keeps_registered_ttl) {
             return Plan::none();
         }
 

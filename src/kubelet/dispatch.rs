@@ -11,6 +11,7 @@ use crate::kubelet::{Kubelet, scope};
 use crate::pod::worker::Stage;
 use crate::server::streams::{self, StreamId};
 use crate::shared::{Call, Requester, purpose};
+use crate::status::first_status;
 use crate::{eviction, probe, static_pods};
 
 impl Kubelet {
@@ -64,11 +65,13 @@ impl Kubelet {
                     ctx.cause = cause;
                     self.with_worker(number, host, ctx, |worker, scope| worker.sync(scope));
                 }
-                if ctx.is_fast_start() {
+
+                // New images are otherwise reported with the next renewal of the Lease.
+                if ctx.tuning().image_report.is_skipped() {
                     self.node_status.report_image_changes(&mut scope(&mut self.shared, host, ctx));
                 }
             }
-            purpose::FIRST_STATUS => self.publish_silent(host, ctx),
+            purpose::FIRST_STATUS => self.publish_held_back(host, ctx),
             purpose::PROBE => {
                 if let Some((number, slot, kind)) = probe::parse_timer_number(timer.number) {
                     ctx.cause = CauseId::NONE;
@@ -112,16 +115,8 @@ impl Kubelet {
         }
     }
 
-    fn publish_silent(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
-        let (due, later): (Vec<_>, Vec<_>) = self
-            .shared
-            .silent
-            .iter()
-            .map(|(number, at)| (*number, *at))
-            .partition(|(_, at)| *at <= ctx.now);
-        self.shared.silent = later.into_iter().collect();
-
-        for (number, _) in due {
+    fn publish_held_back(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+        for number in first_status::take_due(&mut self.shared, ctx.now) {
             self.with_worker(number, host, ctx, |worker, scope| {
                 if worker.stage == Stage::Sync {
                     worker.publish(scope);

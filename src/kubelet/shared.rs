@@ -35,7 +35,7 @@ pub mod purpose {
     pub const FOLLOW: u16 = 6;
     pub const SHUTDOWN: u16 = 7;
     pub const CSI_NODE: u16 = 8;
-    /// Pods of a fast start must report their first status.
+    /// Pods that have held back their first status must report it.
     pub const FIRST_STATUS: u16 = 9;
 }
 
@@ -94,7 +94,7 @@ pub struct Shared {
     pub streams: Streams,
     /// Pods with a pending resize.
     pub resizes: BTreeSet<PodNumber>,
-    /// Pods of a fast start that have reported nothing yet, each with its deadline.
+    /// Pods that hold back their first status, each with its deadline.
     pub silent: VecMap<PodNumber, SimTime>,
     /// Volumes with a device were mounted or unmounted, so the Node status must be updated.
     pub disks_changed: bool,

@@ -32,6 +32,7 @@ use std::sync::Arc;
 
 use podlab_engine::Stream;
 use podlab_etcd::Store;
+use podlab_model::core::Node;
 use podlab_model::node::NodeExt;
 use podlab_model::{Kind, Meta, Object, Resource};
 
@@ -49,6 +50,20 @@ pub(super) use certificate_approval::validate_approval;
 pub(super) use pod_topology_labels::copy_topology_labels;
 pub(super) use service_account::is_default_missing;
 
+/// Which new Nodes get the taint `node.kubernetes.io/not-ready`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum TaintedNodes {
+    /// As in Kubernetes, where a controller removes the taint from a Node that is ready.
+    All,
+    NotReady,
+}
+
+impl TaintedNodes {
+    fn include(self, node: &Node) -> bool {
+        self == Self::All || !node.is_ready()
+    }
+}
+
 /// The context passed to admission plug-ins.
 pub(super) struct AdmissionCtx<'a> {
     pub(super) request: &'a Request,
@@ -58,7 +73,7 @@ pub(super) struct AdmissionCtx<'a> {
     pub(super) warnings: &'a mut Vec<Arc<str>>,
     /// Whether any admission webhook or policy exists.
     pub(super) has_dynamic_admission: bool,
-    pub(super) is_fast_start: bool,
+    pub(super) tainted_nodes: TaintedNodes,
     /// For the `authorizer` variable of CEL policies.
     pub(super) authorizer: &'a Authorizer,
     /// The webhook calls made so far for this request.
@@ -127,8 +142,9 @@ fn mutate_built_in(
         (Object::Ingress(ingress), None) => {
             default_ingress_class::admit(Arc::make_mut(ingress), ctx)
         }
-        (Object::Node(node), None) if ctx.is_fast_start && node.is_ready() => {}
-        (Object::Node(node), None) => taint_nodes_by_condition::admit(Arc::make_mut(node)),
+        (Object::Node(node), None) if ctx.tainted_nodes.include(node) => {
+            taint_nodes_by_condition::admit(Arc::make_mut(node))
+        }
         (Object::PersistentVolumeClaim(claim), None) => {
             let claim = Arc::make_mut(claim);
             default_storage_class::admit(claim, ctx);

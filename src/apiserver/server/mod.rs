@@ -25,8 +25,8 @@ use podlab_engine::{SequenceMap, SimTime, SortedSet, Stream};
 use podlab_etcd::{AdminResponse, EtcdError, Event, RequestId, Revision};
 use podlab_model::feature_gates::FeatureGates;
 
-use super::admission;
 use super::admission::cache::{self, AdmissionCache};
+use super::admission::{self, TaintedNodes};
 use super::aggregation;
 use super::authentication::Tokens;
 use super::authorization::{self, Authorizer};
@@ -87,7 +87,7 @@ pub struct ApiServer {
     pack_queue: PackQueue,
     limits: StoreLimits,
     gates: FeatureGates,
-    is_fast_start: bool,
+    tainted_nodes: TaintedNodes,
     /// Whether any admission webhook or policy exists; `None` after invalidation.
     dynamic_admission_cache: Option<bool>,
 }
@@ -121,7 +121,7 @@ impl ApiServer {
             pack_queue: PackQueue::default(),
             limits: StoreLimits::default(),
             gates: FeatureGates::default(),
-            is_fast_start: false,
+            tainted_nodes: TaintedNodes::All,
             dynamic_admission_cache: None,
         }
     }
@@ -144,7 +144,7 @@ impl ApiServer {
     /// In a fast start a Node that registers as Ready gets no taint, which its controller would
     /// remove at once.
     pub fn set_fast_start(&mut self, is_on: bool) {
-        self.is_fast_start = is_on;
+        self.tainted_nodes = if is_on { TaintedNodes::NotReady } else { TaintedNodes::All };
     }
 
     /// `--feature-gates`.

@@ -111,7 +111,7 @@ impl ApiServer {
             lease: self.event_lease.as_ref().map(|lease| lease.id),
             interner: &mut self.interner,
             gates: self.gates,
-            is_fast_start: self.is_fast_start,
+            tainted_nodes: self.tainted_nodes,
             authorizer: &self.authorizer,
             has_dynamic_admission,
             calls: &mut pending.calls,

@@ -27,10 +27,10 @@ use podlab_etcd::{Key, KeyValue, LeaseId, Revision, Store, Txn};
 use podlab_model::feature_gates::FeatureGates;
 use podlab_model::{Object, ObjectKey};
 
-use super::admission::AdmissionCtx;
 use super::admission::cache::AdmissionCache;
 use super::admission::resource_quota::Charge;
 use super::admission::webhook::calls::Calls;
+use super::admission::{AdmissionCtx, TaintedNodes};
 use super::authorization::Authorizer;
 use super::conversion::{self, Converter};
 use super::effect::Inbound;
@@ -60,7 +60,7 @@ pub(super) struct WriteCtx<'a> {
     pub(super) lease: Option<LeaseId>,
     pub(super) interner: &'a mut PodInterner,
     pub(super) gates: FeatureGates,
-    pub(super) is_fast_start: bool,
+    pub(super) tainted_nodes: TaintedNodes,
     pub(super) authorizer: &'a Authorizer,
     /// Whether any admission webhook or policy exists.
     pub(super) has_dynamic_admission: bool,
@@ -125,7 +125,7 @@ impl WriteCtx<'_> {
             random: self.random,
             warnings: self.warnings,
             has_dynamic_admission: self.has_dynamic_admission,
-            is_fast_start: self.is_fast_start,
+            tainted_nodes: self.tainted_nodes,
             authorizer: self.authorizer,
             calls: self.calls,
             cache: self.admission_cache.as_deref_mut(),

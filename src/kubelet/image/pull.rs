@@ -110,7 +110,7 @@ impl ImagePuller<'_> {
         }
 
         let (credentials, missing) = pull_secrets::credentials(self.number, self.pod, scope);
-        if scope.ctx.is_fast_start()
+        if scope.ctx.tuning().image_pull.is_skipped()
             && missing.is_empty()
             && scope.machine.pull_image_at_once(now, image, credentials.clone())
         {

@@ -44,7 +44,8 @@ pub struct NodeStatusReporter {
     preset: Option<Box<NodePreset>>,
 }
 
-/// What controllers would write to a new Node. In a fast start the Node is registered with it.
+/// What controllers would write to a new Node. A kubelet that is given this registers its Node with
+/// it.
 #[derive(Clone, Debug)]
 pub struct NodePreset {
     pub pod_cidr: String,
@@ -57,21 +58,9 @@ impl NodeStatusReporter {
     }
 
     pub fn start(&mut self, scope: &mut Scope<'_, '_>) {
-        if !scope.ctx.is_fast_start() {
-            scope.node_event(EventType::Normal, "Starting", "Starting kubelet.");
-            scope.node_event(
-                EventType::Warning,
-                "InvalidDiskCapacity",
-                "invalid capacity 0 on image filesystem",
-            );
-            scope.node_event(
-                EventType::Normal,
-                "NodeAllocatableEnforced",
-                "Updated Node Allocatable limit across pods",
-            );
-        }
-
+        write_start_events(scope);
         self.register(scope);
+
         // Upstream checks every ten seconds and reports only changes. Here a change triggers a
         // report, and the timer only repeats it. Each node has a different moment.
         let period = scope.shared.config.limits.status_report;
@@ -397,4 +386,23 @@ fn quantities(
         quantities.insert(name.clone(), WireQuantity(text.clone()));
     }
     quantities
+}
+
+fn write_start_events(scope: &mut Scope<'_, '_>) {
+    // Every kubelet writes the warning too, so it is as routine as the other two.
+    if !scope.ctx.writes_events(EventType::Normal) {
+        return;
+    }
+
+    for (event_type, reason, message) in [
+        (EventType::Normal, "Starting", "Starting kubelet."),
+        (EventType::Warning, "InvalidDiskCapacity", "invalid capacity 0 on image filesystem"),
+        (
+            EventType::Normal,
+            "NodeAllocatableEnforced",
+            "Updated Node Allocatable limit across pods",
+        ),
+    ] {
+        scope.node_event(event_type, reason, message);
+    }
 }

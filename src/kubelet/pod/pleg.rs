@@ -34,7 +34,7 @@ impl Pleg {
         if self.due_at.is_none_or(|at| at <= ctx.now) {
             let since = ctx.now.as_micros() + PERIOD.as_micros() - self.phase.as_micros();
             let wait = SimDuration::from_micros(PERIOD.as_micros() - since % PERIOD.as_micros());
-            let wait = if ctx.is_fast_start() { SimDuration::ZERO } else { wait };
+            let wait = ctx.tuning().relist.instead_of(wait);
             self.due_at = Some(ctx.now + wait);
             ctx.timer(wait, Timer::new(purpose::PLEG, 0));
         }

@@ -5,7 +5,6 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use podlab_client::Timer;
 use podlab_engine::{CauseId, SimDuration, SimTime, VecMap};
 use podlab_machine::{ContainerId, Machine, PullId, SandboxId};
 use podlab_model::resources::{Resources, pod_requests};
@@ -17,7 +16,8 @@ use crate::container::slot::ContainerSlot;
 use crate::eviction::local_storage;
 use crate::pod::sandbox::PodSandbox;
 use crate::resources::resize::{self, Resize};
-use crate::shared::{PodNumber, Scope, purpose};
+use crate::shared::{PodNumber, Scope};
+use crate::status::first_status;
 use crate::status::generator::StatusGenerator;
 use crate::status::manager::StatusReport;
 use crate::trace_path::{TracePath, full_name};
@@ -25,9 +25,6 @@ use crate::volume::manager::PodVolumes;
 
 /// How long to wait after an error. Source: `pkg/kubelet/pod_workers.go`, `backOffPeriod`.
 pub(crate) const BACK_OFF_PERIOD: SimDuration = SimDuration::from_secs(10);
-
-/// In a fast start, a Pod that has no container after this time reports why.
-const FAST_START_SILENCE: SimDuration = SimDuration::from_secs(3);
 
 /// The stages of a Pod worker. They never go backwards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -289,7 +286,7 @@ impl PodWorker {
     pub fn step_after(&mut self, span: SimDuration, scope: &mut Scope<'_, '_>) {
         let is_start_delay = self.stage == Stage::Sync
             && !matches!(self.activity, Activity::Container(_, Step::Hook(_)));
-        if is_start_delay && scope.ctx.is_fast_start() {
+        if is_start_delay && scope.ctx.tuning().start_step.is_skipped() {
             self.step_at = Some(scope.now());
             return;
         }
@@ -299,9 +296,10 @@ impl PodWorker {
         scope.wake(self.number, at);
     }
 
-    /// In a fast start, takes the steps that need no time and have no timer.
+    /// Takes the steps whose delay is skipped. They have no timer.
     pub fn take_immediate_steps(&mut self, scope: &mut Scope<'_, '_>) {
-        while scope.ctx.is_fast_start() && self.step_at.take_if(|at| *at <= scope.now()).is_some() {
+        let is_skipped = scope.ctx.tuning().start_step.is_skipped();
+        while is_skipped && self.step_at.take_if(|at| *at <= scope.now()).is_some() {
             self.step_done(scope);
         }
     }
@@ -359,7 +357,7 @@ impl PodWorker {
 
     /// Computes the status, and sends it if it has changed.
     pub fn publish(&mut self, scope: &mut Scope<'_, '_>) {
-        if scope.ctx.is_fast_start() && self.defer_first_status(scope) {
+        if first_status::hold_back(self, scope) {
             return;
         }
 
@@ -372,24 +370,5 @@ impl PodWorker {
                 self.prober(slot).trigger(scope);
             }
         }
-    }
-
-    /// Returns whether the status can wait for the first container.
-    fn defer_first_status(&self, scope: &mut Scope<'_, '_>) -> bool {
-        let deadline = self.seen_at + FAST_START_SILENCE;
-        let is_starting =
-            self.stage == Stage::Sync && self.slots.iter().all(|slot| slot.current.is_none());
-        let can_wait = is_starting && self.termination.is_none() && scope.now() < deadline;
-        if !can_wait {
-            scope.shared.silent.remove(&self.number);
-            return false;
-        }
-
-        // The Pods of a batch share one timer.
-        if scope.shared.silent.values().all(|other| *other != deadline) {
-            scope.ctx.timer(deadline.since(scope.now()), Timer::new(purpose::FIRST_STATUS, 0));
-        }
-        scope.shared.silent.insert(self.number, deadline);
-        true
     }
 }

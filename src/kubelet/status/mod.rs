@@ -3,6 +3,7 @@
 //! Reading order: [`generator`], [`conditions`], [`manager`].
 
 pub mod conditions;
+pub(crate) mod first_status;
 pub mod generator;
 pub mod manager;
 pub mod termination_message;

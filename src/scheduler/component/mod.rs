@@ -53,9 +53,6 @@ pub(super) const TIMER_BINDING: u16 = 4;
 /// Node metrics are due.
 pub(super) const TIMER_METRICS: u16 = 5;
 
-/// Not zero, so that bindings are answered while others are made.
-const FAST_START_CYCLE: SimDuration = SimDuration::from_micros(10);
-
 /// The scheduler process.
 #[derive(Clone)]
 pub struct Scheduler {
@@ -250,11 +247,8 @@ impl Scheduler {
         // than it is.
         if !self.is_busy && self.leads() && self.have_informers_synced && self.queue.is_ready() {
             self.is_busy = true;
-            let duration = if ctx.is_fast_start() {
-                FAST_START_CYCLE
-            } else {
-                self.algorithm.duration(&self.cache.snapshot)
-            };
+            let duration = self.algorithm.duration(&self.cache.snapshot);
+            let duration = ctx.tuning().scheduling_cycle.instead_of(duration);
             ctx.timer(duration, Timer::new(TIMER_CYCLE, 0));
         }
 
