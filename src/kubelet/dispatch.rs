@@ -3,14 +3,14 @@
 
 use podlab_client::{CauseDetail, Ctx, EventType, Outcome, Timer};
 use podlab_engine::CauseId;
-use podlab_machine::MachineEventKind;
+use podlab_machine::{ContainerId, MachineEventKind};
 
 use crate::container::hook::{HookResult, HookRun};
 use crate::host::Host;
 use crate::kubelet::{Kubelet, scope};
-use crate::pod::worker::Stage;
+use crate::pod::worker::{PodWorker, Stage};
 use crate::server::streams::{self, StreamId};
-use crate::shared::{Call, Requester, purpose};
+use crate::shared::{Call, Requester, Scope, purpose};
 use crate::status::first_status;
 use crate::{eviction, probe, static_pods};
 
@@ -186,7 +186,7 @@ impl Kubelet {
             MachineEventKind::NotModelled { container, note } => {
                 let Some(number) = owners.containers.get(container).copied() else { return };
                 self.with_worker(number, host, ctx, |worker, scope| {
-                    worker.note_not_modelled(*container, note, scope)
+                    note_not_modelled(worker, *container, note, scope)
                 });
             }
             MachineEventKind::ContainerStarted { .. }
@@ -220,4 +220,16 @@ impl Kubelet {
             Requester::Session(stream) => self.shared.streams.on_exec(stream, event),
         }
     }
+}
+
+/// Writes an Event about something in a container that podlab does not simulate.
+pub(crate) fn note_not_modelled(
+    worker: &PodWorker,
+    id: ContainerId,
+    note: &str,
+    scope: &mut Scope<'_, '_>,
+) {
+    let Some(slot) = worker.slots.iter().find(|slot| slot.current == Some(id)) else { return };
+    let message = format!("podlab: {note}");
+    scope.container_event(&worker.pod, slot, EventType::Normal, "NotModelled", message);
 }

@@ -1,16 +1,18 @@
 //! Methods of [`PodWorker`] whose work is now done by the parts that it lends its state to.
 
+use std::net::IpAddr;
 use std::sync::Arc;
 
 use podlab_engine::SimDuration;
-use podlab_machine::{ContainerConfig, MachineEventKind, Mount};
+use podlab_machine::{ContainerConfig, ContainerId, MachineEventKind, Mount, SandboxId};
 use podlab_model::core::{Container, LifecycleHandler};
 use podlab_model::{LazyPodStatus, PodPhase};
 
 use crate::container::config::ConfigError;
 use crate::container::environment::{Environment, Variables};
 use crate::container::hook::{Hook, HookResult, HookRun};
-use crate::pod::worker::PodWorker;
+use crate::container::launcher::StartFailure;
+use crate::pod::worker::{Activity, PodWorker, Stage, Step};
 use crate::probe::result::of_event;
 use crate::probe::target::Target;
 use crate::probe::{ProbeKind, ProbeResult};
@@ -48,6 +50,87 @@ pub fn container_variables(
 }
 
 impl PodWorker {
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn retry(&mut self, scope: &mut Scope<'_, '_>) {
+        self.timers().retry(scope);
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn retry_within(&mut self, span: SimDuration) {
+        self.timers().retry_within(span);
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn sync_after(&mut self, span: SimDuration, scope: &mut Scope<'_, '_>) {
+        self.timers().sync_after(span, scope);
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn step_after(&mut self, span: SimDuration, scope: &mut Scope<'_, '_>) {
+        let is_hook = matches!(self.activity, Activity::Container(_, Step::Hook(_)));
+        if self.stage == Stage::Sync && !is_hook {
+            self.timers().start_step_after(span, scope);
+        } else {
+            self.timers().step_after(span, scope);
+        }
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn refresh_after(&mut self, span: SimDuration, scope: &mut Scope<'_, '_>) {
+        self.timers().refresh_after(span, scope);
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn set_sandbox(&mut self, id: SandboxId, ip: IpAddr, scope: &mut Scope<'_, '_>) {
+        self.sandboxes().set(id, ip, scope);
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn drop_sandbox(&mut self, scope: &mut Scope<'_, '_>) {
+        self.sandboxes().stop(scope);
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn check_kill_timeout(&mut self, scope: &mut Scope<'_, '_>) {
+        self.grace_period().check_kill_timeout(scope);
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn record_start_failure(
+        &mut self,
+        slot: usize,
+        reason: &'static str,
+        message: &str,
+        scope: &mut Scope<'_, '_>,
+    ) {
+        self.launcher(slot).on_failed(StartFailure { reason, message: message.to_owned() }, scope);
+        self.timers().retry(scope);
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn drop_dead_containers(&mut self, scope: &mut Scope<'_, '_>) {
+        for slot in 0..self.slots.len() {
+            self.launcher(slot).remove_previous(scope);
+        }
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    pub fn note_not_modelled(&mut self, id: ContainerId, note: &str, scope: &mut Scope<'_, '_>) {
+        crate::dispatch::note_not_modelled(self, id, note, scope);
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    #[must_use]
+    pub fn spec_grace(&self) -> u64 {
+        crate::pod::grace::of_spec(&self.pod)
+    }
+
+    #[deprecated(note = "a step that the worker takes by itself")]
+    #[must_use]
+    pub fn full_name(&self) -> String {
+        crate::trace_path::full_name(&self.pod)
+    }
+
     #[deprecated(note = "a step that the worker takes by itself")]
     pub fn begin_kill(
         &mut self,

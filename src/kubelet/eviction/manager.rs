@@ -11,6 +11,7 @@ use podlab_machine::Machine;
 use super::threshold::{Observation, Resource, Threshold};
 use super::{local_storage, message, ranking};
 use crate::image::gc;
+use crate::pod::grace;
 use crate::pod::worker::{PodWorker, Stage, Termination, Workers};
 use crate::shared::{PodNumber, Scope};
 
@@ -85,7 +86,7 @@ impl EvictionManager {
 
         let grace = match threshold.grace {
             None => HARD_GRACE,
-            Some(_) => scope.shared.config.settings.soft_grace.min(victim.spec_grace()),
+            Some(_) => scope.shared.config.settings.soft_grace.min(grace::of_spec(&victim.pod)),
         };
         let message = message::eviction_message(victim, resource, &met, scope.machine);
         vec![(victim.number, termination(&message, grace, true))]
@@ -143,7 +144,10 @@ impl EvictionManager {
 /// Removes dead containers and unused images. Returns whether that was enough.
 fn reclaim(workers: &mut Workers, threshold: &Threshold, scope: &mut Scope<'_, '_>) -> bool {
     for worker in workers.values_mut() {
-        Arc::make_mut(worker).drop_dead_containers(scope);
+        let worker = Arc::make_mut(worker);
+        for slot in 0..worker.slots.len() {
+            worker.launcher(slot).remove_previous(scope);
+        }
     }
     gc::remove_unused(scope);
     !threshold.is_met(threshold.signal.observe(scope.machine), true)

@@ -8,6 +8,7 @@ use podlab_client::{EventType, Timer};
 use podlab_engine::{SimDuration, SimTime};
 
 use crate::configuration::ShutdownGroup;
+use crate::pod::grace;
 use crate::pod::worker::{PodWorker, Stage, Termination, Workers};
 use crate::shared::{PodNumber, Scope, purpose};
 
@@ -94,7 +95,7 @@ fn termination(worker: &PodWorker, grace: u64) -> Termination {
     Termination {
         reason: "Terminated".into(),
         message: "Pod was terminated in response to imminent node shutdown.".into(),
-        grace: Some(grace.min(worker.spec_grace())),
+        grace: Some(grace.min(grace::of_spec(&worker.pod))),
         is_disruption: true,
         is_rejection: false,
     }

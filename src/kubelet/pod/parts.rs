@@ -7,8 +7,12 @@ use podlab_machine::Machine;
 
 use crate::container::config::ConfigBuilder;
 use crate::container::kill::Killer;
+use crate::container::launcher::Launcher;
 use crate::image::pull::ImagePuller;
 use crate::pod::actions::PodActions;
+use crate::pod::grace::GracePeriod;
+use crate::pod::sandbox::Sandboxes;
+use crate::pod::timers::Timers;
 use crate::pod::worker::{PodWorker, Stage};
 use crate::probe::prober::Prober;
 use crate::resources::resize::Resizer;
@@ -16,6 +20,41 @@ use crate::status::manager::StatusManager;
 use crate::volume::manager::VolumeManager;
 
 impl PodWorker {
+    pub(crate) fn timers(&mut self) -> Timers<'_> {
+        Timers {
+            number: self.number,
+            retry_after: &mut self.retry_after,
+            sync_at: &mut self.sync_at,
+            step_at: &mut self.step_at,
+            refresh_at: &mut self.refresh_at,
+        }
+    }
+
+    pub(crate) fn sandboxes(&mut self) -> Sandboxes<'_> {
+        Sandboxes {
+            number: self.number,
+            pod: &self.pod,
+            current: &mut self.sandbox,
+            stopped: &mut self.old_sandboxes,
+            last_ip: &mut self.last_ip,
+        }
+    }
+
+    pub(crate) fn grace_period(&mut self) -> GracePeriod<'_> {
+        GracePeriod {
+            number: self.number,
+            pod: &self.pod,
+            termination: self.termination.as_ref(),
+            is_terminating: self.stage == Stage::Terminating,
+            current: &mut self.grace,
+            kill_timeout_at: &mut self.kill_timeout_at,
+        }
+    }
+
+    pub(crate) fn launcher(&mut self, slot: usize) -> Launcher<'_> {
+        Launcher { number: self.number, pod: &self.pod, slot: &mut self.slots[slot] }
+    }
+
     pub(crate) fn killer(&mut self) -> Killer<'_> {
         Killer {
             number: self.number,

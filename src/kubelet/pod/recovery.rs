@@ -25,7 +25,7 @@ pub fn adopt_running(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) -> bool 
             if !worker.is_host_network() {
                 scope.shared.ipam.reserve(ip);
             }
-            worker.set_sandbox(id, ip, scope);
+            worker.sandboxes().set(id, ip, scope);
         }
         None => worker.old_sandboxes.push(id),
     }

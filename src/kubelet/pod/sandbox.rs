@@ -1,17 +1,17 @@
 //! The sandbox of a Pod: its network, host name and ports.
 //!
-//! Models `pkg/kubelet/kuberuntime/kuberuntime_sandbox.go` .
+//! Models `pkg/kubelet/kuberuntime/kuberuntime_sandbox.go`.
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
 use podlab_machine::cri::{HttpRequest, Outgoing, SocketId};
-use podlab_machine::{DnsConfig, PortMapping, SandboxConfig, SandboxId};
+use podlab_machine::{DnsConfig, Machine, PortMapping, SandboxConfig, SandboxId};
 use podlab_model::core::ContainerPort;
 use podlab_model::{Meta, Pod};
 
 use crate::pod::dns;
-use crate::shared::Scope;
+use crate::shared::{PodNumber, Scope};
 use crate::trace_path::TracePath;
 
 /// The highest length of a host name. Source: `pkg/kubelet/util/util_linux.go` and
@@ -52,13 +52,70 @@ impl PodSandbox {
             (None, None) => scope.machine.tcp_connect(now, self.id, port, cause),
         }
     }
+}
 
-    /// Stops the sandbox and releases its address.
-    pub(super) fn stop(self, scope: &mut Scope<'_, '_>) {
-        scope.machine.stop_sandbox(scope.ctx.now, self.id, scope.ctx.cause);
-        if self.owns_ip {
-            scope.shared.ipam.release(self.ip);
+/// Keeps the sandboxes of one Pod: the one that runs, and stopped ones for their logs.
+pub(crate) struct Sandboxes<'a> {
+    pub(super) number: PodNumber,
+    pub(super) pod: &'a Pod,
+    pub(super) current: &'a mut Option<PodSandbox>,
+    pub(super) stopped: &'a mut Vec<SandboxId>,
+    pub(super) last_ip: &'a mut Option<IpAddr>,
+}
+
+impl Sandboxes<'_> {
+    pub(super) fn is_ready(&self, machine: &Machine) -> bool {
+        let sandbox = self.current.and_then(|sandbox| machine.sandbox(sandbox.id));
+        sandbox.is_some_and(|sandbox| sandbox.is_ready)
+    }
+
+    /// Whether the Pod has never had a sandbox.
+    pub(super) fn is_empty(&self) -> bool {
+        self.current.is_none() && self.stopped.is_empty()
+    }
+
+    /// Makes a running sandbox the current one.
+    pub(crate) fn set(&mut self, id: SandboxId, ip: IpAddr, scope: &mut Scope<'_, '_>) {
+        scope.shared.owners.sandboxes.insert(id, self.number);
+        *self.current = Some(PodSandbox { id, ip, owns_ip: !self.is_host_network() });
+        *self.last_ip = Some(ip);
+    }
+
+    /// The message of `FailedKillPod`, if the network plugin cannot remove the Pod's network.
+    pub(super) fn teardown_error(&self, scope: &Scope<'_, '_>) -> Option<String> {
+        let sandbox = self.current.filter(|_| !self.is_host_network())?;
+        let error = scope.shared.network.teardown_error()?;
+        Some(format!(
+            "error killing pod: failed to \"KillPodSandbox\" for \"{}\" with KillPodSandboxError: \
+             \"rpc error: code = Unknown desc = failed to destroy network for sandbox \
+             \\\"{}\\\": {}\"",
+            self.pod.metadata.uid(),
+            sandbox.id,
+            error.replace('"', "\\\"")
+        ))
+    }
+
+    /// Stops the sandbox and releases its address. Its logs stay until the Pod is forgotten.
+    pub(crate) fn stop(&mut self, scope: &mut Scope<'_, '_>) {
+        let Some(sandbox) = self.current.take() else { return };
+        scope.machine.stop_sandbox(scope.ctx.now, sandbox.id, scope.ctx.cause);
+        if sandbox.owns_ip {
+            scope.shared.ipam.release(sandbox.ip);
         }
+        self.stopped.push(sandbox.id);
+    }
+
+    /// Removes all sandboxes from the machine, with their containers and logs.
+    pub(super) fn remove_all(&mut self, scope: &mut Scope<'_, '_>) {
+        self.stop(scope);
+        for id in std::mem::take(self.stopped) {
+            scope.machine.remove_sandbox(scope.ctx.now, id, scope.ctx.cause);
+            scope.shared.owners.sandboxes.remove(&id);
+        }
+    }
+
+    fn is_host_network(&self) -> bool {
+        self.pod.spec.host_network == Some(true)
     }
 }
 

@@ -9,8 +9,10 @@ use podlab_machine::{ContainerId, MachineEventKind};
 
 use crate::container::config::ConfigError;
 use crate::container::hook::{Hook, HookResult, HookRun};
+use crate::container::launcher::StartFailure;
 use crate::image::pull::{ImageState, Pull};
 use crate::image::pull_secrets;
+use crate::pod::grace;
 use crate::pod::worker::{Activity, PodWorker, Stage, Step};
 use crate::shared::{Requester, Scope};
 
@@ -18,7 +20,11 @@ impl PodWorker {
     /// Starts the next container of this sync, or ends the sync.
     pub fn start_next(&mut self, scope: &mut Scope<'_, '_>) {
         while let Some(slot) = self.to_start.pop_front() {
-            if self.is_backing_off(slot, scope) {
+            if let Some(remaining) = self.launcher(slot).back_off(scope) {
+                self.timers().retry_within(remaining);
+                // Upstream shows `CrashLoopBackOff` at the next sync, whatever triggers it. Here
+                // that is a second later.
+                self.timers().refresh_after(SimDuration::from_secs(1), scope);
                 continue;
             }
             if self.begin_container(slot, scope) {
@@ -26,38 +32,6 @@ impl PodWorker {
             }
         }
         self.finish_sync(scope);
-    }
-
-    /// Whether a container must wait for its back-off before it is restarted.
-    fn is_backing_off(&mut self, index: usize, scope: &mut Scope<'_, '_>) -> bool {
-        let now = scope.now();
-        let longest = scope.shared.config.settings.longest_restart;
-        let slot = &mut self.slots[index];
-        let Some(ended_at) = slot.ended_at else { return false };
-        let Some(remaining) = slot.restart_backoff.remaining(ended_at, now) else {
-            slot.restart_backoff.next_up_to(longest, ended_at, now);
-            return false;
-        };
-
-        let wait = slot.restart_backoff.wait();
-        let name = slot.spec(&self.pod).name.clone();
-        let full = self.full_name();
-        let message = format!("Back-off restarting failed container {name} in pod {full}");
-        scope.container_event(
-            &self.pod,
-            &self.slots[index],
-            EventType::Warning,
-            "BackOff",
-            message,
-        );
-
-        let message = format!("back-off {wait} restarting failed container={name} pod={full}");
-        self.slots[index].set_waiting("CrashLoopBackOff", message);
-        self.retry_within(remaining);
-        // Upstream shows `CrashLoopBackOff` at the next sync, whatever triggers it. Here that is a
-        // second later.
-        self.refresh_after(SimDuration::from_secs(1), scope);
-        true
     }
 
     /// Starts a container. Returns whether the worker is busy with it.
@@ -90,7 +64,7 @@ impl PodWorker {
                 ImageState::Pulling
             }
             Pull::Failed => {
-                self.retry(scope);
+                self.timers().retry(scope);
                 ImageState::Failed
             }
         }
@@ -115,7 +89,7 @@ impl PodWorker {
             MachineEventKind::ImagePullFailed { pull, error, .. } if *pull == awaited => {
                 scope.ctx.record("pull failed", self.container_path(slot), &**error);
                 self.puller(slot).on_failed(error, scope);
-                self.retry(scope);
+                self.timers().retry(scope);
                 self.container_failed(scope);
             }
             _ => {}
@@ -125,7 +99,7 @@ impl PodWorker {
     pub fn begin_create(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
         self.activity = Activity::Container(slot, Step::Creating);
         let takes = scope.shared.config.delays.create;
-        self.step_after(takes, scope);
+        self.timers().start_step_after(takes, scope);
     }
 
     pub fn create_container(&mut self, slot: usize, scope: &mut Scope<'_, '_>) {
@@ -142,75 +116,30 @@ impl PodWorker {
                 return;
             }
             Err(ConfigError::Invalid(message)) => {
-                self.record_start_failure(slot, "CreateContainerConfigError", &message, scope);
-                self.container_failed(scope);
-                return;
+                let failure = StartFailure { reason: "CreateContainerConfigError", message };
+                return self.start_failed(slot, failure, scope);
             }
         };
 
-        let now = scope.now();
-        let cause = scope.cause();
-        match scope.machine.create_container(now, sandbox.id, config, cause) {
-            Ok(id) => self.container_created(slot, id, scope),
+        match scope.machine.create_container(scope.ctx.now, sandbox.id, config, scope.ctx.cause) {
+            Ok(id) => {
+                self.launcher(slot).on_created(id, scope);
+                self.activity = Activity::Container(slot, Step::Starting(id));
+                self.timers().start_step_after(scope.shared.config.delays.start, scope);
+            }
             Err(error) => {
-                self.record_start_failure(slot, "CreateContainerError", &error.to_string(), scope);
-                self.container_failed(scope);
+                let failure =
+                    StartFailure { reason: "CreateContainerError", message: error.to_string() };
+                self.start_failed(slot, failure, scope);
             }
         }
     }
 
-    /// Removes the instance before the previous one, and starts the process.
-    fn container_created(&mut self, slot: usize, id: ContainerId, scope: &mut Scope<'_, '_>) {
-        let now = scope.now();
-        let cause = scope.cause();
-
-        let state = &mut self.slots[slot];
-        let oldest = std::mem::replace(&mut state.last, state.current.replace(id));
-        state.is_started = false;
-        state.is_ready = false;
-        state.was_reset = std::mem::take(&mut state.is_reset);
-        state.actual_resources = None;
-
-        if let Some(oldest) = oldest {
-            scope.machine.remove_container(now, oldest, cause);
-            scope.shared.owners.containers.remove(&oldest);
-        }
-
-        scope.shared.owners.containers.insert(id, self.number);
-        scope.container_event(
-            &self.pod,
-            &self.slots[slot],
-            EventType::Normal,
-            "Created",
-            "Container created",
-        );
-
-        self.activity = Activity::Container(slot, Step::Starting(id));
-        let takes = scope.shared.config.delays.start;
-        self.step_after(takes, scope);
-    }
-
     pub fn start_process(&mut self, slot: usize, id: ContainerId, scope: &mut Scope<'_, '_>) {
-        let now = scope.now();
-        let image = self.slots[slot].spec(&self.pod).image.as_deref().unwrap_or_default();
-        let cause = scope.ctx.record("start container", self.container_path(slot), image);
-        let result = scope.machine.start_container(now, id, cause);
-        scope.shared.pleg.mark(self.number, scope.ctx);
-
-        if let Err(error) = result {
-            self.record_start_failure(slot, "RunContainerError", &error.to_string(), scope);
-            self.container_failed(scope);
-            return;
+        if let Err(failure) = self.launcher(slot).start(id, scope) {
+            return self.start_failed(slot, failure, scope);
         }
 
-        scope.container_event(
-            &self.pod,
-            &self.slots[slot],
-            EventType::Normal,
-            "Started",
-            "Container started",
-        );
-        self.slots[slot].reason = None;
         self.prober(slot).start(scope);
         self.begin_post_start(slot, scope);
     }
@@ -228,7 +157,7 @@ impl PodWorker {
 
         self.activity = Activity::Container(slot, Step::Hook(run));
         if let (HookRun::Sleep, Some(seconds)) = (run, hook.sleep_seconds()) {
-            self.step_after(SimDuration::from_secs(seconds), scope);
+            self.timers().step_after(SimDuration::from_secs(seconds), scope);
         }
     }
 
@@ -240,6 +169,7 @@ impl PodWorker {
         result: HookResult,
         scope: &mut Scope<'_, '_>,
     ) {
+        // A hook that no start waits for is a preStop hook.
         let is_awaited = self.stage == Stage::Sync
             && self.activity == Activity::Container(slot, Step::Hook(run));
         let Some(hook) = Hook::post_start(self.slots[slot].spec(&self.pod)).filter(|_| is_awaited)
@@ -273,9 +203,9 @@ impl PodWorker {
         );
 
         self.slots[slot].set_waiting("PostStartHookError", message);
-        let grace = self.spec_grace();
+        let grace = grace::of_spec(&self.pod);
         self.killer().begin(slot, "FailedPostStartHook", grace, scope);
-        self.retry(scope);
+        self.timers().retry(scope);
 
         if self.slots[slot].is_running(scope.machine) {
             self.activity = Activity::Container(slot, Step::StoppingAfterHook);
@@ -284,23 +214,11 @@ impl PodWorker {
         }
     }
 
-    /// Records that a container could not be started, and retries later.
-    pub fn record_start_failure(
-        &mut self,
-        slot: usize,
-        reason: &'static str,
-        message: &str,
-        scope: &mut Scope<'_, '_>,
-    ) {
-        scope.container_event(
-            &self.pod,
-            &self.slots[slot],
-            EventType::Warning,
-            "Failed",
-            format!("Error: {message}"),
-        );
-        self.slots[slot].set_waiting(reason, message);
-        self.retry(scope);
+    /// Goes on without a container that could not be started. The next sync tries it again.
+    fn start_failed(&mut self, slot: usize, failure: StartFailure, scope: &mut Scope<'_, '_>) {
+        self.launcher(slot).on_failed(failure, scope);
+        self.timers().retry(scope);
+        self.container_failed(scope);
     }
 
     /// Continues with the next container after one could not be started.

@@ -3,15 +3,13 @@
 //!
 //! Models `Kubelet.SyncPod` in `pkg/kubelet/kubelet.go`.
 
-use std::net::IpAddr;
-
 use podlab_client::EventType;
 use podlab_engine::SimDuration;
-use podlab_machine::{ContainerId, SandboxId};
 
 use crate::container::slot::{ContainerSlot, Role};
 use crate::node::conditions::network_error;
-use crate::pod::sandbox::{PodSandbox, SandboxBuilder};
+use crate::pod::grace;
+use crate::pod::sandbox::SandboxBuilder;
 use crate::pod::worker::{Activity, PodWorker, Source, Stage, Step, Termination};
 use crate::probe::ProbeKind;
 use crate::probe::prober::Verdict;
@@ -57,7 +55,7 @@ impl PodWorker {
                 scope.pod_event(&self.pod, EventType::Warning, "NetworkNotReady", message);
             }
             let wait = scope.jittered(NETWORK_RETRY);
-            self.sync_after(wait, scope);
+            self.timers().sync_after(wait, scope);
             return;
         }
 
@@ -103,7 +101,7 @@ impl PodWorker {
         }
 
         self.activity = Activity::Mounting;
-        self.step_after(scope.shared.config.delays.mount, scope);
+        self.timers().start_step_after(scope.shared.config.delays.mount, scope);
     }
 
     /// Mounts the missing volumes that are not in back-off, and goes on when all are mounted.
@@ -115,7 +113,7 @@ impl PodWorker {
                 self.on_volumes_mounted(scope);
             }
             MountProgress::Invalid => {
-                self.retry(scope);
+                self.timers().retry(scope);
                 self.finish_sync(scope);
             }
         }
@@ -134,10 +132,7 @@ impl PodWorker {
 
     /// Creates the sandbox if necessary, and then starts the containers.
     pub fn on_volumes_mounted(&mut self, scope: &mut Scope<'_, '_>) {
-        let is_ready = self
-            .sandbox
-            .is_some_and(|sandbox| scope.machine.sandbox(sandbox.id).is_some_and(|it| it.is_ready));
-        if is_ready {
+        if self.sandboxes().is_ready(scope.machine) {
             self.sync_containers(scope);
             return;
         }
@@ -147,10 +142,11 @@ impl PodWorker {
             return;
         }
 
-        if self.sandbox.is_some() || !self.old_sandboxes.is_empty() {
+        // In a new sandbox the init containers run again.
+        if !self.sandboxes().is_empty() {
             let message = "Pod sandbox changed, it will be killed and re-created.";
             scope.pod_event(&self.pod, EventType::Normal, "SandboxChanged", message);
-            self.drop_sandbox(scope);
+            self.sandboxes().stop(scope);
             for slot in &mut self.slots {
                 slot.is_done = false;
             }
@@ -158,13 +154,13 @@ impl PodWorker {
 
         self.activity = Activity::Sandbox;
         let takes = scope.shared.config.delays.sandbox;
-        self.step_after(takes, scope);
+        self.timers().start_step_after(takes, scope);
     }
 
     pub fn make_sandbox(&mut self, scope: &mut Scope<'_, '_>) {
         match SandboxBuilder::new(&self.pod).run(scope) {
             Ok((id, ip)) => {
-                self.set_sandbox(id, ip, scope);
+                self.sandboxes().set(id, ip, scope);
                 scope.shared.pleg.mark(self.number, scope.ctx);
                 self.activity = Activity::Idle;
 
@@ -176,23 +172,9 @@ impl PodWorker {
                 let message = format!("Failed to create pod sandbox: {error}");
                 scope.ctx.record("sandbox failed", self.path(), error);
                 scope.pod_event(&self.pod, EventType::Warning, "FailedCreatePodSandBox", message);
-                self.retry(scope);
+                self.timers().retry(scope);
                 self.finish_sync(scope);
             }
-        }
-    }
-
-    pub fn set_sandbox(&mut self, id: SandboxId, ip: IpAddr, scope: &mut Scope<'_, '_>) {
-        scope.shared.owners.sandboxes.insert(id, self.number);
-        self.sandbox = Some(PodSandbox { id, ip, owns_ip: !self.is_host_network() });
-        self.last_ip = Some(ip);
-    }
-
-    /// Stops the sandbox and releases its address. Its logs stay until the Pod is forgotten.
-    pub fn drop_sandbox(&mut self, scope: &mut Scope<'_, '_>) {
-        if let Some(sandbox) = self.sandbox.take() {
-            sandbox.stop(scope);
-            self.old_sandboxes.push(sandbox.id);
         }
     }
 
@@ -212,7 +194,7 @@ impl PodWorker {
             if is_new {
                 self.publish(scope);
             }
-            self.retry(scope);
+            self.timers().retry(scope);
         }
         self.start_stopped(scope);
     }
@@ -234,7 +216,7 @@ impl PodWorker {
         for index in 0..self.slots.len() {
             let slot = &self.slots[index];
             if let Some(message) = self.actions(scope.machine).stop_reason(slot) {
-                let grace = slot.restart_grace.unwrap_or_else(|| self.spec_grace());
+                let grace = slot.restart_grace.unwrap_or_else(|| grace::of_spec(&self.pod));
                 self.killer().begin(index, &message, grace, scope);
             }
         }
@@ -336,18 +318,5 @@ impl PodWorker {
             self.try_mount(scope);
         }
         self.ensure_mirror(scope);
-    }
-
-    /// Writes an event about something that podlab does not simulate.
-    pub fn note_not_modelled(&mut self, id: ContainerId, note: &str, scope: &mut Scope<'_, '_>) {
-        let Some(slot) = self.slots.iter().find(|slot| slot.current == Some(id)) else { return };
-        let field = slot.field_path(&self.pod);
-        scope.field_event(
-            &self.pod,
-            field,
-            EventType::Normal,
-            "NotModelled",
-            format!("podlab: {note}"),
-        );
     }
 }

@@ -6,73 +6,32 @@
 use std::sync::Arc;
 
 use podlab_client::{CauseDetail, EventType, Outcome};
-use podlab_engine::SimDuration;
+
 use podlab_machine::ContainerId;
 use podlab_model::Meta;
 
-use crate::pod::worker::{Activity, BACK_OFF_PERIOD, PodWorker, Stage, Step, Termination};
+use crate::pod::timers::BACK_OFF_PERIOD;
+use crate::pod::worker::{Activity, PodWorker, Stage, Step, Termination};
 use crate::probe::ProbeKind;
 use crate::resources::admission::Rejection;
 use crate::shared::Scope;
 use crate::status::manager::SYNC_PERIOD;
 
-/// The shortest time, in seconds, before the kubelet reports that an evicted Pod has not ended.
-/// Otherwise it is 1.5 times the grace period.
-const KILL_TIMEOUT_MIN: u64 = 10;
-
-/// Source: `pkg/apis/core/v1/defaults.go`, `DefaultTerminationGracePeriodSeconds`.
-const DEFAULT_GRACE: i64 = 30;
-
 impl PodWorker {
-    /// `terminationGracePeriodSeconds`.
-    #[must_use]
-    pub fn spec_grace(&self) -> u64 {
-        self.pod.spec.termination_grace_period_seconds.unwrap_or(DEFAULT_GRACE).max(0) as u64
-    }
-
-    /// The grace period of the deletion, or of the eviction, or of the spec; at least one second.
-    fn termination_grace(&self) -> u64 {
-        let of_deletion = self
-            .pod
-            .metadata
-            .common()
-            .deletion_grace_period_seconds
-            .map(|grace| grace.max(0) as u64);
-        let of_termination = self.termination.as_ref().and_then(|termination| termination.grace);
-        of_deletion.or(of_termination).unwrap_or_else(|| self.spec_grace()).max(1)
-    }
-
-    /// Reports an evicted Pod that has not ended in time. Source: `killPodNow` in
-    /// `pkg/kubelet/pod_workers.go`.
-    pub fn check_kill_timeout(&mut self, scope: &mut Scope<'_, '_>) {
-        if self.kill_timeout_at.take_if(|at| *at <= scope.now()).is_some()
-            && self.stage == Stage::Terminating
-        {
-            let message = "Container runtime did not kill the pod within specified grace period.";
-            scope.pod_event(&self.pod, EventType::Warning, "ExceededGracePeriod", message);
-        }
-    }
-
     /// Ends a Pod that nobody deleted: an eviction, a deadline, a rejection.
     pub fn kill_pod(&mut self, termination: Termination, scope: &mut Scope<'_, '_>) {
-        if self.stage == Stage::Sync && self.termination.is_none() {
-            let detail = CauseDetail::PodEnded {
-                reason: Arc::clone(&termination.reason),
-                message: Arc::clone(&termination.message),
-            };
-            scope.ctx.record_detail(self.path(), detail);
-            self.cause = scope.cause();
-            if termination.is_disruption || &*termination.reason == "Evicted" {
-                let grace = termination.grace.unwrap_or_else(|| self.spec_grace());
-                let at =
-                    scope.now() + SimDuration::from_secs((grace + grace / 2).max(KILL_TIMEOUT_MIN));
-                self.kill_timeout_at = Some(at);
-                scope.wake(self.number, at);
-            }
-
-            self.termination = Some(termination);
-            self.terminate(scope);
+        if self.stage != Stage::Sync || self.termination.is_some() {
+            return;
         }
+
+        let reason = Arc::clone(&termination.reason);
+        let message = Arc::clone(&termination.message);
+        self.cause =
+            scope.ctx.record_detail(self.path(), CauseDetail::PodEnded { reason, message });
+
+        self.termination = Some(termination);
+        self.grace_period().start_kill_timeout(scope);
+        self.terminate(scope);
     }
 
     /// Marks the Pod as failed before any container was started.
@@ -101,13 +60,13 @@ impl PodWorker {
         }
 
         scope.ctx.cause = self.cause;
-        let grace = self.termination_grace();
-        let is_quicker = self.grace.is_some_and(|before| grace < before);
-        // The grace period can only get shorter.
-        self.grace = Some(self.grace.map_or(grace, |before| before.min(grace)));
+        let shortened_to = self.grace_period().update();
 
         if self.stage == Stage::Sync {
             self.stage = Stage::Terminating;
+
+            // A worker that was interrupted may have started something that only the next relist
+            // shows.
             let is_at_rest = self.activity == Activity::Idle && self.sandbox.is_some();
             let is_rejected =
                 self.termination.as_ref().is_some_and(|termination| termination.is_rejection);
@@ -116,7 +75,7 @@ impl PodWorker {
             self.to_start.clear();
             self.step_at = None;
             self.sync_at = None;
-        } else if is_quicker {
+        } else if let Some(grace) = shortened_to {
             for slot in 0..self.slots.len() {
                 self.killer().shorten(slot, grace, scope);
             }
@@ -152,7 +111,7 @@ impl PodWorker {
 
         if self.sandbox.is_some() {
             let takes = scope.shared.config.delays.tear_down;
-            self.step_after(takes, scope);
+            self.timers().step_after(takes, scope);
         } else if self.activity == Activity::AwaitingRelist {
             // The next stage begins after another relist. Source: `podWorkerLoop`, `GetNewerThan`.
             self.activity = Activity::Idle;
@@ -166,21 +125,13 @@ impl PodWorker {
     /// Retries later if the network plugin fails.
     pub fn tear_down_sandbox(&mut self, scope: &mut Scope<'_, '_>) {
         self.step_at = None;
-        let teardown_error =
-            scope.shared.network.teardown_error().filter(|_| !self.is_host_network());
-        if let (Some(why), Some(sandbox)) = (teardown_error, self.sandbox) {
-            let message = format!(
-                "error killing pod: failed to \"KillPodSandbox\" for \"{}\" with KillPodSandboxError: \"rpc error: code = Unknown desc = failed to destroy network for sandbox \\\"{}\\\": {}\"",
-                self.pod.metadata.uid(),
-                sandbox.id,
-                why.replace('"', "\\\"")
-            );
+        if let Some(message) = self.sandboxes().teardown_error(scope) {
             scope.pod_event(&self.pod, EventType::Warning, "FailedKillPod", message);
             let period = scope.jittered(BACK_OFF_PERIOD);
-            return self.step_after(period, scope);
+            return self.timers().step_after(period, scope);
         }
 
-        self.drop_sandbox(scope);
+        self.sandboxes().stop(scope);
         self.activity = Activity::Idle;
         self.publish(scope);
         scope.shared.pleg.mark(self.number, scope.ctx);
@@ -198,7 +149,7 @@ impl PodWorker {
             self.unmount_and_delete(scope);
         } else if self.step_at.is_none() {
             let takes = scope.shared.config.delays.unmount;
-            self.step_after(takes, scope);
+            self.timers().step_after(takes, scope);
         }
     }
 
@@ -225,7 +176,7 @@ impl PodWorker {
 
     pub fn on_delete_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
         if self.status_manager().on_delete_outcome(outcome) {
-            self.sync_after(SYNC_PERIOD, scope);
+            self.timers().sync_after(SYNC_PERIOD, scope);
         }
     }
 
@@ -286,26 +237,10 @@ impl PodWorker {
 
     /// Removes everything that is left of the Pod on the machine.
     pub fn forget(&mut self, scope: &mut Scope<'_, '_>) {
-        let now = scope.now();
-        let cause = scope.cause();
-        self.drop_sandbox(scope);
-        for id in std::mem::take(&mut self.old_sandboxes) {
-            scope.machine.remove_sandbox(now, id, cause);
-            scope.shared.owners.sandboxes.remove(&id);
-        }
+        self.sandboxes().remove_all(scope);
         for id in self.slots.iter().flat_map(|slot| [slot.current, slot.last]).flatten() {
             scope.shared.owners.containers.remove(&id);
         }
         scope.shared.objects.release(self.number, scope.ctx);
-    }
-
-    /// Removes old instances of containers, including their logs.
-    pub fn drop_dead_containers(&mut self, scope: &mut Scope<'_, '_>) {
-        let now = scope.now();
-        let cause = scope.cause();
-        for id in self.slots.iter_mut().filter_map(|slot| slot.last.take()) {
-            scope.machine.remove_container(now, id, cause);
-            scope.shared.owners.containers.remove(&id);
-        }
     }
 }

@@ -15,16 +15,14 @@ use crate::container::hook::HookRun;
 use crate::container::slot::ContainerSlot;
 use crate::eviction::local_storage;
 use crate::pod::sandbox::PodSandbox;
+use crate::pod::timers::take_if_due;
 use crate::resources::resize::{self, Resize};
 use crate::shared::{PodNumber, Scope};
 use crate::status::first_status;
 use crate::status::generator::StatusGenerator;
 use crate::status::manager::StatusReport;
-use crate::trace_path::{TracePath, full_name};
+use crate::trace_path::TracePath;
 use crate::volume::manager::PodVolumes;
-
-/// How long to wait after an error. Source: `pkg/kubelet/pod_workers.go`, `backOffPeriod`.
-pub(crate) const BACK_OFF_PERIOD: SimDuration = SimDuration::from_secs(10);
 
 /// The stages of a Pod worker. They never go backwards.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -209,12 +207,6 @@ impl PodWorker {
             || (self.report.final_phase.is_some() && reported().is_some_and(PodPhase::is_final))
     }
 
-    /// `web_default(0b5c…)`, as in messages of the kubelet.
-    #[must_use]
-    pub fn full_name(&self) -> String {
-        full_name(&self.pod)
-    }
-
     /// `pods/default/web`, as in the trace.
     #[must_use]
     pub fn path(&self) -> TracePath<'_> {
@@ -243,6 +235,7 @@ impl PodWorker {
         self.source.api_pod(&self.pod)
     }
 
+    /// Does what the stage calls for. A sync that is under way is finished first.
     pub fn sync(&mut self, scope: &mut Scope<'_, '_>) {
         match self.stage {
             Stage::Sync if self.activity != Activity::Idle => self.sync_again = true,
@@ -260,77 +253,36 @@ impl PodWorker {
             // The next sync waits for another relist.
             scope.shared.pleg.mark(self.number, scope.ctx);
         }
-        if let Some(after) = self.retry_after.take() {
-            self.sync_after(after, scope);
-        }
-    }
-
-    /// Syncs again after the usual period, because something failed.
-    pub fn retry(&mut self, scope: &mut Scope<'_, '_>) {
-        let period = scope.jittered(BACK_OFF_PERIOD);
-        self.retry_within(period);
-    }
-
-    /// Syncs again after `span` at the latest.
-    pub fn retry_within(&mut self, span: SimDuration) {
-        self.retry_after = Some(self.retry_after.map_or(span, |earlier| earlier.min(span)));
-    }
-
-    pub fn sync_after(&mut self, span: SimDuration, scope: &mut Scope<'_, '_>) {
-        let at = scope.now() + span;
-        self.sync_at = Some(at);
-        scope.wake(self.number, at);
-    }
-
-    /// Finishes the current activity after `span`.
-    pub fn step_after(&mut self, span: SimDuration, scope: &mut Scope<'_, '_>) {
-        let is_start_delay = self.stage == Stage::Sync
-            && !matches!(self.activity, Activity::Container(_, Step::Hook(_)));
-        if is_start_delay && scope.ctx.tuning().start_step.is_skipped() {
-            self.step_at = Some(scope.now());
-            return;
-        }
-
-        let at = scope.now() + span;
-        self.step_at = Some(at);
-        scope.wake(self.number, at);
+        self.timers().schedule_retry(scope);
     }
 
     /// Takes the steps whose delay is skipped. They have no timer.
     pub fn take_immediate_steps(&mut self, scope: &mut Scope<'_, '_>) {
         let is_skipped = scope.ctx.tuning().start_step.is_skipped();
-        while is_skipped && self.step_at.take_if(|at| *at <= scope.now()).is_some() {
+        while is_skipped && take_if_due(&mut self.step_at, scope.now()) {
             self.step_done(scope);
         }
-    }
-
-    /// Computes the status again after `span`.
-    pub fn refresh_after(&mut self, span: SimDuration, scope: &mut Scope<'_, '_>) {
-        let at = scope.now() + span;
-        self.refresh_at = Some(at);
-        scope.wake(self.number, at);
     }
 
     /// Does everything that is due.
     pub fn on_wake(&mut self, scope: &mut Scope<'_, '_>) {
         let now = scope.now();
-        let is_due = |at: &mut Option<SimTime>| at.take_if(|at| *at <= now).is_some();
 
-        if is_due(&mut self.report.retry_at) {
+        if take_if_due(&mut self.report.retry_at, now) {
             self.status_manager().send(scope);
         }
-        if is_due(&mut self.step_at) {
+        if take_if_due(&mut self.step_at, now) {
             self.step_done(scope);
         }
 
         self.process_due_volumes(scope);
         self.killer().process_due(scope);
-        self.check_kill_timeout(scope);
+        self.grace_period().check_kill_timeout(scope);
 
-        if is_due(&mut self.refresh_at) && self.stage == Stage::Sync {
+        if take_if_due(&mut self.refresh_at, now) && self.stage == Stage::Sync {
             self.publish(scope);
         }
-        if is_due(&mut self.sync_at) {
+        if take_if_due(&mut self.sync_at, now) {
             self.sync(scope);
         }
     }

@@ -129,7 +129,7 @@ pub fn on_outcome(worker: &mut PodWorker, outcome: &Outcome, scope: &mut Scope<'
         && let Source::File { mirror: None, .. } = worker.source
     {
         worker.source = Source::File { mirror: None, is_mirror_requested: false };
-        worker.sync_after(RETRY, scope);
+        worker.timers().sync_after(RETRY, scope);
     }
 }
 
