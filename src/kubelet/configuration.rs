@@ -207,6 +207,7 @@ impl KubeletConfiguration {
             other => return Err(format!("unknown policy: \"{other}\"")),
         }
 
+        // Simplified: every CPU up to the last one that is named is reserved.
         let last = self.reserved_system_cpus.rsplit([',', '-']).next().unwrap_or_default();
         let last = last.parse::<u32>().map_err(|_| {
             "the static policy requires systemreserved.cpu + kubereserved.cpu to be greater than zero".to_owned()
@@ -232,6 +233,7 @@ impl KubeletConfiguration {
             all.push(threshold);
         }
 
+        // A grace period needs no threshold, but its signal must exist.
         for name in self.eviction_soft_grace_period.keys() {
             Signal::parse(name).ok_or_else(|| unsupported(name))?;
         }
@@ -261,11 +263,14 @@ impl KubeletConfiguration {
         }
 
         if groups.is_empty() && all > 0 {
-            let group = |priority, seconds| ShutdownGroup {
-                priority,
-                shutdown_grace_period_seconds: seconds,
-            };
-            groups = vec![group(0, all - critical), group(SYSTEM_CRITICAL, critical)];
+            // The two plain settings are shorthand for two groups.
+            groups = vec![
+                ShutdownGroup { priority: 0, shutdown_grace_period_seconds: all - critical },
+                ShutdownGroup {
+                    priority: SYSTEM_CRITICAL,
+                    shutdown_grace_period_seconds: critical,
+                },
+            ];
         } else if all > 0 {
             return Err(
                 "invalid configuration: Cannot specify both shutdownGracePeriodByPodPriority and shutdownGracePeriod at the same time"

@@ -92,11 +92,8 @@ impl Kubelet {
             }
             purpose::SHUTDOWN => {
                 let mut scope = scope(&mut self.shared, host, ctx);
-                let terminations = self
-                    .shutdown
-                    .as_mut()
-                    .map(|shutdown| shutdown.check(&self.workers, &mut scope));
-                for (number, termination) in terminations.unwrap_or_default() {
+                let Some(shutdown) = &mut self.shutdown else { return };
+                for (number, termination) in shutdown.check(&self.workers, &mut scope) {
                     self.with_worker(number, host, ctx, |worker, scope| {
                         worker.kill_pod(termination, scope)
                     });
@@ -130,6 +127,7 @@ impl Kubelet {
         let mut scope = scope(&mut self.shared, host, ctx);
         let before = scope.shared.pressure;
         let victims = self.eviction.synchronize(&mut self.workers, &mut scope);
+        // The node controller taints the node by its conditions, which keeps new Pods away.
         if scope.shared.pressure != before {
             self.node_status.report(&mut scope);
         }
@@ -151,6 +149,7 @@ impl Kubelet {
         match event {
             MachineEventKind::ImagePulled { pull, .. }
             | MachineEventKind::ImagePullFailed { pull, .. } => {
+                // The pull may be one of the kubelet before a restart.
                 let Some(number) = owners.pulls.remove(pull) else { return };
                 self.with_worker(number, host, ctx, |worker, scope| worker.on_pull(event, scope));
             }

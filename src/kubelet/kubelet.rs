@@ -43,6 +43,7 @@ const NODE: u16 = 2;
 /// Every node relists at a different moment within a second.
 const RELIST_PHASE_MAX: SimDuration = SimDuration::from_millis(999);
 
+/// The kubelet of one node.
 #[derive(Clone, Debug)]
 pub struct Kubelet {
     pub(crate) shared: Shared,
@@ -259,6 +260,7 @@ impl Kubelet {
             }
         }
 
+        // The attach/detach controller does not detach a disk that the Node lists as in use.
         if std::mem::take(&mut scope.shared.disks_changed) {
             let mounted = self.workers.values().flat_map(|worker| worker.volumes.mounted.values());
             let devices =
@@ -268,6 +270,7 @@ impl Kubelet {
     }
 
     fn on_pod(&mut self, pod: &Arc<Pod>, is_gone: bool, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+        // A mirror Pod only shows a static Pod in the API; it never runs itself.
         if static_pods::is_mirror(pod) {
             self.on_mirror(pod, is_gone, host, ctx);
             return;
@@ -299,9 +302,6 @@ impl Kubelet {
         self.next_number += 1;
         let cause = ctx.record("sync pod", TracePath { pod: &pod, container: None }, "");
 
-        let others = || {
-            self.workers.values().map(Arc::as_ref).filter(|other| !other.has_released_resources())
-        };
         let mut worker = PodWorker::new(number, Arc::clone(&pod), source, ctx.now, cause);
         let mut scope = scope(&mut self.shared, host, ctx);
         let is_known = recovery::adopt_running(&mut worker, &mut scope);
@@ -310,23 +310,30 @@ impl Kubelet {
             scope.shared.resizes.insert(number);
         }
 
+        // `room` does not notice Pods that have ended, so it is counted again when it seems too
+        // small.
         if !scope.shared.room.holds(&worker.requests) {
-            scope.shared.room = Room::beside(others(), &scope.shared.config.allocatable);
+            scope.shared.room =
+                Room::beside(active(&self.workers), &scope.shared.config.allocatable);
         }
 
         // A Pod that already ran here, or that is on its way out, is not admitted again.
-        let rejection = match is_known || pod.is_terminal() || pod.metadata.is_terminating() {
-            true => None,
-            false => admission::admit(&worker, others(), &scope).err(),
+        let is_exempt = is_known || pod.is_terminal() || pod.metadata.is_terminating();
+        let rejection = if is_exempt {
+            None
+        } else {
+            admission::admit(&worker, active(&self.workers), &scope).err()
         };
 
         // A critical Pod that does not fit makes room by preempting others.
         let mut victims = Vec::new();
-        if rejection.as_ref().is_some_and(|rejection| rejection.reason.starts_with("OutOf")) {
-            let others: Vec<&PodWorker> = others().collect();
+        if rejection.as_ref().is_some_and(admission::Rejection::is_for_resources) {
+            let others: Vec<&PodWorker> = active(&self.workers).collect();
             victims = preemption::victims(&worker, &others, &scope.shared.config.allocatable);
         }
         let rejection = rejection.filter(|_| victims.is_empty());
+
+        // Exclusive CPUs are allocated only for a Pod that has passed all other checks.
         let rejection = rejection.or_else(|| {
             let message = scope.shared.cpus.allocate(&pod, scope.machine).err()?;
             Some(admission::Rejection { reason: "UnexpectedAdmissionError".to_owned(), message })
@@ -395,6 +402,11 @@ impl Kubelet {
             }
         }
     }
+}
+
+/// The workers whose Pods still hold resources of the node.
+fn active(workers: &Workers) -> impl Iterator<Item = &PodWorker> + Clone {
+    workers.values().map(Arc::as_ref).filter(|worker| !worker.has_released_resources())
 }
 
 /// Borrows what the parts of the kubelet need.

@@ -15,6 +15,7 @@ use crate::shared::PodNumber;
 /// Smaller numbers belong to the informers of Pods, Services and the Node.
 const FIRST_NUMBER: u16 = 16;
 
+/// The objects that the Pods of a node refer to.
 #[derive(Clone, Debug, Default)]
 pub struct ObjectCache {
     watched: VecMap<ObjectKey, WatchedObject>,
@@ -37,10 +38,11 @@ impl ObjectCache {
         name: &str,
         ctx: &mut Ctx<'_>,
     ) -> Lookup {
-        let is_wanted = |key: &ObjectKey| {
+        // Not `get_mut`: to make a key for every lookup would allocate.
+        let known = self.watched.iter_mut().find(|(key, _)| {
             key.kind == kind && *key.name == *name && *key.namespace == *namespace
-        };
-        if let Some((_, watched)) = self.watched.iter_mut().find(|(key, _)| is_wanted(key)) {
+        });
+        if let Some((_, watched)) = known {
             watched.pods.insert(pod);
             return watched.lookup(namespace, name);
         }
@@ -50,6 +52,8 @@ impl ObjectCache {
         let selector = format!("metadata.name={name}");
         let mut informer =
             Informer::new(number, kind).in_namespace(Arc::from(namespace)).with_fields(selector);
+
+        // An informer clears the cause, which the Pod still needs.
         let cause = ctx.cause;
         informer.start(ctx);
         ctx.cause = cause;

@@ -10,7 +10,7 @@ use podlab_machine::{Cgroup, ContainerConfig};
 use podlab_model::core::ResourceRequirements;
 use podlab_model::{Meta, Pod, Quantity};
 
-use crate::container::environment::{self, Environment};
+use crate::container::environment::{self, Environment, Variables};
 use crate::container::security::Security;
 use crate::container::slot::ContainerSlot;
 use crate::container::{ephemeral, stand_in};
@@ -19,6 +19,7 @@ use crate::shared::{PodNumber, Scope};
 use crate::volume::manager::PodVolumes;
 use crate::volume::mounts::Mounter;
 
+/// Why a container has no configuration yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ConfigError {
     /// An object that the container refers to has not been read yet.
@@ -34,14 +35,30 @@ pub fn amount(list: Option<&ResourceRequirements>, is_limit: bool, name: &str) -
     Quantity::parse(&map?.get(name)?.0).ok()
 }
 
+pub(crate) fn request_of(list: Option<&ResourceRequirements>, name: &str) -> Option<Quantity> {
+    amount(list, false, name)
+}
+
+pub(crate) fn limit_of(list: Option<&ResourceRequirements>, name: &str) -> Option<Quantity> {
+    amount(list, true, name)
+}
+
 /// The limits and requests of a container as its cgroup gets them.
 pub(crate) fn cgroup(resources: Option<&ResourceRequirements>) -> Cgroup {
-    let milli = |quantity: Quantity| quantity.milli_value().max(0) as u64;
     Cgroup {
-        memory_limit: amount(resources, true, "memory").map(|limit| limit.value().max(0) as u64),
-        cpu_limit_milli: amount(resources, true, "cpu").map(milli),
-        cpu_request_milli: amount(resources, false, "cpu").map_or(0, milli),
+        memory_limit: memory_limit(resources),
+        cpu_limit_milli: limit_of(resources, "cpu").map(millicores),
+        cpu_request_milli: request_of(resources, "cpu").map_or(0, millicores),
     }
+}
+
+/// In bytes.
+pub(crate) fn memory_limit(resources: Option<&ResourceRequirements>) -> Option<u64> {
+    limit_of(resources, "memory").map(|limit| limit.value().max(0) as u64)
+}
+
+fn millicores(cpu: Quantity) -> u64 {
+    cpu.milli_value().max(0) as u64
 }
 
 /// Builds the configurations of the containers of one Pod.
@@ -80,20 +97,17 @@ impl ConfigBuilder<'_> {
             Mounter { pod, container: spec, attempt, env: &env, volumes: self.volumes };
         let mounts = mounter.mounts(scope)?;
 
-        let expand = |texts: &Option<Vec<String>>| {
-            texts.iter().flatten().map(|text| environment::expand(text, &env)).collect::<Vec<_>>()
-        };
         let cgroup = cgroup(spec.resources.as_ref());
         let image = spec.image.as_deref().unwrap_or_default();
         let is_stand_in =
-            scope.machine.image_status(image).ok().flatten().is_some_and(|it| it.is_stand_in);
+            matches!(scope.machine.image_status(image), Ok(Some(info)) if info.is_stand_in);
 
         Ok(ContainerConfig {
             name: spec.name.as_str().into(),
             attempt,
             image: image.into(),
-            command: expand(&spec.command),
-            args: expand(&spec.args),
+            command: expand_all(spec.command.as_deref(), &env),
+            args: expand_all(spec.args.as_deref(), &env),
             working_dir: spec.working_dir.clone().filter(|dir| !dir.is_empty()),
             user,
             group: security.group(),
@@ -118,4 +132,9 @@ impl ConfigBuilder<'_> {
             service_env: env.services,
         })
     }
+}
+
+/// Replaces `$(VAR)` in each word of `command` or `args`. No shell is involved.
+fn expand_all(words: Option<&[String]>, env: &Variables) -> Vec<String> {
+    words.unwrap_or_default().iter().map(|word| environment::expand(word, env)).collect()
 }

@@ -9,11 +9,12 @@ use std::sync::Arc;
 
 use podlab_machine::{Lookup, ServiceVariables};
 use podlab_model::core::{ConfigMap, Container, EnvVar, EnvVarSource, Secret};
-use podlab_model::{Kind, Meta, Pod, downward};
+use podlab_model::{Kind, Meta, Object, Pod, downward};
 
 use crate::container::config::ConfigError;
 use crate::shared::{PodNumber, Scope};
 
+/// The environment of a container.
 #[derive(Debug)]
 pub struct Variables {
     /// Those of the spec, which take precedence.
@@ -30,7 +31,7 @@ impl Variables {
 
     fn set(&mut self, name: String, value: String) {
         match self.own.iter_mut().find(|(known, _)| *known == name) {
-            Some(known) => known.1 = value,
+            Some((_, known)) => *known = value,
             None => self.own.push((name, value)),
         }
     }
@@ -51,6 +52,9 @@ impl Environment<'_> {
     /// If an object or key is missing, or an object has not been read yet.
     pub(crate) fn resolve(&self, scope: &mut Scope<'_, '_>) -> Result<Variables, ConfigError> {
         let pod = self.pod;
+
+        // A container gets its variables only once, so it must not start with those of Services
+        // missing.
         if !scope.shared.services.has_synced() {
             let text = "services have not yet been read at least once, cannot construct envvars";
             return Err(ConfigError::Invalid(text.to_owned()));
@@ -125,13 +129,10 @@ impl Environment<'_> {
                 return Ok(None);
             };
             let found = map.data.as_ref().and_then(|data| data.get(&reference.key)).cloned();
-            let missing = || {
-                format!(
-                    "couldn't find key {} in ConfigMap {namespace}/{}",
-                    reference.key, reference.name
-                )
-            };
-            return found_or(found, is_optional, missing);
+            if found.is_none() && !is_optional {
+                return Err(missing_key(&reference.key, "ConfigMap", namespace, &reference.name));
+            }
+            return Ok(found);
         }
 
         if let Some(reference) = &source.secret_key_ref {
@@ -141,13 +142,10 @@ impl Environment<'_> {
             };
             let bytes = secret.data.as_ref().and_then(|data| data.get(&reference.key));
             let found = bytes.map(|bytes| String::from_utf8_lossy(&bytes.0).into_owned());
-            let missing = || {
-                format!(
-                    "couldn't find key {} in Secret {namespace}/{}",
-                    reference.key, reference.name
-                )
-            };
-            return found_or(found, is_optional, missing);
+            if found.is_none() && !is_optional {
+                return Err(missing_key(&reference.key, "Secret", namespace, &reference.name));
+            }
+            return Ok(found);
         }
 
         if let Some(field) = &source.field_ref {
@@ -163,6 +161,7 @@ impl Environment<'_> {
                 .container_name
                 .as_deref()
                 .and_then(|name| downward::container(self.pod, name));
+            // Without `containerName` a container means its own resources.
             let container = container.unwrap_or(self.container);
             let value = downward::resource(
                 container,
@@ -182,14 +181,8 @@ impl Environment<'_> {
         is_optional: bool,
         scope: &mut Scope<'_, '_>,
     ) -> Result<Option<Arc<ConfigMap>>, ConfigError> {
-        let namespace = self.pod.metadata.namespace();
-        match scope.shared.objects.lookup(self.number, Kind::ConfigMap, namespace, name, scope.ctx)
-        {
-            Lookup::Found(object) => Ok(object.get::<ConfigMap>().map(Arc::clone)),
-            Lookup::Unknown => Err(ConfigError::NotRead),
-            Lookup::Missing if is_optional => Ok(None),
-            Lookup::Missing => Err(ConfigError::Invalid(format!("configmap \"{name}\" not found"))),
-        }
+        let object = self.lookup(Kind::ConfigMap, name, is_optional, scope)?;
+        Ok(object.and_then(|object| object.get::<ConfigMap>().cloned()))
     }
 
     fn secret(
@@ -198,22 +191,33 @@ impl Environment<'_> {
         is_optional: bool,
         scope: &mut Scope<'_, '_>,
     ) -> Result<Option<Arc<Secret>>, ConfigError> {
+        let object = self.lookup(Kind::Secret, name, is_optional, scope)?;
+        Ok(object.and_then(|object| object.get::<Secret>().cloned()))
+    }
+
+    /// An object of the Pod's namespace. `None` if it is missing and optional.
+    fn lookup(
+        &self,
+        kind: Kind,
+        name: &str,
+        is_optional: bool,
+        scope: &mut Scope<'_, '_>,
+    ) -> Result<Option<Object>, ConfigError> {
         let namespace = self.pod.metadata.namespace();
-        match scope.shared.objects.lookup(self.number, Kind::Secret, namespace, name, scope.ctx) {
-            Lookup::Found(object) => Ok(object.get::<Secret>().map(Arc::clone)),
+        match scope.shared.objects.lookup(self.number, kind, namespace, name, scope.ctx) {
+            Lookup::Found(object) => Ok(Some(object)),
             Lookup::Unknown => Err(ConfigError::NotRead),
             Lookup::Missing if is_optional => Ok(None),
-            Lookup::Missing => Err(ConfigError::Invalid(format!("secret \"{name}\" not found"))),
+            Lookup::Missing => {
+                let kind = kind.name().to_lowercase();
+                Err(ConfigError::Invalid(format!("{kind} \"{name}\" not found")))
+            }
         }
     }
 }
 
-fn found_or(
-    found: Option<String>,
-    is_optional: bool,
-    missing: impl FnOnce() -> String,
-) -> Result<Option<String>, ConfigError> {
-    if found.is_none() && !is_optional { Err(ConfigError::Invalid(missing())) } else { Ok(found) }
+fn missing_key(key: &str, kind: &str, namespace: &str, name: &str) -> ConfigError {
+    ConfigError::Invalid(format!("couldn't find key {key} in {kind} {namespace}/{name}"))
 }
 
 /// Replaces every `$(NAME)` by its value. An unknown one stays as it is. `$$` becomes `$`.

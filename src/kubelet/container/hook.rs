@@ -21,6 +21,7 @@ pub enum HookRun {
     Sleep,
 }
 
+/// How a hook has ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HookResult {
     Done,
@@ -36,27 +37,31 @@ impl HookResult {
     /// Any HTTP response counts as a success, whatever its status.
     #[must_use]
     pub fn of(event: &MachineEventKind) -> Self {
-        let failed = |error: String, output: &[u8]| {
-            let output = String::from_utf8_lossy(output).into_owned();
-            Self::Failed { error, output }
-        };
         match event {
             MachineEventKind::ExecFinished { exit_code: 0, .. } => Self::Done,
-            MachineEventKind::ExecFinished { exit_code, stderr, output, .. } => failed(
+            MachineEventKind::ExecFinished { exit_code, stderr, output, .. } => Self::failed(
                 format!("exited with {exit_code}: {}", String::from_utf8_lossy(stderr)),
                 output,
             ),
             MachineEventKind::ExecFailed { error, .. } => {
-                failed(format!("rpc error: code = Unknown desc = {error}"), b"")
+                Self::failed(format!("rpc error: code = Unknown desc = {error}"), b"")
             }
             MachineEventKind::SocketDone { outcome, .. } => match outcome {
                 SocketOutcome::Answered(_) | SocketOutcome::Connected => Self::Done,
-                SocketOutcome::Refused => failed("connect: connection refused".to_owned(), b""),
-                SocketOutcome::Reset => failed("read: connection reset by peer".to_owned(), b""),
-                SocketOutcome::Unreachable => failed("i/o timeout".to_owned(), b""),
+                SocketOutcome::Refused => {
+                    Self::failed("connect: connection refused".to_owned(), b"")
+                }
+                SocketOutcome::Reset => {
+                    Self::failed("read: connection reset by peer".to_owned(), b"")
+                }
+                SocketOutcome::Unreachable => Self::failed("i/o timeout".to_owned(), b""),
             },
-            _ => failed("context deadline exceeded".to_owned(), b""),
+            _ => Self::failed("context deadline exceeded".to_owned(), b""),
         }
+    }
+
+    fn failed(error: String, output: &[u8]) -> Self {
+        Self::Failed { error, output: String::from_utf8_lossy(output).into_owned() }
     }
 }
 
@@ -71,6 +76,7 @@ pub fn port_number(port: &IntOrString, container: &Container) -> Option<u16> {
                 .iter()
                 .find(|port| port.name.as_deref() == Some(name))
                 .map(|port| port.container_port);
+            // A name that no port has is tried as a number.
             named.or_else(|| name.parse().ok())?
         }
     };

@@ -20,6 +20,7 @@ use crate::trace_path::TracePath;
 /// `minimumGracePeriodInSeconds`.
 const MINIMUM_GRACE: u64 = 2;
 
+/// How far the stop of one container has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Kill {
     pub phase: KillPhase,
@@ -82,6 +83,7 @@ impl<'a> Killer<'a> {
             return;
         };
 
+        // A `sleep` ends by itself. Any hook is given up when the grace period is over.
         let pause = hook.sleep_seconds().unwrap_or(u64::MAX);
         let until = now + SimDuration::from_secs(grace.min(pause));
         kill.phase = KillPhase::Hook(run, until);
@@ -97,6 +99,7 @@ impl<'a> Killer<'a> {
         scope: &mut Scope<'_, '_>,
     ) {
         let Some(kill) = self.slots[slot].kill else { return };
+        // A hook that was cut short may still end later.
         if !matches!(kill.phase, KillPhase::Hook(mine, _) if mine == run) {
             return;
         }
@@ -152,18 +155,16 @@ impl<'a> Killer<'a> {
         let kill_at = now + SimDuration::from_secs(remaining);
         kill.phase = KillPhase::Signalled(kill_at);
 
-        let custom_signal = self.slots[slot]
-            .spec(self.pod)
-            .lifecycle
-            .as_ref()
-            .and_then(|hooks| hooks.stop_signal.as_deref());
+        // `lifecycle.stopSignal` takes precedence over the image's.
+        let spec = self.slots[slot].spec(self.pod);
+        let custom_signal = spec.lifecycle.as_ref().and_then(|hooks| hooks.stop_signal.as_deref());
         let signal = custom_signal.and_then(|name| name.parse().ok()).unwrap_or(status.stop_signal);
-        let name = &self.slots[slot].spec(self.pod).name;
+        let name = &spec.name;
 
         let text = format!("sent {signal} to PID 1 of {name} (SIGKILL in {remaining}s)");
         let cause = scope.ctx.record("send signal", self.path(slot), text);
         // The process may have ended at this very moment.
-        scope.machine.signal(now, status.id, signal, cause).unwrap_or_default();
+        _ = scope.machine.signal(now, status.id, signal, cause);
         scope.wake(self.number, kill_at);
     }
 
@@ -201,7 +202,8 @@ impl<'a> Killer<'a> {
         let name = self.slots[slot].spec(self.pod).name.clone();
         let text = format!("the grace period is over: SIGKILL for {name}");
         let cause = scope.ctx.record("send signal", self.path(slot), text);
-        scope.machine.signal(now, id, Signal::Kill, cause).unwrap_or_default();
+        // The process may have ended at this very moment.
+        _ = scope.machine.signal(now, id, Signal::Kill, cause);
     }
 
     /// Ends the container in `grace` seconds at the latest.
@@ -218,6 +220,7 @@ impl<'a> Killer<'a> {
         let spent = now.since(kill.began_at).as_secs();
         kill.grace = kill.grace.min(spent.saturating_add(grace));
 
+        // A hook ends with the new grace period, and SIGKILL may come a little later.
         scope.wake(self.number, now + SimDuration::from_secs(grace));
         scope.wake(self.number, ends_at);
     }

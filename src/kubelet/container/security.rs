@@ -47,6 +47,7 @@ impl<'a> Security<'a> {
         Ok(user.and_then(|user| u32::try_from(user).ok()))
     }
 
+    /// Why the container breaks `runAsNonRoot`, if it does.
     fn root_objection(&self, user: Option<i64>, machine: &Machine) -> Option<String> {
         if let Some(user) = user {
             return (user == 0).then(|| "container's runAsUser breaks non-root policy".to_owned());
@@ -119,8 +120,8 @@ impl<'a> Security<'a> {
 
 fn privileges(context: &SecurityContext) -> Privileges {
     let capabilities = context.capabilities.as_ref();
-    let add = capabilities.and_then(|it| it.add.as_deref()).unwrap_or_default();
-    let drop = capabilities.and_then(|it| it.drop.as_deref()).unwrap_or_default();
+    let add = capabilities.and_then(|list| list.add.as_deref()).unwrap_or_default();
+    let drop = capabilities.and_then(|list| list.drop.as_deref()).unwrap_or_default();
     Privileges::new(
         context.privileged == Some(true),
         add,

@@ -32,17 +32,18 @@ impl ServiceEnvCache {
             self.variables.clear();
         }
 
-        let make = || {
+        let variables = self.variables.get_or_insert_with((namespace.into(), links), || {
             let linked = linked_services(services.store(), namespace, links);
             ServiceVariables::new(move || service_variables(&linked))
-        };
-        self.variables.get_or_insert_with((namespace.into(), links), make).clone()
+        });
+        variables.clone()
     }
 }
 
 /// Without `links` there is only the Service `kubernetes` in `default`.
 fn linked_services(services: &Store, namespace: &str, links: bool) -> Vec<Arc<Service>> {
     let api_service = services.get("default", "kubernetes");
+    // A Service `kubernetes` of the Pod's own namespace hides that of the API server.
     let has_own = links && services.get(namespace, "kubernetes").is_some();
     let own = services.in_namespace(namespace).filter(|_| links);
     own.chain(api_service.filter(|_| !has_own))
@@ -77,14 +78,12 @@ fn add_service(service: &Service, variables: &mut Vec<(String, String)>) {
     }
 
     // The variables of Docker links.
-    let url = |number: i32, protocol: &str| {
-        format!("{}://{}:{number}", protocol.to_lowercase(), url_host(ip))
-    };
-    put("PORT", url(first.port, first.protocol.as_deref().unwrap_or("TCP")));
+
+    put("PORT", link_url(ip, first.port, first.protocol.as_deref().unwrap_or("TCP")));
     for port in ports {
         let protocol = port.protocol.as_deref().unwrap_or("TCP");
         let prefix = format!("PORT_{}_{protocol}", port.port);
-        put(&prefix, url(port.port, protocol));
+        put(&prefix, link_url(ip, port.port, protocol));
         put(&format!("{prefix}_PROTO"), protocol.to_lowercase());
         put(&format!("{prefix}_PORT"), port.port.to_string());
         put(&format!("{prefix}_ADDR"), ip.to_owned());
@@ -95,9 +94,11 @@ fn env_name(name: &str) -> String {
     name.to_uppercase().replace('-', "_")
 }
 
-/// IPv6 addresses need brackets in a URL.
-fn url_host(ip: &str) -> String {
-    if ip.contains(':') { format!("[{ip}]") } else { ip.to_owned() }
+/// `tcp://10.96.0.1:443`.
+fn link_url(ip: &str, port: i32, protocol: &str) -> String {
+    // IPv6 addresses need brackets in a URL.
+    let host = if ip.contains(':') { format!("[{ip}]") } else { ip.to_owned() };
+    format!("{}://{host}:{port}", protocol.to_lowercase())
 }
 
 #[cfg(test)]

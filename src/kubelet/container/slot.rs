@@ -6,6 +6,7 @@ use podlab_engine::SimTime;
 use podlab_machine::{ContainerId, ContainerState, ContainerStatus, Machine};
 use podlab_model::Pod;
 use podlab_model::core::{Container, ResourceRequirements};
+use podlab_model::resources::is_sidecar;
 
 use crate::backoff::Backoff;
 use crate::container::ephemeral;
@@ -13,6 +14,7 @@ use crate::container::kill::Kill;
 use crate::probe::ProbeWorker;
 use crate::trace_path::TracePath;
 
+/// Which kind of container of a Pod it is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
     /// An init container: runs to completion before the app containers start.
@@ -100,19 +102,19 @@ impl ContainerSlot {
     #[must_use]
     pub fn of(pod: &Pod) -> Vec<Self> {
         let inits = pod.spec.init_containers.as_deref().unwrap_or_default();
-        let init = |(index, container): (usize, &Container)| {
-            let is_sidecar = container.restart_policy.as_deref() == Some("Always");
-            Self::new(if is_sidecar { Role::Sidecar } else { Role::Init }, index)
-        };
-        let apps = 0..pod.spec.containers.len() - ephemeral::count(pod);
-        let ephemeral = apps.end..pod.spec.containers.len();
-        inits
-            .iter()
-            .enumerate()
-            .map(init)
-            .chain(apps.map(|index| Self::new(Role::App, index)))
-            .chain(ephemeral.map(|index| Self::new(Role::Ephemeral, index)))
-            .collect()
+        let mut slots = Vec::with_capacity(inits.len() + pod.spec.containers.len());
+        for (index, container) in inits.iter().enumerate() {
+            let role = if is_sidecar(container) { Role::Sidecar } else { Role::Init };
+            slots.push(Self::new(role, index));
+        }
+
+        // The kubelet has appended the ephemeral containers to `containers`.
+        let apps = pod.spec.containers.len() - ephemeral::count(pod);
+        for index in 0..pod.spec.containers.len() {
+            let role = if index < apps { Role::App } else { Role::Ephemeral };
+            slots.push(Self::new(role, index));
+        }
+        slots
     }
 
     /// Whether it is in `initContainers`.
@@ -155,8 +157,9 @@ impl ContainerSlot {
 
     /// The back-off of a restart counts from the end of the previous instance.
     pub(crate) fn note_end_time(&mut self, machine: &Machine) {
-        let ended = |id| machine.container(id)?.exit.as_ref().map(|exit| exit.at);
-        self.ended_at = self.current.and_then(ended).or_else(|| self.last.and_then(ended));
+        let instances = [self.current, self.last].into_iter().flatten();
+        let mut exits = instances.filter_map(|id| machine.container(id)?.exit.as_ref());
+        self.ended_at = exits.next().map(|exit| exit.at);
     }
 
     /// The status of the newest instance in the container runtime.

@@ -6,6 +6,7 @@ use podlab_model::Pod;
 use podlab_model::core::Container;
 use podlab_model::metav1::IntOrString;
 
+/// The ports to listen on and the commands to answer, so that probes and hooks succeed.
 pub(crate) fn expectations(pod: &Pod, container: &Container) -> Expectations {
     let declared = container
         .ports
@@ -13,27 +14,24 @@ pub(crate) fn expectations(pod: &Pod, container: &Container) -> Expectations {
         .flatten()
         .filter(|port| port.protocol.as_deref().is_none_or(|name| name == "TCP"));
     let mut ports: Vec<i32> = declared.map(|port| port.container_port).collect();
-    // A named port is among the declared ones.
-    let number =
-        |port: &IntOrString| if let IntOrString::Int(number) = port { Some(*number) } else { None };
+
     let mut commands = Vec::new();
-    for probe in [&container.startup_probe, &container.readiness_probe, &container.liveness_probe]
-        .into_iter()
-        .flatten()
-    {
-        ports.extend(probe.http_get.as_ref().and_then(|get| number(&get.port)));
-        ports.extend(probe.tcp_socket.as_ref().and_then(|tcp| number(&tcp.port)));
+    let probes = [&container.startup_probe, &container.readiness_probe, &container.liveness_probe];
+    for probe in probes.into_iter().flatten() {
+        ports.extend(probe.http_get.as_ref().and_then(|get| port_number(&get.port)));
+        ports.extend(probe.tcp_socket.as_ref().and_then(|tcp| port_number(&tcp.port)));
         ports.extend(probe.grpc.as_ref().map(|grpc| grpc.port));
         commands.extend(probe.exec.as_ref().and_then(|exec| exec.command.clone()));
     }
 
-    for hook in
-        container.lifecycle.iter().flat_map(|hooks| [&hooks.post_start, &hooks.pre_stop]).flatten()
-    {
-        ports.extend(hook.http_get.as_ref().and_then(|get| number(&get.port)));
+    let hooks = container.lifecycle.iter().flat_map(|hooks| [&hooks.post_start, &hooks.pre_stop]);
+    for hook in hooks.flatten() {
+        ports.extend(hook.http_get.as_ref().and_then(|get| port_number(&get.port)));
         commands.extend(hook.exec.as_ref().and_then(|exec| exec.command.clone()));
     }
 
+    // An init container has to end, and so has one of a Job that serves nothing. A sidecar never
+    // does.
     let is_init = pod.spec.init_containers.iter().flatten().any(|init| init.name == container.name);
     let is_batch = ports.is_empty()
         && pod.spec.restart_policy.as_deref().is_some_and(|policy| policy != "Always");
@@ -42,5 +40,13 @@ pub(crate) fn expectations(pod: &Pod, container: &Container) -> Expectations {
         ports: ports.into_iter().filter_map(|port| port.try_into().ok()).collect(),
         commands,
         completes,
+    }
+}
+
+/// `None` for a named port, which is among the declared ones anyway.
+fn port_number(port: &IntOrString) -> Option<i32> {
+    match port {
+        IntOrString::Int(number) => Some(*number),
+        IntOrString::String(_) => None,
     }
 }

@@ -4,21 +4,22 @@
 
 use podlab_machine::{Machine, VolumeCleanup};
 use podlab_model::Quantity;
-use podlab_model::core::PodSpec;
+use podlab_model::core::{Container, PodSpec};
 
 use super::manager;
 use super::ranking::disk_of;
-use crate::container::config::amount;
+use crate::container::config::limit_of;
 use crate::pod::worker::{PodWorker, Stage, Termination};
 use crate::shared::PodNumber;
 
+/// Whether the Pod limits an emptyDir volume or the storage of a container.
 #[must_use]
 pub fn has_limits(spec: &PodSpec) -> bool {
     let mut empty_dirs =
         spec.volumes.iter().flatten().filter_map(|volume| volume.empty_dir.as_ref());
     let mut containers = spec.init_containers.iter().flatten().chain(&spec.containers);
-    empty_dirs.any(|it| it.size_limit.is_some())
-        || containers.any(|it| limit_of(it.resources.as_ref()).is_some())
+    empty_dirs.any(|volume| volume.size_limit.is_some())
+        || containers.any(|container| storage_limit(container).is_some())
 }
 
 /// Checks the size limits of emptyDir volumes, of the whole Pod and of each container.
@@ -44,11 +45,10 @@ fn empty_dir(worker: &PodWorker, machine: &Machine) -> Option<String> {
         let used = machine
             .volume(handle)
             // A volume in memory takes no disk space.
-            .filter(|it| !it.options.in_memory)
+            .filter(|volume| !volume.options.in_memory)
             .map_or(0, |volume| volume.used());
         let most = Quantity::parse(&limit.0).map_or(i64::MAX, Quantity::value);
-        let is_over = i64::try_from(used).unwrap_or(i64::MAX) > most;
-        is_over.then(|| {
+        exceeds(used, most).then(|| {
             format!(
                 "Usage of EmptyDir volume \"{}\" exceeds the limit \"{}\". ",
                 volume.name, limit.0
@@ -58,29 +58,21 @@ fn empty_dir(worker: &PodWorker, machine: &Machine) -> Option<String> {
 }
 
 fn whole_pod(worker: &PodWorker, machine: &Machine) -> Option<String> {
-    let limits = worker
-        .pod
-        .spec
-        .containers
-        .iter()
-        .filter_map(|container| limit_of(container.resources.as_ref()));
+    let limits = worker.pod.spec.containers.iter().filter_map(storage_limit);
     let limit =
         limits.reduce(|all, one| Quantity::from_bytes(all.value().saturating_add(one.value())))?;
 
-    let used = i64::try_from(disk_of(worker, machine)).unwrap_or(i64::MAX);
-    let message = || {
+    exceeds(disk_of(worker, machine), limit.value()).then(|| {
         format!("Pod ephemeral local storage usage exceeds the total limit of containers {limit}. ")
-    };
-    (used > limit.value()).then(message)
+    })
 }
 
 fn container(worker: &PodWorker, machine: &Machine) -> Option<String> {
     worker.slots.iter().find_map(|slot| {
         let spec = slot.spec(&worker.pod);
-        let limit = limit_of(spec.resources.as_ref())?;
+        let limit = storage_limit(spec)?;
         let used = slot.current.map_or(0, |id| machine.container_usage(id).disk_bytes);
-        let is_over = i64::try_from(used).unwrap_or(i64::MAX) > limit.value();
-        is_over.then(|| {
+        exceeds(used, limit.value()).then(|| {
             format!(
                 "Container {} exceeded its local ephemeral storage limit \"{limit}\". ",
                 spec.name
@@ -89,6 +81,10 @@ fn container(worker: &PodWorker, machine: &Machine) -> Option<String> {
     })
 }
 
-fn limit_of(resources: Option<&podlab_model::core::ResourceRequirements>) -> Option<Quantity> {
-    amount(resources, true, "ephemeral-storage")
+fn storage_limit(container: &Container) -> Option<Quantity> {
+    limit_of(container.resources.as_ref(), "ephemeral-storage")
+}
+
+fn exceeds(used_bytes: u64, limit: i64) -> bool {
+    i64::try_from(used_bytes).unwrap_or(i64::MAX) > limit
 }

@@ -29,6 +29,7 @@ pub struct Pressure {
     pub pids: bool,
 }
 
+/// Watches the resources of the node, and remembers for how long they have been scarce.
 #[derive(Clone, Debug, Default)]
 pub struct EvictionManager {
     /// Since when a threshold has been met, by its index in the settings.
@@ -79,11 +80,13 @@ impl EvictionManager {
             return Vec::new();
         }
 
+        // One Pod at a time: its end may be enough.
         let candidates = workers.values().filter(|worker| ranking::is_evictable(worker));
         let victim = candidates.max_by_key(|worker| ranking::rank(worker, resource, scope.machine));
         let Some(victim) = victim else { return Vec::new() };
         self.victim = Some((victim.number, now));
 
+        // A hard threshold leaves no time. A soft one leaves at most `evictionMaxPodGracePeriod`.
         let grace = match threshold.grace {
             None => HARD_GRACE,
             Some(_) => scope.shared.config.settings.soft_grace.min(grace::of_spec(&victim.pod)),
@@ -131,6 +134,7 @@ impl EvictionManager {
         };
     }
 
+    /// Whether the last victim is still ending, so that what it frees does not show yet.
     fn waits_for_victim(&mut self, workers: &Workers, now: SimTime) -> bool {
         self.victim = self.victim.filter(|(number, since)| {
             let is_there =

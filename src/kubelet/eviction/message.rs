@@ -6,7 +6,7 @@ use podlab_machine::Machine;
 use podlab_model::Quantity;
 
 use super::threshold::{Amount, Observation, Resource, Threshold};
-use crate::container::config::amount;
+use crate::container::config::request_of;
 use crate::pod::worker::PodWorker;
 
 #[must_use]
@@ -39,7 +39,7 @@ pub fn eviction_message(
         let spec = slot.spec(&victim.pod);
         let usage = slot.current.map(|id| machine.container_usage(id)).unwrap_or_default();
         let used = if resource == Resource::Memory { usage.memory_bytes } else { usage.disk_bytes };
-        let request = amount(spec.resources.as_ref(), false, name).unwrap_or_default();
+        let request = request_of(spec.resources.as_ref(), name).unwrap_or_default();
         let used = quantity(used, false);
         if used > request {
             let which = &spec.name;

@@ -9,7 +9,7 @@ use podlab_machine::{Machine, VolumeCleanup};
 use podlab_model::Quantity;
 
 use super::threshold::Resource;
-use crate::container::config::amount;
+use crate::container::config::request_of;
 use crate::pod::worker::{PodWorker, Source, Stage};
 use crate::resources::qos::SYSTEM_CRITICAL;
 
@@ -27,29 +27,25 @@ pub fn is_evictable(worker: &PodWorker) -> bool {
 
 #[must_use]
 pub fn rank(worker: &PodWorker, resource: Resource, machine: &Machine) -> Rank {
-    let (used, name) = match resource {
-        Resource::Memory => (
-            worker.sandbox.map_or(0, |sandbox| machine.sandbox_usage(sandbox.id).memory_bytes),
-            "memory",
-        ),
-        Resource::EphemeralStorage => (disk_of(worker, machine), "ephemeral-storage"),
-        Resource::Inodes => (inodes_of(worker, machine), ""),
-        Resource::Pids => {
-            (worker.sandbox.map_or(0, |sandbox| machine.sandbox_usage(sandbox.id).processes), "")
-        }
+    let sandbox = worker.sandbox.map(|sandbox| sandbox.id);
+    let used = match resource {
+        Resource::Memory => sandbox.map_or(0, |id| machine.sandbox_usage(id).memory_bytes),
+        Resource::EphemeralStorage => disk_of(worker, machine),
+        Resource::Inodes => inodes_of(worker, machine),
+        Resource::Pids => sandbox.map_or(0, |id| machine.sandbox_usage(id).processes),
     };
 
     let used = i64::try_from(used).unwrap_or(i64::MAX);
     let priority = Reverse(worker.pod.priority());
-    if name.is_empty() {
+    if matches!(resource, Resource::Inodes | Resource::Pids) {
         // Processes and inodes cannot be requested, so only the priority and the usage count.
         return (false, priority, used);
     }
 
-    let of = |container| amount(container, false, name).map_or(0, Quantity::value);
-    let requests =
-        worker.pod.spec.containers.iter().map(|container| of(container.resources.as_ref()));
-    let requested = requests.fold(0, i64::saturating_add);
+    let containers = worker.pod.spec.containers.iter();
+    let requests = containers
+        .filter_map(|container| request_of(container.resources.as_ref(), resource.as_str()));
+    let requested = requests.map(Quantity::value).fold(0, i64::saturating_add);
     (used > requested, priority, used - requested)
 }
 

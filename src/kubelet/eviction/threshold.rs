@@ -39,6 +39,7 @@ pub enum Amount {
     Share(f32),
 }
 
+/// One entry of `evictionHard` or `evictionSoft`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Threshold {
     pub signal: Signal,
@@ -50,6 +51,7 @@ pub struct Threshold {
     pub reclaim: Option<Amount>,
 }
 
+/// How much of a resource the node has, and how much of it is left.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Observation {
     pub available: u64,
@@ -95,16 +97,13 @@ impl Signal {
 
     #[must_use]
     pub fn observe(self, machine: &Machine) -> Observation {
-        let left = |used: u64, capacity: u64| Observation {
-            available: capacity.saturating_sub(used),
-            capacity,
+        let (used, capacity) = match self.resource() {
+            Resource::Memory => (machine.memory_used(), machine.config().memory_bytes),
+            Resource::EphemeralStorage => (machine.disk_used(), machine.config().disk_bytes),
+            Resource::Inodes => (machine.inodes_used(), machine.inodes()),
+            Resource::Pids => (machine.usage().processes, PID_MAX),
         };
-        match self.resource() {
-            Resource::Memory => left(machine.memory_used(), machine.config().memory_bytes),
-            Resource::EphemeralStorage => left(machine.disk_used(), machine.config().disk_bytes),
-            Resource::Inodes => left(machine.inodes_used(), machine.inodes()),
-            Resource::Pids => left(machine.usage().processes, PID_MAX),
-        }
+        Observation { available: capacity.saturating_sub(used), capacity }
     }
 }
 

@@ -77,6 +77,7 @@ impl ImageGc {
             return Ok(());
         }
 
+        // It starts above the high threshold, and frees down to the low one.
         let wanted = (capacity / 100 * (100 - low)).saturating_sub(available);
         let freed = self.free_space(wanted, scope);
         if freed >= wanted {
@@ -91,13 +92,14 @@ impl ImageGc {
         Err(error)
     }
 
+    /// Removes unused images until `wanted` bytes are free. Returns how many it has freed.
     fn free_space(&mut self, wanted: u64, scope: &mut Scope<'_, '_>) -> u64 {
         let now = scope.now();
         let age = scope.shared.config.settings.image_age;
-        let is_old =
-            // An image in use was marked with the present time just before.
-            |record: &ImageRecord| record.used_at < now && now.since(record.seen_at) >= age;
-        let mut unused: Vec<_> = self.records.iter().filter(|(_, record)| is_old(record)).collect();
+        // An image in use was marked with the present time just before.
+        let unused = self.records.iter().filter(|(_, record)| record.used_at < now);
+        let mut unused: Vec<_> =
+            unused.filter(|(_, record)| now.since(record.seen_at) >= age).collect();
         unused.stable_sort_by_key(|(_, record)| (record.used_at, record.seen_at));
         let names: Vec<Arc<str>> = unused.into_iter().map(|(name, _)| Arc::clone(name)).collect();
 
@@ -123,6 +125,7 @@ pub fn remove_unused(scope: &mut Scope<'_, '_>) {
     }
 }
 
+/// Returns the size of the image.
 fn remove(name: &str, scope: &mut Scope<'_, '_>) -> u64 {
     let size = scope.machine.image_status(name).ok().flatten().map_or(0, |image| image.size);
     let node = scope.node_name();

@@ -30,15 +30,13 @@ pub enum ImageState {
 
 /// The API server sets the policy. Without one, images with the tag `latest` are always pulled.
 fn pull_policy<'p>(image: &str, policy: Option<&'p str>) -> &'p str {
-    let default = || match Reference::parse(image) {
-        Ok(reference)
-            if reference.tag.as_deref() == Some("latest") && reference.digest.is_none() =>
-        {
-            "Always"
-        }
-        _ => "IfNotPresent",
-    };
-    policy.unwrap_or_else(default)
+    policy.unwrap_or_else(|| if is_latest(image) { "Always" } else { "IfNotPresent" })
+}
+
+fn is_latest(image: &str) -> bool {
+    Reference::parse(image).is_ok_and(|reference| {
+        reference.tag.as_deref() == Some("latest") && reference.digest.is_none()
+    })
 }
 
 /// How the search for an image has ended.
@@ -117,6 +115,7 @@ impl ImagePuller<'_> {
             return Pull::NotNeeded;
         }
 
+        // A missing secret is only a warning: the image may be public.
         if !missing.is_empty() {
             let names = missing.join(", ");
             let message = format!(
@@ -214,17 +213,15 @@ impl ImagePuller<'_> {
         true
     }
 
+    /// The first image volume that the container uses and that is not mounted yet.
     fn next_image_volume(&self) -> Option<(&str, &ImageVolumeSource)> {
         let mounts = self.slot.spec(self.pod).volume_mounts.as_deref()?;
-        let mut images = self
-            .pod
-            .spec
-            .volumes
-            .iter()
-            .flatten()
-            .filter_map(|it| Some((it.name.as_str(), it.image.as_ref()?)));
+        let volumes = self.pod.spec.volumes.iter().flatten();
+        let mut images =
+            volumes.filter_map(|volume| Some((volume.name.as_str(), volume.image.as_ref()?)));
         images.find(|(name, _)| {
-            mounts.iter().any(|it| it.name == *name) && !self.volumes.mounted.contains_key(*name)
+            mounts.iter().any(|mount| mount.name == *name)
+                && !self.volumes.mounted.contains_key(*name)
         })
     }
 

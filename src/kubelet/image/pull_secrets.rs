@@ -37,16 +37,9 @@ pub fn credentials(
     let mut found = Vec::new();
     let mut missing = Vec::new();
     for reference in pod.spec.image_pull_secrets.as_deref().unwrap_or_default() {
-        let namespace = pod.metadata.namespace();
-        match scope.shared.objects.lookup(
-            number,
-            Kind::Secret,
-            namespace,
-            &reference.name,
-            scope.ctx,
-        ) {
+        match lookup(number, pod, &reference.name, scope) {
             Lookup::Found(object) => {
-                found.extend(object.get::<Secret>().map(|secret| read(secret)).unwrap_or_default())
+                found.extend(object.get::<Secret>().into_iter().flat_map(|secret| read(secret)))
             }
             Lookup::Missing | Lookup::Unknown => missing.push(reference.name.clone()),
         }
@@ -59,34 +52,34 @@ pub fn credentials(
 /// Whether all pull secrets have been read. Begins to read the others.
 pub fn are_known(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) -> bool {
     let names = pod.spec.image_pull_secrets.as_deref().unwrap_or_default();
-    names.iter().all(|reference| {
-        let namespace = pod.metadata.namespace();
-        let lookup = scope.shared.objects.lookup(
-            number,
-            Kind::Secret,
-            namespace,
-            &reference.name,
-            scope.ctx,
-        );
-        !matches!(lookup, Lookup::Unknown)
-    })
+    names
+        .iter()
+        .all(|reference| !matches!(lookup(number, pod, &reference.name, scope), Lookup::Unknown))
+}
+
+fn lookup(number: PodNumber, pod: &Pod, name: &str, scope: &mut Scope<'_, '_>) -> Lookup {
+    scope.shared.objects.lookup(number, Kind::Secret, pod.metadata.namespace(), name, scope.ctx)
 }
 
 fn read(secret: &Secret) -> Vec<Credentials> {
-    let data = |key: &str| {
-        let bytes = &secret.data.as_ref()?.get(key)?.0;
-        serde_json::from_slice::<Value>(bytes).ok()
-    };
-    parse(data(".dockerconfigjson"), data(".dockercfg"))
+    parse(json_in_secret(secret, ".dockerconfigjson"), json_in_secret(secret, ".dockercfg"))
+}
+
+/// `None` if the key is missing or holds no JSON.
+fn json_in_secret(secret: &Secret, key: &str) -> Option<Value> {
+    serde_json::from_slice(&secret.data.as_ref()?.get(key)?.0).ok()
 }
 
 fn read_from_node(files: &Directory) -> Vec<Credentials> {
-    let first = |paths: &[&str]| {
-        paths.iter().find_map(|path| serde_json::from_str(&files.text(path)?).ok())
-    };
-    parse(first(&CONFIG_JSON_FILES), first(&DOCKERCFG_FILES))
+    parse(first_json(files, &CONFIG_JSON_FILES), first_json(files, &DOCKERCFG_FILES))
 }
 
+/// The first of these files that exists and holds JSON.
+fn first_json(files: &Directory, paths: &[&str]) -> Option<Value> {
+    paths.iter().find_map(|path| serde_json::from_str(&files.text(path)?).ok())
+}
+
+/// `config.json` has its entries under `auths`; the older `.dockercfg` has them at the top.
 fn parse(config_json: Option<Value>, dockercfg: Option<Value>) -> Vec<Credentials> {
     let entries = config_json.and_then(|mut value| value.get_mut("auths").map(Value::take));
     let Some(Value::Object(entries)) = entries.or(dockercfg) else { return Vec::new() };
@@ -94,13 +87,10 @@ fn parse(config_json: Option<Value>, dockercfg: Option<Value>) -> Vec<Credential
 }
 
 fn credential(registry: &str, entry: &Value) -> Option<Credentials> {
-    let text = |field: &str| entry.get(field).and_then(Value::as_str).map(str::to_owned);
-    let from_auth = || {
-        let bytes = STANDARD.decode(text("auth")?).ok()?;
-        let decoded = String::from_utf8(bytes).ok()?;
-        decoded.split_once(':').map(|(user, password)| (user.to_owned(), password.to_owned()))
+    let (username, password) = match (entry["username"].as_str(), entry["password"].as_str()) {
+        (Some(username), Some(password)) => (username.to_owned(), password.to_owned()),
+        _ => decode_auth(entry["auth"].as_str()?)?,
     };
-    let (username, password) = text("username").zip(text("password")).or_else(from_auth)?;
 
     let host = registry.trim_start_matches("https://").trim_start_matches("http://");
     let host = host.split('/').next().unwrap_or_default();
@@ -111,4 +101,11 @@ fn credential(registry: &str, entry: &Value) -> Option<Credentials> {
         username: username.into(),
         password: password.into(),
     })
+}
+
+/// The field `auth` is `username:password` in Base64.
+fn decode_auth(auth: &str) -> Option<(String, String)> {
+    let decoded = String::from_utf8(STANDARD.decode(auth).ok()?).ok()?;
+    let (username, password) = decoded.split_once(':')?;
+    Some((username.to_owned(), password.to_owned()))
 }

@@ -29,33 +29,42 @@ impl ObservedCondition {
 
 /// In the order of the status.
 pub(crate) fn observe(scope: &Scope<'_, '_>) -> [ObservedCondition; 4] {
-    let pressure = |type_, has_pressure: bool, good: (&'static str, &'static str), bad| {
-        let (status, (reason, message)) =
-            if has_pressure { ("True", bad) } else { ("False", good) };
-        ObservedCondition { type_, status, reason, message: message.into() }
-    };
-    let short = scope.shared.pressure;
+    let pressure = scope.shared.pressure;
     [
-        pressure(
+        pressure_condition(
             "MemoryPressure",
-            short.memory,
+            pressure.memory,
             ("KubeletHasSufficientMemory", "kubelet has sufficient memory available"),
             ("KubeletHasInsufficientMemory", "kubelet has insufficient memory available"),
         ),
-        pressure(
+        pressure_condition(
             "DiskPressure",
-            short.disk,
+            pressure.disk,
             ("KubeletHasNoDiskPressure", "kubelet has no disk pressure"),
             ("KubeletHasDiskPressure", "kubelet has disk pressure"),
         ),
-        pressure(
+        pressure_condition(
             "PIDPressure",
-            short.pids,
+            pressure.pids,
             ("KubeletHasSufficientPID", "kubelet has sufficient PID available"),
             ("KubeletHasInsufficientPID", "kubelet has insufficient PID available"),
         ),
         ready(scope),
     ]
+}
+
+/// The reason and the message of a condition.
+type Wording = (&'static str, &'static str);
+
+fn pressure_condition(
+    type_: &'static str,
+    has_pressure: bool,
+    without: Wording,
+    with: Wording,
+) -> ObservedCondition {
+    let (status, (reason, message)) =
+        if has_pressure { ("True", with) } else { ("False", without) };
+    ObservedCondition { type_, status, reason, message: message.into() }
 }
 
 fn ready(scope: &Scope<'_, '_>) -> ObservedCondition {
@@ -68,6 +77,7 @@ fn ready(scope: &Scope<'_, '_>) -> ObservedCondition {
         errors.push("node is shutting down".to_owned());
     }
 
+    // Go prints several errors as a list in brackets.
     let (status, reason, message) = match errors.len() {
         0 => ("True", "KubeletReady", "kubelet is posting ready status".into()),
         1 => ("False", "KubeletNotReady", errors.concat().into()),

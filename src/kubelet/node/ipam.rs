@@ -4,27 +4,41 @@ use std::net::{IpAddr, Ipv4Addr};
 
 use podlab_engine::SortedSet;
 
+/// The Pod addresses of one node.
 #[derive(Clone, Debug, Default)]
 pub struct Ipam {
-    range: Option<(u32, u32)>,
+    range: Option<Range>,
+    /// The address that was handed out last. The search goes on from there, so that a released
+    /// address is not used again at once.
     last: u32,
     taken: SortedSet<u32>,
+}
+
+/// The addresses of a CIDR.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Range {
+    first: u32,
+    size: u32,
+}
+
+impl Range {
+    fn parse(cidr: &str) -> Option<Self> {
+        let (address, length) = cidr.split_once('/')?;
+        let address: Ipv4Addr = address.parse().ok()?;
+        let length: u32 = length.parse().ok().filter(|length| (8..=30).contains(length))?;
+        let size = 1_u32 << (32 - length);
+        Some(Self { first: u32::from(address) & !(size - 1), size })
+    }
 }
 
 impl Ipam {
     /// Sets the Pod CIDR of the node, such as `10.244.1.0/24`. An invalid one leaves the node
     /// without addresses.
     pub fn set_range(&mut self, cidr: &str) {
-        let parsed = cidr.split_once('/').and_then(|(address, length)| {
-            let address: Ipv4Addr = address.parse().ok()?;
-            let length: u32 = length.parse().ok().filter(|length| (8..=30).contains(length))?;
-            let size = 1_u32 << (32 - length);
-            let first = u32::from(address) & !(size - 1);
-            Some((first, size))
-        });
+        let parsed = Range::parse(cidr);
         if parsed != self.range {
             self.range = parsed;
-            self.last = parsed.map_or(0, |(first, _)| first + 1);
+            self.last = parsed.map_or(0, |range| range.first + 1);
         }
     }
 
@@ -38,7 +52,7 @@ impl Ipam {
     /// # Errors
     /// The message of the network plugin if all are taken.
     pub fn allocate(&mut self, plugin: &str) -> Result<IpAddr, String> {
-        let Some((first, size)) = self.range else {
+        let Some(Range { first, size }) = self.range else {
             return Err("plugin type=\"flannel\" failed (add): loadFlannelSubnetEnv failed: open /run/flannel/subnet.env: no such file or directory".into());
         };
 

@@ -16,6 +16,7 @@ const NAMESPACE: &str = "kube-node-lease";
 /// How long to wait after a lease could not be created. Upstream it doubles up to 7 s.
 const CREATE_RETRY: SimDuration = SimDuration::from_secs(1);
 
+/// Renews the Lease of the node, with at most one request under way.
 #[derive(Clone, Debug, Default)]
 pub struct NodeLease {
     latest: Option<Arc<Lease>>,
@@ -46,6 +47,7 @@ impl NodeLease {
     }
 
     fn renew(&mut self, scope: &mut Scope<'_, '_>) {
+        // An update needs the resourceVersion, so the Lease is read first.
         if self.latest.is_none() {
             let request =
                 scope.ctx.request(Verb::Get, Kind::Lease, NAMESPACE).named(scope.node_name());
@@ -70,6 +72,7 @@ impl NodeLease {
         lease.metadata.name.get_or_insert_with(|| node.to_string());
         lease.metadata.namespace.get_or_insert_with(|| NAMESPACE.to_owned());
 
+        // The Node owns its Lease, so that the garbage collector deletes it with the Node.
         let is_owner = |uid: &str| matches!(lease.metadata.owners(), [owner] if owner.uid == uid);
         if let Some(object) = scope.node().filter(|object| !is_owner(object.metadata.uid())) {
             let owner = OwnerReference {

@@ -15,16 +15,24 @@ use crate::shared::{PodNumber, Scope, purpose};
 /// How often the kubelet checks whether a group has ended.
 const CHECK_PERIOD: SimDuration = SimDuration::from_secs(1);
 
+/// A shutdown in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeShutdown {
     /// The groups that are still to be stopped, the next one last.
-    groups: Vec<(ShutdownGroup, Vec<PodNumber>)>,
+    groups: Vec<Group>,
     /// The Pods that are being stopped.
     stopping: Vec<PodNumber>,
     /// Until when to wait for them.
     deadline: SimTime,
     /// All Pods have ended.
     pub is_done: bool,
+}
+
+/// The Pods that share a grace period.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Group {
+    settings: ShutdownGroup,
+    pods: Vec<PodNumber>,
 }
 
 pub type Terminations = Vec<(PodNumber, Termination)>;
@@ -40,17 +48,18 @@ impl NodeShutdown {
         scope.node_event(EventType::Normal, "Shutdown", "Shutdown manager detected shutdown event");
         scope.shared.is_shutting_down = true;
 
-        let mut groups: Vec<_> = settings.into_iter().map(|group| (group, Vec::new())).collect();
+        let mut groups: Vec<_> =
+            settings.into_iter().map(|settings| Group { settings, pods: Vec::new() }).collect();
         for worker in workers.values().filter(|worker| worker.stage == Stage::Sync) {
             // Pods below the lowest group belong to it. Source: `groupByPriority`.
             let place = groups
                 .iter()
-                .rposition(|(group, _)| group.priority <= worker.pod.priority())
+                .rposition(|group| group.settings.priority <= worker.pod.priority())
                 .unwrap_or(0);
-            groups[place].1.push(worker.number);
+            groups[place].pods.push(worker.number);
         }
 
-        groups.retain(|(_, pods)| !pods.is_empty());
+        groups.retain(|group| !group.pods.is_empty());
         groups.reverse();
 
         scope.ctx.timer(SimDuration::ZERO, Timer::new(purpose::SHUTDOWN, 0));
@@ -60,31 +69,30 @@ impl NodeShutdown {
     /// Stops the next group as soon as the current one has ended or its time is over.
     pub fn check(&mut self, workers: &Workers, scope: &mut Scope<'_, '_>) -> Terminations {
         let now = scope.now();
-        let is_there =
-            |number| workers.get(number).is_some_and(|worker| worker.stage != Stage::Terminated);
         scope.ctx.timer(CHECK_PERIOD, Timer::new(purpose::SHUTDOWN, 0));
-        if self.stopping.iter().any(is_there) && now < self.deadline {
+
+        let mut stopping = self.stopping.iter().filter_map(|number| workers.get(number));
+        if stopping.any(|worker| worker.stage != Stage::Terminated) && now < self.deadline {
             return Vec::new();
         }
 
-        let Some((group, pods)) = self.groups.pop() else {
+        let Some(Group { settings, pods }) = self.groups.pop() else {
             self.is_done = true;
             return Vec::new();
         };
 
-        let grace = group.shutdown_grace_period_seconds;
+        let grace = settings.shutdown_grace_period_seconds;
         let node = scope.node_name();
         let text = format!(
             "{} Pods of priority {} or more have {grace}s to end",
             pods.len(),
-            group.priority
+            settings.priority
         );
         scope.ctx.record("shut down", format!("nodes/{node}"), text);
 
-        let termination = |number: &PodNumber| {
-            workers.get(number).map(|worker| (*number, termination(worker, grace)))
-        };
-        let terminations = pods.iter().filter_map(termination).collect();
+        let remaining = pods.iter().filter_map(|number| workers.get(number));
+        let terminations =
+            remaining.map(|worker| (worker.number, termination(worker, grace))).collect();
         self.stopping = pods;
         self.deadline = now + SimDuration::from_secs(grace);
         terminations

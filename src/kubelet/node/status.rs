@@ -74,6 +74,7 @@ impl NodeStatusReporter {
         }
 
         let node = self.initial_node(scope);
+        // With its Pod CIDR known, the Node registers as ready and needs no report afterwards.
         if self.preset.is_some() {
             self.reported = Some(Arc::new(Node { status: node.status.clone(), ..Node::default() }));
         }
@@ -170,6 +171,7 @@ impl NodeStatusReporter {
         let mut node = Node::default();
         node.metadata.name = Some(scope.node_name().to_string());
         node.metadata.uid = scope.node().and_then(|known| known.metadata.uid.clone());
+        // The attach/detach controller owns `volumesAttached`, so it is sent back unchanged.
         let attached =
             scope.node().and_then(|known| known.status.as_ref()?.volumes_attached.clone());
         node.status = Some(NodeStatus { volumes_attached: attached, ..status });
@@ -190,20 +192,16 @@ impl NodeStatusReporter {
     /// Whether only the heartbeats would differ. The fields that are not compared stay as long as
     /// the kubelet runs.
     fn is_current(&self, status: &NodeStatus, scope: &Scope<'_, '_>) -> bool {
-        let is_same = |(new, old): (&ObservedCondition, &NodeCondition)| {
+        let config = &scope.shared.config;
+        let observed = conditions::observe(scope);
+        let mut pairs = observed.iter().zip(status.conditions.iter().flatten());
+        let has_conditions = pairs.all(|(new, old)| {
             new.matches(old) && old.last_transition_time == Some(self.transition_time(new, scope))
-        };
-        let has_amounts = |reported: &Option<BTreeMap<String, WireQuantity>>, own| {
-            reported
-                .iter()
-                .flatten()
-                .map(|(name, amount)| (name, &amount.0))
-                .eq(with_extended(own, scope).iter())
-        };
+        });
 
-        conditions::observe(scope).iter().zip(status.conditions.iter().flatten()).all(is_same)
-            && has_amounts(&status.capacity, &scope.shared.config.capacity)
-            && has_amounts(&status.allocatable, &scope.shared.config.allocatable)
+        has_conditions
+            && has_amounts(status.capacity.as_ref(), &config.capacity, scope)
+            && has_amounts(status.allocatable.as_ref(), &config.allocatable, scope)
             && status.images == images(scope.machine)
             && status.volumes_in_use.iter().flatten().eq(&self.volumes_in_use)
     }
@@ -211,11 +209,8 @@ impl NodeStatusReporter {
     /// Writes an event if the machine was rebooted. Source: `MachineInfo` in
     /// `pkg/kubelet/nodestatus/setters.go`.
     fn record_reboot(status: &NodeStatus, scope: &mut Scope<'_, '_>) {
-        let boot = |status: &NodeStatus| {
-            Some(status.node_info.as_ref()?.boot_id.clone()).filter(|id| !id.is_empty())
-        };
-        let before = scope.node().and_then(|node| boot(node.status.as_ref()?));
-        let Some(now) = boot(status) else { return };
+        let before = scope.node().and_then(|node| boot_id(node.status.as_ref()?));
+        let Some(now) = boot_id(status) else { return };
         if before.is_some_and(|before| before != now) {
             let message = format!("Node {} has been rebooted, boot id: {now}", scope.node_name());
             scope.node_event(EventType::Warning, "Rebooted", message);
@@ -229,11 +224,6 @@ impl NodeStatusReporter {
         after: &NodeStatus,
         scope: &mut Scope<'_, '_>,
     ) {
-        let condition_status = |status: Option<&NodeStatus>, type_: &str| {
-            let conditions = status?.conditions.as_ref()?;
-            Some(conditions.iter().find(|condition| condition.type_ == type_)?.status.clone())
-        };
-
         let node = scope.node_name();
         for (type_, is_true, is_false) in [
             ("MemoryPressure", "NodeHasInsufficientMemory", "NodeHasSufficientMemory"),
@@ -244,9 +234,9 @@ impl NodeStatusReporter {
             let now = condition_status(Some(after), type_);
             // A Node that is not ready at first has not changed.
             let is_news = now != condition_status(before, type_)
-                && !(before.is_none() && type_ == "Ready" && now.as_deref() != Some("True"));
+                && !(before.is_none() && type_ == "Ready" && now != Some("True"));
             if is_news {
-                let reason = if now.as_deref() == Some("True") { is_true } else { is_false };
+                let reason = if now == Some("True") { is_true } else { is_false };
                 scope.ctx.record("node condition", format!("nodes/{node}"), reason);
                 scope.node_event(
                     EventType::Normal,
@@ -292,17 +282,16 @@ impl NodeStatusReporter {
 
     fn status(&self, scope: &Scope<'_, '_>) -> NodeStatus {
         let config = &scope.shared.config;
-        let address =
-            |type_: &str, address: String| NodeAddress { type_: type_.to_owned(), address };
+        let conditions = conditions::observe(scope).map(|observed| self.condition(observed, scope));
 
         NodeStatus {
             addresses: Some(vec![
-                address("InternalIP", config.address.to_string()),
-                address("Hostname", config.node.to_string()),
+                NodeAddress { type_: "InternalIP".into(), address: config.address.to_string() },
+                NodeAddress { type_: "Hostname".into(), address: config.node.to_string() },
             ]),
             capacity: Some(quantities(&config.capacity, scope)),
             allocatable: Some(quantities(&config.allocatable, scope)),
-            conditions: Some(self.conditions(scope)),
+            conditions: Some(conditions.into()),
             daemon_endpoints: Some(NodeDaemonEndpoints {
                 kubelet_endpoint: Some(DaemonEndpoint { port: KUBELET_PORT }),
             }),
@@ -314,18 +303,18 @@ impl NodeStatusReporter {
         }
     }
 
-    fn conditions(&self, scope: &Scope<'_, '_>) -> Vec<NodeCondition> {
-        let condition = |observed: ObservedCondition| NodeCondition {
+    fn condition(&self, observed: ObservedCondition, scope: &Scope<'_, '_>) -> NodeCondition {
+        NodeCondition {
             last_heartbeat_time: Some(time::time(scope.ctx.now)),
             last_transition_time: Some(self.transition_time(&observed, scope)),
             type_: observed.type_.to_owned(),
             status: observed.status.to_owned(),
             reason: Some(observed.reason.to_owned()),
             message: Some(observed.message.into_owned()),
-        };
-        conditions::observe(scope).map(condition).into()
+        }
     }
 
+    /// Since when a condition has had its present status.
     fn transition_time(&self, observed: &ObservedCondition, scope: &Scope<'_, '_>) -> Time {
         // The node controller may have changed the condition, so the API takes precedence.
         let known = scope
@@ -360,13 +349,30 @@ impl NodeStatusReporter {
 
         // The node controller has overwritten the conditions while the node was silent, so the last
         // report no longer stands.
-        let ready = node.status.as_ref().and_then(|status| status.conditions.as_ref());
-        let ready = ready.and_then(|all| all.iter().find(|condition| condition.type_ == "Ready"));
-        if ready.is_some_and(|ready| ready.status == "Unknown") {
+        if condition_status(node.status.as_ref(), "Ready") == Some("Unknown") {
             self.reported = None;
         }
         self.report(scope);
     }
+}
+
+fn condition_status<'a>(status: Option<&'a NodeStatus>, type_: &str) -> Option<&'a str> {
+    let conditions = status?.conditions.as_ref()?;
+    Some(&conditions.iter().find(|condition| condition.type_ == type_)?.status)
+}
+
+fn boot_id(status: &NodeStatus) -> Option<&str> {
+    Some(status.node_info.as_ref()?.boot_id.as_str()).filter(|id| !id.is_empty())
+}
+
+/// Whether a reported list equals [`quantities`], without building those.
+fn has_amounts(
+    reported: Option<&BTreeMap<String, WireQuantity>>,
+    own: &BTreeMap<String, String>,
+    scope: &Scope<'_, '_>,
+) -> bool {
+    let reported = reported.into_iter().flatten().map(|(name, amount)| (name, &amount.0));
+    reported.eq(with_extended(own, scope).iter())
 }
 
 /// The network plugin is ready as soon as the node has a Pod CIDR.

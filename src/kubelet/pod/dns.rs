@@ -33,6 +33,7 @@ pub(super) fn config(pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) -> DnsConfig {
 fn of_policy(pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) -> DnsConfig {
     let config = Arc::clone(&scope.shared.config);
     let policy = pod.spec.dns_policy.as_deref().unwrap_or("ClusterFirst");
+    // With the host's network, `ClusterFirst` means the host's resolver.
     let is_cluster = match policy {
         "None" => return DnsConfig::default(),
         "ClusterFirstWithHostNet" => true,
@@ -52,6 +53,7 @@ fn of_policy(pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) -> DnsConfig {
         return config.host_dns.clone();
     };
 
+    // The own namespace comes first, which is why a Service is found by its bare name.
     let domain = &config.cluster_domain;
     let own = [pod.metadata.namespace(), ".svc.", domain].concat();
     let mut searches = vec![own, ["svc.", domain].concat(), domain.to_string()];

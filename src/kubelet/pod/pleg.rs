@@ -32,6 +32,7 @@ impl Pleg {
     pub fn mark(&mut self, pod: PodNumber, ctx: &mut Ctx<'_>) {
         self.changed.insert(pod, ctx.cause);
         if self.due_at.is_none_or(|at| at <= ctx.now) {
+            // The next relist is at the next full second, shifted by the phase of this node.
             let since = ctx.now.as_micros() + PERIOD.as_micros() - self.phase.as_micros();
             let wait = SimDuration::from_micros(PERIOD.as_micros() - since % PERIOD.as_micros());
             let wait = ctx.tuning().relist.instead_of(wait);

@@ -2,7 +2,7 @@
 //!
 //! Models what `syncPod` reads from the container runtime.
 
-use podlab_machine::{ContainerId, ContainerState};
+use podlab_machine::ContainerId;
 use podlab_model::Meta;
 
 use crate::pod::worker::PodWorker;
@@ -20,6 +20,8 @@ pub fn adopt_running(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) -> bool 
     worker.old_sandboxes = sandboxes.into_iter().map(|(id, ..)| id).collect();
 
     let Some((id, is_ready, ip)) = newest else { return false };
+
+    // A sandbox that is not ready, as after a reboot, is kept only for its logs.
     match ip.filter(|_| is_ready) {
         Some(ip) => {
             if !worker.is_host_network() {
@@ -37,12 +39,13 @@ pub fn adopt_running(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) -> bool 
 fn adopt_containers(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
     let uid = worker.pod.metadata.uid().to_owned();
     let mine = scope.machine.sandboxes_of(&uid);
-    let found: Vec<(ContainerId, String, ContainerState)> = mine
+    let found: Vec<(ContainerId, String)> = mine
         .flat_map(|sandbox| sandbox.containers.values())
-        .map(|container| (container.id, container.config.name.to_string(), container.state))
+        .map(|container| (container.id, container.config.name.to_string()))
         .collect();
 
-    for (id, name, _) in &found {
+    // Older instances come first, so each slot ends up with the newest two.
+    for (id, name) in &found {
         let Some(slot) = worker.slots.iter_mut().find(|slot| slot.spec(&worker.pod).name == *name)
         else {
             continue;

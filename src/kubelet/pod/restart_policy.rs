@@ -29,11 +29,15 @@ pub fn should_restart(pod: &Pod, container: &Container, exit_code: i32) -> bool 
 /// The action of the first rule that matches `exit_code`.
 fn action(container: &Container, exit_code: i32) -> Option<&str> {
     let mut rules = container.restart_policy_rules.iter().flatten();
-    let holds = |codes: &ContainerRestartRuleOnExitCodes| {
-        let listed = codes.values.as_deref().unwrap_or_default().contains(&exit_code);
-        listed == (codes.operator == "In")
-    };
-    rules.find(|rule| rule.exit_codes.as_ref().is_some_and(holds)).map(|rule| rule.action.as_str())
+    let rule = rules
+        .find(|rule| rule.exit_codes.as_ref().is_some_and(|codes| matches(codes, exit_code)))?;
+    Some(&rule.action)
+}
+
+/// The operator is `In` or `NotIn`.
+fn matches(codes: &ContainerRestartRuleOnExitCodes, exit_code: i32) -> bool {
+    let is_listed = codes.values.as_deref().unwrap_or_default().contains(&exit_code);
+    is_listed == (codes.operator == "In")
 }
 
 /// Whether `exit_code` of `container` restarts all containers of the Pod.

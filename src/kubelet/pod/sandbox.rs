@@ -18,6 +18,7 @@ use crate::trace_path::TracePath;
 /// `kubelet_pods.go`.
 const HOSTNAME_MAX: usize = 63;
 
+/// The running sandbox of a Pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PodSandbox {
     pub id: SandboxId,
@@ -211,7 +212,7 @@ impl<'a> SandboxBuilder<'a> {
             port_mappings: spec
                 .containers
                 .iter()
-                .flat_map(|it| it.ports.iter().flatten())
+                .flat_map(|container| container.ports.iter().flatten())
                 .filter_map(port_mapping)
                 .collect(),
             host_aliases: aliases
@@ -243,6 +244,8 @@ impl<'a> SandboxBuilder<'a> {
             return scope.node_name();
         }
         let name = self.pod.spec.hostname.as_deref().unwrap_or_else(|| self.pod.metadata.name());
+
+        // A host name is one DNS label, so it is cut, and must not end with `-` or `.`.
         let end = name.char_indices().nth(HOSTNAME_MAX).map_or(name.len(), |(at, _)| at);
         name[..end].trim_end_matches(['-', '.']).into()
     }

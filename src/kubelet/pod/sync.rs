@@ -23,6 +23,7 @@ use crate::volume::manager::MountProgress;
 const NETWORK_RETRY: SimDuration = SimDuration::from_secs(1);
 
 impl PodWorker {
+    /// Begins a sync: reports the status, then goes on to volumes, sandbox and containers.
     pub fn sync_pod(&mut self, scope: &mut Scope<'_, '_>) {
         self.sync_at = None;
         self.retry_after = None;
@@ -34,6 +35,7 @@ impl PodWorker {
         }
         self.publish(scope);
 
+        // The deadline may have ended the Pod.
         if self.stage != Stage::Sync {
             return;
         }
@@ -185,6 +187,7 @@ impl PodWorker {
         }
 
         self.restart_all(scope);
+        // Nothing starts while an outdated container is still ending. `on_exit` goes on from here.
         if self.stop_outdated(scope) {
             self.activity = Activity::Stopping;
             return;
@@ -235,20 +238,24 @@ impl PodWorker {
             return;
         }
 
-        let is_affected = |slot: &ContainerSlot| slot.role != Role::Ephemeral;
         for index in 0..self.slots.len() {
             let slot = &self.slots[index];
-            if is_affected(slot) && slot.is_running(scope.machine) && slot.kill.is_none() {
+            if is_restarted_with_all(slot) && slot.is_running(scope.machine) && slot.kill.is_none()
+            {
                 self.killer().begin(index, "killing", 0, scope);
             }
         }
-        if self.slots.iter().any(|slot| is_affected(slot) && slot.is_running(scope.machine)) {
+        if self
+            .slots
+            .iter()
+            .any(|slot| is_restarted_with_all(slot) && slot.is_running(scope.machine))
+        {
             return;
         }
 
         let text = "a container ended as one of its restart rules says";
         scope.ctx.record("restart all containers", self.path(), text);
-        for slot in self.slots.iter_mut().filter(|slot| is_affected(slot)) {
+        for slot in self.slots.iter_mut().filter(|slot| is_restarted_with_all(slot)) {
             slot.is_reset = slot.current.is_some();
             slot.is_done = false;
             slot.ended_at = None;
@@ -319,4 +326,9 @@ impl PodWorker {
         }
         self.ensure_mirror(scope);
     }
+}
+
+/// Ephemeral containers are never restarted, not even with all others.
+fn is_restarted_with_all(slot: &ContainerSlot) -> bool {
+    slot.role != Role::Ephemeral
 }

@@ -43,6 +43,7 @@ impl ProbeKind {
     }
 }
 
+/// A run of a probe that has not ended yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Attempt {
     Exec(ExecId),
@@ -50,6 +51,7 @@ pub enum Attempt {
     Socket(SocketId, SimTime),
 }
 
+/// The state of one probe of one container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ProbeWorker {
     pub kind: ProbeKind,

@@ -54,6 +54,7 @@ impl<'a> Prober<'a> {
         self.slot.is_started = spec.startup_probe.is_none();
         self.slot.is_ready = spec.readiness_probe.is_none();
 
+        // Liveness and readiness probes wait for the startup probe.
         for kind in kinds {
             if self.slot.is_started || kind == ProbeKind::Startup {
                 self.schedule_first(kind, scope);
@@ -72,7 +73,8 @@ impl<'a> Prober<'a> {
 
     /// Fails the running attempt if its connection has timed out.
     pub(crate) fn check_timeout(&mut self, kind: ProbeKind, scope: &mut Scope<'_, '_>) -> Verdict {
-        if let Some(Attempt::Socket(socket, until)) = self.worker(kind).and_then(|it| it.attempt)
+        if let Some(Attempt::Socket(socket, until)) =
+            self.worker(kind).and_then(|worker| worker.attempt)
             && until <= scope.now()
             && let Some(target) = self.target(kind)
         {
@@ -155,6 +157,7 @@ impl<'a> Prober<'a> {
             ProbeResult::Unknown(_) => return Verdict::Unchanged,
         };
         let run = self.slot.probes[position].count(is_good);
+        // A result counts only after `successThreshold` or `failureThreshold` equal ones in a row.
         if run < threshold {
             return Verdict::Unchanged;
         }
@@ -278,14 +281,16 @@ impl<'a> Prober<'a> {
     fn is_reported_running(&self) -> bool {
         if let Some(compact) = self.reported.compact() {
             let container = compact.containers.get(self.index);
-            return container.is_some_and(|it| matches!(it.state, State::Running { .. }));
+            return container
+                .is_some_and(|container| matches!(container.state, State::Running { .. }));
         }
 
         // After a restart of the kubelet, the status is the one that it has read from the API.
         let name = &self.slot.spec(self.pod).name;
         let inits = self.reported.init_container_statuses.iter().flatten();
         let mut statuses = self.reported.container_statuses.iter().flatten().chain(inits);
-        let state = statuses.find(|status| status.name == *name).and_then(|it| it.state.as_ref());
+        let state =
+            statuses.find(|status| status.name == *name).and_then(|status| status.state.as_ref());
         state.is_some_and(|state| state.running.is_some())
     }
 

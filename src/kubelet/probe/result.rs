@@ -11,6 +11,9 @@ use super::target::Target;
 /// The highest length of the output, in bytes. Source: `pkg/probe/exec/exec.go`, `maxReadLength`.
 const OUTPUT_MAX: usize = 10 << 10;
 
+const NO_HEALTH_SERVICE: &str = "error: this server does not implement the grpc health protocol \
+    (grpc.health.v1.Health): unknown service grpc.health.v1.Health";
+
 /// The result of a probe, if the event ends it.
 #[must_use]
 pub(crate) fn of_event(target: Target<'_>, event: &MachineEventKind) -> Option<ProbeResult> {
@@ -37,13 +40,7 @@ fn of_socket(target: Target<'_>, outcome: &SocketOutcome) -> Option<ProbeResult>
         return of_grpc(outcome);
     }
 
-    let is_http = target.probe.http_get.is_some();
     let address = target.address();
-    let failure = |error: String| match is_http {
-        true => ProbeResult::Failure(format!("Get \"{}\": {error}", target.url())),
-        false => ProbeResult::Failure(error),
-    };
-
     Some(match outcome {
         SocketOutcome::Connected => ProbeResult::Success,
         SocketOutcome::Answered(response) if redirects_to_other_host(response, &address) => {
@@ -57,14 +54,24 @@ fn of_socket(target: Target<'_>, outcome: &SocketOutcome) -> Option<ProbeResult>
             ProbeResult::Failure(format!("HTTP probe failed with statuscode: {}", response.status))
         }
         SocketOutcome::Refused => {
-            failure(format!("dial tcp {address}: connect: connection refused"))
+            connection_failure(target, format!("dial tcp {address}: connect: connection refused"))
         }
-        SocketOutcome::Reset => {
-            failure(format!("read tcp {address}: read: connection reset by peer"))
-        }
+        SocketOutcome::Reset => connection_failure(
+            target,
+            format!("read tcp {address}: read: connection reset by peer"),
+        ),
         // Without a response, the timeout of the probe ends it.
         SocketOutcome::Unreachable => return None,
     })
+}
+
+/// Go's HTTP client puts the request before the error of its connection.
+fn connection_failure(target: Target<'_>, error: String) -> ProbeResult {
+    if target.probe.http_get.is_some() {
+        ProbeResult::Failure(format!("Get \"{}\": {error}", target.url()))
+    } else {
+        ProbeResult::Failure(error)
+    }
 }
 
 /// The prober does not follow a redirect to another host. Source: `RedirectChecker` in
@@ -84,22 +91,18 @@ fn redirects_to_other_host(response: &HttpResponse, address: &str) -> bool {
 
 /// The body holds the serving status. A program that is not ready answers with 503.
 fn of_grpc(outcome: &SocketOutcome) -> Option<ProbeResult> {
-    let unhealthy =
-        |state: &str| ProbeResult::Failure(format!("service unhealthy (responded with {state:?})"));
-    match outcome {
-        SocketOutcome::Answered(response) if response.status == 503 => Some(unhealthy("NOT_SERVING")),
-        SocketOutcome::Answered(response) => Some(match String::from_utf8_lossy(&response.body).trim() {
-            "SERVING" if response.status == 200 => ProbeResult::Success,
-            state @ ("NOT_SERVING" | "UNKNOWN" | "SERVICE_UNKNOWN") => unhealthy(state),
-            _ => ProbeResult::Failure(
-                "error: this server does not implement the grpc health protocol (grpc.health.v1.Health): unknown service \
-                 grpc.health.v1.Health"
-                    .to_owned(),
-            ),
-        }),
-        // The client keeps trying until the timeout of the probe.
-        _ => None,
-    }
+    // Without an answer the client keeps trying until the timeout of the probe.
+    let SocketOutcome::Answered(response) = outcome else { return None };
+
+    let body = String::from_utf8_lossy(&response.body);
+    let state = if response.status == 503 { "NOT_SERVING" } else { body.trim() };
+    Some(match state {
+        "SERVING" if response.status == 200 => ProbeResult::Success,
+        "NOT_SERVING" | "UNKNOWN" | "SERVICE_UNKNOWN" => {
+            ProbeResult::Failure(format!("service unhealthy (responded with {state:?})"))
+        }
+        _ => ProbeResult::Failure(NO_HEALTH_SERVICE.to_owned()),
+    })
 }
 
 fn output_text(output: &[u8]) -> String {

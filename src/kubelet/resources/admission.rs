@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use podlab_model::core::{Node, Taint};
 use podlab_model::node_selector::NodeTerms;
-use podlab_model::resources::{QosClass, Resources, qos_class};
+use podlab_model::resources::{QosClass, Resources, is_sidecar, qos_class};
 use podlab_model::toleration::is_tolerated;
 use podlab_model::{Meta, Pod, Quantity};
 
@@ -16,6 +16,9 @@ use crate::node::extended_resources::with_extended;
 use crate::pod::worker::{PodWorker, Source};
 use crate::resources::preemption;
 use crate::shared::Scope;
+
+/// With the name of a resource, the reason for a Pod that does not fit.
+const OUT_OF: &str = "OutOf";
 
 /// Sysctls that a Pod may set on every node. Source: `pkg/kubelet/sysctl/safe_sysctls.go`.
 const SAFE_SYSCTLS: [&str; 12] = [
@@ -33,11 +36,19 @@ const SAFE_SYSCTLS: [&str; 12] = [
     "net.ipv4.tcp_wmem",
 ];
 
+/// Why the kubelet does not admit a Pod.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rejection {
     /// `OutOfcpu`, `NodeAffinity`…
     pub reason: String,
     pub message: String,
+}
+
+impl Rejection {
+    /// Whether the node lacks a resource, which preempting other Pods could free.
+    pub(crate) fn is_for_resources(&self) -> bool {
+        self.reason.starts_with(OUT_OF)
+    }
 }
 
 /// What is certainly free on the node, so that most admissions need not read all other Pods. Pods
@@ -53,10 +64,8 @@ impl Room {
         workers: impl Iterator<Item = &'a PodWorker>,
         allocatable: &BTreeMap<String, String>,
     ) -> Self {
-        let capacity = |name: &str| {
-            allocatable.get(name).and_then(|text| capacity_of(name, text)).unwrap_or(i64::MAX)
-        };
-        let mut room = Self(Self::NAMES.map(capacity));
+        let capacities = Self::NAMES.map(|name| capacity_of(name, allocatable.get(name)?));
+        let mut room = Self(capacities.map(|capacity| capacity.unwrap_or(i64::MAX)));
         for worker in workers {
             room.take(&worker.requests);
         }
@@ -81,9 +90,8 @@ impl Room {
 }
 
 pub(super) fn capacity_of(name: &str, text: &str) -> Option<i64> {
-    Quantity::parse(text)
-        .ok()
-        .map(|capacity| if name == "cpu" { capacity.milli_value() } else { capacity.value() })
+    let capacity = Quantity::parse(text).ok()?;
+    Some(if name == "cpu" { capacity.milli_value() } else { capacity.value() })
 }
 
 /// Whether the node can take a Pod in addition to `others`.
@@ -105,6 +113,7 @@ pub fn admit<'a>(
         )?;
     }
 
+    // The scheduler checks these too, but a Pod with `nodeName` has never passed through it.
     if let Some(node) = scope.node() {
         check_node_affinity(pod, node)?;
         let taints = node.spec.as_ref().and_then(|spec| spec.taints.as_deref()).unwrap_or_default();
@@ -139,6 +148,7 @@ fn check_pressure(worker: &PodWorker, scope: &Scope<'_, '_>) -> Result<(), Rejec
         return Ok(());
     }
 
+    // Memory pressure alone keeps out only BestEffort Pods that do not tolerate it.
     if !pressure.disk && !pressure.pids {
         let taint = Taint {
             key: "node.kubernetes.io/memory-pressure".to_owned(),
@@ -216,33 +226,28 @@ pub(crate) fn fits_allocatable<'a>(
             let message = format!(
                 "Node didn't have enough resource: {name}, requested: {requested}, used: {used}, capacity: {capacity}"
             );
-            return Err(Rejection { reason: format!("OutOf{name}"), message });
+            return Err(Rejection { reason: format!("{OUT_OF}{name}"), message });
         }
     }
     Ok(())
 }
 
 fn check_node_affinity(pod: &Pod, node: &Node) -> Result<(), Rejection> {
-    let failure =
-        || predicate_failed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector");
     let labels = node.metadata.label_map();
     let mut selector = pod.spec.node_selector.iter().flatten();
-    if selector.any(|(key, value)| labels.get(key) != Some(value)) {
-        return Err(failure());
-    }
+    let matches_selector = selector.all(|(key, value)| labels.get(key) == Some(value));
 
     let affinity = pod.spec.affinity.as_ref().and_then(|affinity| affinity.node_affinity.as_ref());
     let required = affinity
         .and_then(|affinity| affinity.required_during_scheduling_ignored_during_execution.as_ref());
-    match required {
-        Some(required)
-            if !NodeTerms::new(&required.node_selector_terms)
-                .matches(node.metadata.name(), labels) =>
-        {
-            Err(failure())
-        }
-        _ => Ok(()),
+    let matches_affinity = required.is_none_or(|required| {
+        NodeTerms::new(&required.node_selector_terms).matches(node.metadata.name(), labels)
+    });
+
+    if matches_selector && matches_affinity {
+        return Ok(());
     }
+    Err(predicate_failed("NodeAffinity", "node(s) didn't match Pod's node affinity/selector"))
 }
 
 /// A port of the node that a container takes.
@@ -265,8 +270,9 @@ impl HostPort<'_> {
 /// `pkg/scheduler/util/utils.go`.
 fn host_ports(pod: &Pod) -> Vec<HostPort<'_>> {
     let inits = pod.spec.init_containers.iter().flatten();
-    let sidecars = inits.filter(|container| container.restart_policy.as_deref() == Some("Always"));
-    let ports = sidecars.chain(&pod.spec.containers).flat_map(|it| it.ports.iter().flatten());
+    let sidecars = inits.filter(|container| is_sidecar(container));
+    let ports =
+        sidecars.chain(&pod.spec.containers).flat_map(|container| container.ports.iter().flatten());
 
     let taken = ports.filter_map(|port| {
         Some(HostPort {

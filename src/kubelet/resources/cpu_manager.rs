@@ -14,7 +14,7 @@ use podlab_model::core::Container;
 use podlab_model::resources::{QosClass, qos_class};
 use podlab_model::{Meta, Pod};
 
-use crate::container::config::amount;
+use crate::container::config::request_of;
 
 /// The state file, `/var/lib/kubelet/cpu_manager_state`.
 const STATE: [&str; 4] = ["var", "lib", "kubelet", "cpu_manager_state"];
@@ -31,7 +31,7 @@ pub struct CpuManager {
 /// How many exclusive CPUs a container gets: its request, if the Pod is Guaranteed and the request
 /// is a whole number.
 fn exclusive_cpus(pod: &Pod, container: &Container) -> u32 {
-    let cpu = amount(container.resources.as_ref(), false, "cpu").map_or(0, |cpu| cpu.milli_value());
+    let cpu = request_of(container.resources.as_ref(), "cpu").map_or(0, |cpu| cpu.milli_value());
     let is_whole = qos_class(&pod.spec) == QosClass::Guaranteed && cpu % 1_000 == 0;
     if is_whole { u32::try_from(cpu / 1_000).unwrap_or(0) } else { 0 }
 }
@@ -72,6 +72,7 @@ impl CpuManager {
                 continue;
             }
 
+            // Reserved CPUs stay in the shared pool, and nobody gets them exclusively.
             let free: Vec<u32> =
                 self.shared_cpus().into_iter().filter(|cpu| *cpu >= reserved).collect();
             if free.len() < count as usize {
@@ -127,7 +128,9 @@ impl CpuManager {
         }
 
         let file = Node::File(File::new(state.to_string(), 0o600));
-        machine.host_files_mut().put(&STATE, file).map(drop).unwrap_or_default();
+        // The file is only for people to look at, so the kubelet does without it if it cannot be
+        // written.
+        _ = machine.host_files_mut().put(&STATE, file);
         machine.set_shared_cpus(shared);
     }
 }

@@ -36,12 +36,11 @@ pub fn victims(
 
     let mut candidates: Vec<&PodWorker> =
         others.iter().filter(|other| !is_critical(other)).copied().collect();
-    let class = |worker: &&PodWorker| match qos_class(&worker.pod.spec) {
+    candidates.stable_sort_by_key(|worker| match qos_class(&worker.pod.spec) {
         QosClass::BestEffort => 0,
         QosClass::Burstable => 1,
         QosClass::Guaranteed => 2,
-    };
-    candidates.stable_sort_by_key(class);
+    });
 
     let fits_without = |gone: &[PodNumber]| {
         let left = others.iter().filter(|other| !gone.contains(&other.number)).copied();

@@ -6,7 +6,7 @@ use podlab_model::core::Container;
 use podlab_model::resources::{QosClass, qos_class};
 use podlab_model::{Pod, Quantity};
 
-use crate::container::config::amount;
+use crate::container::config::request_of;
 
 /// `system-node-critical` Pods get the same value as Guaranteed ones. Source:
 /// `pkg/apis/scheduling/types.go`.
@@ -23,9 +23,12 @@ pub fn oom_score_adj(pod: &Pod, container: &Container, node_memory: u64) -> i32 
         QosClass::Guaranteed => -997,
         QosClass::BestEffort => 1000,
         QosClass::Burstable => {
-            let request = amount(container.resources.as_ref(), false, "memory")
+            let request = request_of(container.resources.as_ref(), "memory")
                 .map_or(0, Quantity::value)
                 .max(0) as u64;
+
+            // The more of the node's memory a container requests, the later it is killed. It stays
+            // between the other two classes.
             let share = request.saturating_mul(1000) / node_memory.max(1);
             (1000 - i32::try_from(share).unwrap_or(1000)).clamp(3, 999)
         }

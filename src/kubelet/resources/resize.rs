@@ -17,7 +17,7 @@ use podlab_model::core::{Container, ResourceRequirements};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::{Meta, Pod};
 
-use crate::container::config::{amount, cgroup};
+use crate::container::config::{cgroup, limit_of, memory_limit, request_of};
 use crate::container::ephemeral;
 use crate::container::slot::{ContainerSlot, Role};
 use crate::resources::allocation::Refusal;
@@ -47,7 +47,10 @@ impl Resize {
 
     #[must_use]
     pub(crate) fn conditions(&self) -> Vec<(&'static str, ConditionValue)> {
-        let pending = self.pending.as_ref().map(|it| (true, it.reason(), it.message().to_owned()));
+        let pending = self
+            .pending
+            .as_ref()
+            .map(|refusal| (true, refusal.reason(), refusal.message().to_owned()));
         let begun = match (&self.error, self.is_in_progress) {
             (Some(error), _) => Some((true, "Error", error.clone())),
             (None, true) => Some((true, "", String::new())),
@@ -63,14 +66,30 @@ impl Resize {
 
 /// Whether CPU and memory are the same.
 fn is_same(one: Option<&ResourceRequirements>, other: Option<&ResourceRequirements>) -> bool {
-    let amounts = |list: Option<&ResourceRequirements>| {
-        ["cpu", "memory"].map(|name| [false, true].map(|is_limit| amount(list, is_limit, name)))
-    };
-    one == other || amounts(one) == amounts(other)
+    one == other || !(differs(one, other, "cpu") || differs(one, other, "memory"))
+}
+
+/// Whether the request or the limit of one resource differs.
+fn differs(
+    one: Option<&ResourceRequirements>,
+    other: Option<&ResourceRequirements>,
+    name: &str,
+) -> bool {
+    request_of(one, name) != request_of(other, name) || limit_of(one, name) != limit_of(other, name)
 }
 
 fn containers(pod: &Pod) -> impl Iterator<Item = &Container> {
     pod.spec.init_containers.iter().flatten().chain(&pod.spec.containers)
+}
+
+fn container_named<'a>(pod: &'a Pod, name: &str) -> Option<&'a Container> {
+    containers(pod).find(|container| container.name == name)
+}
+
+/// Whether a container has other resources than it had in `before`.
+fn is_resized(before: &Pod, container: &Container) -> bool {
+    let old = container_named(before, &container.name);
+    old.is_some_and(|old| !is_same(old.resources.as_ref(), container.resources.as_ref()))
 }
 
 impl ContainerSlot {
@@ -83,15 +102,10 @@ impl ContainerSlot {
     #[must_use]
     pub fn resizes_by_restart(&self, spec: &Container) -> bool {
         let Some(actual_resources) = self.actual_resources.as_deref() else { return false };
-        let differs = |name: &str| {
-            [false, true].iter().any(|&is_limit| {
-                amount(Some(actual_resources), is_limit, name)
-                    != amount(spec.resources.as_ref(), is_limit, name)
-            })
-        };
         let mut policies = spec.resize_policy.iter().flatten();
         policies.any(|policy| {
-            policy.restart_policy == "RestartContainer" && differs(&policy.resource_name)
+            policy.restart_policy == "RestartContainer"
+                && differs(Some(actual_resources), spec.resources.as_ref(), &policy.resource_name)
         })
     }
 }
@@ -99,31 +113,33 @@ impl ContainerSlot {
 /// Restores the allocated resources after a restart of the kubelet. Upstream keeps them in a file
 /// (`allocated_pods_state`), podlab reads them from the last status.
 pub(crate) fn restore_allocated(pod: Arc<Pod>) -> (Arc<Pod>, Resize) {
-    let statuses =
-        pod.status.init_container_statuses.iter().flatten().chain(pod.container_statuses());
-    let allocated_resources = |one: &Container| {
-        let status = statuses.clone().find(|status| status.name == one.name)?;
-        let requests = status.allocated_resources.clone()?;
-        let before = status.resources.clone().unwrap_or_default();
-        Some(ResourceRequirements { requests: Some(requests), ..before })
-    };
-    let differs = |one: &Container| {
-        allocated_resources(one)
-            .is_some_and(|allocated| !is_same(Some(&allocated), one.resources.as_ref()))
-    };
-
-    if !containers(&pod).any(differs) {
+    let is_resizing = containers(&pod).any(|container| {
+        let allocated = reported_resources(&pod, &container.name);
+        allocated.is_some_and(|allocated| !is_same(Some(&allocated), container.resources.as_ref()))
+    });
+    if !is_resizing {
         return (pod, Resize::default());
     }
 
     let mut allocated = Pod::clone(&pod);
     let spec = allocated.spec_mut();
     for one in spec.init_containers.iter_mut().flatten().chain(&mut spec.containers) {
-        if let Some(resources) = allocated_resources(one) {
+        if let Some(resources) = reported_resources(&pod, &one.name) {
             one.resources = Some(resources);
         }
     }
     (Arc::new(allocated), Resize { wanted: Some(pod), ..Resize::default() })
+}
+
+/// The resources that the last status shows as allocated to a container.
+fn reported_resources(pod: &Pod, name: &str) -> Option<ResourceRequirements> {
+    let inits = pod.status.init_container_statuses.iter().flatten();
+    let status = inits.chain(pod.container_statuses()).find(|status| status.name == name)?;
+    let requests = status.allocated_resources.clone()?;
+    Some(ResourceRequirements {
+        requests: Some(requests),
+        ..status.resources.clone().unwrap_or_default()
+    })
 }
 
 /// How far a sync has come with the allocated resources.
@@ -155,17 +171,10 @@ impl Resizer<'_> {
         scope: &mut Scope<'_, '_>,
     ) -> Arc<Pod> {
         let before = Arc::clone(self.pod);
-        let allocated_resources =
-            |name: &str| containers(&before).find(|one| one.name == name).map(|one| &one.resources);
-        let differs = |one: &Container| {
-            allocated_resources(&one.name)
-                .is_some_and(|allocated| !is_same(allocated.as_ref(), one.resources.as_ref()))
-        };
-
         let is_wanted = is_running
             && !Arc::ptr_eq(&before.spec, &pod.spec)
             && !pod.metadata.is_terminating()
-            && containers(&pod).any(differs);
+            && containers(&pod).any(|container| is_resized(&before, container));
         if !is_wanted {
             let was_pending = self.state.pending.take().is_some();
             self.state.wanted = None;
@@ -179,8 +188,8 @@ impl Resizer<'_> {
         let mut allocated = Pod::clone(&pod);
         let spec = allocated.spec_mut();
         for one in spec.init_containers.iter_mut().flatten().chain(&mut spec.containers) {
-            if let Some(resources) = allocated_resources(&one.name) {
-                one.resources.clone_from(resources);
+            if let Some(old) = container_named(&before, &one.name) {
+                one.resources.clone_from(&old.resources);
             }
         }
         self.state.wanted = Some(pod);
@@ -215,6 +224,7 @@ impl Resizer<'_> {
 
         *self.state = Resize { is_in_progress: true, ..Resize::default() };
 
+        // A running container keeps what it has until a sync applies the new resources.
         for slot in self.slots.iter_mut() {
             let old = slot.spec(&before).resources.as_ref();
             let new = slot.spec(self.pod).resources.as_ref();
@@ -284,7 +294,7 @@ impl Resizer<'_> {
 
             let cgroup = cgroup(slot.spec(self.pod).resources.as_ref());
             // A container that has just ended gets the allocated resources when it starts.
-            scope.machine.update_container(now, id, cgroup).unwrap_or_default();
+            _ = scope.machine.update_container(now, id, cgroup);
             scope.ctx.record("resize container", slot.trace_path(self.pod), "without a restart");
         }
 
@@ -294,19 +304,14 @@ impl Resizer<'_> {
 
     /// A memory limit cannot be set below the current usage. Source: `validateMemoryResizeAction`.
     fn memory_limit_error(&self, machine: &Machine) -> Option<String> {
-        let limit = |list: Option<&ResourceRequirements>| {
-            amount(list, true, "memory").map(|limit| limit.value().max(0) as u64)
-        };
-        let usage = |slot: &ContainerSlot| {
-            slot.current.map_or(0, |id| machine.container_usage(id).memory_bytes)
-        };
-
         let mut errors = Vec::new();
         let mut lowered = false;
         for slot in self.slots.iter().filter(|slot| slot.actual_resources.is_some()) {
             let spec = slot.spec(self.pod);
-            let (Some(new), used) = (limit(spec.resources.as_ref()), usage(slot)) else { continue };
-            let is_lower = limit(slot.actual_resources.as_deref()).is_none_or(|old| new < old);
+            let Some(new) = memory_limit(spec.resources.as_ref()) else { continue };
+            let used = memory_used(slot, machine);
+            let is_lower =
+                memory_limit(slot.actual_resources.as_deref()).is_none_or(|old| new < old);
             lowered |= is_lower;
             if is_lower && used > new {
                 let name = &spec.name;
@@ -318,9 +323,11 @@ impl Resizer<'_> {
 
         // The limit of the Pod is the sum over its containers, and exists only if each has one.
         let living = self.slots.iter().filter(|slot| slot.is_resizable(machine));
-        let limits: Option<Vec<u64>> =
-            living.clone().map(|slot| limit(slot.spec(self.pod).resources.as_ref())).collect();
-        let used: u64 = living.map(usage).sum();
+        let limits: Option<Vec<u64>> = living
+            .clone()
+            .map(|slot| memory_limit(slot.spec(self.pod).resources.as_ref()))
+            .collect();
+        let used: u64 = living.map(|slot| memory_used(slot, machine)).sum();
         if let Some(new) = limits
             .map(|all| all.into_iter().fold(0, u64::saturating_add))
             .filter(|new| lowered && used > *new)
@@ -339,11 +346,16 @@ impl Resizer<'_> {
     }
 }
 
+fn memory_used(slot: &ContainerSlot, machine: &Machine) -> u64 {
+    slot.current.map_or(0, |id| machine.container_usage(id).memory_bytes)
+}
+
 /// The resources of all containers as JSON, as in events. The order is that of upstream's struct.
 fn resources_json(pod: &Pod, error: &str) -> String {
-    let list = |all: &[Container]| all.iter().map(container_json).collect::<Vec<_>>().join(",");
-    let inits = pod.spec.init_containers.as_deref().filter(|all| !all.is_empty());
-    let inits = inits.map(|all| format!("\"initContainers\":[{}],", list(all))).unwrap_or_default();
+    let inits = match pod.spec.init_containers.as_deref() {
+        None | Some([]) => String::new(),
+        Some(inits) => format!("\"initContainers\":[{}],", containers_json(inits)),
+    };
     let apps = &pod.spec.containers[..pod.spec.containers.len() - ephemeral::count(pod)];
     let error = if error.is_empty() {
         String::new()
@@ -351,21 +363,30 @@ fn resources_json(pod: &Pod, error: &str) -> String {
         format!(",\"error\":{}", serde_json::json!(error))
     };
     let generation = pod.metadata.common().generation.unwrap_or(0);
-    format!("{{{inits}\"containers\":[{}],\"generation\":{generation}{error}}}", list(apps))
+    format!(
+        "{{{inits}\"containers\":[{}],\"generation\":{generation}{error}}}",
+        containers_json(apps)
+    )
+}
+
+fn containers_json(containers: &[Container]) -> String {
+    containers.iter().map(container_json).collect::<Vec<_>>().join(",")
 }
 
 fn container_json(container: &Container) -> String {
     let resources = container.resources.as_ref();
-    let part = |name: &str, list: Option<&BTreeMap<String, WireQuantity>>| {
-        let list = list.filter(|list| !list.is_empty())?;
-        Some(format!("\"{name}\":{}", serde_json::json!(list)))
-    };
-    let limits = part("limits", resources.and_then(|all| all.limits.as_ref()));
-    let requests = part("requests", resources.and_then(|all| all.requests.as_ref()));
+    let limits = list_json("limits", resources.and_then(|all| all.limits.as_ref()));
+    let requests = list_json("requests", resources.and_then(|all| all.requests.as_ref()));
     let parts: Vec<String> = [limits, requests].into_iter().flatten().collect();
     format!(
         "{{\"name\":{},\"resources\":{{{}}}}}",
         serde_json::json!(container.name),
         parts.join(",")
     )
+}
+
+/// `None` for an empty list, which Go leaves out.
+fn list_json(name: &str, list: Option<&BTreeMap<String, WireQuantity>>) -> Option<String> {
+    let list = list.filter(|list| !list.is_empty())?;
+    Some(format!("\"{name}\":{}", serde_json::json!(list)))
 }

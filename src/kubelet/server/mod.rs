@@ -127,11 +127,11 @@ impl Kubelet {
     }
 
     fn find(&self, namespace: &str, name: &str) -> Result<&PodWorker, String> {
-        let is_it = |worker: &&PodWorker| {
-            worker.pod.metadata.namespace() == namespace
-                && worker.pod.metadata.name() == name
-                && !worker.is_gone
-        };
-        self.workers().find(is_it).ok_or_else(|| format!("pod '{name}.{namespace}' not found"))
+        // A Pod that is gone may still be ending while a new one has its name.
+        let found = self.workers().find(|worker| {
+            let meta = &worker.pod.metadata;
+            meta.namespace() == namespace && meta.name() == name && !worker.is_gone
+        });
+        found.ok_or_else(|| format!("pod '{name}.{namespace}' not found"))
     }
 }

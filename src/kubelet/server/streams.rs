@@ -49,6 +49,21 @@ struct OutputPiece {
     exit_code: Option<i32>,
 }
 
+impl OutputPiece {
+    /// Whether `next` can be appended without changing the order in which the output is read.
+    fn can_take(&self, next: &Self) -> bool {
+        self.exit_code.is_none() && (self.stderr.is_empty() || next.stdout.is_empty())
+    }
+
+    fn into_chunk(self) -> StreamChunk {
+        StreamChunk {
+            stdout: self.stdout.into(),
+            stderr: self.stderr.into(),
+            exit_code: self.exit_code,
+        }
+    }
+}
+
 /// What a user sends to a command or container.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StreamInput {
@@ -70,26 +85,18 @@ impl Streams {
     /// Takes the output since the last call, in order. A chunk with an exit code, or an error, is
     /// the last one of its stream.
     pub fn take(&mut self) -> Vec<(StreamId, Result<StreamChunk, String>)> {
-        let chunk = |piece: OutputPiece| StreamChunk {
-            stdout: piece.stdout.into(),
-            stderr: piece.stderr.into(),
-            exit_code: piece.exit_code,
-        };
-        std::mem::take(&mut self.output)
+        let output = std::mem::take(&mut self.output);
+        output
             .into_iter()
-            .map(|(stream, result)| (stream, result.map(chunk)))
+            .map(|(stream, result)| (stream, result.map(OutputPiece::into_chunk)))
             .collect()
     }
 
     /// Joins output of the same instant into one piece. Standard output of a piece is read before
     /// standard error, so pieces are not joined if that would change the order.
     fn push(&mut self, stream: StreamId, piece: OutputPiece) {
-        let keeps_order =
-            |before: &OutputPiece| before.stderr.is_empty() || piece.stdout.is_empty();
         match self.output.last_mut() {
-            Some((last, Ok(before)))
-                if *last == stream && before.exit_code.is_none() && keeps_order(before) =>
-            {
+            Some((last, Ok(before))) if *last == stream && before.can_take(&piece) => {
                 before.stdout.extend(piece.stdout);
                 before.stderr.extend(piece.stderr);
                 before.exit_code = piece.exit_code;
@@ -190,8 +197,11 @@ fn log_container(
         });
     }
 
+    // An instance that was only created has no log yet, so the one before it is shown.
     if let Some(id) = slot.current.filter(|id| {
-        machine.container(*id).is_some_and(|it| it.started_at.is_some() || it.exit.is_some())
+        machine
+            .container(*id)
+            .is_some_and(|instance| instance.started_at.is_some() || instance.exit.is_some())
     }) {
         return Ok(id);
     }
@@ -199,26 +209,25 @@ fn log_container(
         return Ok(last);
     }
 
-    let status = &worker.report.status;
-    let lists = [
-        &status.container_statuses,
-        &status.init_container_statuses,
-        &status.ephemeral_container_statuses,
-    ];
-    let statuses = lists.into_iter().flatten();
-    let waiting = statuses
-        .flatten()
-        .find(|status| status.name == *name)
-        .and_then(|status| status.state.as_ref()?.waiting.as_ref());
-    let reason =
-        waiting.and_then(|waiting| waiting.reason.as_deref()).unwrap_or("ContainerCreating");
-    let why = match reason {
+    let why = match waiting_reason(worker, name).unwrap_or("ContainerCreating") {
         "ErrImagePull" => "image can't be pulled",
         "ImagePullBackOff" => "trying and failing to pull image",
         reason => reason,
     };
 
     Err(format!("container \"{name}\" in pod \"{pod}\" is waiting to start: {why}"))
+}
+
+/// Why a container waits, according to the last status.
+fn waiting_reason<'a>(worker: &'a PodWorker, name: &str) -> Option<&'a str> {
+    let status = &worker.report.status;
+    let lists = [
+        &status.container_statuses,
+        &status.init_container_statuses,
+        &status.ephemeral_container_statuses,
+    ];
+    let status = lists.into_iter().flatten().flatten().find(|status| status.name == name)?;
+    status.state.as_ref()?.waiting.as_ref()?.reason.as_deref()
 }
 
 /// The requested part of a log.
@@ -260,17 +269,16 @@ pub fn logs(
     let mut text: String =
         lines.into_iter().map(|line| format_line(line, options.timestamps)).collect();
     if let Some(limit) = options.limit_bytes {
-        let fits =
-            (0..=limit.min(text.len())).rev().find(|end| text.is_char_boundary(*end)).unwrap_or(0);
-        text.truncate(fits);
+        text.truncate(text.floor_char_boundary(limit));
     }
     Ok(text)
 }
 
 fn format_line(line: &LogLine, timestamps: bool) -> String {
-    match timestamps {
-        true => format!("{:.9} {}{}", time::timestamp(line.at), line.text, line.ending()),
-        false => format!("{}{}", line.text, line.ending()),
+    if timestamps {
+        format!("{:.9} {}{}", time::timestamp(line.at), line.text, line.ending())
+    } else {
+        format!("{}{}", line.text, line.ending())
     }
 }
 
@@ -388,16 +396,15 @@ pub fn attach(
 ) -> Result<(), String> {
     let (index, slot) = find_container(worker, options.container.as_deref())?;
     let spec = slot.spec(&worker.pod);
-    let absent = || {
+    let Some(id) = slot.current.filter(|_| slot.is_running(scope.machine)) else {
         let meta = &worker.pod.metadata;
-        format!(
+        return Err(format!(
             "unable to upgrade connection: container {} not found in pod {}_{}",
             spec.name,
             meta.name(),
             meta.namespace()
-        )
+        ));
     };
-    let id = slot.current.filter(|_| slot.is_running(scope.machine)).ok_or_else(absent)?;
 
     let takes_input = options.takes_stdin && spec.stdin == Some(true);
     let cause = scope.ctx.record("attach", worker.container_path(index), "");

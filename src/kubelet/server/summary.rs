@@ -6,8 +6,6 @@
 //! dashboards use. **Not modelled:** page faults, inodes of volumes, network counters, system
 //! daemons.
 
-use std::fmt::Write;
-
 use serde_json::{Value, json};
 
 use podlab_engine::SimTime;
@@ -17,6 +15,84 @@ use podlab_model::time::{TimeZone, rfc3339_in, timestamp};
 
 use crate::kubelet::Kubelet;
 use crate::pod::worker::PodWorker;
+use crate::server::cadvisor::Counters;
+
+/// A metric in the text format of Prometheus. `value` computes one of its samples.
+struct Family<F> {
+    name: &'static str,
+    kind: &'static str,
+    help: &'static str,
+    value: F,
+}
+
+type CounterValue = fn(&Counters) -> String;
+type ContainerValue = fn(&Machine, ContainerId) -> String;
+
+/// Each exists for containers and for the node. That word goes before the name, and for `{}`.
+const RESOURCE_FAMILIES: [Family<CounterValue>; 2] = [
+    Family {
+        name: "cpu_usage_seconds_total",
+        kind: "counter",
+        help: "Cumulative cpu time consumed by the {} in core-seconds",
+        value: |counters| seconds(counters.cpu),
+    },
+    Family {
+        name: "memory_working_set_bytes",
+        kind: "gauge",
+        help: "Current working set of the {} in bytes",
+        value: |counters| counters.memory.to_string(),
+    },
+];
+
+const CADVISOR_FAMILIES: [Family<ContainerValue>; 6] = [
+    Family {
+        name: "container_cpu_usage_seconds_total",
+        kind: "counter",
+        help: "Cumulative cpu time consumed in seconds.",
+        value: |machine, id| seconds(machine.container_cpu_micros(id)),
+    },
+    Family {
+        name: "container_memory_usage_bytes",
+        kind: "gauge",
+        help: "Current memory usage in bytes, including all memory regardless of when it was \
+               accessed",
+        value: |machine, id| machine.container_usage(id).memory_bytes.to_string(),
+    },
+    Family {
+        name: "container_memory_working_set_bytes",
+        kind: "gauge",
+        help: "Current working set in bytes.",
+        value: |machine, id| machine.container_usage(id).memory_bytes.to_string(),
+    },
+    Family {
+        name: "container_spec_memory_limit_bytes",
+        kind: "gauge",
+        help: "Memory limit for the container.",
+        value: |machine, id| memory_limit(machine, id).unwrap_or(0).to_string(),
+    },
+    Family {
+        name: "container_fs_usage_bytes",
+        kind: "gauge",
+        help: "Number of bytes that are consumed by the container on this filesystem.",
+        value: |machine, id| machine.container_usage(id).disk_bytes.to_string(),
+    },
+    Family {
+        name: "container_processes",
+        kind: "gauge",
+        help: "Number of processes running inside the container.",
+        value: |machine, id| machine.container_usage(id).processes.to_string(),
+    },
+];
+
+/// The sums over the running containers of a Pod.
+#[derive(Default)]
+struct PodUsage {
+    cpu_milli: u64,
+    cpu_micros: u64,
+    memory_bytes: u64,
+    disk_bytes: u64,
+    processes: u64,
+}
 
 impl Kubelet {
     /// The response of the kubelet's HTTP server. `None` if the path does not exist.
@@ -44,14 +120,6 @@ impl Kubelet {
         let config = machine.config();
         let at = rfc3339(now);
         let used = machine.memory_used();
-        let disk = machine.disk_used();
-        let filesystem = |used: u64| {
-            json!({
-                "time": at, "availableBytes": config.disk_bytes.saturating_sub(disk), "capacityBytes": config.disk_bytes, "usedBytes": used,
-                "inodes": machine.inodes(), "inodesUsed": machine.inodes_used(),
-                "inodesFree": machine.inodes().saturating_sub(machine.inodes_used()),
-            })
-        };
         let images: u64 = machine.images().map(|image| image.size).sum();
 
         json!({
@@ -60,8 +128,8 @@ impl Kubelet {
                 "startTime": rfc3339(SimTime::ZERO),
                 "cpu": cpu(&at, machine.usage().cpu_milli, machine.total_cpu_micros()),
                 "memory": memory(&at, used, Some(config.memory_bytes)),
-                "fs": filesystem(disk),
-                "runtime": {"imageFs": filesystem(images)},
+                "fs": filesystem(&at, machine.disk_used(), machine),
+                "runtime": {"imageFs": filesystem(&at, images, machine)},
                 "rlimit": {"time": at, "maxpid": 4_194_304, "curproc": machine.usage().processes},
             },
             "pods": self.pods_summary(machine, &at),
@@ -73,22 +141,17 @@ impl Kubelet {
         for worker in self.workers() {
             let meta = &worker.pod.metadata;
             let mut containers = Vec::new();
-            let mut milli = 0;
-            let mut micros = 0;
-            let mut bytes = 0;
-            let mut disk = 0;
-            let mut count = 0;
+            let mut total = PodUsage::default();
             for (id, name, started) in running(worker, machine) {
                 let usage = machine.container_usage(id);
                 let spent = machine.container_cpu_micros(id);
-                milli += usage.cpu_milli;
-                micros += spent;
-                bytes += usage.memory_bytes;
-                disk += usage.disk_bytes;
-                count += usage.processes;
+                total.cpu_milli += usage.cpu_milli;
+                total.cpu_micros += spent;
+                total.memory_bytes += usage.memory_bytes;
+                total.disk_bytes += usage.disk_bytes;
+                total.processes += usage.processes;
 
-                let limit =
-                    machine.container(id).and_then(|container| container.config.memory_limit);
+                let limit = memory_limit(machine, id);
                 let logs = machine.container(id).map_or(0, |container| container.log.bytes);
                 containers.push(json!({
                     "name": name,
@@ -104,13 +167,13 @@ impl Kubelet {
                 continue;
             }
             pods.push(json!({
-                "podRef": {"name": meta.name(), "namespace": meta.namespace(), "uid": meta.uid.as_deref().unwrap_or_default()},
+                "podRef": {"name": meta.name(), "namespace": meta.namespace(), "uid": meta.uid()},
                 "startTime": worker.pod.status.start_time(),
                 "containers": containers,
-                "cpu": cpu(at, milli, micros),
-                "memory": memory(at, bytes, None),
-                "ephemeral-storage": {"time": at, "usedBytes": disk},
-                "process_stats": {"process_count": count},
+                "cpu": cpu(at, total.cpu_milli, total.cpu_micros),
+                "memory": memory(at, total.memory_bytes, None),
+                "ephemeral-storage": {"time": at, "usedBytes": total.disk_bytes},
+                "process_stats": {"process_count": total.processes},
             }));
         }
         pods
@@ -119,147 +182,54 @@ impl Kubelet {
     fn resource_text(&self, machine: &mut Machine, now: SimTime) -> String {
         let metrics = self.resource_metrics(machine, now);
         let millis = timestamp(now).as_millisecond();
+
         let mut text = String::new();
-
-        write_header(
-            &mut text,
-            "container_cpu_usage_seconds_total",
-            "counter",
-            "Cumulative cpu time consumed by the container in core-seconds",
-        );
-        for one in &metrics.containers {
-            let labels = format!(
-                "container={:?},namespace={:?},pod={:?}",
-                &*one.name, &*one.namespace, &*one.pod
-            );
-            write_sample(
-                &mut text,
-                "container_cpu_usage_seconds_total",
-                &labels,
-                &seconds(one.counters.cpu),
-                millis,
-            );
+        for family in &RESOURCE_FAMILIES {
+            let name = format!("container_{}", family.name);
+            write_header(&mut text, &name, family.kind, &family.help.replace("{}", "container"));
+            for container in &metrics.containers {
+                let labels = format!(
+                    "container={:?},namespace={:?},pod={:?}",
+                    &*container.name, &*container.namespace, &*container.pod
+                );
+                write_sample(
+                    &mut text,
+                    &name,
+                    &labels,
+                    &(family.value)(&container.counters),
+                    millis,
+                );
+            }
         }
 
-        write_header(
-            &mut text,
-            "container_memory_working_set_bytes",
-            "gauge",
-            "Current working set of the container in bytes",
-        );
-        for one in &metrics.containers {
-            let labels = format!(
-                "container={:?},namespace={:?},pod={:?}",
-                &*one.name, &*one.namespace, &*one.pod
-            );
-            write_sample(
-                &mut text,
-                "container_memory_working_set_bytes",
-                &labels,
-                &one.counters.memory.to_string(),
-                millis,
-            );
+        for family in &RESOURCE_FAMILIES {
+            let name = format!("node_{}", family.name);
+            write_header(&mut text, &name, family.kind, &family.help.replace("{}", "node"));
+            write_sample(&mut text, &name, "", &(family.value)(&metrics.node), millis);
         }
-
-        write_header(
-            &mut text,
-            "node_cpu_usage_seconds_total",
-            "counter",
-            "Cumulative cpu time consumed by the node in core-seconds",
-        );
-        write_sample(
-            &mut text,
-            "node_cpu_usage_seconds_total",
-            "",
-            &seconds(metrics.node.cpu),
-            millis,
-        );
-
-        write_header(
-            &mut text,
-            "node_memory_working_set_bytes",
-            "gauge",
-            "Current working set of the node in bytes",
-        );
-        write_sample(
-            &mut text,
-            "node_memory_working_set_bytes",
-            "",
-            &metrics.node.memory.to_string(),
-            millis,
-        );
-
         text
     }
 
     fn cadvisor_text(&self, machine: &Machine, now: SimTime) -> String {
-        type Value = fn(&Machine, ContainerId) -> String;
-        let families: [(&str, &str, &str, Value); 6] = [
-            (
-                "container_cpu_usage_seconds_total",
-                "counter",
-                "Cumulative cpu time consumed in seconds.",
-                |machine, id| seconds(machine.container_cpu_micros(id)),
-            ),
-            (
-                "container_memory_usage_bytes",
-                "gauge",
-                "Current memory usage in bytes, including all memory regardless of when it was accessed",
-                |machine, id| machine.container_usage(id).memory_bytes.to_string(),
-            ),
-            (
-                "container_memory_working_set_bytes",
-                "gauge",
-                "Current working set in bytes.",
-                |machine, id| machine.container_usage(id).memory_bytes.to_string(),
-            ),
-            (
-                "container_spec_memory_limit_bytes",
-                "gauge",
-                "Memory limit for the container.",
-                |machine, id| {
-                    machine
-                        .container(id)
-                        .and_then(|one| one.config.memory_limit)
-                        .unwrap_or(0)
-                        .to_string()
-                },
-            ),
-            (
-                "container_fs_usage_bytes",
-                "gauge",
-                "Number of bytes that are consumed by the container on this filesystem.",
-                |machine, id| machine.container_usage(id).disk_bytes.to_string(),
-            ),
-            (
-                "container_processes",
-                "gauge",
-                "Number of processes running inside the container.",
-                |machine, id| machine.container_usage(id).processes.to_string(),
-            ),
-        ];
+        let millis = timestamp(now).as_millisecond();
 
         let mut text = String::new();
-        for (name, kind, help, value) in families {
-            write_header(&mut text, name, kind, help);
+        for family in &CADVISOR_FAMILIES {
+            write_header(&mut text, family.name, family.kind, family.help);
             for worker in self.workers() {
-                let meta = &worker.pod.metadata;
+                let namespace = worker.pod.metadata.namespace();
+                let pod = worker.pod.metadata.name();
                 for (id, container, _) in running(worker, machine) {
-                    let image = machine
-                        .container(id)
-                        .map(|one| one.config.image.to_string())
-                        .unwrap_or_default();
+                    let image = machine.container(id).map_or("", |running| &running.config.image);
                     let labels = format!(
-                        "container={container:?},image={image:?},namespace={:?},pod={:?}",
-                        meta.namespace(),
-                        meta.name()
+                        "container={container:?},image={image:?},namespace={namespace:?},pod={pod:?}"
                     );
                     write_sample(
                         &mut text,
-                        name,
+                        family.name,
                         &labels,
-                        &value(machine, id),
-                        timestamp(now).as_millisecond(),
+                        &(family.value)(machine, id),
+                        millis,
                     );
                 }
             }
@@ -284,6 +254,24 @@ fn running<'a>(
     })
 }
 
+fn memory_limit(machine: &Machine, id: ContainerId) -> Option<u64> {
+    machine.container(id)?.config.memory_limit
+}
+
+/// A node has one disk for everything, so only `used` differs between its file systems.
+fn filesystem(at: &str, used: u64, machine: &Machine) -> Value {
+    let capacity = machine.config().disk_bytes;
+    json!({
+        "time": at,
+        "availableBytes": capacity.saturating_sub(machine.disk_used()),
+        "capacityBytes": capacity,
+        "usedBytes": used,
+        "inodes": machine.inodes(),
+        "inodesUsed": machine.inodes_used(),
+        "inodesFree": machine.inodes().saturating_sub(machine.inodes_used()),
+    })
+}
+
 fn cpu(at: &str, milli: u64, micros: u64) -> Value {
     json!({"time": at, "usageNanoCores": milli * 1_000_000, "usageCoreNanoSeconds": micros * 1_000})
 }
@@ -303,11 +291,10 @@ fn seconds(micros: u64) -> String {
 }
 
 fn write_header(text: &mut String, name: &str, kind: &str, help: &str) {
-    // Writing to a String cannot fail.
-    write!(text, "# HELP {name} {help}\n# TYPE {name} {kind}\n").unwrap_or_default();
+    *text += &format!("# HELP {name} {help}\n# TYPE {name} {kind}\n");
 }
 
 fn write_sample(text: &mut String, name: &str, labels: &str, value: &str, millis: i64) {
     let labels = if labels.is_empty() { String::new() } else { format!("{{{labels}}}") };
-    writeln!(text, "{name}{labels} {value} {millis}").unwrap_or_default();
+    *text += &format!("{name}{labels} {value} {millis}\n");
 }

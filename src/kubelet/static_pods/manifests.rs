@@ -95,14 +95,13 @@ impl Kubelet {
             manifests.iter().map(|manifest| static_pods::from_manifest(manifest, &scope)).collect()
         };
 
-        let is_wanted = |uid: &str| wanted.iter().any(|pod| pod.metadata.uid() == uid);
-        let is_file = |worker: &&PodWorker| matches!(worker.source, Source::File { .. });
-        let gone: Vec<PodNumber> = self
-            .workers()
-            .filter(is_file)
-            .filter(|worker| !is_wanted(worker.pod.metadata.uid()) && !worker.is_gone)
-            .map(|worker| worker.number)
-            .collect();
+        // A changed manifest has another UID, so its old Pod ends like that of a deleted one.
+        let mut gone = Vec::new();
+        for worker in self.workers().filter(|worker| is_live_static_pod(worker)) {
+            if !wanted.iter().any(|pod| pod.metadata.uid() == worker.pod.metadata.uid()) {
+                gone.push(worker.number);
+            }
+        }
         for number in gone {
             self.with_worker(number, host, ctx, static_pods::on_manifest_removed);
         }
@@ -157,10 +156,7 @@ impl Kubelet {
     #[must_use]
     pub fn wants_static_pod(&self, uid: &str) -> bool {
         let worker = self.numbers.get(uid).and_then(|number| self.workers.get(number));
-        self.shutdown.is_none()
-            && worker.is_some_and(|worker| {
-                matches!(worker.source, Source::File { .. }) && !worker.is_gone
-            })
+        self.shutdown.is_none() && worker.is_some_and(|worker| is_live_static_pod(worker))
     }
 
     pub(crate) fn on_mirror(
@@ -170,14 +166,8 @@ impl Kubelet {
         host: &mut Host<'_>,
         ctx: &mut Ctx<'_>,
     ) {
-        let Some(number) = self
-            .workers
-            .values()
-            .find(|worker| is_static_pod_named(worker, pod))
-            .map(|worker| worker.number)
-        else {
-            return;
-        };
+        let worker = self.workers().find(|worker| is_static_pod_named(worker, pod));
+        let Some(number) = worker.map(|worker| worker.number) else { return };
         let mirror = Some(Arc::clone(pod)).filter(|_| !is_gone);
         self.with_worker(number, host, ctx, |worker, scope| {
             static_pods::on_mirror(worker, mirror, scope)
@@ -190,6 +180,11 @@ fn manifest_directory(machine: &Machine) -> Option<&Directory> {
         Node::Directory(directory) => Some(directory),
         _ => None,
     }
+}
+
+/// Whether this is the worker of a static Pod whose manifest still exists.
+fn is_live_static_pod(worker: &PodWorker) -> bool {
+    matches!(worker.source, Source::File { .. }) && !worker.is_gone
 }
 
 /// Whether this is the worker of a static Pod with the name of `pod`.

@@ -15,6 +15,7 @@ use podlab_model::{Kind, Meta, Object, Pod, time};
 
 use crate::pod::worker::{PodWorker, Source};
 use crate::shared::{Call, PodNumber, Scope};
+use crate::trace_path::TracePath;
 
 /// Annotations of static Pods and their mirrors. Source: `pkg/kubelet/types/constants.go`.
 pub const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
@@ -65,6 +66,7 @@ fn hash(text: &str) -> String {
 
 pub fn create_mirror(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_>) {
     let mut mirror = Pod::clone(pod);
+    // The API server gives the mirror a UID of its own. The annotation ties it to this manifest.
     mirror.metadata.uid = None;
     let hash = pod.metadata.annotation(HASH_ANNOTATION).unwrap_or_default().to_owned();
     mirror
@@ -84,11 +86,7 @@ pub fn create_mirror(number: PodNumber, pod: &Arc<Pod>, scope: &mut Scope<'_, '_
         }]);
     }
 
-    scope.ctx.record(
-        "create mirror",
-        format!("pods/{}/{}", pod.metadata.namespace(), pod.metadata.name()),
-        "",
-    );
+    scope.ctx.record("create mirror", TracePath::of(pod), "");
     let request = scope.ctx.request_with(Verb::Create, Object::Pod(Arc::new(mirror)));
     let call_id = scope.ctx.send(request);
     scope.shared.calls.insert(call_id, Call::Mirror(number));
@@ -111,6 +109,7 @@ pub fn on_mirror(worker: &mut PodWorker, mirror: Option<Arc<Pod>>, scope: &mut S
 
     let was_there = matches!(worker.source, Source::File { mirror: Some(_), .. });
     let is_gone = mirror.is_none();
+    // A mirror has no containers to wait for, so its deletion is completed at once.
     if let Some(mirror) = mirror.as_ref().filter(|mirror| mirror.metadata.is_terminating()) {
         delete_mirror(mirror, scope);
     }

@@ -28,23 +28,23 @@ pub fn pod_conditions(
     extras: &mut Extras,
     scope: &Scope<'_, '_>,
 ) -> [CompactCondition; 5] {
-    let phase = Some(phase);
     let disruption = worker.termination.as_ref().filter(|termination| termination.is_disruption);
-    let disruption = disruption
-        .map(|it| (DISRUPTION_TARGET, (true, "TerminationByKubelet", it.message.to_string())));
+    let disruption = disruption.map(|ending| {
+        (DISRUPTION_TARGET, (true, "TerminationByKubelet", ending.message.to_string()))
+    });
     let first: Vec<_> = disruption.into_iter().chain(worker.resize.conditions()).collect();
     let last = all_restarting(worker, phase, scope.machine);
 
-    let is_own = |type_: &str| {
-        STANDARD_CONDITIONS.contains(&type_)
-            || resize::CONDITIONS.contains(&type_)
-            || first.iter().chain(&last).any(|(own, _)| *own == type_)
-    };
-
     // Conditions that others have set, such as those of readiness gates, are passed on.
-    extras
-        .first_conditions
-        .extend(worker.pod.status.other_conditions().filter(|it| !is_own(&it.type_)).cloned());
+    for other in worker.pod.status.other_conditions() {
+        let type_ = other.type_.as_str();
+        let is_own = STANDARD_CONDITIONS.contains(&type_)
+            || resize::CONDITIONS.contains(&type_)
+            || first.iter().chain(&last).any(|(own, _)| *own == type_);
+        if !is_own {
+            extras.first_conditions.push(other.clone());
+        }
+    }
 
     let expanded = |(type_, value)| {
         condition(worker, type_, value, scope)
@@ -57,11 +57,10 @@ pub fn pod_conditions(
     let containers =
         condition(worker, "ContainersReady", containers_ready(worker, phase, scope.machine), scope);
     // `Ready` needs `ContainersReady` and every readiness gate.
-    let ready = match containers.is_true {
-        true => condition(worker, "Ready", gates_ready(worker), scope),
-        false => {
-            CompactCondition { since: since(worker, "Ready", false, scope), ..containers.clone() }
-        }
+    let ready = if containers.is_true {
+        condition(worker, "Ready", gates_ready(worker), scope)
+    } else {
+        CompactCondition { since: since(worker, "Ready", false, scope), ..containers.clone() }
     };
 
     [
@@ -95,24 +94,18 @@ fn since(worker: &PodWorker, type_: &str, is_true: bool, scope: &Scope<'_, '_>) 
     unchanged.and_then(|before| before.since.cloned()).unwrap_or_else(|| time::time(scope.ctx.now))
 }
 
-fn initialized(worker: &PodWorker, phase: Option<PodPhase>, machine: &Machine) -> ConditionValue {
-    if phase == Some(PodPhase::Succeeded) {
+fn initialized(worker: &PodWorker, phase: PodPhase, machine: &Machine) -> ConditionValue {
+    if phase == PodPhase::Succeeded {
         return (true, "PodCompleted", String::new());
     }
 
     let has_begun =
         worker.slots.iter().any(|slot| slot.role == Role::App && slot.current.is_some());
-    let is_missing = |slot: &&ContainerSlot| match slot.role {
+    let missing = container_names(worker, |slot| match slot.role {
         Role::Init => !slot.is_done && slot.exit_code(machine) != Some(0),
         Role::Sidecar => !slot.is_started,
         Role::App | Role::Ephemeral => false,
-    };
-    let missing: Vec<_> = worker
-        .slots
-        .iter()
-        .filter(is_missing)
-        .map(|slot| slot.spec(&worker.pod).name.as_str())
-        .collect();
+    });
 
     // Once an app container exists the Pod stays initialized, even while a sidecar restarts.
     if missing.is_empty() || has_begun {
@@ -125,27 +118,18 @@ fn initialized(worker: &PodWorker, phase: Option<PodPhase>, machine: &Machine) -
     )
 }
 
-fn containers_ready(
-    worker: &PodWorker,
-    phase: Option<PodPhase>,
-    machine: &Machine,
-) -> ConditionValue {
+fn containers_ready(worker: &PodWorker, phase: PodPhase, machine: &Machine) -> ConditionValue {
     match phase {
-        Some(PodPhase::Succeeded) => return (false, "PodCompleted", String::new()),
-        Some(PodPhase::Failed) => return (false, "PodFailed", String::new()),
+        PodPhase::Succeeded => return (false, "PodCompleted", String::new()),
+        PodPhase::Failed => return (false, "PodFailed", String::new()),
         _ => {}
     }
 
-    let counts = |slot: &&ContainerSlot| !matches!(slot.role, Role::Init | Role::Ephemeral);
-    let is_ready =
-        |slot: &ContainerSlot| slot.is_running(machine) && slot.is_started && slot.is_ready;
-    let unready: Vec<_> = worker
-        .slots
-        .iter()
-        .filter(counts)
-        .filter(|slot| !is_ready(slot))
-        .map(|slot| slot.spec(&worker.pod).name.as_str())
-        .collect();
+    // Sidecars count like app containers; other init containers have ended by then.
+    let unready = container_names(worker, |slot| {
+        let is_ready = slot.is_running(machine) && slot.is_started && slot.is_ready;
+        matches!(slot.role, Role::App | Role::Sidecar) && !is_ready
+    });
 
     if unready.is_empty() {
         return (true, "", String::new());
@@ -155,6 +139,11 @@ fn containers_ready(
         "ContainersNotReady",
         ["containers with unready status: [", &unready.join(" "), "]"].concat(),
     )
+}
+
+fn container_names(worker: &PodWorker, is_listed: impl Fn(&ContainerSlot) -> bool) -> Vec<&str> {
+    let listed = worker.slots.iter().filter(|slot| is_listed(slot));
+    listed.map(|slot| slot.spec(&worker.pod).name.as_str()).collect()
 }
 
 fn gates_ready(worker: &PodWorker) -> ConditionValue {
@@ -183,25 +172,23 @@ fn gates_ready(worker: &PodWorker) -> ConditionValue {
 /// `None` for Pods without a rule with the action `RestartAllContainers`.
 fn all_restarting(
     worker: &PodWorker,
-    phase: Option<PodPhase>,
+    phase: PodPhase,
     machine: &Machine,
 ) -> Option<(&'static str, ConditionValue)> {
     let inits = worker.pod.spec.init_containers.iter().flatten();
-    let has_rule = inits.chain(&worker.pod.spec.containers).any(restart_policy::may_restart_all);
-    let condition =
-        |is_true, reason, message: &str| (ALL_RESTARTING, (is_true, reason, message.to_owned()));
-    has_rule.then(|| match phase {
-        Some(PodPhase::Succeeded) => condition(false, "PodCompleted", ""),
-        Some(PodPhase::Failed) => condition(false, "PodFailed", ""),
-        _ if worker.actions(machine).must_restart_all()
-            || worker.slots.iter().any(|slot| slot.is_reset) =>
-        {
-            condition(
-                true,
-                "RestartAllContainersStarted",
-                "container exited with restart policy rule",
-            )
+    if !inits.chain(&worker.pod.spec.containers).any(restart_policy::may_restart_all) {
+        return None;
+    }
+
+    let is_restarting =
+        worker.actions(machine).must_restart_all() || worker.slots.iter().any(|slot| slot.is_reset);
+    let (is_true, reason, message) = match phase {
+        PodPhase::Succeeded => (false, "PodCompleted", ""),
+        PodPhase::Failed => (false, "PodFailed", ""),
+        _ if is_restarting => {
+            (true, "RestartAllContainersStarted", "container exited with restart policy rule")
         }
-        _ => condition(false, "", ""),
-    })
+        _ => (false, "", ""),
+    };
+    Some((ALL_RESTARTING, (is_true, reason, message.to_owned())))
 }

@@ -28,12 +28,18 @@ const RESTARTING_ALL: &str = "RestartingAllContainers";
 /// What the phase of a Pod depends on.
 #[derive(Clone, Copy, Debug, Default)]
 struct PhaseCounts {
+    /// An init container has not succeeded, or a sidecar has not started.
     pending: bool,
+    /// An app container has never run.
     waiting: bool,
     running: bool,
+    /// App containers that have ended and do not run again yet.
     stopped: usize,
+    /// Those of them whose exit code was 0.
     succeeded: usize,
+    /// One of them will be restarted.
     restarting: bool,
+    /// An init container has failed, and will not be restarted.
     failed_init: bool,
 }
 
@@ -115,6 +121,7 @@ impl<'a> StatusGenerator<'a> {
     }
 
     fn phase(&self, containers: &[CompactContainer]) -> PodPhase {
+        // A final phase never changes again.
         if let Some(phase) = self.worker.report.final_phase {
             return phase;
         }
@@ -143,6 +150,7 @@ impl<'a> StatusGenerator<'a> {
         } else if counts.running {
             PodPhase::Running
         } else if counts.stopped > 0 && (!counts.waiting || is_terminating) {
+            // A Pod in a crash loop is `Running`, although nothing runs.
             match (counts.succeeded == counts.stopped, is_terminating) {
                 (_, false) if counts.restarting => PodPhase::Running,
                 (true, _) => PodPhase::Succeeded,
@@ -278,6 +286,7 @@ impl<'a> StatusGenerator<'a> {
             status.state = State::Terminated(state);
         }
 
+        // An init container that has succeeded is shown as ready.
         status.is_ready = slot.role == Role::Init && code == 0;
     }
 

@@ -19,6 +19,7 @@ pub fn of(runtime: &ContainerStatus, exit: &Exit, spec: &Container, machine: &Ma
         text = log_tail(runtime, machine);
     }
 
+    // What the runtime says, such as why the start failed, comes first.
     match (exit.message.is_empty(), text.is_empty()) {
         (true, _) => text,
         (false, true) => exit.message.to_string(),

@@ -4,9 +4,9 @@
 //! Models `pkg/kubelet/pluginmanager` and `pkg/volume/csi/nodeinfomanager`. The CSINode is created
 //! with the first plugin.
 
-use serde_json::json;
+use serde_json::{Value, json};
 
-use podlab_client::{Body, Outcome, PatchType, Reason, Timer, Verb};
+use podlab_client::{Body, Outcome, PatchType, Reason, Request, Timer, Verb};
 use podlab_engine::{SimDuration, Sort, SortedMap, SortedSet};
 use podlab_machine::ContainerId;
 use podlab_model::core::Node;
@@ -34,10 +34,10 @@ impl CsiNodeReporter {
         started: impl Iterator<Item = ContainerId>,
         scope: &mut Scope<'_, '_>,
     ) {
-        let is_plugin =
-            |id: &ContainerId| scope.volumes.node_plugin(*id, None, scope.machine).is_some();
-        let plugins: SortedSet<_> =
-            self.plugins.iter().copied().chain(started).filter(is_plugin).collect();
+        let candidates = self.plugins.iter().copied().chain(started);
+        let plugins: SortedSet<_> = candidates
+            .filter(|id| scope.volumes.node_plugin(*id, None, scope.machine).is_some())
+            .collect();
         if plugins != self.plugins {
             self.plugins = plugins;
             self.report(scope);
@@ -55,16 +55,14 @@ impl CsiNodeReporter {
         drivers.stable_sort_by(|one, other| one.name.cmp(&other.name));
         drivers.dedup();
 
+        // Volumes of a driver are pinned to a zone by its own topology label.
         let keys = drivers.iter().flat_map(|driver| driver.topology_keys.iter().flatten());
         let labels: SortedMap<_, _> = keys.filter_map(|key| Some((key, zone?))).collect();
-        let patch = |kind, patch| {
-            let request = scope.ctx.request(Verb::Patch, kind, "").named(node.metadata.name());
-            request.body(Body::Patch(PatchType::Merge, patch))
-        };
-        let label = patch(Kind::Node, json!({"metadata": {"labels": labels}}));
-        let write = match self.exists {
-            true => patch(Kind::CSINode, json!({"spec": {"drivers": drivers}})),
-            false => scope.ctx.request_with(Verb::Create, new_csi_node(&node, drivers)),
+        let label = merge_patch(Kind::Node, json!({"metadata": {"labels": labels}}), scope);
+        let write = if self.exists {
+            merge_patch(Kind::CSINode, json!({"spec": {"drivers": drivers}}), scope)
+        } else {
+            scope.ctx.request_with(Verb::Create, new_csi_node(&node, drivers))
         };
 
         scope.ctx.send_and_forget(label);
@@ -72,11 +70,18 @@ impl CsiNodeReporter {
     }
 
     pub fn on_outcome(&mut self, outcome: &Outcome, scope: &mut Scope<'_, '_>) {
+        // After `AlreadyExists` the next attempt is a patch, and after `NotFound` a create.
         self.exists = !outcome.as_ref().is_err_and(|status| status.is(Reason::NotFound));
         if outcome.is_err() {
             retry(scope);
         }
     }
+}
+
+/// A patch of this node's Node or CSINode, which have the same name.
+fn merge_patch(kind: Kind, patch: Value, scope: &Scope<'_, '_>) -> Request {
+    let request = scope.ctx.request(Verb::Patch, kind, "").named(scope.node_name());
+    request.body(Body::Patch(PatchType::Merge, patch))
 }
 
 fn retry(scope: &mut Scope<'_, '_>) {

@@ -25,6 +25,7 @@ const RETRY_LONGEST: SimDuration = SimDuration::from_secs(122);
 /// latest. Source: `syncFrequency`.
 const REFRESH_LONGEST: SimDuration = SimDuration::from_secs(60);
 
+/// The state of the volumes of one Pod.
 #[derive(Clone, Debug, Default)]
 pub struct PodVolumes {
     /// Mounted volumes by name.
@@ -92,11 +93,18 @@ impl VolumeManager<'_> {
         }
 
         let wanted = mounted_names(self.pod);
-        let is_missing =
-            |name: &str| wanted.contains(name) && !self.volumes.mounted.contains_key(name);
-        (0..volumes.len())
-            .filter(|index| volumes[*index].image.is_none() && is_missing(&volumes[*index].name))
-            .collect()
+        let mut missing = Vec::new();
+        for (index, volume) in volumes.iter().enumerate() {
+            let name = volume.name.as_str();
+            // An image volume is mounted later, when its container starts.
+            if volume.image.is_none()
+                && wanted.contains(name)
+                && !self.volumes.mounted.contains_key(name)
+            {
+                missing.push(index);
+            }
+        }
+        missing
     }
 
     /// Mounts the missing volumes that are not in back-off.
@@ -149,6 +157,7 @@ impl VolumeManager<'_> {
         }
     }
 
+    /// Writes podlab's own hint on a volume that cannot be mounted, once.
     fn advise(&mut self, index: usize, scope: &mut Scope<'_, '_>) {
         let advice = self.with_plugins(index, scope, |plugins, request, objects, _| {
             plugins
@@ -247,6 +256,8 @@ impl VolumeManager<'_> {
             .values()
             .any(|mounted| mounted.is_live || mounted.device.is_some());
         if may_change && self.volumes.refresh_at.is_none() {
+            // Upstream the change waits for the periodic sync of the Pod, which may be at any
+            // moment of that minute.
             let wait = scope.ctx.random.between(SimDuration::from_secs(1), REFRESH_LONGEST);
             let at = scope.now() + wait;
             self.volumes.refresh_at = Some(at);

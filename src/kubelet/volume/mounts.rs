@@ -108,8 +108,8 @@ impl Mounter<'_> {
 fn expand_sub_path(expression: &str, env: &Variables) -> Result<String, String> {
     let unescaped = expression.split("$$").flat_map(|part| part.split("$(").skip(1));
     let names = unescaped.filter_map(|rest| Some(rest.split_once(')')?.0));
-    let is_missing = |name: &&str| env.get(name).is_none_or(str::is_empty);
-    let missing: SortedSet<&str> = names.filter(is_missing).collect();
+    let missing: SortedSet<&str> =
+        names.filter(|name| env.get(name).is_none_or(str::is_empty)).collect();
     if !missing.is_empty() {
         return Err(format!("missing value for {}", Vec::from_iter(missing).join(", ")));
     }
@@ -126,13 +126,13 @@ fn expand_sub_path(expression: &str, env: &Variables) -> Result<String, String> 
 
 /// Creates the directory of a `subPath` if it does not exist.
 fn create_sub_path(source: &MountSource, sub_path: &str, scope: &mut Scope<'_, '_>) {
-    let folder = || Node::Directory(Directory::with_mode(SUB_PATH_MODE));
+    let folder = Node::Directory(Directory::with_mode(SUB_PATH_MODE));
     match source {
         MountSource::Volume(handle) => {
             let parts = path::parts("/", sub_path);
             let Some(volume) = scope.machine.volume(handle) else { return };
             let mut contents = volume.directory.clone();
-            if contents.get(&parts).is_none() && contents.put(&parts, folder()).is_ok() {
+            if contents.get(&parts).is_none() && contents.put(&parts, folder).is_ok() {
                 scope.machine.update_volume(handle, contents);
             }
         }
@@ -141,7 +141,7 @@ fn create_sub_path(source: &MountSource, sub_path: &str, scope: &mut Scope<'_, '
             let files = scope.machine.host_files_mut();
             if files.get(&parts).is_none() {
                 // If the parent is a file, the directory cannot be created and the mount is empty.
-                files.put(&parts, folder()).map(|_| ()).unwrap_or_default();
+                _ = files.put(&parts, folder);
             }
         }
     }
