@@ -265,7 +265,7 @@ fn termination_event(
     let is_kubelet = matches!(Actor::named(&cause.actor), Actor::Kubelet { .. });
     Some(match detail {
         // The final delete of the kubelet only removes the object; it begins nothing.
-        CauseDetail::Deleted if !is_kubelet => {
+        CauseDetail::Deleted | CauseDetail::Evicted if !is_kubelet => {
             TerminationEvent::Deleted { by: Arc::clone(&cause.actor) }
         }
         CauseDetail::PodEnded { .. } | CauseDetail::PodGone => {

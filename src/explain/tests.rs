@@ -119,3 +119,11 @@ fn the_verb_and_the_text_of_a_cause_come_from_its_detail() {
         assert!(seen.iter().any(|line| line == expected), "{expected:?} is not in {seen:#?}");
     }
 }
+
+#[test]
+fn an_eviction_is_one_termination_until_the_pod_is_removed() {
+    let termination = only_termination(&cluster_after("drain node-1 --force --ignore-daemonsets"));
+
+    assert_eq!(termination.moments[0].what, TerminationEvent::Deleted { by: "kubectl".into() });
+    assert_eq!(termination.moments.last().unwrap().what, TerminationEvent::RemovedFromApi);
+}

@@ -11,6 +11,7 @@ use std::sync::Arc;
 
 /// What a cause stands for. Most causes have no detail, because nothing reads one.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum CauseDetail {
     /// kubectl has applied manifests from its standard input, as a scenario does.
     ManifestsApplied {
@@ -18,6 +19,8 @@ pub enum CauseDetail {
     },
     /// The API server has removed an object, or marked it as terminating.
     Deleted,
+    /// The same for a Pod, through its subresource `eviction`.
+    Evicted,
     /// A Lease was replaced, which is how nodes and leaders show that they are alive.
     LeaseRenewed,
     /// The scheduler has chosen a node for a Pod, or the API server has stored that choice.
@@ -65,6 +68,7 @@ impl CauseDetail {
         match self {
             Self::ManifestsApplied { .. } => "run",
             Self::Deleted => "delete",
+            Self::Evicted => "evict",
             Self::LeaseRenewed => "update",
             Self::Bound { .. } => "bind",
             Self::PodEnded { .. } => "end pod",
@@ -97,7 +101,11 @@ impl fmt::Display for CauseDetail {
             }
             Self::ContainerExited { code, reason } => write!(f, "exit code {code} ({reason})"),
             Self::RemovedFromApi => f.write_str("everything has stopped"),
-            Self::Deleted | Self::LeaseRenewed | Self::PreStopEnded | Self::PreStopFailed => Ok(()),
+            Self::Deleted
+            | Self::Evicted
+            | Self::LeaseRenewed
+            | Self::PreStopEnded
+            | Self::PreStopFailed => Ok(()),
         }
     }
 }

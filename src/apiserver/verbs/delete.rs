@@ -41,7 +41,8 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     admission::validate_delete(&old, &mut ctx.admission_ctx())?;
 
     let is_eviction = ctx.inbound.request.subresource == Subresource::Eviction;
-    let action = if is_eviction { Action::Plain("evict") } else { CauseDetail::Deleted.into() };
+    let action =
+        Action::from(if is_eviction { CauseDetail::Evicted } else { CauseDetail::Deleted });
 
     let mut object = old.clone();
     if let Object::CustomResourceDefinition(definition) = &mut object {
