@@ -33,6 +33,7 @@ pub(super) struct Bindings {
 
 #[derive(Clone, Debug)]
 struct Binding {
+    /// Tells the timer of this binding from that of an earlier one of the same Pod.
     number: u64,
     queued: QueuedPod,
     node: Arc<str>,
@@ -76,11 +77,15 @@ impl Scheduler {
         self.bindings.waiting.insert(Arc::clone(&binding.queued.info.uid), binding);
     }
 
+    /// Binds the Pods whose volumes have been bound meanwhile.
     pub(super) fn advance_bindings(&mut self, ctx: &mut Ctx<'_>) {
-        let is_ready =
-            |(_, binding): &(&Arc<str>, &Binding)| self.are_volumes_bound(&binding.reservation);
-        let ready: Vec<Arc<str>> =
-            self.bindings.waiting.iter().filter(is_ready).map(|(uid, _)| Arc::clone(uid)).collect();
+        let mut ready = Vec::new();
+        for (uid, binding) in &self.bindings.waiting {
+            if self.are_volumes_bound(&binding.reservation) {
+                ready.push(Arc::clone(uid));
+            }
+        }
+
         for uid in ready {
             if let Some(binding) = self.bindings.waiting.remove(&uid) {
                 self.send_binding(binding, ctx);
@@ -109,6 +114,8 @@ impl Scheduler {
         }
 
         let Some(binding) = self.bindings.sent.remove(&call) else { return false };
+
+        // In the trace, what follows belongs to the reason why the Pod was scheduled.
         ctx.cause = binding.queued.cause;
         match outcome {
             Ok(_) => {
@@ -200,12 +207,8 @@ impl Scheduler {
     }
 
     fn are_volumes_bound(&self, reservation: &VolumeReservation) -> bool {
-        let points = self
-            .algorithm
-            .profiles
-            .first()
-            .plugins()
-            .filter_map(|(_, plugin)| plugin.as_pre_bind());
-        points.into_iter().all(|point| point.is_done(reservation, &self.cache.snapshot.volumes))
+        let profile = self.algorithm.profiles.first();
+        let mut points = profile.plugins().filter_map(|(_, plugin)| plugin.as_pre_bind());
+        points.all(|point| point.is_done(reservation, &self.cache.snapshot.volumes))
     }
 }

@@ -9,6 +9,7 @@ use podlab_engine::SortedMap;
 use podlab_model::policy::PodDisruptionBudget;
 use podlab_model::{Meta, Object, Selector};
 
+use super::demand::term::parse_selector;
 use super::pod_info::PodInfo;
 
 #[derive(Clone, Debug, Default)]
@@ -26,13 +27,24 @@ struct Budget {
     disrupted: Vec<String>,
 }
 
+impl Budget {
+    /// Whether evicting a Pod of the budget's namespace would use up one of its disruptions.
+    fn is_charged_for(&self, pod: &PodInfo) -> bool {
+        let labels = pod.pod.metadata.label_map();
+        !labels.is_empty()
+            && !self.selector.is_empty()
+            && self.selector.matches(labels)
+            && !self.disrupted.iter().any(|name| name == pod.name())
+    }
+}
+
 impl Budgets {
     pub fn set(&mut self, object: &Object) {
         let Some(budget) = object.get::<PodDisruptionBudget>() else { return };
         let status = budget.status.as_ref();
         let selector = budget.spec.as_ref().and_then(|spec| spec.selector.as_ref());
         let read = Budget {
-            selector: Selector::from_typed(selector).unwrap_or_else(|_| Selector::nothing()),
+            selector: parse_selector(selector),
             allowed: status.and_then(|status| status.disruptions_allowed).unwrap_or(0),
             disrupted: status
                 .and_then(|one| one.disrupted_pods.as_ref())
@@ -42,6 +54,7 @@ impl Budgets {
                 .collect(),
         };
 
+        // A new epoch drops the cached results of preemption, so it needs a real change.
         let key = (object.namespace().into(), object.name().into());
         if self.by_name.get(&key) != Some(&read) {
             self.by_name.insert(key, read);
@@ -59,21 +72,24 @@ impl Budgets {
     #[must_use]
     pub fn split(&self, pods: &[Arc<PodInfo>]) -> (Vec<Arc<PodInfo>>, Vec<Arc<PodInfo>>) {
         let mut left: Vec<i32> = self.by_name.values().map(|budget| budget.allowed).collect();
-        let mut violates = |pod: &Arc<PodInfo>| {
-            let labels = pod.pod.metadata.label_map();
+        let mut violating = Vec::new();
+        let mut others = Vec::new();
+        for pod in pods {
+            // A Pod uses up one disruption of every budget that covers it.
             let mut is_violated = false;
             for (((namespace, _), budget), left) in self.by_name.iter().zip(&mut left) {
-                let is_selected = !labels.is_empty()
-                    && **namespace == *pod.namespace()
-                    && !budget.selector.is_empty()
-                    && budget.selector.matches(labels);
-                if is_selected && !budget.disrupted.iter().any(|name| name == pod.name()) {
+                if **namespace == *pod.namespace() && budget.is_charged_for(pod) {
                     *left -= 1;
                     is_violated |= *left < 0;
                 }
             }
-            is_violated
-        };
-        pods.iter().cloned().partition(|pod| violates(pod))
+
+            if is_violated {
+                violating.push(Arc::clone(pod));
+            } else {
+                others.push(Arc::clone(pod));
+            }
+        }
+        (violating, others)
     }
 }

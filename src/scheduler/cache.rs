@@ -34,6 +34,7 @@ impl Cache {
 
     /// Counts a Pod that the API shows on its node.
     pub fn confirm(&mut self, pod: Arc<PodInfo>) {
+        // The usual case: the Pod is where it was assumed, and only its object is newer.
         if let Some(counted) = Arc::make_mut(&mut self.pods).get_mut(&pod.uid)
             && *counted.node == *pod.pod.node_name()
         {

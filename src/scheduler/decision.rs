@@ -154,14 +154,23 @@ impl Attempt {
                 let Some(answer) = self.answers.get(usize::from(number)) else {
                     return Verdict::NotAsked;
                 };
-                let plugin_index = |name: &str| self.plugins.iter().position(|one| *one == name);
-                match answer.plugin.map(|name| plugin_index(name).cmp(&plugin_index(plugin))) {
+
+                // Plugins run in order until one rejects the node, so the earlier ones have passed
+                // it.
+                match answer
+                    .plugin
+                    .map(|name| self.position_of(name).cmp(&self.position_of(plugin)))
+                {
                     Some(std::cmp::Ordering::Equal) => Verdict::Rejected(answer),
                     Some(std::cmp::Ordering::Greater) => Verdict::Passed,
                     _ => Verdict::NotAsked,
                 }
             }
         }
+    }
+
+    fn position_of(&self, plugin: &str) -> Option<usize> {
+        self.plugins.iter().position(|name| *name == plugin)
     }
 
     /// Why the node with this index was rejected.
@@ -191,15 +200,9 @@ pub struct Decisions {
 impl Decisions {
     #[must_use]
     pub fn new(profiles: &Profiles) -> Self {
-        let filters = |profile: &Profile| {
-            let all = profile.plugins().filter(|(_, plugin)| {
-                plugin.as_filter().is_some() || plugin.as_pre_filter().is_some()
-            });
-            all.map(|(_, plugin)| plugin.name()).collect()
-        };
         let plugins = profiles
             .iter()
-            .map(|profile| (Arc::clone(&profile.scheduler_name), filters(profile)))
+            .map(|profile| (Arc::clone(&profile.scheduler_name), filter_names(profile)))
             .collect();
         Self { plugins, ..Self::default() }
     }
@@ -241,9 +244,8 @@ impl Decisions {
         snapshot: &Snapshot,
         diagnosis: Diagnosis,
     ) -> Attempt {
-        let named = |plugin: usize| profile.name_of(plugin);
         let answers = diagnosis.patterns.into_iter().map(|pattern| FilterRejection {
-            plugin: pattern.plugin.map(named),
+            plugin: pattern.plugin.map(|plugin| profile.name_of(plugin)),
             code: pattern.rejection.code,
             reasons: pattern.rejection.reasons,
             count: pattern.count,
@@ -258,7 +260,7 @@ impl Decisions {
             examined: diagnosis.feasible + diagnosis.rejected,
             answers: answers.collect(),
             pre_filter: diagnosis.pre_filter.map(|(plugin, rejection)| FilterRejection {
-                plugin: Some(named(plugin)),
+                plugin: Some(profile.name_of(plugin)),
                 code: rejection.code,
                 reasons: rejection.reasons,
                 count: snapshot.len(),
@@ -296,6 +298,14 @@ impl Decisions {
             ..self.attempt(at, number, outcome, profile, snapshot, placement.diagnosis)
         }
     }
+}
+
+/// The plugins of a profile that can reject a node, in order.
+fn filter_names(profile: &Profile) -> Arc<[&'static str]> {
+    let plugins = profile.plugins().map(|(_, plugin)| plugin);
+    let filters =
+        plugins.filter(|plugin| plugin.as_filter().is_some() || plugin.as_pre_filter().is_some());
+    filters.map(|plugin| plugin.name()).collect()
 }
 
 #[cfg(test)]

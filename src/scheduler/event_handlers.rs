@@ -53,11 +53,8 @@ impl Scheduler {
 
     /// If a Pod was replaced by another one of the same name, the old one is removed first.
     fn on_pod(&mut self, delta: &Delta, ctx: &mut Ctx<'_>) {
-        let live = |object: &Option<Object>| {
-            object.as_ref().and_then(Object::get::<Pod>).filter(|pod| !pod.is_terminal()).cloned()
-        };
-        let mut old = live(&delta.old);
-        let new = live(&delta.new);
+        let mut old = live_pod(delta.old.as_ref());
+        let new = live_pod(delta.new.as_ref());
 
         if let (Some(before), Some(after)) = (&old, &new)
             && !before.metadata.has_same_uid(&after.metadata)
@@ -86,6 +83,7 @@ impl Scheduler {
             return;
         }
 
+        // Nominations are read from the API too, so that a new leader knows them.
         let nominated = info.nominated_node();
         if !nominated.is_empty() {
             self.cache.snapshot.nominate(nominated, Arc::clone(&info));
@@ -151,18 +149,12 @@ impl Scheduler {
     }
 
     fn on_node(&mut self, delta: &Delta, ctx: &mut Ctx<'_>) {
-        let node_info = |object: &Option<Object>| {
-            let node = object.as_ref().and_then(Object::get::<Node>)?;
-            let mut info = NodeInfo::new(node.metadata.name.as_deref().unwrap_or_default().into());
-            info.set_node(Arc::clone(node));
-            Some(Arc::new(info))
-        };
-        let old = node_info(&delta.old);
-        let new = node_info(&delta.new);
+        let old = delta.old.as_ref().and_then(node_info);
+        let new = delta.new.as_ref().and_then(node_info);
 
         let event = match (old, new) {
             (old, Some(new)) => {
-                let node = new.node.clone().expect("set above");
+                let node = new.node.clone().expect("`node_info` sets it");
 
                 // A heartbeat must neither invalidate cached results nor wake unschedulable Pods.
                 if old.as_ref().is_some_and(|old| !is_relevant_change(old, &new)) {
@@ -195,6 +187,19 @@ impl Scheduler {
             None => self.cache.snapshot.volumes.remove(delta.object()),
         }
     }
+}
+
+/// A Pod that has ended holds no resources, so it counts as deleted.
+fn live_pod(object: Option<&Object>) -> Option<Arc<Pod>> {
+    object?.get::<Pod>().filter(|pod| !pod.is_terminal()).cloned()
+}
+
+/// A node without its Pods, as events carry it.
+fn node_info(object: &Object) -> Option<Arc<NodeInfo>> {
+    let node = object.get::<Node>()?;
+    let mut info = NodeInfo::new(node.metadata.name().into());
+    info.set_node(Arc::clone(node));
+    Some(Arc::new(info))
 }
 
 /// True for the many changes of the status, which leave the selector as it is.

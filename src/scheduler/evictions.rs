@@ -47,15 +47,8 @@ impl Scheduler {
         ctx: &mut Ctx<'_>,
     ) {
         // The room that they were waiting for now goes to this Pod.
-        let lower = |other: &&Arc<PodInfo>| other.priority() < pod.priority();
-        let lower_priority: Vec<_> = self
-            .cache
-            .snapshot
-            .nominated_on(&candidate.node)
-            .iter()
-            .filter(lower)
-            .cloned()
-            .collect();
+        let mut lower_priority = self.cache.snapshot.nominated_on(&candidate.node).to_vec();
+        lower_priority.retain(|other| other.priority() < pod.priority());
         for other in lower_priority {
             self.clear_nomination(&other, ctx);
         }
@@ -120,7 +113,7 @@ impl Scheduler {
 
 /// Sets the condition `DisruptionTarget` of a victim.
 fn disruption_request(victim: &PodInfo, ctx: &Ctx<'_>) -> podlab_client::Request {
-    let scheduler = victim.pod.spec.scheduler_name.as_deref().unwrap_or("default-scheduler");
+    let scheduler = victim.scheduler_name();
     let condition = json!({
         "type": "DisruptionTarget", "status": "True", "reason": VICTIM_REASON,
         "message": format!("{scheduler}: preempting to accommodate a higher priority pod"),

@@ -162,15 +162,15 @@ impl Scheduler {
     ) {
         let mut status = json!({});
         let current = pod.pod.condition("PodScheduled");
-        let same = |text: &Option<String>, wanted: &str| text.as_deref() == Some(wanted);
 
         // The same failure again is not written: a pending Pod is tried many times.
         let is_written = current.is_some_and(|current| {
             current.status == "False"
-                && same(&current.reason, reason)
-                && same(&current.message, message)
+                && current.reason.as_deref() == Some(reason)
+                && current.message.as_deref() == Some(message)
         });
         if !is_written {
+            // A new reason or message is no transition, so the time stays.
             let since = current
                 .filter(|current| current.status == "False")
                 .and_then(|current| current.last_transition_time.clone());
@@ -181,6 +181,8 @@ impl Scheduler {
             }]);
         }
 
+        // The snapshot learns of the nomination at once: the next cycle starts before the watch
+        // reports it.
         match &nomination {
             Nomination::Keep => {}
             Nomination::Clear => {

@@ -113,12 +113,17 @@ impl NodeInfo {
     /// Region and zone. Source: `component-helpers/node/topology/helpers.go`, `GetZoneKey`.
     #[must_use]
     pub fn zone(&self) -> String {
-        let label = |names: [&str; 2]| {
-            names.iter().find_map(|name| self.labels().get(*name)).map_or("", String::as_str)
-        };
-        let zone = label(["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"]);
-        let region =
-            label(["topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region"]);
+        let zone = self
+            .first_label(["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"]);
+        let region = self.first_label([
+            "topology.kubernetes.io/region",
+            "failure-domain.beta.kubernetes.io/region",
+        ]);
         format!("{region}/{zone}")
+    }
+
+    /// The value of the first of these labels that the node has, or an empty one.
+    fn first_label(&self, keys: [&str; 2]) -> &str {
+        keys.iter().find_map(|key| self.labels().get(*key)).map_or("", String::as_str)
     }
 }

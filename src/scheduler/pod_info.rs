@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use podlab_model::core::Toleration;
 use podlab_model::{Meta, Pod};
 
 use super::demand::Demand;
@@ -30,6 +31,22 @@ impl PodInfo {
     #[must_use]
     pub fn priority(&self) -> i32 {
         self.pod.priority()
+    }
+
+    /// Whether this is another Pod with at least the priority of `pod`. If it is nominated, `pod`
+    /// must leave its room free.
+    pub(crate) fn outranks(&self, pod: &Self) -> bool {
+        self.priority() >= pod.priority() && self.uid != pod.uid
+    }
+
+    pub(crate) fn tolerations(&self) -> &[Toleration] {
+        self.pod.spec.tolerations.as_deref().unwrap_or_default()
+    }
+
+    /// The names of the claims in `spec.volumes`, without those of ephemeral volumes.
+    pub(crate) fn claim_names(&self) -> impl Iterator<Item = &str> {
+        let volumes = self.pod.spec.volumes.iter().flatten();
+        volumes.filter_map(|volume| Some(&*volume.persistent_volume_claim.as_ref()?.claim_name))
     }
 
     #[must_use]

@@ -122,10 +122,12 @@ impl Volumes {
 }
 
 fn limits_of(node: &CSINode) -> Vec<(String, i64)> {
-    let counted = |driver: &podlab_model::storage::CSINodeDriver| {
-        Some((driver.name.clone(), i64::from(driver.allocatable.as_ref()?.count?)))
-    };
-    node.spec.drivers.iter().filter_map(counted).collect()
+    let drivers = node.spec.drivers.iter();
+    drivers
+        .filter_map(|driver| {
+            Some((driver.name.clone(), driver.allocatable.as_ref()?.count?.into()))
+        })
+        .collect()
 }
 
 fn claim_of(volume: &PersistentVolume) -> Option<&ObjectReference> {
@@ -133,6 +135,7 @@ fn claim_of(volume: &PersistentVolume) -> Option<&ObjectReference> {
 }
 
 fn is_for(reference: &ObjectReference, claim: &PersistentVolumeClaim) -> bool {
+    // A user who reserves a volume for a claim names it without a UID.
     let same_uid =
         reference.uid.as_deref().is_none_or(|uid| uid.is_empty() || uid == claim.metadata.uid());
     reference.name.as_deref() == Some(claim.metadata.name())

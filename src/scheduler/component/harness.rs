@@ -156,9 +156,9 @@ impl Harness {
             (Verb::Watch, kind, _) => {
                 self.watches.insert(kind, call);
                 let since = request.options.resource_version.unwrap_or(0);
-                let missed =
-                    |object: &&Object| object.kind() == kind && object.meta().revision() > since;
-                for object in self.objects.values().filter(missed).cloned().collect::<Vec<_>>() {
+                let mut missed: Vec<Object> = self.objects.values().cloned().collect();
+                missed.retain(|object| object.kind() == kind && object.meta().revision() > since);
+                for object in missed {
                     self.notify_watch(WatchEventKind::Added, object);
                 }
                 Payload::Watching

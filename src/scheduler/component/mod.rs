@@ -210,6 +210,7 @@ impl Scheduler {
     }
 
     fn on_election(&mut self, election: Election, ctx: &mut Ctx<'_>) {
+        // Another instance may be scheduling already, so the process ends and is restarted.
         if election == Election::Lost {
             ctx.exit("leaderelection lost");
         }
@@ -261,6 +262,8 @@ impl Scheduler {
 
         if !self.is_unschedulable_timer_set && self.queue.has_unschedulable() {
             self.is_unschedulable_timer_set = true;
+
+            // The flush keeps a fixed period, although its timer only runs while Pods wait.
             let into_period = SimDuration::from_micros(
                 ctx.now.as_micros() % UNSCHEDULABLE_FLUSH_PERIOD.as_micros(),
             );
@@ -278,6 +281,7 @@ impl Scheduler {
             return;
         }
 
+        // Most messages are timers and answers to bindings; they skip the search for an informer.
         let informer = match &incoming {
             Incoming::Timer(timer) if timer.purpose != Timer::INFORMER => None,
             Incoming::Response { ticket: call, .. } if self.bindings.is_sent(*call) => None,

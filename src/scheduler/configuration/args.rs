@@ -154,6 +154,7 @@ fn fit(args: FitArgs, name: &str) -> Result<NodeResourcesFit, ConfigurationError
 }
 
 fn spread(args: &SpreadArgs) -> PodTopologySpread {
+    // With `System`, the default, the built-in constraints apply.
     if args.defaulting_type != "List" {
         return PodTopologySpread::default();
     }

@@ -53,11 +53,10 @@ impl ProfileConfiguration {
             // Arguments for a plugin that does not exist are an error; those for a disabled one are
             // not.
             find(&config.name)?;
-            let configured = with_args(&config.name, &config.args)?;
-            for (plugin, _) in plugins.iter_mut().filter(|(plugin, _)| plugin.name() == config.name)
-            {
-                if let Some(configured) = &configured {
-                    *plugin = Arc::clone(configured);
+            let Some(configured) = with_args(&config.name, &config.args)? else { continue };
+            for (plugin, _) in &mut plugins {
+                if plugin.name() == config.name {
+                    *plugin = Arc::clone(&configured);
                 }
             }
         }
@@ -66,9 +65,8 @@ impl ProfileConfiguration {
             Profile::new(self.scheduler_name.as_deref().unwrap_or(DEFAULT_NAME), plugins);
         profile.percentage_of_nodes_to_score =
             self.percentage_of_nodes_to_score.unwrap_or(percentage);
-        match profile.percentage_of_nodes_to_score {
-            0..=100 => {}
-            wrong => return Err(ConfigurationError::Percentage(wrong)),
+        if profile.percentage_of_nodes_to_score > 100 {
+            return Err(ConfigurationError::Percentage(profile.percentage_of_nodes_to_score));
         }
         Ok(profile)
     }
@@ -86,17 +84,20 @@ fn is_disabled(list: &PluginList, name: &str) -> bool {
     list.disabled.iter().any(|entry| entry.name == ALL || entry.name == name)
 }
 
+/// Applies `multiPoint`. Disabling comes first, so that `*` and a list leave only that list.
 fn apply_everywhere(plugins: &mut Weighted, list: &PluginList) -> Result<(), ConfigurationError> {
     plugins.retain(|(plugin, _)| !is_disabled(list, plugin.name()));
     for entry in &list.enabled {
         let (plugin, default) = find(&entry.name)?;
+
+        // Without a weight a plugin keeps its default one, which is at least 1 if it scores.
         let weight = if entry.weight == 0 {
             default.max(i64::from(plugin.as_score().is_some()))
         } else {
             entry.weight
         };
         match plugins.iter_mut().find(|(known, _)| known.name() == entry.name) {
-            Some(known) => known.1 = weight,
+            Some((_, known)) => *known = weight,
             None => plugins.push((plugin, weight)),
         }
     }
@@ -113,7 +114,7 @@ fn apply_to_scores(plugins: &mut Weighted, list: &PluginList) -> Result<(), Conf
     for entry in &list.enabled {
         let weight = entry.weight.max(1);
         match plugins.iter_mut().find(|(known, _)| known.name() == entry.name) {
-            Some(known) => known.1 = weight,
+            Some((_, known)) => *known = weight,
             None => plugins.push((find(&entry.name)?.0, weight)),
         }
     }

@@ -21,20 +21,29 @@ const MAX_KINDS: usize = 256;
 /// What the algorithm remembers between cycles. A clone starts empty.
 #[derive(Debug, Default)]
 pub(super) struct CycleCache {
-    /// By number, each with the cycle that used it last.
-    classes: SortedMap<u64, (u64, EquivalenceClass)>,
+    /// By the number of the class.
+    classes: SortedMap<u64, CachedClass>,
     /// By the number of the demand.
     kinds: SortedMap<u32, Kind>,
     pub topologies: Topologies,
     /// The class of the Pod that was just found unschedulable, if the cache has all that preemption
     /// needs.
     pub current: Option<u64>,
+    /// The number of the current cycle. A new class takes it as its own.
     last: u64,
+}
+
+#[derive(Debug)]
+struct CachedClass {
+    /// The cycle that used it last.
+    used: u64,
+    class: EquivalenceClass,
 }
 
 /// Pods with the same demand.
 #[derive(Debug)]
 struct Kind {
+    /// The cycle that used it last.
     used: u64,
     class: u64,
     plugin_cache: PluginCache,
@@ -53,7 +62,7 @@ impl CycleCache {
 
     /// The preemption results for the Pod that was just found unschedulable.
     pub(super) fn dry_runs(&mut self) -> Option<&mut DryRuns> {
-        self.classes.get_mut(&self.current?).map(|(_, class)| &mut class.dry_runs)
+        self.classes.get_mut(&self.current?).map(|cached| &mut cached.class.dry_runs)
     }
 
     /// Takes out what is known about Pods like this one. [`put`](Self::put) puts it back.
@@ -69,18 +78,18 @@ impl CycleCache {
             kind.as_ref().map(|kind| kind.class).filter(|number| self.classes.contains_key(number));
 
         // Pods of different demands can share a class, which looks at fewer fields.
-        let same_class = || {
-            self.classes
-                .iter()
-                .find(|(_, (_, class))| class.contains(pod))
-                .map(|(number, _)| *number)
+        let known = known.or_else(|| self.class_of(pod));
+        let (number, class) = match known.and_then(|number| self.classes.remove_entry(&number)) {
+            Some((number, cached)) => (number, cached.class),
+            None => (self.last, EquivalenceClass::new(profile, pod, snapshot)),
         };
-        let (number, class) =
-            match known.or_else(same_class).and_then(|number| self.classes.remove_entry(&number)) {
-                Some((number, (_, class))) => (number, class),
-                None => (self.last, EquivalenceClass::new(profile, pod, snapshot)),
-            };
         (number, class, kind.map(|kind| kind.plugin_cache).unwrap_or_default())
+    }
+
+    /// The number of the cached class that a Pod belongs to.
+    fn class_of(&self, pod: &PodInfo) -> Option<u64> {
+        let (number, _) = self.classes.iter().find(|(_, cached)| cached.class.contains(pod))?;
+        Some(*number)
     }
 
     /// Puts back what is known about Pods like this one, and drops what was not used for longest.
@@ -92,12 +101,15 @@ impl CycleCache {
         plugin_cache: PluginCache,
     ) {
         let used = self.last;
-        self.classes.insert(number, (used, class));
+        self.classes.insert(number, CachedClass { used, class });
         self.kinds.insert(pod.demand.number, Kind { used, class: number, plugin_cache });
 
         if self.classes.len() > MAX_CLASSES {
-            let oldest =
-                self.classes.iter().min_by_key(|(_, (used, _))| *used).map(|(number, _)| *number);
+            let oldest = self
+                .classes
+                .iter()
+                .min_by_key(|(_, cached)| cached.used)
+                .map(|(number, _)| *number);
             if let Some(number) = oldest {
                 self.classes.remove(&number);
             }

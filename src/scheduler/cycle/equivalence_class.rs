@@ -11,7 +11,7 @@ use crate::framework::{CycleState, PluginSet, Profile, Rejection};
 use crate::pod_info::PodInfo;
 use crate::preemption::DryRuns;
 use crate::snapshot::{Change, Snapshot};
-use podlab_model::core::{NodeAffinity, PodSpec};
+use podlab_model::core::{ContainerRestartRule, NodeAffinity, PodSpec};
 
 /// The verdict for a feasible node.
 pub(super) const FEASIBLE: u16 = u16::MAX;
@@ -61,6 +61,8 @@ impl EquivalenceClass {
         let mut state = CycleState::default();
         let result = profile.pre_filter_of(non_local.complement(), &mut state, pod, snapshot);
 
+        // Scores that need no normalization can be summed once per node. The others depend on which
+        // nodes are feasible, so they are kept raw.
         let mut absolute_scorers = Vec::new();
         let mut relative = Vec::new();
         for (index, plugin, weight) in profile.scorers() {
@@ -174,10 +176,6 @@ fn have_same_class(one: &PodInfo, other: &PodInfo) -> bool {
     let b = &other.pod.spec;
     let first = &one.demand;
     let second = &other.demand;
-    let rules = |spec: &PodSpec| -> Vec<_> {
-        let all = spec.containers.iter().chain(spec.init_containers.iter().flatten());
-        all.filter_map(|container| container.restart_policy_rules.clone()).collect()
-    };
     first.requests == second.requests
         && first.non_zero == second.non_zero
         && first.host_ports == second.host_ports
@@ -187,9 +185,15 @@ fn have_same_class(one: &PodInfo, other: &PodInfo) -> bool {
         && a.node_selector == b.node_selector
         && a.tolerations == b.tolerations
         && node_affinity(a) == node_affinity(b)
-        && rules(a) == rules(b)
+        && restart_rules(a).eq(restart_rules(b))
 }
 
 fn node_affinity(spec: &PodSpec) -> Option<&NodeAffinity> {
     spec.affinity.as_ref()?.node_affinity.as_ref()
+}
+
+/// The rules that NodeDeclaredFeatures reads.
+fn restart_rules(spec: &PodSpec) -> impl Iterator<Item = &Vec<ContainerRestartRule>> {
+    let containers = spec.containers.iter().chain(spec.init_containers.iter().flatten());
+    containers.filter_map(|container| container.restart_policy_rules.as_ref())
 }

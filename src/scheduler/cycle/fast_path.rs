@@ -22,11 +22,18 @@ const MAX_NODES_WITH_OUTCOMES: usize = 1_000;
 
 /// The results of plugins that depend on more than one node.
 struct NonLocalAnswers {
-    /// Masks, each with its plugin and the code of its first answer.
-    masks: Vec<(usize, Mask, usize)>,
+    masks: Vec<PluginMask>,
     /// Filter plugins that must be run for each node.
     per_node: PluginSet,
     state: CycleState,
+}
+
+struct PluginMask {
+    /// The index of the plugin in the profile.
+    plugin: usize,
+    mask: Mask,
+    /// The code of the first answer of the mask.
+    first_code: usize,
 }
 
 /// One search for feasible nodes.
@@ -192,6 +199,7 @@ impl Search {
 
 /// How many of the first nodes are feasible.
 fn feasible_run(verdicts: &[u16]) -> usize {
+    // Sixteen verdicts are compared at once: in a large cluster most nodes are feasible.
     let start =
         16 * verdicts.as_chunks().0.iter().take_while(|chunk| **chunk == [FEASIBLE; 16]).count();
     start + verdicts[start..].iter().take_while(|verdict| **verdict == FEASIBLE).count()
@@ -209,7 +217,7 @@ impl NonLocalAnswers {
         answers: &mut Vec<(usize, Rejection)>,
     ) -> u16 {
         if !self.per_node.is_empty() {
-            let masked: usize = self.masks.iter().map(|(_, mask, _)| mask.answers.len()).sum();
+            let masked: usize = self.masks.iter().map(|masked| masked.mask.answers.len()).sum();
             let node = context.snapshot.at(node_index);
             if let Err(answer) =
                 profile.filter_except(self.per_node.complement(), &self.state, context.pod, node)
@@ -224,13 +232,13 @@ impl NonLocalAnswers {
             }
         }
 
-        let mut verdicts = self.masks.iter().map(|(_, mask, first)| (mask.at(node_index), first));
-        match verdicts.find(|(verdict, _)| *verdict != 0) {
-            Some((verdict, first)) => {
-                u16::try_from(first + usize::from(verdict) - 1).unwrap_or(FEASIBLE - 1)
+        for PluginMask { mask, first_code, .. } in &self.masks {
+            let verdict = usize::from(mask.at(node_index));
+            if verdict != 0 {
+                return u16::try_from(first_code + verdict - 1).unwrap_or(FEASIBLE - 1);
             }
-            None => FEASIBLE,
         }
+        FEASIBLE
     }
 }
 
@@ -257,31 +265,36 @@ fn non_local(
     }
 
     let mut masks = Vec::new();
-    let mut first = class.patterns.len();
+    // Rejections are numbered in one range: those of the class first, then those of each mask.
+    let mut first_code = class.patterns.len();
     for (index, plugin) in profile.plugins().filter(|(index, _)| bulk.contains(*index)) {
         for mask in plugin.as_bulk().map(|point| point.masks(context)).unwrap_or_default() {
             let answers = mask.answers.len();
-            masks.push((index, mask, first));
-            first += answers;
+            masks.push(PluginMask { plugin: index, mask, first_code });
+            first_code += answers;
         }
     }
 
     // A node is reported with the first plugin that rejects it. This path runs local plugins, then
     // those for each node, then masks, which must be their order in the profile.
     let is_plain = masks.is_empty() && per_node.is_empty();
-    let first_non_local =
-        masks.first().map(|(plugin, ..)| *plugin).into_iter().chain(per_node.first()).min();
+    let first_mask = masks.first().map(|masked| masked.plugin);
+    let first_non_local = first_mask.into_iter().chain(per_node.first()).min();
     let is_ordered =
-        class.last_local.zip(first_non_local).is_none_or(|(local, non_local)| local < non_local)
-            && per_node
-                .last()
-                .zip(masks.first())
-                .is_none_or(|(per_node, (plugin, ..))| per_node < *plugin);
+        runs_before(class.last_local, first_non_local) && runs_before(per_node.last(), first_mask);
 
     // The counts behind the masks do not include nominated Pods.
     let has_nominations =
         !is_plain && context.snapshot.has_nominated() && context.snapshot.is_outranked(context.pod);
     (is_ordered && !has_nominations).then_some(NonLocalAnswers { masks, per_node, state })
+}
+
+/// Whether two plugins are in this order in the profile. True if one of them is absent.
+fn runs_before(one: Option<usize>, other: Option<usize>) -> bool {
+    match (one, other) {
+        (Some(one), Some(other)) => one < other,
+        _ => true,
+    }
 }
 
 /// Vectors that are reused for the next cycle. They have one entry per node, and new allocations
@@ -358,16 +371,19 @@ impl Buffers {
 
 /// What the plugins add whose raw score is 0 for all nodes.
 fn uniform_score(profile: &Profile, class: &EquivalenceClass, state: &CycleState) -> i64 {
-    let is_zero = |index| class.relative.iter().any(|one| one.plugin == index && one.is_zero);
-    let weighted =
-        profile.scorers().filter(|(index, ..)| is_zero(*index)).map(|(_, plugin, weight)| {
+    let mut total = 0;
+    for (index, plugin, weight) in profile.scorers() {
+        if class.relative.iter().any(|scores| scores.plugin == index && scores.is_zero) {
+            // Normalizing can turn 0 into 100, as it does where no node has a taint.
             let mut score = [0];
             plugin.as_score().expect("it has scored").normalize(state, &mut score);
-            weight * score[0]
-        });
-    weighted.sum()
+            total += weight * score[0];
+        }
+    }
+    total
 }
 
+/// The diagnosis that the slow path would have given for this search.
 fn diagnosis(
     class: &EquivalenceClass,
     non_local: &NonLocalAnswers,
@@ -389,24 +405,21 @@ fn diagnosis(
     let answers = non_local
         .masks
         .iter()
-        .flat_map(|(plugin, mask, _)| mask.answers.iter().map(|one| (*plugin, one)));
+        .flat_map(|masked| masked.mask.answers.iter().map(|one| (masked.plugin, one)));
     let known = class.patterns.iter().map(|(plugin, rejection)| (*plugin, rejection));
     let per_node = search.answers.iter().map(|(plugin, rejection)| (*plugin, rejection));
     let all: Vec<(usize, &Rejection)> = known.chain(answers).chain(per_node).collect();
 
     let codes = search.codes.as_ref().unwrap_or(&class.verdicts);
     let mut counts = vec![0; all.len()];
-    // Neighbouring nodes often have the same code, so runs of equal codes are counted at once.
-    let runs = |range: Range<usize>| {
-        codes[range].chunk_by(|one, next| one == next).map(|run| (run[0], run.len()))
-    };
-    for (code, length) in search.ranges(nodes).into_iter().flat_map(runs) {
+    for (code, length) in search.ranges(nodes).into_iter().flat_map(|range| runs(&codes[range])) {
         match code {
             FEASIBLE => diagnosis.feasible += length,
             code => counts[usize::from(code)] += length,
         }
     }
 
+    // Only rejections that occurred in this search become patterns.
     let mut seen = vec![NodeOutcome::NotExamined; all.len()];
     for (code, ((plugin, rejection), count)) in
         all.into_iter().zip(counts).enumerate().filter(|(_, (_, count))| *count > 0)
@@ -425,7 +438,7 @@ fn diagnosis(
     if has_node_outcomes {
         for range in search.ranges(nodes) {
             let mut rest = &mut diagnosis.seen[range.clone()];
-            for (code, length) in runs(range) {
+            for (code, length) in runs(&codes[range]) {
                 let (run, after) = rest.split_at_mut(length);
                 run.fill(if code == FEASIBLE {
                     NodeOutcome::Feasible
@@ -437,4 +450,10 @@ fn diagnosis(
         }
     }
     diagnosis
+}
+
+/// Each run of equal codes with its length. Neighbouring nodes often have the same code, and are
+/// then counted at once.
+fn runs(codes: &[u16]) -> impl Iterator<Item = (u16, usize)> {
+    codes.chunk_by(|one, next| one == next).map(|run| (run[0], run.len()))
 }

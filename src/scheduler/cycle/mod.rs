@@ -171,6 +171,8 @@ impl Algorithm {
         offset: usize,
     ) -> PostFilterOutcome {
         let profile = self.profile_of(pod);
+
+        // The results of earlier dry runs are lent to the plugins, and put back with the new ones.
         let known = self.cache.dry_runs().map(std::mem::take).map(RefCell::new);
         let context = PostFilterContext {
             profile: &profile,

@@ -6,6 +6,8 @@
 use podlab_model::core::TopologySpreadConstraint;
 use podlab_model::{Meta, Pod, Selector};
 
+use super::term::parse_selector;
+
 /// A topology spread constraint.
 #[derive(Clone, Debug)]
 pub struct Constraint {
@@ -36,7 +38,7 @@ impl Constraint {
             let own = keys.filter_map(|key| Some((key.clone(), labels.get(key)?.clone())));
             typed.match_labels.get_or_insert_default().extend(own);
         }
-        let selector = Selector::from_typed(typed.as_ref()).unwrap_or_else(|_| Selector::nothing());
+        let selector = parse_selector(typed.as_ref());
 
         Self {
             key: constraint.topology_key.clone(),
@@ -71,9 +73,13 @@ impl Constraint {
     /// empty selector matches nothing. Source: `countPodsMatchSelector`.
     #[must_use]
     pub fn counts(&self, namespace: &str, other: &Pod) -> bool {
+        !other.metadata.is_terminating() && self.selects(namespace, other)
+    }
+
+    /// As [`counts`](Self::counts), but a terminating Pod counts too.
+    pub(crate) fn selects(&self, namespace: &str, other: &Pod) -> bool {
         !self.selector.is_empty()
             && other.metadata.namespace() == namespace
-            && !other.metadata.is_terminating()
             && self.selector.matches(other.metadata.label_map())
     }
 }

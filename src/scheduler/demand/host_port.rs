@@ -25,6 +25,7 @@ impl HostPort {
 }
 
 pub(super) fn host_ports(spec: &PodSpec) -> Vec<HostPort> {
+    // Other init containers have ended when the Pod runs, so their ports are free.
     let sidecars = spec.init_containers.iter().flatten().filter(|container| is_sidecar(container));
     let ports = spec
         .containers
@@ -34,14 +35,16 @@ pub(super) fn host_ports(spec: &PodSpec) -> Vec<HostPort> {
 
     let wanted =
         ports.filter_map(|port| Some((port, port.host_port.filter(|number| *number > 0)?)));
-    let given = |text: &Option<String>, default: &str| {
-        text.as_deref().filter(|text| !text.is_empty()).unwrap_or(default).to_owned()
-    };
     wanted
         .map(|(port, number)| HostPort {
-            ip: given(&port.host_ip, ANY_ADDRESS),
-            protocol: given(&port.protocol, "TCP"),
+            ip: or_default(port.host_ip.as_deref(), ANY_ADDRESS),
+            protocol: or_default(port.protocol.as_deref(), "TCP"),
             port: number,
         })
         .collect()
+}
+
+/// An empty field counts as unset.
+fn or_default(field: Option<&str>, default: &str) -> String {
+    field.filter(|text| !text.is_empty()).unwrap_or(default).to_owned()
 }

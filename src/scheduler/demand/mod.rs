@@ -110,14 +110,15 @@ fn have_same_demand(a: &PodSpec, b: &PodSpec) -> bool {
 fn containers_have_same_demand(a: Option<&Vec<Container>>, b: Option<&Vec<Container>>) -> bool {
     let a = a.map_or(&[][..], Vec::as_slice);
     let b = b.map_or(&[][..], Vec::as_slice);
-    let same = |(one, other): (&Container, &Container)| {
-        one.resources == other.resources
-            && one.image == other.image
-            && one.ports == other.ports
-            && one.restart_policy == other.restart_policy
-            && one.restart_policy_rules == other.restart_policy_rules
-    };
-    a.len() == b.len() && a.iter().zip(b).all(same)
+    a.len() == b.len() && a.iter().zip(b).all(|(one, other)| container_has_same_demand(one, other))
+}
+
+fn container_has_same_demand(one: &Container, other: &Container) -> bool {
+    one.resources == other.resources
+        && one.image == other.image
+        && one.ports == other.ports
+        && one.restart_policy == other.restart_policy
+        && one.restart_policy_rules == other.restart_policy_rules
 }
 
 /// Volumes that plugins look at, including image volumes.
@@ -154,6 +155,8 @@ impl Demands {
         let is_unchanged = Arc::ptr_eq(&known.pod.spec, &pod.spec)
             && Arc::ptr_eq(&known.pod.status, &pod.status)
             && known.pod.metadata.has_same_labels(&pod.metadata);
+
+        // Demands are dropped in the order of their numbers.
         let is_kept = self.order.front().is_some_and(|(_, oldest)| *oldest <= known.demand.number);
         let is_same = is_unchanged || (is_kept && known.demand.matches(&pod));
         let demand = if is_same { Arc::clone(&known.demand) } else { self.demand_of(&pod) };
@@ -183,6 +186,7 @@ impl Demands {
         self.by_hash.entry(hash).or_default().push(Arc::clone(&demand));
         self.order.push_back((hash, demand.number));
 
+        // Pods keep a demand that is dropped here; only new Pods no longer share it.
         if self.order.len() > MAX_DEMANDS
             && let Some((hash, number)) = self.order.pop_front()
             && let Some(all) = self.by_hash.get_mut(&hash)
@@ -198,7 +202,6 @@ impl Demands {
 
 /// A fast FNV-1a hash of namespace, labels and the requests of the first container.
 fn hash_of(pod: &Pod) -> u64 {
-    let fold = |hash: u64, text: &str| fnv::mix_64a(fnv::extend_64a(hash, text.as_bytes()), 0);
     let mut hash = fold(fnv::BASIS_64, pod.metadata.namespace());
     for (key, value) in pod.metadata.label_map() {
         hash = fold(fold(hash, key), value);
@@ -211,6 +214,11 @@ fn hash_of(pod: &Pod) -> u64 {
         hash = fold(fold(hash, name), &amount.0);
     }
     hash ^ u64::from(pod.priority().unsigned_abs())
+}
+
+/// Adds a text and a separator to a hash.
+fn fold(hash: u64, text: &str) -> u64 {
+    fnv::mix_64a(fnv::extend_64a(hash, text.as_bytes()), 0)
 }
 
 #[cfg(test)]

@@ -14,15 +14,9 @@ type List = BTreeMap<String, WireQuantity>;
 
 /// The spec with the requests that count during a resize. `None` if those of the spec count.
 pub(super) fn resized(pod: &Pod) -> Option<Arc<PodSpec>> {
-    let has_settled = |container: &Container| {
-        let wanted = requests(container.resources.as_ref());
-        status_of(pod, &container.name).is_none_or(|status| {
-            let is_wanted = |list: Option<&List>| list.is_none() || list == wanted;
-            is_wanted(status.allocated_resources.as_ref())
-                && is_wanted(requests(status.resources.as_ref()))
-        })
-    };
-    if pod.status.has_resources_of(&pod.spec) || pod.spec.containers.iter().all(has_settled) {
+    if pod.status.has_resources_of(&pod.spec)
+        || pod.spec.containers.iter().all(|container| has_settled(pod, container))
+    {
         return None;
     }
 
@@ -45,6 +39,14 @@ pub(super) fn resized(pod: &Pod) -> Option<Arc<PodSpec>> {
     Some(Arc::new(spec))
 }
 
+/// Whether the status of a container reports no other requests than its spec.
+fn has_settled(pod: &Pod, container: &Container) -> bool {
+    let Some(status) = status_of(pod, &container.name) else { return true };
+    let wanted = requests(container.resources.as_ref());
+    let reported = [status.allocated_resources.as_ref(), requests(status.resources.as_ref())];
+    reported.into_iter().all(|list| list.is_none() || list == wanted)
+}
+
 fn requests(resources: Option<&ResourceRequirements>) -> Option<&List> {
     resources.and_then(|resources| resources.requests.as_ref())
 }
@@ -54,7 +56,6 @@ fn status_of<'a>(pod: &'a Pod, container: &str) -> Option<&'a ContainerStatus> {
 }
 
 fn greatest(mut most: List, other: &List) -> List {
-    let amount = |quantity: &WireQuantity| Quantity::try_from(quantity).ok();
     for (name, quantity) in other {
         let is_greater = most.get(name).is_none_or(|held| amount(held) < amount(quantity));
         if is_greater {
@@ -62,6 +63,10 @@ fn greatest(mut most: List, other: &List) -> List {
         }
     }
     most
+}
+
+fn amount(quantity: &WireQuantity) -> Option<Quantity> {
+    Quantity::try_from(quantity).ok()
 }
 
 #[cfg(test)]

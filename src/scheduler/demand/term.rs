@@ -2,8 +2,6 @@
 //!
 //! Models `AffinityTerm` of `pkg/scheduler/framework/types.go`.
 
-use std::collections::BTreeMap;
-
 use podlab_model::core::{PodAffinityTerm, WeightedPodAffinityTerm};
 use podlab_model::metav1::{LabelSelector, LabelSelectorRequirement};
 use podlab_model::selector::Labels;
@@ -46,14 +44,11 @@ impl Term {
             require(typed, term.mismatch_label_keys.as_deref(), "NotIn", labels);
         }
 
-        let read = |typed: Option<&LabelSelector>| {
-            Selector::from_typed(typed).unwrap_or_else(|_| Selector::nothing())
-        };
         Self {
             key: term.topology_key.clone(),
-            selector: read(typed.as_ref()),
+            selector: parse_selector(typed.as_ref()),
             namespaces,
-            namespace_selector: read(term.namespace_selector.as_ref()),
+            namespace_selector: parse_selector(term.namespace_selector.as_ref()),
         }
     }
 
@@ -81,40 +76,20 @@ impl PodTerms {
         let affinity = spec.and_then(|spec| spec.pod_affinity.as_ref());
         let anti_affinity = spec.and_then(|spec| spec.pod_anti_affinity.as_ref());
 
-        let required = |terms: Option<&Vec<PodAffinityTerm>>| {
-            terms.into_iter().flatten().map(|term| Term::new(term, pod)).collect()
-        };
-        let weighted = |terms: Option<&Vec<WeightedPodAffinityTerm>>, sign: i32| {
-            let read = |one: &WeightedPodAffinityTerm| {
-                (sign * one.weight, Term::new(&one.pod_affinity_term, pod))
-            };
-            terms.into_iter().flatten().map(read).collect::<Vec<_>>()
-        };
-
-        let mut preferred = weighted(
-            affinity
-                .and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref()),
-            1,
-        );
-        preferred.extend(weighted(
-            anti_affinity
-                .and_then(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref()),
-            -1,
-        ));
-
-        Self {
-            affinity: required(
-                affinity.and_then(|one| {
-                    one.required_during_scheduling_ignored_during_execution.as_ref()
-                }),
-            ),
-            anti_affinity: required(
-                anti_affinity.and_then(|one| {
-                    one.required_during_scheduling_ignored_during_execution.as_ref()
-                }),
-            ),
-            preferred,
+        let mut terms = Self::default();
+        if let Some(affinity) = affinity {
+            let required = affinity.required_during_scheduling_ignored_during_execution.iter();
+            let preferred = affinity.preferred_during_scheduling_ignored_during_execution.iter();
+            terms.affinity.extend(required.flatten().map(|term| Term::new(term, pod)));
+            terms.preferred.extend(preferred.flatten().map(|term| weighted(term, 1, pod)));
         }
+        if let Some(anti) = anti_affinity {
+            let required = anti.required_during_scheduling_ignored_during_execution.iter();
+            let preferred = anti.preferred_during_scheduling_ignored_during_execution.iter();
+            terms.anti_affinity.extend(required.flatten().map(|term| Term::new(term, pod)));
+            terms.preferred.extend(preferred.flatten().map(|term| weighted(term, -1, pod)));
+        }
+        terms
     }
 
     #[must_use]
@@ -123,23 +98,29 @@ impl PodTerms {
     }
 }
 
+fn weighted(term: &WeightedPodAffinityTerm, sign: i32, pod: &Pod) -> (i32, Term) {
+    (sign * term.weight, Term::new(&term.pod_affinity_term, pod))
+}
+
+/// A selector that is absent or invalid matches nothing.
+pub(crate) fn parse_selector(typed: Option<&LabelSelector>) -> Selector {
+    Selector::from_typed(typed).unwrap_or_else(|_| Selector::nothing())
+}
+
 /// Adds `matchLabelKeys` or `mismatchLabelKeys` to a selector. Source: feature
 /// MatchLabelKeysInPodAffinity, which upstream applies when the Pod is created.
-fn require(
-    typed: &mut LabelSelector,
-    keys: Option<&[String]>,
-    operator: &str,
-    labels: &BTreeMap<String, String>,
-) {
-    let own = |labels: &Labels, key: &String| {
-        let values = Some(vec![labels.get(key)?.clone()]);
-        Some(LabelSelectorRequirement { key: key.clone(), operator: operator.to_owned(), values })
-    };
-    let added = keys.unwrap_or_default().iter().filter_map(|key| own(labels, key));
+fn require(typed: &mut LabelSelector, keys: Option<&[String]>, operator: &str, labels: &Labels) {
     let expressions = typed.match_expressions.get_or_insert_default();
-    for one in added {
-        if !expressions.contains(&one) {
-            expressions.push(one);
+    for key in keys.unwrap_or_default() {
+        // A key that the Pod has no label for is ignored.
+        let Some(value) = labels.get(key) else { continue };
+        let requirement = LabelSelectorRequirement {
+            key: key.clone(),
+            operator: operator.to_owned(),
+            values: Some(vec![value.clone()]),
+        };
+        if !expressions.contains(&requirement) {
+            expressions.push(requirement);
         }
     }
 }

@@ -57,22 +57,20 @@ impl<'a> FitCheck<'a> {
     /// The nodes on which a changed copy of the Pod fits.
     pub(super) fn nodes_for(&self, pod: &PodInfo) -> Vec<Arc<str>> {
         let pre_filter_state = run_pre_filters(self.profile, self.snapshot, pod);
-        let fits = |node: &&Arc<NodeInfo>| {
-            pre_filter_state.allows(node)
-                && self
-                    .profile
-                    .filter_with_nominated(&pre_filter_state.state, pod, node, self.snapshot)
-                    .is_ok()
-        };
-        self.snapshot.nodes().filter(fits).map(|node| Arc::clone(&node.name)).collect()
+        let nodes = self.snapshot.nodes().filter(|node| self.passes(&pre_filter_state, pod, node));
+        nodes.map(|node| Arc::clone(&node.name)).collect()
     }
 
     /// Whether a changed copy of the Pod fits on a node.
     pub(super) fn fits_changed_pod(&self, pod: &PodInfo, node: &NodeInfo) -> bool {
-        self.pre_filter_state.allows(node)
+        self.passes(&self.pre_filter_state, pod, node)
+    }
+
+    fn passes(&self, pre_filter: &PreFilterState, pod: &PodInfo, node: &NodeInfo) -> bool {
+        pre_filter.allows(node)
             && self
                 .profile
-                .filter_with_nominated(&self.pre_filter_state.state, pod, node, self.snapshot)
+                .filter_with_nominated(&pre_filter.state, pod, node, self.snapshot)
                 .is_ok()
     }
 
@@ -81,6 +79,7 @@ impl<'a> FitCheck<'a> {
         self.pre_filter_state.rejected.clone()
     }
 
+    /// A copy of the Pod with a change.
     pub(super) fn changed(&self, change: impl FnOnce(&mut Pod)) -> PodInfo {
         let mut pod = (*self.pod.pod).clone();
         change(&mut pod);

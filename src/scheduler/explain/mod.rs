@@ -93,10 +93,10 @@ impl Scheduler {
     pub fn counterfactuals(&self, namespace: &str, name: &str) -> Vec<Counterfactual> {
         let waiting = self.queue().iter().map(|queued| &queued.info);
         let mut named = waiting.filter(|pod| pod.namespace() == namespace && pod.name() == name);
-        named.next().map_or_else(Vec::new, |pod| {
-            let profile = self.profiles().of(pod).unwrap_or(self.profiles().first());
-            explain(profile, self.snapshot(), pod)
-        })
+        let Some(pod) = named.next() else { return Vec::new() };
+
+        let profile = self.profiles().of(pod).unwrap_or(self.profiles().first());
+        explain(profile, self.snapshot(), pod)
     }
 }
 

@@ -22,16 +22,17 @@ impl FitCheck<'_> {
             .snapshot
             .nodes()
             .filter(|node| node.is_unschedulable)
-            .filter(|node| self.fits_open(node));
+            .filter(|node| self.fits_uncordoned(node));
         helped
             .take(MAX_ANSWERS)
             .map(|node| Counterfactual::Uncordoned { node: Arc::clone(&node.name) })
             .collect()
     }
 
-    fn fits_open(&self, node: &Arc<NodeInfo>) -> bool {
+    fn fits_uncordoned(&self, node: &Arc<NodeInfo>) -> bool {
         let Some(object) = &node.node else { return false };
         let mut open = (**object).clone();
+        // A cordon is both the field and the taint that a controller adds for it.
         if let Some(spec) = &mut open.spec {
             spec.unschedulable = None;
             spec.taints.get_or_insert_default().retain(|taint| taint.key != TAINT_KEY);
@@ -59,8 +60,8 @@ impl FitCheck<'_> {
         wanted: &[(String, String)],
     ) -> Option<Counterfactual> {
         let object = node.node.as_ref()?;
-        let is_lacking = |(key, value): &&(String, String)| node.labels().get(key) != Some(value);
-        let lacking: Vec<&(String, String)> = wanted.iter().filter(is_lacking).collect();
+        let lacking: Vec<_> =
+            wanted.iter().filter(|(key, value)| node.labels().get(key) != Some(value)).collect();
         if lacking.is_empty() {
             return None;
         }

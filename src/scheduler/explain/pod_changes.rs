@@ -10,7 +10,7 @@ use crate::plugins::node_unschedulable::TAINT_KEY;
 use crate::plugins::taint_toleration::untolerated;
 use crate::preemption::preempt;
 use podlab_model::Pod;
-use podlab_model::core::{PodAffinityTerm, Taint, Toleration};
+use podlab_model::core::{PodAffinityTerm, Taint, Toleration, TopologySpreadConstraint};
 use podlab_model::quantity::Quantity;
 use podlab_model::toleration::taint_text;
 
@@ -24,15 +24,21 @@ const MAX_TRIED: usize = 100;
 /// The highest priority of a user-defined class. Source: `pkg/apis/scheduling/types.go`.
 const HIGHEST_PRIORITY: i32 = 1_000_000_000;
 
-/// The size of the reduction, the node, and the remaining amount of each resource.
-type Offer = (i64, Arc<str>, Vec<(String, i64)>);
+/// Lower requests with which the Pod fits on a node.
+struct Offer {
+    /// In thousandths of the requests, summed over the resources.
+    reduction: i64,
+    node: Arc<str>,
+    /// What is left of each scarce resource.
+    amounts: Vec<(String, i64)>,
+}
 
 impl FitCheck<'_> {
     /// Lower requests for the node that needs the smallest reduction. Only scarce resources are
     /// reduced.
     pub(super) fn with_smaller_requests(&self) -> Option<Counterfactual> {
         let offers = self.snapshot.nodes().filter_map(|node| self.with_smaller_requests_on(node));
-        let (_, node, amounts) = offers.min_by_key(|(reduction, ..)| *reduction)?;
+        let Offer { node, amounts, .. } = offers.min_by_key(|offer| offer.reduction)?;
         let shown = amounts.into_iter().map(|(name, amount)| {
             let text = amount_text(&name, amount);
             (name, text)
@@ -40,7 +46,6 @@ impl FitCheck<'_> {
         Some(Counterfactual::RequestAtMost { node, amounts: shown.collect() })
     }
 
-    /// The reduction is in thousandths of the requests.
     fn with_smaller_requests_on(&self, node: &Arc<NodeInfo>) -> Option<Offer> {
         let mut smaller = (**self.pod).clone();
         let mut amounts = Vec::new();
@@ -57,38 +62,37 @@ impl FitCheck<'_> {
             amounts.push((shortage.resource.to_owned(), shortage.free));
         }
 
-        (!amounts.is_empty() && self.fits_changed_pod(&smaller, node))
-            .then(|| (reduction, Arc::clone(&node.name), amounts))
+        (!amounts.is_empty() && self.fits_changed_pod(&smaller, node)).then(|| Offer {
+            reduction,
+            node: Arc::clone(&node.name),
+            amounts,
+        })
     }
 
     /// Each set of taints that is the only reason why a node is not feasible.
     pub(super) fn with_tolerations(&self) -> Vec<Counterfactual> {
-        let not_cordon = |taint: &&Taint| taint.key != TAINT_KEY;
-        let sets = self
-            .snapshot
-            .nodes()
-            .map(|node| untolerated(self.pod, node).filter(not_cordon).cloned().collect());
-
         let mut distinct: Vec<Vec<Taint>> = Vec::new();
-        for set in sets.filter(|set: &Vec<Taint>| !set.is_empty()) {
-            if !distinct.contains(&set) {
-                distinct.push(set);
+        for node in self.snapshot.nodes() {
+            // A cordon has an answer of its own: to uncordon the node.
+            let taints: Vec<Taint> = untolerated(self.pod, node)
+                .filter(|taint| taint.key != TAINT_KEY)
+                .cloned()
+                .collect();
+            if !taints.is_empty() && !distinct.contains(&taints) {
+                distinct.push(taints);
             }
         }
 
-        let tried = distinct.into_iter().map(|taints| {
-            let tolerations = taints.iter().map(toleration_of);
-            let tolerant = self.changed(|pod| {
-                pod.spec_mut().tolerations.get_or_insert_default().extend(tolerations);
-            });
-            let nodes = self.nodes_for(&tolerant);
-            Counterfactual::Tolerating { taints: taints.iter().map(taint_text).collect(), nodes }
-        });
-        tried
-            .filter(
-                |one| !matches!(one, Counterfactual::Tolerating { nodes, .. } if nodes.is_empty()),
-            )
-            .collect()
+        distinct.iter().filter_map(|taints| self.tolerating(taints)).collect()
+    }
+
+    fn tolerating(&self, taints: &[Taint]) -> Option<Counterfactual> {
+        let nodes = self.nodes_for(&self.changed(|pod| {
+            let tolerations = pod.spec_mut().tolerations.get_or_insert_default();
+            tolerations.extend(taints.iter().map(toleration_of));
+        }));
+        let taints = taints.iter().map(taint_text).collect();
+        (!nodes.is_empty()).then_some(Counterfactual::Tolerating { taints, nodes })
     }
 
     pub(super) fn without_selector(&self) -> Option<Counterfactual> {
@@ -115,50 +119,52 @@ impl FitCheck<'_> {
         let constraints =
             self.pod.pod.spec.topology_spread_constraints.iter().flatten().enumerate();
         let hard = constraints.filter(|(_, one)| one.when_unsatisfiable == "DoNotSchedule");
-        let tried = hard.filter_map(|(index, one)| {
-            let with = |skew: i32| {
-                self.nodes_for(&self.changed(|pod| {
-                    if let Some(all) = &mut pod.spec_mut().topology_spread_constraints {
-                        all[index].max_skew = skew;
-                    }
-                }))
-            };
-            if with(MAX_SKEW).is_empty() {
-                return None;
+        hard.filter_map(|(index, constraint)| self.lowest_skew(index, constraint)).collect()
+    }
+
+    fn lowest_skew(
+        &self,
+        index: usize,
+        constraint: &TopologySpreadConstraint,
+    ) -> Option<Counterfactual> {
+        // One try tells whether the skew is the obstacle at all.
+        if self.nodes_with_skew(index, MAX_SKEW).is_empty() {
+            return None;
+        }
+
+        (constraint.max_skew.saturating_add(1)..=MAX_SKEW).find_map(|skew| {
+            let nodes = self.nodes_with_skew(index, skew);
+            let key = constraint.topology_key.clone();
+            (!nodes.is_empty()).then_some(Counterfactual::MaxSkewAtLeast { key, skew, nodes })
+        })
+    }
+
+    /// The nodes on which the Pod fits if the constraint with this index has another `maxSkew`.
+    fn nodes_with_skew(&self, index: usize, skew: i32) -> Vec<Arc<str>> {
+        self.nodes_for(&self.changed(|pod| {
+            if let Some(constraints) = &mut pod.spec_mut().topology_spread_constraints {
+                constraints[index].max_skew = skew;
             }
-            let skew =
-                (one.max_skew.saturating_add(1)..=MAX_SKEW).find(|skew| !with(*skew).is_empty())?;
-            Some(Counterfactual::MaxSkewAtLeast {
-                key: one.topology_key.clone(),
-                skew,
-                nodes: with(skew),
-            })
-        });
-        tried.collect()
+        }))
     }
 
     /// Each required term of affinity and anti-affinity.
     pub(super) fn without_pod_affinity(&self) -> Vec<Counterfactual> {
-        let count = |is_anti: bool| {
-            required_terms(&mut (*self.pod.pod).clone(), is_anti).map_or(0, |terms| terms.len())
-        };
-        let terms = [false, true]
-            .into_iter()
-            .flat_map(|is_anti| (0..count(is_anti)).map(move |index| (is_anti, index)));
-        let tried = terms.filter_map(|(is_anti, index)| {
-            let mut key = String::new();
-            let nodes = self.nodes_for(&self.changed(|pod| {
-                if let Some(terms) = required_terms(pod, is_anti) {
-                    key = terms.remove(index).topology_key;
-                }
-            }));
-            (!nodes.is_empty()).then_some(Counterfactual::WithoutPodAffinity {
-                is_anti,
-                key,
-                nodes,
-            })
-        });
-        tried.collect()
+        let terms = &self.pod.demand.terms;
+        let affinity = (0..terms.affinity.len()).map(|index| self.without_term(false, index));
+        let anti_affinity =
+            (0..terms.anti_affinity.len()).map(|index| self.without_term(true, index));
+        affinity.chain(anti_affinity).flatten().collect()
+    }
+
+    fn without_term(&self, is_anti: bool, index: usize) -> Option<Counterfactual> {
+        let mut key = String::new();
+        let nodes = self.nodes_for(&self.changed(|pod| {
+            if let Some(terms) = required_terms(pod, is_anti) {
+                key = terms.remove(index).topology_key;
+            }
+        }));
+        (!nodes.is_empty()).then_some(Counterfactual::WithoutPodAffinity { is_anti, key, nodes })
     }
 
     pub(super) fn without_host_ports(&self) -> Option<Counterfactual> {
@@ -226,6 +232,8 @@ impl FitCheck<'_> {
         let candidate = preempt(&context, |nodes| nodes).ok()?;
         let priority = candidate.victims.iter().map(|victim| victim.priority()).max()?;
         let victims = candidate.victims.iter().map(|victim| victim.full_name()).collect();
+
+        // If all victims rank below the Pod already, its priority is not what it lacks.
         (priority >= self.pod.priority()).then_some(Counterfactual::PriorityAbove {
             priority,
             node: candidate.node,
@@ -236,18 +244,15 @@ impl FitCheck<'_> {
 
 fn required_terms(pod: &mut Pod, is_anti: bool) -> Option<&mut Vec<PodAffinityTerm>> {
     let affinity = pod.spec_mut().affinity.as_mut()?;
-    match is_anti {
-        true => affinity
+    let terms = if is_anti {
+        &mut affinity
             .pod_anti_affinity
             .as_mut()?
             .required_during_scheduling_ignored_during_execution
-            .as_mut(),
-        false => affinity
-            .pod_affinity
-            .as_mut()?
-            .required_during_scheduling_ignored_during_execution
-            .as_mut(),
-    }
+    } else {
+        &mut affinity.pod_affinity.as_mut()?.required_during_scheduling_ignored_during_execution
+    };
+    terms.as_mut()
 }
 
 fn toleration_of(taint: &Taint) -> Toleration {

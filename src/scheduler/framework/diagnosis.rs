@@ -108,13 +108,15 @@ impl Diagnosis {
             return (0..self.seen.len()).collect();
         }
 
-        let is_resolvable = |seen: &NodeOutcome| matches!(seen, NodeOutcome::Rejected(number) if helps[usize::from(*number)]);
-        self.seen
-            .iter()
-            .enumerate()
-            .filter(|(_, seen)| is_resolvable(seen))
-            .map(|(node_index, _)| node_index)
-            .collect()
+        let mut node_indexes = Vec::new();
+        for (node_index, outcome) in self.seen.iter().enumerate() {
+            if let NodeOutcome::Rejected(number) = outcome
+                && helps[usize::from(*number)]
+            {
+                node_indexes.push(node_index);
+            }
+        }
+        node_indexes
     }
 }
 

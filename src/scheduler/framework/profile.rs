@@ -1,7 +1,7 @@
 //! A scheduler profile: the plugins in order, with their weights.
 //!
-//! Models
-//! `pkg/scheduler/apis/config/v1/default_plugins.go` and `pkg/scheduler/framework/runtime/framework.go`.
+//! Models `pkg/scheduler/apis/config/v1/default_plugins.go` and
+//! `pkg/scheduler/framework/runtime/framework.go`.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -251,13 +251,11 @@ impl Profile {
         snapshot: &Snapshot,
     ) -> Result<(), (usize, Rejection)> {
         // Room that was made for a nominated Pod is not given to one of lower priority.
-        let matters =
-            |other: &&Arc<PodInfo>| other.priority() >= pod.priority() && other.uid != pod.uid;
         let nominated = snapshot.nominated_on(&node.name);
-        if nominated.iter().any(|other| matters(&other)) {
+        if nominated.iter().any(|other| other.outranks(pod)) {
             let mut state = state.clone();
             let mut node = node.clone();
-            for other in nominated.iter().filter(matters) {
+            for other in nominated.iter().filter(|other| other.outranks(pod)) {
                 node.add_pod(Arc::clone(other));
                 self.add_pod(&mut state, pod, other, &node);
             }

@@ -1,8 +1,8 @@
 //! # DefaultPreemption
 //! Evicts Pods of lower priority if no node is feasible.
 //!
-//! Models
-//! `pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go`. The search for victims is in [`crate::preemption`].
+//! Models `pkg/scheduler/framework/plugins/defaultpreemption/default_preemption.go`.
+//! The search for victims is in [`crate::preemption`].
 
 use crate::framework::{
     Plugin, PostFilter, PostFilterContext, PostFilterFailure, PostFilterOutcome,
@@ -24,6 +24,13 @@ impl Default for DefaultPreemption {
     }
 }
 
+impl DefaultPreemption {
+    /// How many candidates are enough, of the nodes where preemption could help.
+    fn candidates_wanted(&self, nodes: usize) -> usize {
+        (nodes * self.min_candidates_percent / 100).max(self.min_candidates).min(nodes)
+    }
+}
+
 impl Plugin for DefaultPreemption {
     fn name(&self) -> &'static str {
         "DefaultPreemption"
@@ -35,10 +42,7 @@ impl Plugin for DefaultPreemption {
 
 impl PostFilter for DefaultPreemption {
     fn post_filter(&self, context: &PostFilterContext<'_>) -> PostFilterOutcome {
-        let enough = |nodes: usize| {
-            (nodes * self.min_candidates_percent / 100).max(self.min_candidates).min(nodes)
-        };
-        match preemption::preempt(context, enough) {
+        match preemption::preempt(context, |nodes| self.candidates_wanted(nodes)) {
             Ok(candidate) => PostFilterOutcome::Room(candidate),
             Err(failure) => {
                 let text = format!("preemption: {}", failure.text);

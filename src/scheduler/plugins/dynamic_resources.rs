@@ -35,18 +35,14 @@ impl Plugin for DynamicResources {
 
 impl PreEnqueue for DynamicResources {
     fn pre_enqueue(&self, pod: &PodInfo) -> Result<(), Rejection> {
-        match pod.pod.spec.resource_claims.iter().flatten().next() {
-            None => Ok(()),
-            Some(claim) => match &claim.resource_claim_name {
-                Some(name) => Err(Rejection::unresolvable(format!(
-                    "resourceclaim.resource.k8s.io \"{name}\" not found"
-                ))),
-                None => Err(Rejection::unresolvable(format!(
-                    "pod {:?}: ResourceClaim not created yet",
-                    pod.full_name()
-                ))),
-            },
-        }
+        let Some(claim) = pod.pod.spec.resource_claims.iter().flatten().next() else {
+            return Ok(());
+        };
+        let reason = match &claim.resource_claim_name {
+            Some(name) => format!("resourceclaim.resource.k8s.io \"{name}\" not found"),
+            None => format!("pod {:?}: ResourceClaim not created yet", pod.full_name()),
+        };
+        Err(Rejection::unresolvable(reason))
     }
 }
 

@@ -48,27 +48,26 @@ impl Score for ImageLocality {
         snapshot: &Snapshot,
         _: &[usize],
     ) -> bool {
-        let known = |name: String| {
-            let image = snapshot.images.get(&name)?;
-            let scaled_size = scaled(image, snapshot.len());
-            Some((name, scaled_size))
-        };
+        let mut images = Vec::new();
+        for name in names(pod) {
+            if let Some(image) = snapshot.images.get(&name) {
+                images.push((name, scaled(image, snapshot.len())));
+            }
+        }
 
-        state.write(Wanted {
-            images: names(pod).filter_map(known).collect(),
-            containers: containers(pod),
-        });
+        state.write(Wanted { images, containers: containers(pod) });
         true
     }
 
     fn score(&self, state: &CycleState, _: &PodInfo, node: &NodeInfo) -> i64 {
         let Some(wanted) = state.read::<Wanted>() else { return 0 };
-        let is_here = |name: &str| node.images.iter().any(|(held, _)| &**held == name);
-        let here = wanted.images.iter().filter(|(name, _)| is_here(name));
-        share(
-            here.map(|(_, scaled_size)| *scaled_size).fold(0, i64::wrapping_add),
-            wanted.containers,
-        )
+        let mut sum = 0_i64;
+        for (name, scaled_size) in &wanted.images {
+            if node.images.iter().any(|(held, _)| **held == **name) {
+                sum = sum.wrapping_add(*scaled_size);
+            }
+        }
+        share(sum, wanted.containers)
     }
 
     fn is_absolute(&self) -> bool {
@@ -117,6 +116,7 @@ fn scaled(image: &Image, nodes: usize) -> i64 {
     (image.size as f64 * spread) as i64
 }
 
+/// Maps a sum of sizes to a score from 0 to 100.
 fn share(sum: i64, containers: i64) -> i64 {
     let max = MAX_PER_CONTAINER * containers;
     100 * (sum.clamp(MIN, max.max(MIN)) - MIN) / (max - MIN).max(1)

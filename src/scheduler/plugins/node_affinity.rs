@@ -107,14 +107,10 @@ impl Filter for NodeAffinity {
 
 impl Score for NodeAffinity {
     fn pre_score(&self, state: &mut CycleState, pod: &PodInfo, _: &Snapshot, _: &[usize]) -> bool {
-        let preferred = |affinity: Option<&Affinity>| {
-            affinity
-                .and_then(|one| one.preferred_during_scheduling_ignored_during_execution.clone())
-                .unwrap_or_default()
-        };
-        let terms: Vec<_> = preferred(self.added.as_ref())
-            .iter()
-            .chain(&preferred(affinity(pod)))
+        let affinities = self.added.iter().chain(affinity(pod));
+        let terms: Vec<_> = affinities
+            .filter_map(|one| one.preferred_during_scheduling_ignored_during_execution.as_ref())
+            .flatten()
             .map(|term| (i64::from(term.weight), NodeTerms::new([&term.preference])))
             .collect();
 

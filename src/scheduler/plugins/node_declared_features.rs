@@ -10,7 +10,6 @@ use crate::framework::{
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
-use podlab_model::core::Container;
 
 pub const REASON: &str = "node(s) didn't match Pod's required features";
 /// Source: `component-helpers/nodedeclaredfeatures/features/restartallcontainers`.
@@ -76,12 +75,8 @@ pub fn declared(node: &NodeInfo) -> &[String] {
 
 fn restarts_all(pod: &PodInfo) -> bool {
     let spec = &pod.pod.spec;
-    let has_rule = |container: &Container| {
-        container
-            .restart_policy_rules
-            .iter()
-            .flatten()
-            .any(|rule| rule.action == "RestartAllContainers")
-    };
-    spec.containers.iter().chain(spec.init_containers.iter().flatten()).any(has_rule)
+    let containers = spec.containers.iter().chain(spec.init_containers.iter().flatten());
+    let mut rules =
+        containers.flat_map(|container| container.restart_policy_rules.iter().flatten());
+    rules.any(|rule| rule.action == "RestartAllContainers")
 }

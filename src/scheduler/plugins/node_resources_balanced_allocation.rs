@@ -46,9 +46,6 @@ impl Score for NodeResourcesBalancedAllocation {
 
 /// 100 if CPU and memory are equally allocated, less the greater the difference.
 fn balance(node: &NodeInfo, milli_cpu: i64, memory: i64) -> i64 {
-    let fraction = |allocatable: i64, requested: i64| {
-        (allocatable != 0).then(|| (requested as f64 / allocatable as f64).min(1.0))
-    };
     let cpu =
         fraction(node.allocatable.milli_cpu, node.requested.milli_cpu.wrapping_add(milli_cpu));
     let memory = fraction(node.allocatable.memory, node.requested.memory.wrapping_add(memory));
@@ -59,6 +56,11 @@ fn balance(node: &NodeInfo, milli_cpu: i64, memory: i64) -> i64 {
     };
     // Truncates, as Go's conversion from float to integer does.
     ((1.0 - deviation) * 100.0) as i64
+}
+
+/// The allocated share of a resource. `None` if the node has none of it.
+fn fraction(allocatable: i64, requested: i64) -> Option<f64> {
+    (allocatable != 0).then(|| (requested as f64 / allocatable as f64).min(1.0))
 }
 
 #[cfg(test)]

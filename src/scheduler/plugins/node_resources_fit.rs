@@ -3,8 +3,8 @@
 //! there. The actual usage does not matter. By default, nodes with more free resources are
 //! preferred.
 //!
-//! Models
-//! `pkg/scheduler/framework/plugins/noderesources/fit.go`. The strategies are in [`super::scoring_strategy`].
+//! Models `pkg/scheduler/framework/plugins/noderesources/fit.go`. The strategies are in
+//! [`super::scoring_strategy`].
 
 use crate::framework::{
     ClusterEvent, Code, CycleState, Enqueue, Filter, Hint, Plugin, Reason, Rejection, Score,
@@ -45,10 +45,8 @@ impl Filter for NodeResourcesFit {
             return Ok(());
         }
 
-        let is_ignored =
-            |shortage: &Shortage<'_>| self.ignored.iter().any(|name| name == shortage.resource);
-        let short: Vec<Shortage<'_>> =
-            shortages(pod, node).filter(|shortage| !is_ignored(shortage)).collect();
+        let mut short: Vec<Shortage<'_>> = shortages(pod, node).collect();
+        short.retain(|shortage| !self.ignored.iter().any(|name| name == shortage.resource));
         if short.is_empty() {
             return Ok(());
         }
@@ -142,12 +140,16 @@ fn fits(pod: &PodInfo, node: &NodeInfo) -> bool {
     let wanted = &pod.demand.requests;
     let has = &node.allocatable;
     let used = &node.requested;
-    let holds = |wanted: i64, free: i64| wanted == 0 || wanted <= free;
     (node.pods.len() as i64) < has.pods
         && holds(wanted.milli_cpu, has.milli_cpu - used.milli_cpu)
         && holds(wanted.memory, has.memory - used.memory)
         && holds(wanted.ephemeral_storage, has.ephemeral_storage - used.ephemeral_storage)
         && wanted.extended.iter().all(|(name, amount)| holds(*amount, node.free(name)))
+}
+
+/// A request of 0 fits even on a node that is overcommitted.
+fn holds(wanted: i64, free: i64) -> bool {
+    wanted == 0 || wanted <= free
 }
 
 /// Whether the requests fit on the empty node. Hints ignore its Pods.
@@ -161,8 +163,10 @@ fn fits_when_empty(pod: &PodInfo, node: &NodeInfo) -> bool {
 }
 
 fn offers_more(pod: &PodInfo, old: &NodeInfo, new: &NodeInfo) -> bool {
-    let grew = |resource: &str| new.allocatable.amount(resource) > old.allocatable.amount(resource);
-    grew("pods") || pod.demand.requests.iter().any(|(resource, _)| grew(resource))
+    let requested = pod.demand.requests.iter().map(|(resource, _)| resource);
+    requested
+        .chain(["pods"])
+        .any(|resource| new.allocatable.amount(resource) > old.allocatable.amount(resource))
 }
 
 fn asks_for_less(old: &PodInfo, new: &PodInfo) -> bool {

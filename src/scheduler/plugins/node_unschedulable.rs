@@ -59,5 +59,5 @@ impl Enqueue for NodeUnschedulable {
 
 fn tolerates_cordon(pod: &PodInfo) -> bool {
     let taint = Taint { key: TAINT_KEY.into(), effect: "NoSchedule".into(), ..Taint::default() };
-    pod.pod.spec.tolerations.as_ref().is_some_and(|tolerations| is_tolerated(tolerations, &taint))
+    is_tolerated(pod.tolerations(), &taint)
 }

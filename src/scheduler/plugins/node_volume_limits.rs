@@ -21,8 +21,12 @@ pub const REASON: &str = "node(s) exceed max volume count";
 #[derive(Clone, Copy, Debug)]
 pub struct NodeVolumeLimits;
 
-/// Driver and handle.
-type Attached = (String, String);
+/// A CSI volume, as the limits of a node count it.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Attached {
+    driver: String,
+    handle: String,
+}
 
 /// The volumes of the Pod, and all others to check the limits of a node.
 struct Wanted {
@@ -74,20 +78,18 @@ impl Filter for NodeVolumeLimits {
         let held: SortedSet<Attached> =
             node.pods.iter().flat_map(|pod| attached(pod, all)).collect();
         let mut by_driver: SortedMap<&str, i64> = SortedMap::new();
-        for (driver, _) in held.iter().chain(volumes.difference(&held)) {
+        for Attached { driver, .. } in held.iter().chain(volumes.difference(&held)) {
             *by_driver.entry(driver).or_default() += 1;
         }
 
         // A volume that the node has attached already takes no further slot.
-        let adds = |driver: &str| volumes.difference(&held).any(|(one, _)| one == driver);
-        let exceeds = |(driver, count): (&str, i64)| {
-            adds(driver) && limits.iter().any(|(one, limit)| one == driver && count > *limit)
-        };
-        if by_driver.into_iter().any(exceeds) {
-            Err(Rejection::unschedulable(REASON))
-        } else {
-            Ok(())
+        for Attached { driver, .. } in volumes.difference(&held) {
+            let count = by_driver[driver.as_str()];
+            if limits.iter().any(|(limited, limit)| limited == driver && count > *limit) {
+                return Err(Rejection::unschedulable(REASON));
+            }
         }
+        Ok(())
     }
 }
 
@@ -110,13 +112,17 @@ fn attached(pod: &PodInfo, volumes: &Volumes) -> SortedSet<Attached> {
     if !pod.demand.has_volumes {
         return SortedSet::new();
     }
-    let resolve = |volume: &Volume| match claim::name_for(&pod.pod, volume) {
-        Some(name) => driver_and_handle(volumes.claim(pod.namespace(), &name)?, volumes),
-        None => {
-            csi_migration::inline_source(volume).map(|source| (source.driver, source.volume_handle))
-        }
-    };
-    pod.pod.spec.volumes.iter().flatten().filter_map(resolve).collect()
+    pod.pod.spec.volumes.iter().flatten().filter_map(|one| resolve(pod, one, volumes)).collect()
+}
+
+/// `None` for a volume that no CSI driver attaches.
+fn resolve(pod: &PodInfo, volume: &Volume, volumes: &Volumes) -> Option<Attached> {
+    if let Some(name) = claim::name_for(&pod.pod, volume) {
+        return driver_and_handle(volumes.claim(pod.namespace(), &name)?, volumes);
+    }
+
+    let source = csi_migration::inline_source(volume)?;
+    Some(Attached { driver: source.driver, handle: source.volume_handle })
 }
 
 /// An unbound claim counts for the driver that will provision it.
@@ -125,12 +131,14 @@ fn driver_and_handle(claim: &PersistentVolumeClaim, volumes: &Volumes) -> Option
     let bound = spec.volume_name.as_deref().and_then(|name| volumes.volume(name));
     if let Some(volume) = bound {
         let source = csi_migration::persistent_source(volume)?;
-        return Some((source.driver, source.volume_handle));
+        return Some(Attached { driver: source.driver, handle: source.volume_handle });
     }
+
+    // There is no volume yet, so a handle is made up that is unique for the claim.
     let class = volumes.class(spec.storage_class_name.as_deref()?)?;
     let handle =
         format!("{}-{}/{}", class.provisioner, claim.metadata.namespace(), claim.metadata.name());
-    Some((csi_migration::driver_of(&class.provisioner).to_owned(), handle))
+    Some(Attached { driver: csi_migration::driver_of(&class.provisioner).to_owned(), handle })
 }
 
 #[cfg(test)]

@@ -54,6 +54,8 @@ impl ScoringStrategy {
                 continue;
             }
             let score = self.of_resource(requested, capacity);
+
+            // With a shape, a resource that scores 0 does not lower the average.
             if score > 0 || !matches!(self.kind, Strategy::RequestedToCapacityRatio(_)) {
                 sum += score * weight;
                 weights += weight;
@@ -102,7 +104,6 @@ fn amounts(resource: &str, pod: &PodInfo, node: &NodeInfo) -> (i64, i64) {
 
 /// Interpolates between the points. Source: `helper/shape_score.go`, `BuildBrokenLinearFunction`.
 fn curve(points: &[(i64, i64)], used: i64) -> i64 {
-    let scaled = |score: i64| score * MAX_SCORE / MAX_POINT;
     for (index, &(at, score)) in points.iter().enumerate() {
         if used <= at {
             let Some(&(before, low)) = index.checked_sub(1).map(|index| &points[index]) else {
@@ -112,6 +113,11 @@ fn curve(points: &[(i64, i64)], used: i64) -> i64 {
         }
     }
     points.last().map_or(0, |(_, score)| scaled(*score))
+}
+
+/// The score of a point of a shape, on the scale of node scores.
+fn scaled(score: i64) -> i64 {
+    score * MAX_SCORE / MAX_POINT
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@
 use crate::framework::{ClusterEvent, CycleState, Enqueue, Filter, Hint, Plugin, Rejection, Score};
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
-use podlab_model::core::{Taint, Toleration};
+use podlab_model::core::Taint;
 use podlab_model::toleration::is_tolerated;
 
 use super::{Order, normalize_by_greatest};
@@ -35,10 +35,7 @@ impl Plugin for TaintToleration {
 
 impl Filter for TaintToleration {
     fn filter(&self, _: &CycleState, pod: &PodInfo, node: &NodeInfo) -> Result<(), Rejection> {
-        match untolerated(pod, node).next() {
-            None => Ok(()),
-            Some(_) => Err(Rejection::unresolvable(REASON)),
-        }
+        if tolerates(pod, node) { Ok(()) } else { Err(Rejection::unresolvable(REASON)) }
     }
 
     fn is_local(&self) -> bool {
@@ -49,22 +46,8 @@ impl Filter for TaintToleration {
 impl Score for TaintToleration {
     /// The number of `PreferNoSchedule` taints that are not tolerated.
     fn score(&self, _: &CycleState, pod: &PodInfo, node: &NodeInfo) -> i64 {
-        if node.taints().is_empty() {
-            return 0;
-        }
-
-        let about_preference = |toleration: &&Toleration| {
-            toleration
-                .effect
-                .as_deref()
-                .is_none_or(|effect| effect.is_empty() || effect == "PreferNoSchedule")
-        };
-        let tolerations: Vec<_> =
-            tolerations(pod).iter().filter(about_preference).cloned().collect();
-        let disliked = |taint: &&Taint| {
-            taint.effect == "PreferNoSchedule" && !is_tolerated(&tolerations, taint)
-        };
-        node.taints().iter().filter(disliked).count() as i64
+        let disliked = node.taints().iter().filter(|taint| taint.effect == "PreferNoSchedule");
+        disliked.filter(|taint| !is_tolerated(pod.tolerations(), taint)).count() as i64
     }
 
     fn normalize(&self, _: &CycleState, scores: &mut [i64]) {
@@ -78,12 +61,13 @@ impl Score for TaintToleration {
 
 impl Enqueue for TaintToleration {
     fn hint(&self, event: &ClusterEvent, pod: &PodInfo) -> Hint {
-        let tolerated = |node: &NodeInfo| untolerated(pod, node).next().is_none();
         match event {
-            ClusterEvent::NodeAdded(node) => tolerated(node).into(),
-            ClusterEvent::NodeUpdated(old, new) => (!tolerated(old) && tolerated(new)).into(),
+            ClusterEvent::NodeAdded(node) => tolerates(pod, node).into(),
+            ClusterEvent::NodeUpdated(old, new) => {
+                (!tolerates(pod, old) && tolerates(pod, new)).into()
+            }
             ClusterEvent::UnscheduledPodUpdated(old, new) => {
-                (tolerations(old) != tolerations(new)).into()
+                (old.tolerations() != new.tolerations()).into()
             }
             _ => Hint::Skip,
         }
@@ -92,10 +76,12 @@ impl Enqueue for TaintToleration {
 
 /// The taints that exclude a Pod from a node.
 pub fn untolerated<'a>(pod: &'a PodInfo, node: &'a NodeInfo) -> impl Iterator<Item = &'a Taint> {
-    let repels = |taint: &&Taint| matches!(taint.effect.as_str(), "NoSchedule" | "NoExecute");
-    node.taints().iter().filter(repels).filter(|taint| !is_tolerated(tolerations(pod), taint))
+    let taints = node.taints().iter();
+    let repelling = taints.filter(|taint| matches!(&*taint.effect, "NoSchedule" | "NoExecute"));
+    repelling.filter(|taint| !is_tolerated(pod.tolerations(), taint))
 }
 
-fn tolerations(pod: &PodInfo) -> &[Toleration] {
-    pod.pod.spec.tolerations.as_deref().unwrap_or_default()
+/// Whether no taint excludes a Pod from a node.
+pub(super) fn tolerates(pod: &PodInfo, node: &NodeInfo) -> bool {
+    untolerated(pod, node).next().is_none()
 }

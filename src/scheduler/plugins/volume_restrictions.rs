@@ -11,7 +11,7 @@ use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
 use podlab_model::Kind;
-use podlab_model::core::{PodSpec, Volume};
+use podlab_model::core::Volume;
 
 /// Another Pod on the node uses the disk.
 pub const REASON_DISK: &str = "node(s) had no available disk";
@@ -55,7 +55,7 @@ impl PreFilter for VolumeRestrictions {
         }
 
         let mut claims = Vec::new();
-        for name in claims_of(&pod.pod.spec) {
+        for name in pod.claim_names() {
             let Some(claim) = snapshot.volumes.claim(pod.namespace(), name) else {
                 let text = format!("persistentvolumeclaim {name:?} not found");
                 return PreFilterOutcome::Reject(Rejection::unresolvable(text));
@@ -118,13 +118,12 @@ impl Enqueue for VolumeRestrictions {
                     gone.pod.spec.volumes.iter().flatten().any(|other| conflicts(volume, other))
                 });
                 let shares_claim = gone.namespace() == pod.namespace()
-                    && claims_of(&pod.pod.spec)
-                        .any(|name| claims_of(&gone.pod.spec).any(|other| other == name));
+                    && pod.claim_names().any(|name| gone.claim_names().any(|other| other == name));
                 (shares_disk || shares_claim).into()
             }
             ClusterEvent::Storage(Kind::PersistentVolumeClaim, claim) => (claim.namespace()
                 == pod.namespace()
-                && claims_of(&pod.pod.spec).any(|name| name == claim.name()))
+                && pod.claim_names().any(|name| name == claim.name()))
             .into(),
             ClusterEvent::NodeAdded(_) => Hint::Queue,
             _ => Hint::Skip,
@@ -137,8 +136,7 @@ impl Restricted {
         if other.namespace() != pod.namespace() || !other.demand.has_volumes {
             return 0;
         }
-        claims_of(&other.pod.spec).filter(|name| self.claims.iter().any(|own| own == name)).count()
-            as i64
+        other.claim_names().filter(|name| self.claims.iter().any(|own| own == name)).count() as i64
     }
 }
 
@@ -147,13 +145,6 @@ fn recount(state: &mut CycleState, pod: &PodInfo, other: &PodInfo, change: i64) 
         restricted.in_use += change * restricted.shared_with(pod, other);
         state.write(restricted);
     }
-}
-
-fn claims_of(spec: &PodSpec) -> impl Iterator<Item = &str> {
-    spec.volumes
-        .iter()
-        .flatten()
-        .filter_map(|volume| Some(&*volume.persistent_volume_claim.as_ref()?.claim_name))
 }
 
 fn is_exclusive(volume: &Volume) -> bool {
@@ -166,21 +157,24 @@ fn is_exclusive(volume: &Volume) -> bool {
 /// Whether two Pods with these volumes cannot run on the same node. Most disks can be shared for
 /// reading.
 fn conflicts(one: &Volume, other: &Volume) -> bool {
-    let writes = |a: Option<bool>, b: Option<bool>| a != Some(true) || b != Some(true);
     let gce = one.gce_persistent_disk.as_ref().zip(other.gce_persistent_disk.as_ref());
     let aws = one.aws_elastic_block_store.as_ref().zip(other.aws_elastic_block_store.as_ref());
     let iscsi = one.iscsi.as_ref().zip(other.iscsi.as_ref());
     let rbd = one.rbd.as_ref().zip(other.rbd.as_ref());
-    gce.is_some_and(|(a, b)| a.pd_name == b.pd_name && writes(a.read_only, b.read_only))
+    gce.is_some_and(|(a, b)| a.pd_name == b.pd_name && either_writes(a.read_only, b.read_only))
         || aws.is_some_and(|(a, b)| a.volume_id == b.volume_id)
-        || iscsi.is_some_and(|(a, b)| a.iqn == b.iqn && writes(a.read_only, b.read_only))
+        || iscsi.is_some_and(|(a, b)| a.iqn == b.iqn && either_writes(a.read_only, b.read_only))
         || rbd.is_some_and(|(a, b)| {
-            let pool = |pool: &Option<String>| pool.clone().unwrap_or_else(|| "rbd".to_owned());
             a.monitors.iter().any(|monitor| b.monitors.contains(monitor))
-                && pool(&a.pool) == pool(&b.pool)
+                && a.pool.as_deref().unwrap_or("rbd") == b.pool.as_deref().unwrap_or("rbd")
                 && a.image == b.image
-                && writes(a.read_only, b.read_only)
+                && either_writes(a.read_only, b.read_only)
         })
+}
+
+/// Takes the fields `readOnly` of two volumes.
+fn either_writes(one: Option<bool>, other: Option<bool>) -> bool {
+    one != Some(true) || other != Some(true)
 }
 
 #[cfg(test)]

@@ -27,8 +27,38 @@ pub struct VolumeZone;
 /// The labels that nodes need, each with its allowed values.
 struct Places(Vec<Place>);
 
-/// The label of the volume, its current name, and the allowed values.
-type Place = (&'static str, &'static str, Vec<String>);
+/// Where a volume is, by one of its labels.
+struct Place {
+    label: &'static str,
+    /// The name that has replaced `label`, or the same.
+    current_label: &'static str,
+    values: Vec<String>,
+}
+
+impl Place {
+    fn contains(&self, node: &NodeInfo) -> bool {
+        let labels = node.labels();
+        let value = labels.get(self.label).or_else(|| labels.get(self.current_label));
+        value.is_some_and(|value| self.values.contains(value))
+    }
+}
+
+/// Why the zones of a Pod's volumes are not known.
+#[derive(Debug, thiserror::Error)]
+enum UnknownPlace {
+    #[error("persistentvolumeclaim {0:?} not found")]
+    NoClaim(String),
+    #[error("PersistentVolumeClaim had no pv name and storageClass name")]
+    NoClassName,
+    #[error("storageclass.storage.k8s.io {0:?} not found")]
+    NoClass(String),
+    #[error("VolumeBindingMode not set for StorageClass {0:?}")]
+    NoBindingMode(String),
+    #[error("PersistentVolume had no name")]
+    Unbound,
+    #[error("persistentvolume {0:?} not found")]
+    NoVolume(String),
+}
 
 impl Plugin for VolumeZone {
     fn name(&self) -> &'static str {
@@ -61,7 +91,7 @@ impl PreFilter for VolumeZone {
                 state.write(Places(places));
                 PreFilterOutcome::Run
             }
-            Err(text) => PreFilterOutcome::Reject(Rejection::unresolvable(text)),
+            Err(error) => PreFilterOutcome::Reject(Rejection::unresolvable(error.to_string())),
         }
     }
 }
@@ -75,74 +105,63 @@ impl Filter for VolumeZone {
             return Ok(());
         }
 
-        let is_there = |(label, present, values): &Place| {
-            labels
-                .get(*label)
-                .or_else(|| labels.get(*present))
-                .is_some_and(|value| values.contains(value))
-        };
-        if places.iter().all(is_there) { Ok(()) } else { Err(Rejection::unresolvable(REASON)) }
+        if places.iter().all(|place| place.contains(node)) {
+            Ok(())
+        } else {
+            Err(Rejection::unresolvable(REASON))
+        }
     }
 }
 
 impl Enqueue for VolumeZone {
     fn hint(&self, event: &ClusterEvent, pod: &PodInfo) -> Hint {
-        let is_ours = |name: &str| claims(pod).any(|own| own == name);
         match event {
             ClusterEvent::NodeAdded(_) => Hint::Queue,
             ClusterEvent::NodeUpdated(old, new) => (old.labels() != new.labels()).into(),
-            ClusterEvent::Storage(Kind::PersistentVolumeClaim, claim) => {
-                (claim.namespace() == pod.namespace() && is_ours(claim.name())).into()
-            }
+            ClusterEvent::Storage(Kind::PersistentVolumeClaim, claim) => (claim.namespace()
+                == pod.namespace()
+                && pod.claim_names().any(|name| name == claim.name()))
+            .into(),
             ClusterEvent::Storage(Kind::PersistentVolume | Kind::StorageClass, _) => Hint::Queue,
             _ => Hint::Skip,
         }
     }
 }
 
-fn claims(pod: &PodInfo) -> impl Iterator<Item = &str> {
-    let volumes = pod.pod.spec.volumes.iter().flatten();
-    volumes.filter_map(|volume| Some(&*volume.persistent_volume_claim.as_ref()?.claim_name))
-}
-
 /// The required labels for the bound volumes of a Pod.
 ///
 /// # Errors
 /// Why the Pod must wait.
-fn places(pod: &PodInfo, snapshot: &Snapshot) -> Result<Vec<Place>, String> {
+fn places(pod: &PodInfo, snapshot: &Snapshot) -> Result<Vec<Place>, UnknownPlace> {
     let volumes = &snapshot.volumes;
     let mut places = Vec::new();
-    for name in claims(pod) {
+    for name in pod.claim_names() {
         let claim = volumes
             .claim(pod.namespace(), name)
-            .ok_or_else(|| format!("persistentvolumeclaim {name:?} not found"))?;
+            .ok_or_else(|| UnknownPlace::NoClaim(name.into()))?;
         let spec = claim.spec.as_ref();
         let volume = spec.and_then(|spec| spec.volume_name.as_deref()).unwrap_or_default();
         if volume.is_empty() {
             let class =
                 spec.and_then(|spec| spec.storage_class_name.as_deref()).unwrap_or_default();
             if class.is_empty() {
-                return Err("PersistentVolumeClaim had no pv name and storageClass name".to_owned());
+                return Err(UnknownPlace::NoClassName);
             }
-            let found = volumes
-                .class(class)
-                .ok_or_else(|| format!("storageclass.storage.k8s.io {class:?} not found"))?;
+            let found = volumes.class(class).ok_or_else(|| UnknownPlace::NoClass(class.into()))?;
             match found.volume_binding_mode.as_deref() {
-                None => {
-                    return Err(format!("VolumeBindingMode not set for StorageClass {class:?}"));
-                }
+                None => return Err(UnknownPlace::NoBindingMode(class.into())),
+                // Its volume will be made where the Pod goes.
                 Some("WaitForFirstConsumer") => continue,
-                Some(_) => return Err("PersistentVolume had no name".to_owned()),
+                Some(_) => return Err(UnknownPlace::Unbound),
             }
         }
 
-        let volume = volumes
-            .volume(volume)
-            .ok_or_else(|| format!("persistentvolume {volume:?} not found"))?;
-        for (label, present) in LABELS {
+        let volume = volumes.volume(volume).ok_or_else(|| UnknownPlace::NoVolume(volume.into()))?;
+        for (label, current_label) in LABELS {
             if let Some(value) = volume.metadata.label(label) {
                 // A volume in several zones joins their names with `__`.
-                places.push((label, present, value.split("__").map(str::to_owned).collect()));
+                let values = value.split("__").map(str::to_owned).collect();
+                places.push(Place { label, current_label, values });
             }
         }
     }

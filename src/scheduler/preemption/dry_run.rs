@@ -112,10 +112,10 @@ fn select_victims(
         node.remove_pod(&other.uid);
         context.profile.remove_pod(&mut state, pod, other, &node);
     }
-    let fits = |state: &_, node: &NodeInfo| {
-        context.profile.filter_with_nominated(state, pod, node, context.snapshot)
-    };
-    fits(&state, &node).map_err(|(_, rejection)| rejection)?;
+    context
+        .profile
+        .filter_with_nominated(&state, pod, &node, context.snapshot)
+        .map_err(|(_, rejection)| rejection)?;
 
     // Then they are put back one by one: first those that a budget protects, and in each group the
     // most important first. Those that no longer fit are the victims.
@@ -127,7 +127,7 @@ fn select_victims(
     for (index, other) in violating.into_iter().chain(others).enumerate() {
         node.add_pod(Arc::clone(&other));
         context.profile.add_pod(&mut state, pod, &other, &node);
-        if fits(&state, &node).is_err() {
+        if context.profile.filter_with_nominated(&state, pod, &node, context.snapshot).is_err() {
             node.remove_pod(&other.uid);
             context.profile.remove_pod(&mut state, pod, &other, &node);
             violations += usize::from(index < protected);

@@ -132,10 +132,9 @@ fn ineligible(context: &PostFilterContext<'_>) -> Option<&'static str> {
         .diagnosis
         .rejection(index)
         .is_some_and(|pattern| pattern.rejection.code == Code::UnschedulableAndUnresolvable);
-    let leaves = |other: &Arc<PodInfo>| {
-        other.priority() < pod.priority() && is_leaving_for_another(&other.pod)
-    };
-    (!is_unresolvable && nominated.pods.iter().any(leaves)).then_some(TERMINATING)
+    let mut lower = nominated.pods.iter().filter(|other| other.priority() < pod.priority());
+    let has_victims_left = lower.any(|other| is_leaving_for_another(&other.pod));
+    (!is_unresolvable && has_victims_left).then_some(TERMINATING)
 }
 
 fn is_leaving_for_another(pod: &Pod) -> bool {

@@ -33,6 +33,7 @@ pub const UNSCHEDULABLE_FLUSH_PERIOD: SimDuration = SimDuration::from_secs(30);
 /// An empty queue keeps memory for this many Pods.
 const CAPACITY_KEPT: usize = 64;
 
+/// Orders the queue: the rank, a sequence number that breaks ties, and the UID.
 type Key = (Rank, u64, Arc<str>);
 type BackoffKey = (SimTime, Key);
 /// Pods with the same demand and the same rejecting plugins: an event helps all of them or none.
@@ -184,11 +185,11 @@ impl SchedulingQueue {
 
     /// Moves Pods whose back-off has ended to the active queue.
     pub fn flush_backoff(&mut self, profiles: &Profiles, now: SimTime) {
-        while let Some((until, key)) = self.backoff.first().cloned() {
+        while let Some((until, (_, _, uid))) = self.backoff.first().cloned() {
             if until > align_to_second(now) {
                 return;
             }
-            if let Some(pod) = self.remove(&key.2) {
+            if let Some(pod) = self.remove(&uid) {
                 self.enqueue(pod, profiles, now);
             }
         }
@@ -196,14 +197,13 @@ impl SchedulingQueue {
 
     /// Moves Pods that have been unschedulable for too long to the active queue.
     pub fn flush_unschedulable(&mut self, profiles: &Profiles, now: SimTime) {
-        let is_over = |uid: &&Arc<str>| {
-            self.pods.get(*uid).is_some_and(|pod| {
-                pod.subqueue == Subqueue::Unschedulable
-                    && now.since(pod.queued_at) > MAX_UNSCHEDULABLE_TIME
-            })
-        };
-        let over: Vec<Arc<str>> =
-            self.unschedulable.values().flatten().filter(is_over).cloned().collect();
+        let mut over = Vec::new();
+        for uid in self.unschedulable.values().flatten() {
+            if self.pods.get(uid).is_some_and(|pod| pod.has_waited_too_long(now)) {
+                over.push(Arc::clone(uid));
+            }
+        }
+
         for uid in over {
             self.requeue(&uid, CauseId::NONE, profiles, now);
         }
@@ -243,9 +243,9 @@ impl SchedulingQueue {
         if let Some((_, _, uid)) = self.active.first() {
             return Some(Arc::clone(uid));
         }
-        let subqueue = |uid: &str| self.pods.get(uid).map(|pod| pod.subqueue);
-        let mut waiting = self.backoff.iter().map(|(_, (_, _, uid))| uid);
-        waiting.find(|uid| subqueue(uid) == Some(Subqueue::Backoff)).cloned()
+        let waiting = self.backoff.iter().filter_map(|(_, (_, _, uid))| self.pods.get(uid));
+        let mut unschedulable = waiting.filter(|pod| pod.subqueue == Subqueue::Backoff);
+        unschedulable.next().map(|pod| Arc::clone(&pod.info.uid))
     }
 
     fn requeue(&mut self, uid: &str, cause: CauseId, profiles: &Profiles, now: SimTime) {
@@ -285,7 +285,13 @@ impl SchedulingQueue {
 }
 
 impl QueuedPod {
+    fn has_waited_too_long(&self, now: SimTime) -> bool {
+        self.subqueue == Subqueue::Unschedulable
+            && now.since(self.queued_at) > MAX_UNSCHEDULABLE_TIME
+    }
+
     fn group(&self) -> Group {
+        // Pods with volumes are asked one by one.
         let number = if self.info.demand.has_volumes { 0 } else { self.info.demand.number };
         (number, self.rejected_by)
     }

@@ -16,6 +16,7 @@ pub struct Image {
     pub size: i64,
     /// The number of nodes that have it.
     pub nodes: usize,
+    /// One bit for each slot of the snapshot.
     on: Vec<u64>,
 }
 
@@ -63,18 +64,17 @@ impl Images {
 
     /// Shares the names of known images.
     pub(super) fn names_of(&self, node: &Node) -> Vec<(Arc<str>, i64)> {
-        let listed =
-            node.status.as_ref().and_then(|status| status.images.as_ref()).into_iter().flatten();
-        let named = listed.flat_map(|image| {
-            image
-                .names
-                .iter()
-                .flatten()
-                .map(|name| (name.as_str(), image.size_bytes.unwrap_or_default()))
-        });
-        let known = |name: &str| {
-            self.0.get_key_value(name).map_or_else(|| name.into(), |(known, _)| Arc::clone(known))
-        };
-        named.map(|(name, size)| (known(name), size)).collect()
+        let listed = node.status.as_ref().and_then(|status| status.images.as_deref());
+        let mut names = Vec::new();
+        for image in listed.unwrap_or_default() {
+            for name in image.names.iter().flatten() {
+                let shared = match self.0.get_key_value(name.as_str()) {
+                    Some((known, _)) => Arc::clone(known),
+                    None => name.as_str().into(),
+                };
+                names.push((shared, image.size_bytes.unwrap_or_default()));
+            }
+        }
+        names
     }
 }

@@ -235,6 +235,9 @@ impl Snapshot {
 
         let old = &before.pod;
         let new = &pod.pod;
+
+        // Counts depend on the demand, and on whether a Pod is terminating. Other changes leave
+        // them valid.
         if !Arc::ptr_eq(&before.demand, &pod.demand)
             || old.metadata.is_terminating() != new.metadata.is_terminating()
         {
@@ -306,9 +309,7 @@ impl Snapshot {
     /// Whether another Pod of the same or a higher priority is nominated.
     #[must_use]
     pub fn is_outranked(&self, pod: &PodInfo) -> bool {
-        self.nominated
-            .pods()
-            .any(|other| other.priority() >= pod.priority() && other.uid != pod.uid)
+        self.nominated.pods().any(|other| other.outranks(pod))
     }
 
     /// Nominates a Pod for a node. An earlier nomination is replaced.
@@ -352,6 +353,7 @@ impl Snapshot {
             .saturating_add_signed(if terms.anti_affinity.is_empty() { 0 } else { change });
     }
 
+    /// The slot of a node, which is created if necessary: a Pod can be known before its node.
     fn slot(&mut self, name: &str) -> usize {
         if let Some(slot) = self.by_name.get(name) {
             return *slot;

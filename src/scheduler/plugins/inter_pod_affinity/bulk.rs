@@ -29,19 +29,32 @@ struct ExistingAntiAffinityTallies(Tallies);
 #[derive(Default)]
 struct ScoreTallies(Tallies);
 
-struct AffinityCounter<'a>(&'a PodInfo, &'a Namespaces);
-struct AntiAffinityCounter<'a>(&'a PodInfo, &'a Namespaces);
-struct ExistingAntiAffinityCounter<'a>(&'a PodInfo, &'a Namespaces);
-struct ScoreCounter<'a>(&'a InterPodAffinity, &'a PodInfo, &'a Namespaces);
+/// The incoming Pod, and the namespaces that terms select from.
+#[derive(Clone, Copy)]
+struct Incoming<'a> {
+    pod: &'a PodInfo,
+    namespaces: &'a Namespaces,
+}
 
+struct AffinityCounter<'a>(Incoming<'a>);
+struct AntiAffinityCounter<'a>(Incoming<'a>);
+struct ExistingAntiAffinityCounter<'a>(Incoming<'a>);
+
+struct ScoreCounter<'a> {
+    plugin: &'a InterPodAffinity,
+    incoming: Incoming<'a>,
+}
+
+/// One for the topology key of each term.
 fn entries<'a>(terms: impl Iterator<Item = &'a Term>, entries: &mut Entries) -> Weights {
     terms.map(|term| (entries.entry(&term.key), 1)).collect()
 }
 
 impl Counter for AffinityCounter<'_> {
     fn weights_of(&self, other: &PodInfo, all: &mut Entries) -> Weights {
-        let affinity = &self.0.demand.terms.affinity;
-        if affinity.iter().all(|term| term.matches(&other.pod, self.1)) {
+        let Incoming { pod, namespaces } = self.0;
+        let affinity = &pod.demand.terms.affinity;
+        if affinity.iter().all(|term| term.matches(&other.pod, namespaces)) {
             entries(affinity.iter(), all)
         } else {
             Weights::new()
@@ -51,25 +64,25 @@ impl Counter for AffinityCounter<'_> {
 
 impl Counter for AntiAffinityCounter<'_> {
     fn weights_of(&self, other: &PodInfo, all: &mut Entries) -> Weights {
-        let terms = self.0.demand.terms.anti_affinity.iter();
-        entries(terms.filter(|term| term.matches(&other.pod, self.1)), all)
+        let Incoming { pod, namespaces } = self.0;
+        let terms = pod.demand.terms.anti_affinity.iter();
+        entries(terms.filter(|term| term.matches(&other.pod, namespaces)), all)
     }
 }
 
 impl Counter for ExistingAntiAffinityCounter<'_> {
     fn weights_of(&self, other: &PodInfo, all: &mut Entries) -> Weights {
+        let Incoming { pod, namespaces } = self.0;
         let terms = other.demand.terms.anti_affinity.iter();
-        entries(terms.filter(|term| term.matches(&self.0.pod, self.1)), all)
+        entries(terms.filter(|term| term.matches(&pod.pod, namespaces)), all)
     }
 }
 
 impl Counter for ScoreCounter<'_> {
     fn weights_of(&self, other: &PodInfo, all: &mut Entries) -> Weights {
-        self.0
-            .weighted_terms(self.1, other, self.2)
-            .into_iter()
-            .map(|(term, weight)| (all.entry(&term.key), weight))
-            .collect()
+        let Incoming { pod, namespaces } = self.incoming;
+        let terms = self.plugin.weighted_terms(pod, other, namespaces);
+        terms.into_iter().map(|(term, weight)| (all.entry(&term.key), weight)).collect()
     }
 }
 
@@ -79,19 +92,18 @@ impl Bulk for InterPodAffinity {
         let snapshot = context.snapshot;
         let terms = &pod.demand.terms;
         let namespaces = &snapshot.namespaces;
+        let incoming = Incoming { pod, namespaces };
         let mut masks = Vec::new();
 
         if !terms.affinity.is_empty() {
-            let keys = || {
-                Entries::of(
-                    terms.affinity.iter().map(|term| term.key.clone()).collect::<SortedSet<_>>(),
-                )
-            };
             let tallies = &mut context.cache.of::<AffinityTallies>().0;
             if tallies.all().is_empty() {
-                *tallies = Tallies::new(keys());
+                // Every key needs a mask, even before a Pod counts for it.
+                let keys: SortedSet<_> =
+                    terms.affinity.iter().map(|term| term.key.clone()).collect();
+                *tallies = Tallies::new(Entries::of(keys));
             }
-            tallies.update(snapshot, context.topologies, &AffinityCounter(pod, namespaces));
+            tallies.update(snapshot, context.topologies, &AffinityCounter(incoming));
 
             let is_nowhere = tallies.all().iter().all(|tally| tally.sum == 0);
             let is_first =
@@ -101,18 +113,14 @@ impl Bulk for InterPodAffinity {
 
         if !terms.anti_affinity.is_empty() {
             let tallies = &mut context.cache.of::<AntiAffinityTallies>().0;
-            tallies.update(snapshot, context.topologies, &AntiAffinityCounter(pod, namespaces));
+            tallies.update(snapshot, context.topologies, &AntiAffinityCounter(incoming));
             masks.extend(anti_affinity_masks(tallies, REASON_ANTI_AFFINITY));
         }
 
         // Anti-affinity is symmetric: a Pod without any terms can be kept away by those of others.
         if snapshot.has_anti_affinity() {
             let tallies = &mut context.cache.of::<ExistingAntiAffinityTallies>().0;
-            tallies.update(
-                snapshot,
-                context.topologies,
-                &ExistingAntiAffinityCounter(pod, namespaces),
-            );
+            tallies.update(snapshot, context.topologies, &ExistingAntiAffinityCounter(incoming));
             masks.extend(anti_affinity_masks(tallies, REASON_EXISTING));
         }
 
@@ -130,11 +138,12 @@ impl Bulk for InterPodAffinity {
             return;
         }
 
+        let incoming = Incoming { pod: context.pod, namespaces: &context.snapshot.namespaces };
         let tallies = &mut context.cache.of::<ScoreTallies>().0;
         tallies.update(
             context.snapshot,
             context.topologies,
-            &ScoreCounter(self, context.pod, &context.snapshot.namespaces),
+            &ScoreCounter { plugin: self, incoming },
         );
         if tallies.all().iter().all(|tally| tally.counts.iter().all(|count| *count == 0)) {
             return;
@@ -160,6 +169,8 @@ fn affinity_mask(tally: &Tally, is_first: bool) -> Mask {
     let held = &tally.counts[..tally.domains.len];
     let mut verdicts: Vec<u8> =
         held.iter().map(|count| u8::from(!is_first && *count <= 0)).collect();
+
+    // A node without the label is always rejected.
     verdicts.push(1);
     let answers = vec![Rejection::unresolvable(REASON_AFFINITY)];
     Mask { domains: Arc::clone(&tally.domains), verdicts, answers }

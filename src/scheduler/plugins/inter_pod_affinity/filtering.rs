@@ -2,7 +2,6 @@
 //!
 //! Models `filtering.go`.
 
-use crate::demand::Term;
 use crate::framework::{CycleState, Filter, PreFilter, PreFilterOutcome, Rejection};
 use crate::namespaces::Namespaces;
 use crate::node_info::NodeInfo;
@@ -83,10 +82,9 @@ impl Filter for InterPodAffinity {
             return Err(Rejection::unresolvable(REASON_AFFINITY));
         }
 
-        let is_violated = |term: &Term| {
-            domain(&term.key, node).is_some_and(|domain| has_pods(&counted.anti_affinity, &domain))
-        };
-        if pod.demand.terms.anti_affinity.iter().any(is_violated) {
+        let terms = pod.demand.terms.anti_affinity.iter();
+        let mut domains = terms.filter_map(|term| domain(&term.key, node));
+        if domains.any(|domain| has_pods(&counted.anti_affinity, &domain)) {
             return Err(Rejection::unschedulable(REASON_ANTI_AFFINITY));
         }
 

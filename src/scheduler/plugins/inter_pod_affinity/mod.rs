@@ -13,6 +13,7 @@ mod scoring;
 
 use podlab_engine::SortedMap;
 
+use crate::demand::Term;
 use crate::framework::{Bulk, ClusterEvent, Enqueue, Filter, Hint, Plugin, PreFilter, Score};
 use crate::namespaces::Namespaces;
 use crate::node_info::NodeInfo;
@@ -72,31 +73,26 @@ impl Plugin for InterPodAffinity {
 impl Enqueue for InterPodAffinity {
     /// The namespaces are not known here, so a namespace selector is assumed to match.
     fn hint(&self, event: &ClusterEvent, pod: &PodInfo) -> Hint {
-        let nowhere = Namespaces::default();
         let terms = &pod.demand.terms;
-        let any_matches = |terms: &[crate::demand::Term], other: &PodInfo| {
-            terms.iter().any(|term| term.may_match(&other.pod, &nowhere))
-        };
         match event {
             // A new Pod can only satisfy an affinity, and a deleted one only lift an anti-affinity.
-            ClusterEvent::PodAssigned(other) => any_matches(&terms.affinity, other).into(),
-            ClusterEvent::PodDeleted(other) => (any_matches(&terms.anti_affinity, other)
-                || any_matches(&other.demand.terms.anti_affinity, pod))
-            .into(),
+            ClusterEvent::PodAssigned(other) => any_may_match(&terms.affinity, other).into(),
+            ClusterEvent::PodDeleted(other) => Hint::from(
+                any_may_match(&terms.anti_affinity, other)
+                    || any_may_match(&other.demand.terms.anti_affinity, pod),
+            ),
             ClusterEvent::PodUpdated(old, new) => {
-                let changed = |terms: &[_]| any_matches(terms, old) != any_matches(terms, new);
-                (changed(&terms.affinity)
-                    || changed(&terms.anti_affinity)
-                    || any_matches(&old.demand.terms.anti_affinity, pod))
-                .into()
+                let has_changed = [&terms.affinity, &terms.anti_affinity]
+                    .into_iter()
+                    .any(|terms| any_may_match(terms, old) != any_may_match(terms, new));
+                Hint::from(has_changed || any_may_match(&old.demand.terms.anti_affinity, pod))
             }
+            ClusterEvent::NodeUpdated(old, new) if old.labels() == new.labels() => Hint::Skip,
             ClusterEvent::NodeUpdated(old, new) => {
                 let mut keys =
                     terms.affinity.iter().chain(&terms.anti_affinity).map(|term| &term.key);
-                (old.labels() != new.labels()
-                    && keys.any(|key| old.labels().get(key) != new.labels().get(key))
-                    || terms.affinity.is_empty() && old.labels() != new.labels())
-                .into()
+                let has_moved = keys.any(|key| old.labels().get(key) != new.labels().get(key));
+                Hint::from(has_moved || terms.affinity.is_empty())
             }
             ClusterEvent::NodeAdded(_) | ClusterEvent::UnscheduledPodUpdated(..) => Hint::Queue,
             ClusterEvent::NodeDeleted | ClusterEvent::Storage(..) => Hint::Skip,
@@ -104,6 +100,12 @@ impl Enqueue for InterPodAffinity {
     }
 }
 
+fn any_may_match(terms: &[Term], pod: &PodInfo) -> bool {
+    let unknown = Namespaces::default();
+    terms.iter().any(|term| term.may_match(&pod.pod, &unknown))
+}
+
+/// The key with the node's value for it.
 fn domain(key: &str, node: &NodeInfo) -> Option<(String, String)> {
     Some((key.to_owned(), node.labels().get(key)?.clone()))
 }

@@ -76,8 +76,8 @@ impl Score for InterPodAffinity {
 
     fn score(&self, state: &CycleState, _: &PodInfo, node: &NodeInfo) -> i64 {
         let Some(DomainScores(scores)) = state.read() else { return 0 };
-        let is_here = |(key, value): &(String, String)| node.labels().get(key) == Some(value);
-        scores.iter().filter(|(domain, _)| is_here(domain)).map(|(_, scores)| scores).sum()
+        let here = scores.iter().filter(|((key, value), _)| node.labels().get(key) == Some(value));
+        here.map(|(_, score)| score).sum()
     }
 
     fn normalize(&self, _: &CycleState, scores: &mut [i64]) {

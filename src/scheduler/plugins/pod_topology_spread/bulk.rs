@@ -52,12 +52,8 @@ struct Spread<'a> {
 
 impl Counter for Spread<'_> {
     fn weights_of(&self, other: &PodInfo, _: &mut Entries) -> Weights {
-        let is_selected = |one: &Constraint| {
-            !one.selector.is_empty()
-                && other.namespace() == self.pod.namespace()
-                && one.selector.matches(other.pod.metadata.label_map())
-        };
-        let selected = self.constraints.iter().enumerate().filter(|(_, one)| is_selected(one));
+        let constraints = self.constraints.iter().enumerate();
+        let selected = constraints.filter(|(_, one)| one.selects(self.pod.namespace(), &other.pod));
         selected.map(|(entry, _)| (entry, 1)).collect()
     }
 
@@ -194,6 +190,8 @@ fn score_by_host(
     let case_of = |node_index: usize| {
         (zones.domains.by_node[node_index] as usize, hosts.counts[node_index] as usize)
     };
+
+    // For each zone, one bit for each number of Pods that one of its feasible nodes holds.
     let mut held_by_zone = [0_u32; CASES_MAX];
     for (zone, held) in feasible.iter().map(|node_index| case_of(*node_index)) {
         if held >= CASES_MAX {
@@ -203,8 +201,10 @@ fn score_by_host(
     }
 
     let present = || (0..=zones.domains.len).filter(|zone| held_by_zone[*zone] != 0);
-    let cases = || present().flat_map(|zone| (0..CASES_MAX).map(move |held| (zone, held)));
-    let cases = || cases().filter(|(zone, held)| held_by_zone[*zone] & 1 << held != 0);
+    let cases = || {
+        let all = present().flat_map(|zone| (0..CASES_MAX).map(move |held| (zone, held)));
+        all.filter(|(zone, held)| held_by_zone[*zone] & 1 << held != 0)
+    };
     let weights = [feasible.len(), present().count()].map(normalizing_weight);
     let raw = |(zone, held): (usize, usize)| {
         let of_zone = (zone < zones.domains.len)
@@ -212,6 +212,7 @@ fn score_by_host(
         rounded(part(held as i64, by_host, weights[0]) + of_zone.unwrap_or(0.0))
     };
 
+    // Normalizing needs only the lowest and the highest score, so each case is enough once.
     let mut scores: Vec<i64> = cases().map(raw).collect();
     normalize(&mut scores, |_| false);
 
@@ -239,15 +240,16 @@ fn mask(constraint: &Constraint, tally: &Tally, present: &[bool]) -> Mask {
     let (number, least) = if tally.is_everywhere() {
         (domains, counts.iter().copied().min())
     } else {
-        let held =
-            || counts.iter().zip(present).filter(|(_, present)| **present).map(|(count, _)| *count);
-        (held().count(), held().min())
+        let held = counts.iter().zip(present).filter(|(_, present)| **present);
+        (held.clone().count(), held.map(|(count, _)| *count).min())
     };
 
     let least = if number < constraint.min_domains { 0 } else { i64::from(least.unwrap_or(0)) };
     let most = constraint.max_skew + least - i64::from(constraint.counts_itself);
     let mut verdicts: Vec<u8> =
         counts.iter().map(|count| u8::from(i64::from(*count) > most)).collect();
+
+    // A node without the label gets the second answer.
     verdicts.push(2);
     let answers = vec![Rejection::unschedulable(REASON), Rejection::unresolvable(REASON_LABEL)];
     Mask { domains: std::sync::Arc::clone(&tally.domains), verdicts, answers }
@@ -302,11 +304,6 @@ impl Buffers {
     /// Finds the feasible nodes without a required label. Returns the number of the others.
     fn find_ignored(&mut self, counts: &Counts, requires_all: bool, feasible: &[usize]) -> usize {
         let tallies = counts.tallies.all();
-        let lacks = |domains: &Domains, node_index: usize| {
-            domains.by_node[node_index] as usize >= domains.len
-        };
-        let is_ignored =
-            |node_index: usize| tallies.iter().any(|tally| lacks(&tally.domains, node_index));
         let may_ignore = requires_all
             && tallies
                 .iter()
@@ -314,7 +311,9 @@ impl Buffers {
 
         self.ignored.clear();
         if may_ignore {
-            self.ignored.extend(feasible.iter().map(|node_index| is_ignored(*node_index)));
+            self.ignored.extend(feasible.iter().map(|node_index| {
+                tallies.iter().any(|tally| tally.domains.at(*node_index).is_none())
+            }));
         }
         feasible.len() - self.ignored.iter().filter(|ignored| **ignored).count()
     }

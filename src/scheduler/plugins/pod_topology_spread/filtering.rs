@@ -2,6 +2,7 @@
 //!
 //! Models `filtering.go`.
 
+use super::scoring::held_on;
 use crate::demand::Constraint;
 use crate::framework::{CycleState, Filter, PreFilter, PreFilterOutcome, Rejection};
 use crate::node_info::NodeInfo;
@@ -37,10 +38,7 @@ impl PreFilter for PodTopologySpread {
         for node in snapshot.nodes().filter(|node| has_all_labels(&constraints, node)) {
             for (constraint, domains) in constraints.iter().zip(&mut domains) {
                 if includes(constraint, pod, node) {
-                    let counts = |other: &&std::sync::Arc<PodInfo>| {
-                        constraint.counts(pod.namespace(), &other.pod)
-                    };
-                    let counted = node.pods.iter().filter(counts).count() as i64;
+                    let counted = held_on(node, constraint, pod);
                     *domains.entry(node.labels()[&constraint.key].clone()).or_default() += counted;
                 }
             }

@@ -17,10 +17,9 @@ use crate::framework::{Bulk, ClusterEvent, Enqueue, Filter, Hint, Plugin, PreFil
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
-use podlab_model::Pod;
-use podlab_model::toleration::is_tolerated;
+use podlab_model::Meta;
 
-use super::node_affinity;
+use super::{node_affinity, taint_toleration};
 
 pub const REASON: &str = "node(s) didn't match pod topology spread constraints";
 /// The node does not have the topology label.
@@ -90,7 +89,7 @@ impl PodTopologySpread {
             Defaults::System => vec![(HOSTNAME, 3), (ZONE, 5)],
             Defaults::List(list) => list
                 .iter()
-                .filter(|one| one.2 == is_hard)
+                .filter(|(_, _, hard)| *hard == is_hard)
                 .map(|(key, skew, _)| (key.as_str(), *skew))
                 .collect(),
         };
@@ -118,37 +117,43 @@ impl PodTopologySpread {
 
 impl Enqueue for PodTopologySpread {
     fn hint(&self, event: &ClusterEvent, pod: &PodInfo) -> Hint {
-        let hard = || pod.demand.spread.iter().filter(|one| one.is_hard);
-        let matches = |other: &Pod| {
-            hard().any(|one| one.selector.matches(podlab_model::Meta::label_map(&other.metadata)))
-        };
-        let counted = |other: &PodInfo| other.namespace() == pod.namespace() && matches(&other.pod);
-        let in_domains = |node: &NodeInfo| hard().all(|one| node.labels().contains_key(&one.key));
-
         match event {
             ClusterEvent::PodAssigned(other) | ClusterEvent::PodDeleted(other) => {
-                counted(other).into()
+                is_counted(other, pod).into()
             }
-            ClusterEvent::PodUpdated(old, new) => (counted(old) != counted(new)).into(),
+            ClusterEvent::PodUpdated(old, new) => {
+                (is_counted(old, pod) != is_counted(new, pod)).into()
+            }
             ClusterEvent::NodeUpdated(old, new) => {
-                let is_moved =
-                    hard().any(|one| old.labels().get(&one.key) != new.labels().get(&one.key));
+                let is_moved = hard_constraints(pod)
+                    .any(|one| old.labels().get(&one.key) != new.labels().get(&one.key));
                 (is_moved || old.taints() != new.taints()).into()
             }
-            ClusterEvent::NodeAdded(node) => in_domains(node).into(),
+            ClusterEvent::NodeAdded(node) => {
+                hard_constraints(pod).all(|one| node.labels().contains_key(&one.key)).into()
+            }
             ClusterEvent::UnscheduledPodUpdated(..) | ClusterEvent::NodeDeleted => Hint::Queue,
             ClusterEvent::Storage(..) => Hint::Skip,
         }
     }
 }
 
+/// Only these can make a Pod unschedulable.
+fn hard_constraints(pod: &PodInfo) -> impl Iterator<Item = &Constraint> {
+    pod.demand.spread.iter().filter(|constraint| constraint.is_hard)
+}
+
+/// Whether `other` counts for a hard constraint of `pod`.
+fn is_counted(other: &PodInfo, pod: &PodInfo) -> bool {
+    let labels = other.pod.metadata.label_map();
+    other.namespace() == pod.namespace()
+        && hard_constraints(pod).any(|constraint| constraint.selector.matches(labels))
+}
+
 /// Whether the Pods of a node count, according to `nodeAffinityPolicy` and `nodeTaintsPolicy`.
 fn includes(constraint: &Constraint, pod: &PodInfo, node: &NodeInfo) -> bool {
-    let tolerations = pod.pod.spec.tolerations.as_deref().unwrap_or_default();
-    let repels = |effect: &str| matches!(effect, "NoSchedule" | "NoExecute");
-    let taints = || node.taints().iter().filter(|taint| repels(&taint.effect));
     (!constraint.honors_affinity || node_affinity::fits(pod, node))
-        && (!constraint.honors_taints || taints().all(|taint| is_tolerated(tolerations, taint)))
+        && (!constraint.honors_taints || taint_toleration::tolerates(pod, node))
 }
 
 /// Whether a node has the label of every constraint.

@@ -3,8 +3,6 @@
 //!
 //! Models `scoring.go`, including its floating-point arithmetic and rounding.
 
-use std::sync::Arc;
-
 use podlab_engine::SortedMap;
 
 use crate::demand::Constraint;
@@ -42,12 +40,12 @@ impl Score for PodTopologySpread {
 
         let requires_all = self.requires_all_labels(pod);
         let is_ignored = |node: &NodeInfo| requires_all && !has_all_labels(&constraints, node);
-        let nodes = || feasible.iter().map(|node_index| snapshot.at(*node_index));
-        let ignored: Vec<bool> = nodes().map(|node| is_ignored(node)).collect();
+        let nodes = feasible.iter().map(|node_index| snapshot.at(*node_index));
+        let ignored: Vec<bool> = nodes.clone().map(|node| is_ignored(node)).collect();
 
         // Only domains with a feasible node are compared.
         let mut domains = vec![SortedMap::<String, i64>::new(); constraints.len()];
-        for (node, _) in nodes().zip(&ignored).filter(|(_, ignored)| !**ignored) {
+        for (node, _) in nodes.zip(&ignored).filter(|(_, ignored)| !**ignored) {
             for (constraint, domains) in
                 constraints.iter().zip(&mut domains).filter(|(one, _)| one.key != HOSTNAME)
             {
@@ -113,11 +111,10 @@ pub(super) fn part(held: i64, constraint: &Constraint, weight: f64) -> f64 {
 
 /// The lowest score becomes 100. Ignored nodes get 0.
 pub(super) fn normalize(scores: &mut [i64], is_ignored: impl Fn(usize) -> bool) {
-    let counted = || {
-        scores.iter().enumerate().filter(|(index, _)| !is_ignored(*index)).map(|(_, score)| *score)
-    };
-    let least = counted().min().unwrap_or(0);
-    let most = counted().max().unwrap_or(0).max(0);
+    let counted = scores.iter().enumerate().filter(|(index, _)| !is_ignored(*index));
+    let counted = counted.map(|(_, score)| *score);
+    let least = counted.clone().min().unwrap_or(0);
+    let most = counted.max().unwrap_or(0).max(0);
 
     for (index, score) in scores.iter_mut().enumerate() {
         *score = match (is_ignored(index), most) {
@@ -137,6 +134,5 @@ fn domain_of<'a>(node: &'a NodeInfo, constraint: &Constraint) -> &'a str {
 
 /// The number of matching Pods on one node.
 pub(super) fn held_on(node: &NodeInfo, constraint: &Constraint, pod: &PodInfo) -> i64 {
-    let counts = |other: &&Arc<PodInfo>| constraint.counts(pod.namespace(), &other.pod);
-    node.pods.iter().filter(counts).count() as i64
+    node.pods.iter().filter(|other| constraint.counts(pod.namespace(), &other.pod)).count() as i64
 }

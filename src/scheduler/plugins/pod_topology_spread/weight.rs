@@ -22,6 +22,7 @@ const L: [f64; 7] = [
 
 /// The natural logarithm of a whole number of at least 2.
 fn ln(x: f64) -> f64 {
+    // x = 2^k * (1 + f), with 1 + f between sqrt(2)/2 and sqrt(2).
     let bits = x.to_bits();
     let mut exponent = (bits >> 52 & 0x7ff) as i64 - 1022;
     let mut fraction = f64::from_bits(bits & !(0x7ff << 52) | 1022 << 52);
@@ -31,6 +32,9 @@ fn ln(x: f64) -> f64 {
     }
     let f = fraction - 1.0;
     let k = exponent as f64;
+
+    // ln(1 + f) comes from a polynomial in s. The order of the operations decides the last bit, so
+    // it must stay.
     let s = f / (2.0 + f);
     let s2 = s * s;
     let s4 = s2 * s2;

@@ -20,6 +20,9 @@ use super::{SELECTED_NODE, reaches};
 /// Classes with this provisioner do not create volumes.
 const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
+/// The default `volumeMode`.
+const FILESYSTEM: &str = "Filesystem";
+
 /// The volume for a claim.
 #[derive(Clone, Debug)]
 pub(super) enum Found {
@@ -50,6 +53,7 @@ pub(super) fn find(delayed: &[Delayed], node: &NodeInfo) -> Option<Vec<Match>> {
             continue;
         }
 
+        // An existing volume is preferred to a new one, and no two claims get the same.
         let candidates = one.open.iter().filter(|volume| !taken.contains(&volume.metadata.name()));
         let fitting =
             candidates.filter(|volume| suits(volume, &one.claim) && reaches(volume, node));
@@ -79,14 +83,15 @@ fn capacity(volume: &PersistentVolume) -> Option<Quantity> {
 fn suits(volume: &PersistentVolume, claim: &PersistentVolumeClaim) -> bool {
     let (Some(has), Some(wants)) = (&volume.spec, &claim.spec) else { return false };
     let phase = volume.status.as_ref().and_then(|status| status.phase.as_deref());
+    // A volume with a `claimRef` only gets here if that names this claim.
     let is_free = phase == Some("Available") || has.claim_ref.is_some();
-    let mode = |mode: &Option<String>| mode.clone().unwrap_or_else(|| "Filesystem".to_owned());
     let held = has.access_modes.as_deref().unwrap_or_default();
     is_free
         && !volume.metadata.is_terminating()
         && has.storage_class_name.as_deref().unwrap_or_default()
             == wants.storage_class_name.as_deref().unwrap_or_default()
-        && mode(&has.volume_mode) == mode(&wants.volume_mode)
+        && has.volume_mode.as_deref().unwrap_or(FILESYSTEM)
+            == wants.volume_mode.as_deref().unwrap_or(FILESYSTEM)
         && wants.access_modes.iter().flatten().all(|wanted| held.contains(wanted))
         && capacity(volume) >= requested(claim)
         && is_selected(volume, wants)
@@ -107,7 +112,6 @@ fn can_provision(class: &StorageClass, node: &NodeInfo) -> bool {
 
 fn is_within(term: &TopologySelectorTerm, node: &NodeInfo) -> bool {
     let labels = node.labels();
-    let holds =
-        |key: &str, values: &[String]| labels.get(key).is_some_and(|value| values.contains(value));
-    term.match_label_expressions.iter().flatten().all(|one| holds(&one.key, &one.values))
+    let mut expressions = term.match_label_expressions.iter().flatten();
+    expressions.all(|one| labels.get(&one.key).is_some_and(|value| one.values.contains(value)))
 }

@@ -139,10 +139,9 @@ impl Reserve for VolumeBinding {
 
 impl PreBind for VolumeBinding {
     fn is_done(&self, reservation: &VolumeReservation, volumes: &Volumes) -> bool {
-        let bound = |key: &podlab_model::ObjectKey| {
+        reservation.awaited.iter().all(|key| {
             volumes.claim(&key.namespace, &key.name).is_some_and(|claim| is_bound(claim))
-        };
-        reservation.awaited.iter().all(bound)
+        })
     }
 }
 
@@ -152,8 +151,9 @@ impl Enqueue for VolumeBinding {
             ClusterEvent::NodeAdded(_) => Hint::Queue,
             ClusterEvent::NodeUpdated(old, new) => (old.labels() != new.labels()).into(),
             ClusterEvent::Storage(Kind::PersistentVolumeClaim, claim) => {
-                let is_ours = |name: String| name == claim.name();
-                (claim.namespace() == pod.namespace() && claims::names(pod).any(is_ours)).into()
+                let is_ours = claim.namespace() == pod.namespace()
+                    && claims::names(pod).any(|name| name == claim.name());
+                is_ours.into()
             }
             ClusterEvent::Storage(..) => Hint::Queue,
             _ => Hint::Skip,
