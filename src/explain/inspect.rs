@@ -68,18 +68,21 @@ pub fn inspect_pod(cluster: &Cluster, pod: &ObjectKey) -> Option<PodInspection> 
         sandboxes.iter().flat_map(|sandbox| sandbox.containers.values()).collect();
     containers.stable_sort_by_key(|container| container.id);
 
-    // Only the newest instance of each container.
-    let newest = |container: &&Container| {
-        !containers
-            .iter()
-            .any(|other| other.config.name == container.config.name && other.id > container.id)
-    };
-    let shown = containers.iter().copied().filter(newest);
+    let shown = containers.iter().filter(|container| is_newest(container, &containers));
     let containers = shown.map(|container| inspect_container(&node.machine, container)).collect();
     Some(PodInspection { node: Arc::clone(&node.name), ip, containers })
 }
 
-fn sandboxes_of<'m>(machine: &'m Machine, pod: &'m ObjectKey) -> impl Iterator<Item = &'m Sandbox> {
+/// Whether no later instance has replaced a container.
+fn is_newest(container: &Container, all: &[&Container]) -> bool {
+    !all.iter().any(|other| other.config.name == container.config.name && other.id > container.id)
+}
+
+/// The sandboxes of a Pod on a node, including stopped ones.
+pub(crate) fn sandboxes_of<'m>(
+    machine: &'m Machine,
+    pod: &'m ObjectKey,
+) -> impl Iterator<Item = &'m Sandbox> {
     machine.sandboxes().filter(|sandbox| {
         *sandbox.config.namespace == *pod.namespace && *sandbox.config.name == *pod.name
     })
@@ -168,9 +171,10 @@ fn add_changed_files(
         match node {
             _ if out.len() >= FILES_MAX => return,
             Node::Directory(inner) => {
-                let before = before.and_then(|node| {
-                    if let Node::Directory(inner) = node { Some(inner) } else { None }
-                });
+                let before = match before {
+                    Some(Node::Directory(before)) => Some(before),
+                    _ => None,
+                };
                 add_changed_files(&full, inner, before, out);
             }
             node if before == Some(node) => {}

@@ -1,6 +1,7 @@
 //! How a Pod was terminated, event by event: deletion, endpoint removal, preStop hook, signals,
 //! exits, lost requests. Read from the causal trace, the nodes and the network.
 
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use podlab_cluster::Cluster;
@@ -83,11 +84,18 @@ impl TerminationEvent {
     /// in the same way.
     #[must_use]
     pub fn is_repeat_of(&self, other: &Self) -> bool {
-        let ended = |what: &Self| match what {
-            Self::ProcessEnded { command, code, .. } => Some((Arc::clone(command), *code)),
-            _ => None,
-        };
-        ended(self).is_some_and(|this| ended(other) == Some(this))
+        match (self, other) {
+            (
+                Self::ProcessEnded { command, code, .. },
+                Self::ProcessEnded { command: other_command, code: other_code, .. },
+            ) => command == other_command && code == other_code,
+            _ => false,
+        }
+    }
+
+    /// Whether the whole Pod ends, and not only one of its containers.
+    fn ends_pod(&self) -> bool {
+        matches!(self, Self::Deleted { .. } | Self::EndedByKubelet(_))
     }
 
     /// Whether this is an exit whose container is not filled in yet.
@@ -119,11 +127,11 @@ impl PodTermination {
 
     #[must_use]
     pub fn deadline(&self) -> Option<SimTime> {
-        let deadline = |event: &TimedEvent<TerminationEvent>| match event.what {
+        let deadlines = self.moments.iter().filter_map(|event| match event.what {
             TerminationEvent::Stopping { deadline, .. } => deadline,
             _ => None,
-        };
-        self.moments.iter().filter_map(deadline).max()
+        });
+        deadlines.max()
     }
 
     /// When the kubelet sent the first `SIGKILL`.
@@ -134,10 +142,20 @@ impl PodTermination {
 
     #[must_use]
     pub fn lost_requests(&self) -> u64 {
-        let lost = |event: &TimedEvent<TerminationEvent>| {
-            if let TerminationEvent::RequestsLost { count, .. } = event.what { count } else { 0 }
-        };
-        self.moments.iter().map(lost).sum()
+        let counts = self.moments.iter().map(|event| match event.what {
+            TerminationEvent::RequestsLost { count, .. } => count,
+            _ => 0,
+        });
+        counts.sum()
+    }
+
+    /// From its start to its end, or without an end while it goes on.
+    fn span(&self) -> RangeInclusive<SimTime> {
+        self.started_at..=self.ended_at.unwrap_or(SimTime::MAX)
+    }
+
+    fn push(&mut self, at: SimTime, what: TerminationEvent) {
+        self.moments.push(TimedEvent { at, what });
     }
 }
 
@@ -179,7 +197,8 @@ pub fn pod_terminations(cluster: &Cluster) -> Vec<PodTermination> {
     let mut terminations = terminations_in_trace(cluster);
     for termination in &mut terminations {
         add_container_events(cluster, termination);
-        add_network_events(cluster, termination);
+        add_endpoint_removals(cluster, termination);
+        add_lost_requests(cluster, termination);
         termination.moments.stable_sort_by_key(|event| (event.at, event.what.rank()));
     }
 
@@ -199,12 +218,7 @@ fn terminations_in_trace(cluster: &Cluster) -> Vec<PodTermination> {
         let Some((path, container)) = split_pod_path(&cause.object) else { continue };
         let Some(what) = termination_event(cause, detail, container) else { continue };
 
-        let begins = matches!(
-            what,
-            TerminationEvent::Deleted { .. }
-                | TerminationEvent::EndedByKubelet(_)
-                | TerminationEvent::Stopping { .. }
-        );
+        let begins = what.ends_pod() || matches!(what, TerminationEvent::Stopping { .. });
         let is_last = what == TerminationEvent::RemovedFromApi;
         let mut termination = match open.remove(path) {
             Some(termination) => termination,
@@ -224,15 +238,10 @@ fn terminations_in_trace(cluster: &Cluster) -> Vec<PodTermination> {
         if let Actor::Kubelet { node } = Actor::named(&cause.actor) {
             termination.node = node.into();
         }
-        termination.moments.push(TimedEvent { at: cause.at, what });
+        termination.push(cause.at, what);
 
         // The restart of a container ends with its exit; the Pod stays in the API.
-        let is_restart = !termination.moments.iter().any(|event| {
-            matches!(
-                event.what,
-                TerminationEvent::Deleted { .. } | TerminationEvent::EndedByKubelet(_)
-            )
-        });
+        let is_restart = !termination.moments.iter().any(|event| event.what.ends_pod());
         let is_exit = matches!(detail, CauseDetail::ContainerExited { .. });
         let is_over = is_last || is_restart && is_exit;
         if is_over {
@@ -292,35 +301,33 @@ fn termination_event(
 
 /// Adds signals, log lines and exits of processes.
 fn add_container_events(cluster: &Cluster, termination: &mut PodTermination) {
-    let until = termination.ended_at.unwrap_or(SimTime::MAX);
-    let within = |at: SimTime| at >= termination.started_at && at <= until;
+    let span = termination.span();
     let Some(node) = cluster.node(&termination.node) else { return };
 
     let mut moments = Vec::new();
     for known in node.machine.termination_records(&termination.pod.namespace, &termination.pod.name)
     {
         let name = &known.container;
-        let exit = known.exit.as_ref().filter(|exit| within(exit.at));
-        let touched = known.signal_records.iter().any(|record| within(record.at)) || exit.is_some();
+        let exit = known.exit.as_ref().filter(|exit| span.contains(&exit.at));
+        let touched =
+            known.signal_records.iter().any(|record| span.contains(&record.at)) || exit.is_some();
         if !touched {
             continue;
         }
 
-        for record in known.signal_records.iter().filter(|record| within(record.at)) {
+        for record in known.signal_records.iter().filter(|record| span.contains(&record.at)) {
             moments.push(TimedEvent {
                 at: record.at,
                 what: TerminationEvent::Signalled(Arc::clone(name), record.clone()),
             });
         }
-        for line in known.lines.iter().filter(|line| within(line.at)) {
+        for line in known.lines.iter().filter(|line| span.contains(&line.at)) {
             moments.push(TimedEvent { at: line.at, what: log_line(name, line) });
         }
         // Processes that end with their container are not listed one by one.
-        for removed in known
-            .process_exits
-            .iter()
-            .filter(|removed| within(removed.at) && exit.is_none_or(|exit| exit.at != removed.at))
-        {
+        for removed in known.process_exits.iter().filter(|removed| {
+            span.contains(&removed.at) && exit.is_none_or(|exit| exit.at != removed.at)
+        }) {
             let what = TerminationEvent::ProcessEnded {
                 pid: removed.pid,
                 command: Arc::clone(&removed.command),
@@ -353,26 +360,22 @@ fn log_line(container: &Arc<str>, line: &LogLine) -> TerminationEvent {
     TerminationEvent::LogLine(Arc::clone(container), Arc::clone(&line.text))
 }
 
-/// Adds when each node stopped sending to the Pod, and the requests that were lost.
-fn add_network_events(cluster: &Cluster, termination: &mut PodTermination) {
-    let until = termination.ended_at.unwrap_or(SimTime::MAX);
+/// Adds when the Pod left each EndpointSlice, and when each node stopped sending to it.
+fn add_endpoint_removals(cluster: &Cluster, termination: &mut PodTermination) {
     let network = cluster.network();
     let clients: Vec<Arc<str>> =
         cluster.loads().iter().filter_map(|load| cluster.node_of(&load.spec)).collect();
-    for removed in network.removed_endpoints().filter(|removed| {
-        *removed.pod == *termination.pod.name && *removed.service.0 == *termination.pod.namespace
-    }) {
-        if removed.at < termination.started_at || removed.at > until {
+
+    for removed in network.removed_endpoints() {
+        let (namespace, service) = &removed.service;
+        let is_own =
+            *removed.pod == *termination.pod.name && **namespace == *termination.pod.namespace;
+        if !is_own || !termination.span().contains(&removed.at) {
             continue;
         }
+        termination.push(removed.at, endpoint_removed(service, ""));
 
-        let service = &removed.service.1;
-        let endpoint_removed = |at, by| TimedEvent {
-            at,
-            what: TerminationEvent::EndpointRemoved { service: Arc::clone(service), by },
-        };
-        termination.moments.push(endpoint_removed(removed.at, Arc::default()));
-
+        // Each kube-proxy follows in its own time. Until then its node still sends to the Pod.
         let nodes = cluster.nodes().iter().filter(|node| node.is_on);
         let mut programmed: Vec<_> = nodes
             .filter_map(|node| {
@@ -380,32 +383,36 @@ fn add_network_events(cluster: &Cluster, termination: &mut PodTermination) {
             })
             .collect();
         programmed.stable_sort();
-        let count = programmed.len();
-        let shown = programmed.into_iter().enumerate().filter(|(index, (_, name))| {
-            count <= NODES_SHOWN_MAX || *index == 0 || index + 1 == count || clients.contains(*name)
-        });
-        termination
-            .moments
-            .extend(shown.map(|(_, (at, name))| endpoint_removed(at, Arc::clone(name))));
-    }
 
+        let count = programmed.len();
+        for (index, (at, node)) in programmed.into_iter().enumerate() {
+            let is_first_or_last = index == 0 || index + 1 == count;
+            if count <= NODES_SHOWN_MAX || is_first_or_last || clients.contains(node) {
+                termination.push(at, endpoint_removed(service, node));
+            }
+        }
+    }
+}
+
+fn endpoint_removed(service: &Arc<str>, by: &str) -> TerminationEvent {
+    TerminationEvent::EndpointRemoved { service: Arc::clone(service), by: by.into() }
+}
+
+/// Adds the requests that clients lost meanwhile. They are counted by the second, and not by Pod.
+fn add_lost_requests(cluster: &Cluster, termination: &mut PodTermination) {
     let from = termination.started_at.as_secs();
     let to = termination
         .ended_at
         .map_or(u64::MAX, |ended_at| (ended_at + LOST_REQUEST_WINDOW).as_secs());
+
     for load in cluster.loads() {
-        for (second, stats) in load
-            .seconds()
-            .filter(|(second, stats)| (from..=to).contains(second) && stats.lost() > 0)
-        {
-            let at = SimTime::from_secs(second).max(termination.started_at);
-            termination.moments.push(TimedEvent {
-                at,
-                what: TerminationEvent::RequestsLost {
-                    client: Arc::clone(&load.spec.name),
-                    count: stats.lost(),
-                },
-            });
+        for (second, stats) in load.seconds() {
+            let count = stats.lost();
+            if count > 0 && (from..=to).contains(&second) {
+                let at = SimTime::from_secs(second).max(termination.started_at);
+                let client = Arc::clone(&load.spec.name);
+                termination.push(at, TerminationEvent::RequestsLost { client, count });
+            }
         }
     }
 }
@@ -417,15 +424,14 @@ pub fn counterpart<'a>(
     terminations: &'a [PodTermination],
     pod: &ObjectKey,
 ) -> Option<&'a PodTermination> {
-    let family = |key: &ObjectKey| {
-        key.name.rsplit_once('-').map_or(key.name.to_string(), |(family, _)| family.to_owned())
-    };
-
     let same = terminations.iter().find(|termination| termination.pod == *pod);
-    let related = || {
-        terminations.iter().find(|termination| {
-            termination.pod.kind == Kind::Pod && family(&termination.pod) == family(pod)
-        })
-    };
-    same.or_else(related).or_else(|| terminations.first())
+    same.or_else(|| terminations.iter().find(|other| are_related(&other.pod, pod)))
+        .or(terminations.first())
+}
+
+/// Whether two Pods have the same name up to its last hyphen, as those of one workload do.
+fn are_related(one: &ObjectKey, other: &ObjectKey) -> bool {
+    let [one_stem, other_stem] =
+        [one, other].map(|key| key.name.rsplit_once('-').map_or(&*key.name, |(stem, _)| stem));
+    one.kind == Kind::Pod && one_stem == other_stem
 }

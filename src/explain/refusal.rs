@@ -70,15 +70,14 @@ fn quota(cluster: &Cluster, namespace: &str, message: &str) -> Option<Refusal> {
     let hard = status.hard.unwrap_or_default();
     let used = status.used.unwrap_or_default();
 
-    let named = |resource: &&String| {
-        resources
-            .split([',', ';', ' '])
-            .any(|part| part.split('=').next() == Some(resource.as_str()))
-    };
-    let amounts = hard.keys().filter(named).map(|resource| {
-        let used = used.get(resource).map_or("0", |amount| amount.0.as_str());
-        format!("{resource}: used {used} of {}", hard[resource].0)
-    });
+    // The message lists `cpu=2,pods=1`, or `limits.cpu for: app; …`.
+    let named: Vec<&str> =
+        resources.split([',', ';', ' ']).filter_map(|part| part.split('=').next()).collect();
+    let amounts =
+        hard.keys().filter(|resource| named.contains(&resource.as_str())).map(|resource| {
+            let used = used.get(resource).map_or("0", |amount| amount.0.as_str());
+            format!("{resource}: used {used} of {}", hard[resource].0)
+        });
     let rule = amounts.collect::<Vec<_>>().join(", ");
     Some(Refusal { object, rule })
 }
@@ -138,30 +137,47 @@ fn webhooks(cluster: &Cluster, message: &str) -> Vec<Refusal> {
     let Some(name) = name else { return Vec::new() };
 
     let mut found = Vec::new();
-    let mut add =
-        |kind: Kind, configuration: &str, client: &WebhookClientConfig, policy: Option<&str>| {
-            let rule = format!(
-                "webhook {name}, failurePolicy {}, {}",
-                policy.unwrap_or("Fail"),
-                webhook_location(cluster, client)
-            );
-            found.push(Refusal { object: ObjectKey::new(kind, "", configuration), rule });
-        };
 
+    // The message names the webhook, but not the configuration that it is in.
     for one in all::<ValidatingWebhookConfiguration>(cluster, "") {
         for hook in one.webhooks.iter().flatten().filter(|hook| hook.name == name) {
-            let kind = Kind::ValidatingWebhookConfiguration;
-            add(kind, one.metadata.name(), &hook.client_config, hook.failure_policy.as_deref());
+            let rule =
+                webhook_rule(cluster, name, &hook.client_config, hook.failure_policy.as_deref());
+            found.push(Refusal {
+                object: ObjectKey::new(
+                    Kind::ValidatingWebhookConfiguration,
+                    "",
+                    one.metadata.name(),
+                ),
+                rule,
+            });
         }
     }
 
     for one in all::<MutatingWebhookConfiguration>(cluster, "") {
         for hook in one.webhooks.iter().flatten().filter(|hook| hook.name == name) {
-            let kind = Kind::MutatingWebhookConfiguration;
-            add(kind, one.metadata.name(), &hook.client_config, hook.failure_policy.as_deref());
+            let rule =
+                webhook_rule(cluster, name, &hook.client_config, hook.failure_policy.as_deref());
+            found.push(Refusal {
+                object: ObjectKey::new(Kind::MutatingWebhookConfiguration, "", one.metadata.name()),
+                rule,
+            });
         }
     }
     found
+}
+
+fn webhook_rule(
+    cluster: &Cluster,
+    name: &str,
+    client: &WebhookClientConfig,
+    failure_policy: Option<&str>,
+) -> String {
+    format!(
+        "webhook {name}, failurePolicy {}, {}",
+        failure_policy.unwrap_or("Fail"),
+        webhook_location(cluster, client)
+    )
 }
 
 /// The URL or Service of a webhook, with the number of ready endpoints.
@@ -178,7 +194,9 @@ fn webhook_location(cluster: &Cluster, client: &WebhookClientConfig) -> String {
     let endpoints = own.flat_map(|slice| slice.endpoints.iter().flatten());
     let ready = endpoints
         // An endpoint without the condition counts as ready.
-        .filter(|one| one.conditions.as_ref().is_none_or(|it| it.ready != Some(false)))
+        .filter(|one| {
+            one.conditions.as_ref().is_none_or(|conditions| conditions.ready != Some(false))
+        })
         .count();
     format!("served by services/{}/{}, {ready} ready endpoints", service.namespace, service.name)
 }
@@ -221,8 +239,8 @@ fn mutating_policy(cluster: &Cluster, message: &str) -> Option<Refusal> {
     let spec = MutatingAdmissionPolicy::of(&found)?.spec.clone().unwrap_or_default();
 
     let expressions = spec.mutations.iter().flatten().filter_map(|one| {
-        let applied = one.apply_configuration.as_ref().and_then(|it| it.expression.clone());
-        applied.or_else(|| one.json_patch.as_ref().and_then(|it| it.expression.clone()))
+        let applied = one.apply_configuration.as_ref().and_then(|patch| patch.expression.clone());
+        applied.or_else(|| one.json_patch.as_ref().and_then(|patch| patch.expression.clone()))
     });
     let expressions =
         expressions.map(|one| one.trim().to_owned()).collect::<Vec<_>>().join(" and ");

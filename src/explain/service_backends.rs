@@ -8,6 +8,8 @@ use podlab_model::core::{Service, ServicePort};
 use podlab_model::metav1::IntOrString;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource};
 
+use crate::inspect::sandboxes_of;
+
 /// A Service and the Pods that it selects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServiceBackends {
@@ -68,15 +70,12 @@ pub fn service_backends(cluster: &Cluster, service: &Service, pods: &[Object]) -
     let ports = spec.ports.unwrap_or_default();
     let namespace = service.metadata.namespace();
 
-    let pods_in_namespace =
-        || pods.iter().filter_map(Pod::of).filter(|pod| pod.metadata.namespace() == namespace);
-    let matches_selector =
-        |pod: &Pod| selector.iter().all(|(key, value)| pod.metadata.label(key) == Some(value));
-    let selected = pods_in_namespace()
-        .filter(|pod| !selector.is_empty() && !pod.is_terminal() && matches_selector(pod));
+    let mut pods_in_namespace =
+        pods.iter().filter_map(Pod::of).filter(|pod| pod.metadata.namespace() == namespace);
+    let selected = pods_in_namespace.clone().filter(|pod| is_selected(pod, &selector));
     let backends: Vec<Backend> = selected.map(|pod| backend(cluster, pod, &ports)).collect();
     let nearest = if backends.is_empty() {
-        pods_in_namespace().find_map(|pod| near_miss(pod, &selector))
+        pods_in_namespace.find_map(|pod| near_miss(pod, &selector))
     } else {
         None
     };
@@ -87,6 +86,13 @@ pub fn service_backends(cluster: &Cluster, service: &Service, pods: &[Object]) -
         pods: backends,
         nearest,
     }
+}
+
+/// An empty selector selects nothing, and a Pod that has ended is never an endpoint.
+fn is_selected(pod: &Pod, selector: &BTreeMap<String, String>) -> bool {
+    !selector.is_empty()
+        && !pod.is_terminal()
+        && selector.iter().all(|(key, value)| pod.metadata.label(key) == Some(value))
 }
 
 /// A label of the Pod that has a key of the selector with another value.
@@ -115,16 +121,12 @@ fn port_text(port: &ServicePort) -> String {
 }
 
 fn backend(cluster: &Cluster, pod: &Pod, ports: &[ServicePort]) -> Backend {
-    let is_own = |one: &&Sandbox| {
-        one.is_ready
-            && *one.config.namespace == *pod.metadata.namespace()
-            && *one.config.name == *pod.metadata.name()
-    };
-    let sandbox =
-        cluster.node(pod.node_name()).and_then(|node| node.machine.sandboxes().find(is_own));
+    let key = key_of(pod);
+    let node = cluster.node(pod.node_name());
+    let sandbox = node.and_then(|node| sandboxes_of(&node.machine, &key).find(|one| one.is_ready));
 
     Backend {
-        pod: key_of(pod),
+        pod: key.clone(),
         node: pod.node_name().to_owned(),
         ip: pod.ip().to_owned(),
         is_ready: pod.is_ready() && !pod.metadata.is_terminating(),

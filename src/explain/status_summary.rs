@@ -39,16 +39,12 @@ const MANAGED: [Kind; 9] = [
 /// The component that an object waits for, if that does not run.
 pub(super) fn absent_component(cluster: &Cluster, object: &Object) -> Option<AbsentComponent> {
     let components = cluster.components();
-    let leads = |wanted| {
-        components.iter().any(|state: &ComponentState| state.component == wanted && state.is_leader)
-    };
-    let missing = |wanted| (!leads(wanted)).then_some(AbsentComponent::Component(wanted));
 
     let Some(pod) = Pod::of(object) else {
-        return MANAGED
-            .contains(&object.kind())
-            .then(|| missing(ComponentName::KubeControllerManager))
-            .flatten();
+        if !MANAGED.contains(&object.kind()) {
+            return None;
+        }
+        return without_leader(&components, ComponentName::KubeControllerManager);
     };
 
     // A Pod with a node waits for its kubelet, any other for its scheduler.
@@ -63,14 +59,17 @@ pub(super) fn absent_component(cluster: &Cluster, object: &Object) -> Option<Abs
     }
 
     let name = pod.spec.scheduler_name.as_deref().unwrap_or_default();
-    let is_served = |name: &str| {
-        cluster.leading_scheduler().is_none_or(|it| it.profiles().named(name).is_some())
-    };
-    if name.is_empty() || is_served(name) {
-        missing(ComponentName::KubeScheduler)
+    let leader = cluster.leading_scheduler();
+    if name.is_empty() || leader.is_none_or(|leader| leader.profiles().named(name).is_some()) {
+        without_leader(&components, ComponentName::KubeScheduler)
     } else {
         Some(AbsentComponent::Scheduler(name.to_owned()))
     }
+}
+
+fn without_leader(states: &[ComponentState], wanted: ComponentName) -> Option<AbsentComponent> {
+    let has_leader = states.iter().any(|state| state.component == wanted && state.is_leader);
+    (!has_leader).then_some(AbsentComponent::Component(wanted))
 }
 
 /// The status of an object in one sentence; empty when there is nothing to say.
@@ -118,31 +117,47 @@ fn pod_summary(cluster: &Cluster, pod: &Pod) -> String {
         return format!("{}: {lost}", pod.node_name());
     }
 
-    let all =
-        || pod.status.init_container_statuses.iter().flatten().chain(pod.container_statuses());
-    let waiting = |status: &ContainerStatus| {
-        let waiting = status.state.as_ref()?.waiting.as_ref()?;
-        // `PodInitializing` says only that the init containers are not done.
-        let reason = waiting.reason.as_deref().filter(|reason| *reason != "PodInitializing")?;
-        Some(format!("{reason}: {}", waiting.message.as_deref().unwrap_or_default()))
-    };
-    let ended = |status: &ContainerStatus, state: &Option<ContainerState>| {
-        let ended = state.as_ref()?.terminated.as_ref()?;
-        let reason = ended.reason.as_deref().unwrap_or("ended");
-        Some(format!(
-            "container {} last ended with exit code {} ({reason})",
-            status.name, ended.exit_code
-        ))
-    };
-
     // The most specific first: why a container waits, how it failed, why it is not ready.
-    let waits = all().find_map(waiting).map(|summary| summary.trim_end_matches(": ").to_owned());
-    let failed =
-        all().filter(|_| pod.phase() == "Failed").find_map(|status| ended(status, &status.state));
+    if let Some(summary) = statuses(pod).find_map(waiting_summary) {
+        return summary;
+    }
+    if pod.phase() == "Failed"
+        && let Some(summary) =
+            statuses(pod).find_map(|status| exit_summary(status, status.state.as_ref()?))
+    {
+        return summary;
+    }
+
     let not_ready = pod.condition("Ready").filter(|condition| condition.status != "True");
-    let not_ready = not_ready.and_then(|condition| condition.message.clone());
-    let before = || all().find_map(|status| ended(status, &status.last_state));
-    waits.or(failed).or(not_ready).or_else(before).unwrap_or_else(|| pod.phase().to_owned())
+    not_ready
+        .and_then(|condition| condition.message.clone())
+        .or_else(|| {
+            statuses(pod).find_map(|status| exit_summary(status, status.last_state.as_ref()?))
+        })
+        .unwrap_or_else(|| pod.phase().to_owned())
+}
+
+/// Those of the init containers first.
+fn statuses(pod: &Pod) -> impl Iterator<Item = &ContainerStatus> {
+    pod.status.init_container_statuses.iter().flatten().chain(pod.container_statuses())
+}
+
+fn waiting_summary(status: &ContainerStatus) -> Option<String> {
+    let waiting = status.state.as_ref()?.waiting.as_ref()?;
+    // `PodInitializing` says only that the init containers are not done.
+    let reason = waiting.reason.as_deref().filter(|reason| *reason != "PodInitializing")?;
+    let summary = format!("{reason}: {}", waiting.message.as_deref().unwrap_or_default());
+    Some(summary.trim_end_matches(": ").to_owned())
+}
+
+/// `state` is the present or the last state of the container.
+fn exit_summary(status: &ContainerStatus, state: &ContainerState) -> Option<String> {
+    let ended = state.terminated.as_ref()?;
+    let reason = ended.reason.as_deref().unwrap_or("ended");
+    Some(format!(
+        "container {} last ended with exit code {} ({reason})",
+        status.name, ended.exit_code
+    ))
 }
 
 fn node_summary(node: &Node) -> Option<String> {
@@ -168,13 +183,10 @@ fn autoscaler_summary(autoscaler: &HorizontalPodAutoscaler) -> Option<String> {
         ("ScalingLimited", "True"),
         ("AbleToScale", "True"),
     ];
-    let holds = |(type_, status): &(&str, &str)| {
-        let condition = conditions
-            .iter()
-            .find(|condition| condition.type_ == *type_ && condition.status == *status)?;
+    wanted.into_iter().find_map(|(type_, status)| {
+        let condition = conditions.iter().find(|one| one.type_ == type_ && one.status == status)?;
         condition.message.clone()
-    };
-    wanted.iter().find_map(holds)
+    })
 }
 
 /// The error message of a refused eviction. Source: `pkg/registry/core/pod/storage/eviction.go`,
@@ -208,12 +220,8 @@ fn events(cluster: &Cluster, key: &ObjectKey) -> Vec<Arc<Event>> {
 
 /// The message of the last `FailedCreate` Event, unless something was created since.
 fn last_refusal(cluster: &Cluster, key: &ObjectKey) -> Option<String> {
-    let is_creation = |event: &Arc<Event>| {
-        event
-            .reason
-            .as_deref()
-            .is_some_and(|reason| matches!(reason, "FailedCreate" | "SuccessfulCreate"))
-    };
-    let last = events(cluster, key).into_iter().rev().find(is_creation)?;
+    let last = events(cluster, key).into_iter().rfind(|event| {
+        matches!(event.reason.as_deref(), Some("FailedCreate" | "SuccessfulCreate"))
+    })?;
     last.message.clone().filter(|_| last.reason.as_deref() == Some("FailedCreate"))
 }

@@ -44,9 +44,11 @@ pub struct Link {
     pub object: Option<ObjectKey>,
 }
 
+/// The objects between one [`ChainStart`] and its data, as far as they exist.
 pub struct VolumeChain<'a> {
     pub(crate) cluster: &'a Cluster,
     pub(crate) nodes: &'a [Object],
+    /// The Pod, and the entry of its `spec.volumes`.
     pub(crate) user: Option<(&'a Pod, &'a Volume)>,
     pub(crate) claim_name: Option<String>,
     pub(crate) claim: Option<Arc<PersistentVolumeClaim>>,
@@ -154,17 +156,16 @@ impl<'a> VolumeChain<'a> {
     }
 
     pub(crate) fn pod_node(&self) -> Option<Arc<Node>> {
-        read(self.cluster, "", self.user?.0.node_name())
+        let (pod, _) = self.user?;
+        read(self.cluster, "", pod.node_name())
     }
 
     /// The node to which the disk is attached; that of the Pod if there are several.
     pub(crate) fn holder(&self) -> Option<Arc<Node>> {
         let device = self.spec.as_ref()?.device()?;
-        let holds =
-            |node: &Arc<Node>| listed_volumes(node).iter().any(|volume| volume.name == device);
-        self.pod_node()
-            .filter(holds)
-            .or_else(|| self.nodes.iter().filter_map(Node::of).find(|node| holds(node)).cloned())
+        let nodes = self.nodes.iter().filter_map(Node::of).cloned();
+        let mut candidates = self.pod_node().into_iter().chain(nodes);
+        candidates.find(|node| listed_volumes(node).iter().any(|volume| volume.name == device))
     }
 
     fn pod_link(&self) -> Option<Link> {
@@ -216,7 +217,8 @@ impl<'a> VolumeChain<'a> {
 
     fn disk_link(&self) -> Option<Link> {
         let Some(volume) = &self.spec else {
-            return Some(link(&self.user?.1.host_path.as_ref()?.path, []));
+            let (_, inline) = self.user?;
+            return Some(link(&inline.host_path.as_ref()?.path, []));
         };
         let spec = &volume.spec;
         let id = volume.disk();

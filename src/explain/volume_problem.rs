@@ -97,7 +97,6 @@ impl VolumeChain<'_> {
 
         let own =
             events.iter().filter_map(Event::of).filter(|event| event.involved_object.uid == *uid);
-        let is_warning = |event: &Event| event.type_.as_deref() == Some("Warning");
         let relevant = own.filter(|event| claim.is_some() || is_warning(event));
         let last = relevant.max_by_key(|event| (is_warning(event), event.metadata.revision()))?;
         Some(format!("{}: {}", last.reason.as_ref()?, last.message.as_ref()?))
@@ -136,16 +135,18 @@ impl VolumeChain<'_> {
     }
 
     fn missing_driver(&self, name: &str) -> Option<VolumeProblem> {
-        let is_installed = |driver| {
-            driver == Driver::BuiltIn || read::<CSIDriver>(self.cluster, "", name).is_some()
+        let is_installed = match Driver::named(name) {
+            Some(Driver::BuiltIn) => true,
+            Some(_) => read::<CSIDriver>(self.cluster, "", name).is_some(),
+            None => false,
         };
-        (!Driver::named(name).is_some_and(is_installed))
-            .then(|| VolumeProblem::DriverMissing(name.to_owned()))
+        (!is_installed).then(|| VolumeProblem::DriverMissing(name.to_owned()))
     }
 
     fn volume_problem(&self) -> Option<VolumeProblem> {
         let Some(volume) = &self.spec else {
-            return RemovedType::of_inline(self.user?.1).map(VolumeProblem::Removed);
+            let (_, inline) = self.user?;
+            return RemovedType::of_inline(inline).map(VolumeProblem::Removed);
         };
 
         if matches!(self.persistent.as_deref().and_then(phase_of), Some("Released" | "Failed")) {
@@ -182,6 +183,7 @@ impl VolumeChain<'_> {
             return Some(VolumeProblem::OtherZone(zone.to_owned()));
         }
 
+        // Most disks attach to one node at a time, so another node has to let go of it first.
         Some(match holder.filter(|_| !volume.allows_multi_attach()) {
             Some(holder) if is_ready(&holder) => {
                 VolumeProblem::HeldBy(holder.metadata.name().to_owned())
@@ -220,4 +222,8 @@ impl VolumeChain<'_> {
 
 fn is_bound(claim: &PersistentVolumeClaim) -> bool {
     claim.status.as_ref().and_then(|status| status.phase.as_deref()) == Some("Bound")
+}
+
+fn is_warning(event: &Event) -> bool {
+    event.type_.as_deref() == Some("Warning")
 }

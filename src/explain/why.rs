@@ -6,11 +6,12 @@ use std::sync::Arc;
 use podlab_cluster::Cluster;
 use podlab_controllers::RolloutStatus;
 use podlab_controllers::replicaset::ranking::DeletionCriterion;
-use podlab_engine::{CauseId, SimTime, Sort};
+use podlab_engine::{Cause, CauseId, SimTime, Sort};
 use podlab_machine::SignalRecord;
 use podlab_model::{Kind, ObjectKey, Pod, Resource};
 use podlab_scheduler::{Counterfactual, PreemptionInfo};
 
+use super::inspect::sandboxes_of;
 use super::refusal::{Refusal, refusals};
 use super::status_summary::{AbsentComponent, absent_component, status_summary};
 
@@ -50,6 +51,17 @@ pub struct WhyLink {
 }
 
 impl WhyLink {
+    fn new(id: CauseId, cause: &Cause) -> Self {
+        Self {
+            id,
+            at: cause.at,
+            actor: Arc::clone(&cause.actor),
+            verb: cause.verb,
+            object: Arc::clone(&cause.object),
+            text: Arc::clone(&cause.text),
+        }
+    }
+
     /// `kubelet node-1: patch status pods/default/web (Running)`.
     #[must_use]
     pub fn sentence(&self) -> String {
@@ -90,6 +102,7 @@ pub fn why(cluster: &Cluster, key: &ObjectKey) -> Why {
         why.signals = signals(cluster, key);
     }
 
+    // A workload is not refused itself; its Pods are, and its controller keeps the error.
     let message = match &why.standing {
         Some(RolloutStatus::CreateFailed(text)) => text,
         _ => &why.state,
@@ -102,10 +115,7 @@ pub fn why(cluster: &Cluster, key: &ObjectKey) -> Why {
 fn signals(cluster: &Cluster, key: &ObjectKey) -> Vec<SignalRecord> {
     let mut signals = Vec::new();
     for machine in cluster.nodes().iter().map(|node| &node.machine) {
-        let own = machine.sandboxes().filter(|sandbox| {
-            *sandbox.config.namespace == *key.namespace && *sandbox.config.name == *key.name
-        });
-        for sandbox in own.map(|sandbox| sandbox.id) {
+        for sandbox in sandboxes_of(machine, key).map(|sandbox| sandbox.id) {
             let containers = machine.containers().filter(|container| container.sandbox == sandbox);
             let records = containers.flat_map(|container| machine.signal_records(container.id));
             signals.extend(records.cloned());
@@ -119,13 +129,5 @@ fn signals(cluster: &Cluster, key: &ObjectKey) -> Vec<SignalRecord> {
 /// A cause and its ancestors.
 #[must_use]
 pub fn chain(cluster: &Cluster, cause: CauseId) -> Vec<WhyLink> {
-    let link = |(id, cause): (CauseId, &podlab_engine::Cause)| WhyLink {
-        id,
-        at: cause.at,
-        actor: Arc::clone(&cause.actor),
-        verb: cause.verb,
-        object: Arc::clone(&cause.object),
-        text: Arc::clone(&cause.text),
-    };
-    cluster.trace().chain(cause).map(link).collect()
+    cluster.trace().chain(cause).map(|(id, cause)| WhyLink::new(id, cause)).collect()
 }
