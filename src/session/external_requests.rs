@@ -23,12 +23,6 @@ impl Session {
 
     /// Ends the watches and streams of a replayed session, whose clients are gone.
     pub fn cancel_all_requests(&mut self) {
-        let is_lasting = |request: &Request| {
-            request.verb == Verb::Watch
-                || request.subresource == Subresource::Log
-                || request.subresource.is_upgraded()
-        };
-
         let mut open = SortedSet::new();
         for entry in self.journal.entries() {
             match &entry.input {
@@ -49,4 +43,11 @@ impl Session {
     pub fn take_external_messages(&mut self) -> Vec<ExternalMessage> {
         self.cluster.take_external_messages()
     }
+}
+
+/// Whether a request stays open after its first answer.
+fn is_lasting(request: &Request) -> bool {
+    request.verb == Verb::Watch
+        || request.subresource == Subresource::Log
+        || request.subresource.is_upgraded()
 }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use podlab_apiserver::Verb;
 use podlab_cluster::Input;
 use podlab_engine::{SimDuration, SimTime};
-use podlab_scenario::{GoalState, Language};
+use podlab_scenario::{GoalState, Language, Lesson};
 
 use super::attempt::{Attempt, ClassRecord, scenario_hash};
 use super::session::{Session, SessionError};
@@ -176,28 +176,29 @@ fn goal_of_step(goals: &mut [GoalGrade], index: usize) -> Option<&mut GoalGrade>
 /// that never was.
 fn add_actions(goals: &mut [GoalGrade], session: &Session) {
     let lesson = session.lesson();
-    let step_at = |at: SimTime| {
-        let ends = lesson.goals().filter_map(|(index, _, state)| match state {
-            GoalState::Reached { at: reached } => {
-                (at < *reached).then_some((reached.as_micros(), index))
-            }
-            _ => Some((u64::MAX, index)),
-        });
-        ends.min().map_or(lesson.steps().len(), |(_, index)| index)
-    };
-
     for (wrong, mistake) in lesson.mistakes() {
-        if let Some(goal) = goal_of_step(goals, step_at(mistake.at)) {
+        if let Some(goal) = goal_of_step(goals, next_goal_step(lesson, mistake.at)) {
             goal.wrong_answers.push(wrong.name.clone());
         }
     }
 
     let mut typed = Vec::new();
     for entry in session.learner_inputs() {
-        if let Some(goal) = goal_of_step(goals, step_at(entry.at)) {
+        if let Some(goal) = goal_of_step(goals, next_goal_step(lesson, entry.at)) {
             goal.commands.extend(commands(&entry.input, &mut typed));
         }
     }
+}
+
+/// The step of the first goal that was reached after `at`, or else of the first one that never was.
+fn next_goal_step(lesson: &Lesson, at: SimTime) -> usize {
+    let ends = lesson.goals().filter_map(|(index, _, state)| match state {
+        GoalState::Reached { at: reached } => {
+            (at < *reached).then_some((reached.as_micros(), index))
+        }
+        _ => Some((u64::MAX, index)),
+    });
+    ends.min().map_or(lesson.steps().len(), |(_, index)| index)
 }
 
 /// `typed` is the unfinished line in a container's shell.

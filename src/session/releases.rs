@@ -70,15 +70,15 @@ fn release(cluster: &Cluster, service: &Service, pods: &[Arc<Pod>]) -> Option<Re
     // A Service without a selector chooses no Pods.
     let selector =
         service.spec.as_ref()?.selector.as_ref().filter(|selector| !selector.is_empty())?;
-    let is_selected = |pod: &&Arc<Pod>| {
+    let selected = pods.iter().filter(|pod| {
         pod.metadata.namespace() == service.metadata.namespace()
             && !pod.is_terminal()
             && selector.iter().all(|(key, value)| pod.metadata.label(key) == Some(value))
-    };
+    });
 
     let mut versions: Vec<Version> = Vec::new();
     let mut workloads = Vec::new();
-    for pod in pods.iter().filter(is_selected) {
+    for pod in selected {
         let id = fingerprint(&pod.spec.containers);
         match versions.iter_mut().find(|version| *version.id == *id) {
             Some(version) => version.pods.push(Arc::clone(pod)),

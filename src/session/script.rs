@@ -11,8 +11,8 @@ pub use podlab_machine::Signal;
 use podlab_machine::fs::Directory;
 pub use podlab_machine::image::Dialect;
 use podlab_machine::{
-    ContainerConfig, ContainerId, Ledger, LogStream, Machine, MachineConfig, MachineEventKind,
-    Mount, MountSource, SandboxConfig, VolumeHandle, VolumeOptions,
+    ContainerConfig, ContainerId, Ledger, LogLine, LogStream, Machine, MachineConfig,
+    MachineEventKind, Mount, MountSource, SandboxConfig, VolumeHandle, VolumeOptions,
 };
 
 /// Where the script is mounted in the container.
@@ -67,19 +67,16 @@ impl Script {
         let id = self.start(&mut machine)?;
 
         let mut signals: Vec<(SimTime, Signal)> =
-            self.signals.iter().map(|(after, it)| (SimTime::ZERO + *after, *it)).collect();
+            self.signals.iter().map(|(after, signal)| (SimTime::ZERO + *after, *signal)).collect();
         signals.stable_sort_by_key(|(at, _)| *at);
         let mut signals = signals.into_iter().peekable();
 
         let mut events = Vec::new();
         let end = SimTime::ZERO + self.timeout;
-        let has_exited = |machine: &Machine| {
-            machine.container_status(id).is_none_or(|status| status.exit.is_some())
-        };
         let mut ledger = Ledger::default();
         let mut exceeded = SortedSet::new();
 
-        while !has_exited(&machine) {
+        while !has_exited(&machine, id) {
             let sent_at = signals.peek().map_or(SimTime::MAX, |(at, _)| *at);
             let now = machine.next_at().unwrap_or(SimTime::MAX).min(sent_at);
             if now > end {
@@ -107,7 +104,7 @@ impl Script {
             }
 
             if let Some((at, signal)) = signals.next_if(|(at, _)| *at <= now)
-                && !has_exited(&machine)
+                && !has_exited(&machine, id)
             {
                 machine.signal(at, id, signal, CauseId::NONE).map_err(|error| error.to_string())?;
             }
@@ -176,6 +173,10 @@ impl Script {
     }
 }
 
+fn has_exited(machine: &Machine, id: ContainerId) -> bool {
+    machine.container_status(id).is_none_or(|status| status.exit.is_some())
+}
+
 /// Says so if the log does not begin with the script's first line.
 fn rotation_note(machine: &Machine, id: ContainerId) -> Option<TimedScriptEvent> {
     let log = &machine.container(id)?.log;
@@ -186,16 +187,6 @@ fn rotation_note(machine: &Machine, id: ContainerId) -> Option<TimedScriptEvent>
 
 /// The log, the signals and the exit of a container.
 fn container_events(machine: &Machine, id: ContainerId) -> Vec<TimedScriptEvent> {
-    let line = |line: &podlab_machine::LogLine| {
-        let text = Arc::clone(&line.text);
-        let what = if line.stream == LogStream::Stderr {
-            ScriptEvent::Error(text)
-        } else {
-            ScriptEvent::Output(text)
-        };
-        TimedEvent { at: line.at, what }
-    };
-
     let records = machine.signal_records(id).iter();
     let signals = records
         .map(|record| TimedEvent { at: record.at, what: ScriptEvent::Signal(record.describe()) });
@@ -205,5 +196,15 @@ fn container_events(machine: &Machine, id: ContainerId) -> Vec<TimedScriptEvent>
         what: ScriptEvent::Exit(exit.code, exit.reason.as_str()),
     });
     // At the same instant the signal comes before the output of its trap.
-    signals.chain(machine.logs(id).map(line)).chain(exit).collect()
+    signals.chain(machine.logs(id).map(log_event)).chain(exit).collect()
+}
+
+fn log_event(line: &LogLine) -> TimedScriptEvent {
+    let text = Arc::clone(&line.text);
+    let what = if line.stream == LogStream::Stderr {
+        ScriptEvent::Error(text)
+    } else {
+        ScriptEvent::Output(text)
+    };
+    TimedEvent { at: line.at, what }
 }

@@ -29,8 +29,9 @@ pub(super) fn observation_instants(
     now: SimTime,
     until: SimTime,
 ) -> impl Iterator<Item = SimTime> {
-    let count = |at: SimTime| at.since(arrived_at).as_micros() / OBSERVE_INTERVAL.as_micros();
-    (count(now) + 1..=count(until)).map(move |number| arrived_at + OBSERVE_INTERVAL * number)
+    let [passed, last] =
+        [now, until].map(|at| at.since(arrived_at).as_micros() / OBSERVE_INTERVAL.as_micros());
+    (passed + 1..=last).map(move |number| arrived_at + OBSERVE_INTERVAL * number)
 }
 
 /// Tells apart the lines of history that rewinds and forks begin. On one branch the journal only

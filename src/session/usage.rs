@@ -26,8 +26,16 @@ pub struct Sample {
     pub memory: u64,
 }
 
-/// Namespace, Pod and container; for a node the first two are empty.
-type Key = (Arc<str>, Arc<str>, Arc<str>);
+/// What a series measures.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Key {
+    /// Empty for a node.
+    namespace: Arc<str>,
+    /// Empty for a node.
+    pod: Arc<str>,
+    /// The container or the node.
+    name: Arc<str>,
+}
 
 #[derive(Clone, Debug)]
 pub struct UsageHistory(TimeSeries<Key, Sample>);
@@ -52,13 +60,20 @@ fn samples(cluster: &Cluster) -> Vec<(Key, Sample)> {
     for node in cluster.nodes().iter().filter(|node| node.is_on) {
         let machine = &node.machine;
         let sample = Sample { at, cpu: machine.usage().cpu_milli, memory: machine.memory_used() };
-        samples.push(((Arc::default(), Arc::default(), Arc::clone(&node.name)), sample));
+        let key =
+            Key { namespace: Arc::default(), pod: Arc::default(), name: Arc::clone(&node.name) };
+        samples.push((key, sample));
+
         for sandbox in machine.sandboxes().take_while(|_| count <= CONTAINERS_MAX) {
             for container in sandbox.containers.values().filter(|one| one.init.is_some()) {
                 let usage = machine.container_usage(container.id);
                 let config = &sandbox.config;
                 let name = Arc::clone(&container.config.name);
-                let key = (Arc::clone(&config.namespace), Arc::clone(&config.name), name);
+                let key = Key {
+                    namespace: Arc::clone(&config.namespace),
+                    pod: Arc::clone(&config.name),
+                    name,
+                };
                 samples
                     .push((key, Sample { at, cpu: usage.cpu_milli, memory: usage.memory_bytes }));
             }
@@ -88,7 +103,7 @@ impl UsageHistory {
         container: &str,
         now: SimTime,
     ) -> Vec<Sample> {
-        let key: Key = (namespace.into(), pod.into(), container.into());
+        let key = Key { namespace: namespace.into(), pod: pod.into(), name: container.into() };
         self.0.values(&key, now).map(|(_, sample)| *sample).collect()
     }
 

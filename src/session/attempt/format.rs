@@ -76,6 +76,28 @@ pub struct Summary {
     pub finished: bool,
 }
 
+/// Why a line is not the header of an attempt.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum HeaderError {
+    #[error("this is no attempt of podlab")]
+    NoAttempt,
+    #[error("an attempt of version {0} needs a newer podlab")]
+    Version(Value),
+    #[error(transparent)]
+    Fields(#[from] serde_json::Error),
+    #[error("the scenario does not match its hash; the file was changed after podlab wrote it")]
+    Changed,
+}
+
+/// Why a line is not an entry. The message begins with the number of the line.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum EntryError {
+    #[error("{0}: damaged line: {1}")]
+    Damaged(usize, serde_json::Error),
+    #[error("{0}: `at` is earlier than in the line before")]
+    OutOfOrder(usize),
+}
+
 impl Header {
     #[must_use]
     pub fn new(scenario: &Scenario, seed: u64) -> Self {
@@ -92,21 +114,18 @@ impl Header {
         }
     }
 
-    pub(super) fn parse(line: &str) -> Result<Self, String> {
+    pub(super) fn parse(line: &str) -> Result<Self, HeaderError> {
         let value =
             serde_json::from_str::<Value>(line).ok().filter(|value| value["format"] == FORMAT);
-        let value = value.ok_or("this is no attempt of podlab")?;
+        let value = value.ok_or(HeaderError::NoAttempt)?;
         // Checked before decoding, since another version may have other fields.
         if value["version"] != VERSION {
-            return Err(format!("an attempt of version {} needs a newer podlab", value["version"]));
+            return Err(HeaderError::Version(value["version"].clone()));
         }
 
-        let header = Self::deserialize(value).map_err(|error| error.to_string())?;
+        let header = Self::deserialize(value)?;
         if header.sha256.as_ref().is_some_and(|hash| *hash != scenario_hash(&header.scenario)) {
-            return Err(
-                "the scenario does not match its hash; the file was changed after podlab wrote it"
-                    .to_owned(),
-            );
+            return Err(HeaderError::Changed);
         }
 
         Ok(header)
@@ -119,17 +138,19 @@ impl Header {
 }
 
 impl Entry {
-    /// An error begins with the number of the line.
-    pub(super) fn parse_all(lines: &str, first_number: usize) -> Result<VecDeque<Self>, String> {
+    pub(super) fn parse_all(
+        lines: &str,
+        first_number: usize,
+    ) -> Result<VecDeque<Self>, EntryError> {
         let mut entries = VecDeque::<Self>::new();
         for (line, number) in
             lines.lines().zip(first_number..).filter(|(line, _)| !line.trim().is_empty())
         {
-            let entry: Self = serde_json::from_str(line)
-                .map_err(|error| format!("{number}: damaged line: {error}"))?;
+            let entry: Self =
+                serde_json::from_str(line).map_err(|error| EntryError::Damaged(number, error))?;
 
             if entries.back().is_some_and(|before| entry.at < before.at) {
-                return Err(format!("{number}: `at` is earlier than in the line before"));
+                return Err(EntryError::OutOfOrder(number));
             }
             entries.push_back(entry);
         }

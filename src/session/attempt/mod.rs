@@ -71,10 +71,14 @@ impl Attempt {
     /// The lines after the first, without those that only say that time has passed.
     #[must_use]
     pub fn lines(&self) -> String {
-        let matters = |(entry, number): &(&Entry, usize)| {
-            entry.input.is_some() || entry.files.is_some() || *number == self.entries.len()
-        };
-        self.entries.iter().zip(1..).filter(matters).map(|(entry, _)| entry.line()).collect()
+        let mut lines = String::new();
+        for (entry, number) in self.entries.iter().zip(1..) {
+            // The last line stays in any case: it says where the attempt ends.
+            if entry.input.is_some() || entry.files.is_some() || number == self.entries.len() {
+                lines += &entry.line();
+            }
+        }
+        lines
     }
 
     /// The text to share: without the learner's name, the name of the scenario's file, and

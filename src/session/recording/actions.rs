@@ -28,6 +28,7 @@ pub(super) struct Action {
 pub(super) fn of(session: &Session) -> (Vec<Action>, Vec<String>) {
     let mut actions = Vec::new();
     let mut omitted = SortedSet::new();
+    // A copy looks at the past, so that the session keeps its view.
     let mut past = session.clone();
     let mut known_files = session.scenario.files().clone();
     let steps = session.lesson.steps();
@@ -90,13 +91,11 @@ pub(super) fn of(session: &Session) -> (Vec<Action>, Vec<String>) {
                     Some(LessonAction::Answer(_) | LessonAction::AnswerLate(_))
                 ) =>
             {
-                let answer = |(step, option): (usize, usize)| Action {
-                    at,
-                    step,
-                    command: format!("answer {}", option + 1),
-                    is_answer: true,
-                };
-                actions.extend(answers.next().map(answer));
+                // A late answer belongs to an earlier step, which only the lesson knows.
+                if let Some((step, option)) = answers.next() {
+                    let command = format!("answer {}", option + 1);
+                    actions.push(Action { at, step, command, is_answer: true });
+                }
             }
             _ => {}
         }

@@ -34,21 +34,31 @@ impl Session {
         let (actions, omitted) = actions::of(self);
         let start = Run::open(Arc::clone(&self.scenario), self.seed)?;
 
-        let play = |keeps_pauses| {
-            let mut script = Script { run: start.clone(), commands: Vec::new() };
-            actions.iter().try_for_each(|action| script.add(action, keeps_pauses))?;
-            if keeps_pauses {
-                script.wait_for_step(self.lesson.current())?;
-            }
-            Ok(Recording {
-                outcome: check_solution(&mut script.run),
-                commands: script.commands,
-                omitted: omitted.clone(),
-            })
-        };
+        let brief = self.play(start.clone(), &actions, false, omitted)?;
+        if brief.outcome.is_ok() || !self.lesson.is_solved() {
+            return Ok(brief);
+        }
+        self.play(start, &actions, true, brief.omitted)
+    }
 
-        let brief = play(false)?;
-        if brief.outcome.is_err() && self.lesson.is_solved() { play(true) } else { Ok(brief) }
+    /// Runs the actions as commands, and checks whether they solve the scenario.
+    fn play(
+        &self,
+        run: Run,
+        actions: &[Action],
+        keeps_pauses: bool,
+        omitted: Vec<String>,
+    ) -> Result<Recording, RunError> {
+        let mut script = Script { run, commands: Vec::new() };
+        for action in actions {
+            script.add(action, keeps_pauses)?;
+        }
+        if keeps_pauses {
+            script.wait_for_step(self.lesson.current())?;
+        }
+
+        let outcome = check_solution(&mut script.run);
+        Ok(Recording { commands: script.commands, omitted, outcome })
     }
 }
 
@@ -74,17 +84,18 @@ impl Script {
     }
 
     fn wait_for_step(&mut self, step: usize) -> Result<(), RunError> {
-        // After a wait that has failed, more waits would never end.
-        let is_stuck = |run: &Run| {
-            run.transcript()
-                .iter()
-                .any(|entry| entry.code != 0 && entry.command.starts_with("wait-goal"))
-        };
-
-        while self.run.lesson().current() < step && !is_stuck(&self.run) {
+        while self.run.lesson().current() < step && !self.is_stuck() {
             self.push(WAIT_FOR_GOAL.to_owned())?;
         }
         Ok(())
+    }
+
+    /// Whether a wait has failed. More waits would then never end.
+    fn is_stuck(&self) -> bool {
+        self.run
+            .transcript()
+            .iter()
+            .any(|entry| entry.code != 0 && entry.command.starts_with("wait-goal"))
     }
 
     fn push(&mut self, command: String) -> Result<(), RunError> {
