@@ -59,18 +59,18 @@ impl Caches {
 
     /// The informer that [expects](Informer::expects) this message.
     pub fn informer_for(&mut self, incoming: &Incoming) -> Option<&mut Informer> {
-        let Incoming::Watch { ticket, .. } = incoming else {
+        let Incoming::Watch { ticket: call_id, .. } = incoming else {
             return self.informers_mut().find(|informer| informer.expects(incoming));
         };
 
         // Watch events are most of the traffic, so their informer is looked up only once for each
         // watch.
-        let kind = match self.watches.get(ticket) {
+        let kind = match self.watches.get(call_id) {
             Some(kind) => *kind,
             None => {
                 let kind = self.informers_mut().find(|informer| informer.expects(incoming))?.kind();
                 self.watches.retain(|_, other| *other != kind);
-                self.watches.insert(*ticket, kind);
+                self.watches.insert(*call_id, kind);
                 kind
             }
         };

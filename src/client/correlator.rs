@@ -73,17 +73,13 @@ impl Correlator {
         event: &Occurrence<'_>,
         now: SimTime,
     ) -> Option<Verdict<'_>> {
-        let new_log = || ObjectLog {
+        let key = hash([event.uid, event.name, event.event_type.as_str()]);
+        let object = self.0.entry(key).or_insert_with(|| ObjectLog {
             tokens: SPAM_BURST,
             filled_at: now,
             aggregates: VecMap::new(),
             events: VecMap::new(),
-        };
-
-        let object = self
-            .0
-            .entry(hash([event.uid, event.name, event.event_type.as_str()]))
-            .or_insert_with(new_log);
+        });
 
         let reason = hash([event.reason]) as u64;
         let message = hash([event.message]) as u64;

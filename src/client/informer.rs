@@ -140,11 +140,15 @@ impl Informer {
     #[must_use]
     pub fn expects(&self, incoming: &Incoming) -> bool {
         match (incoming, self.state) {
-            (Incoming::Response { ticket, .. }, State::Listing(own) | State::Watching(own))
+            (
+                Incoming::Response { ticket: call_id, .. },
+                State::Listing(own) | State::Watching(own),
+            )
             | (
-                Incoming::Watch { ticket, .. } | Incoming::WatchClosed { ticket, .. },
+                Incoming::Watch { ticket: call_id, .. }
+                | Incoming::WatchClosed { ticket: call_id, .. },
                 State::Watching(own),
-            ) => *ticket == own,
+            ) => *call_id == own,
             (Incoming::Timer(timer), State::Waiting { .. }) => {
                 timer.purpose == Timer::INFORMER && timer.number == u64::from(self.number)
             }
@@ -212,7 +216,6 @@ impl Informer {
 
     /// Replaces the contents of the store with a new list, and returns the differences.
     fn replace(&mut self, list: List, ctx: &mut Ctx<'_>) -> Vec<Delta> {
-        let name_of = |object: &Object| (object.namespace().to_owned(), object.name().to_owned());
         let listed: SortedMap<_, Object> =
             list.items.into_iter().map(|object| (name_of(&object), object)).collect();
         let gone: Vec<_> =
@@ -260,4 +263,9 @@ impl Informer {
 
 fn is_expired(status: &Status) -> bool {
     status.is(Reason::Expired) || status.is(Reason::Gone)
+}
+
+/// Namespace and name.
+fn name_of(object: &Object) -> (String, String) {
+    (object.namespace().to_owned(), object.name().to_owned())
 }

@@ -86,9 +86,9 @@ impl LeaderElector {
     pub fn expects(&self, incoming: &Incoming) -> bool {
         match (incoming, self.pending) {
             (
-                Incoming::Response { ticket, .. },
+                Incoming::Response { ticket: call_id, .. },
                 Some(PendingRequest::Get(own) | PendingRequest::Write(own)),
-            ) => *ticket == own,
+            ) => *call_id == own,
             (Incoming::Timer(timer), _) => timer.purpose == Timer::LEASE,
             _ => false,
         }
