@@ -153,6 +153,7 @@ impl ApiServer {
         status: Box<Status>,
         ctx: &mut Ctx<'_>,
     ) {
+        // In a new namespace a Pod can be faster than the controller that creates the account.
         if pending.account_retries < ACCOUNT_TRIES
             && admission::is_default_missing(&pending.inbound.request, &status)
         {
@@ -168,6 +169,7 @@ impl ApiServer {
 
     /// Proposes the next thing that has to be written: a charge to a quota, or the object.
     fn propose_next(&mut self, mut pending: Box<Pending>, write: Box<Write>, ctx: &mut Ctx<'_>) {
+        // Quotas are charged first, so that two requests cannot both take the last of one.
         if let Some(charge) = write.charges.first() {
             let key = storage_key::for_object(
                 Kind::ResourceQuota,

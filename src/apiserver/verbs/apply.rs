@@ -39,6 +39,7 @@ pub(super) fn attempt(
     let ownership = Ownership::from_managers(&managers);
     let object = decode_merged(ctx, value)?;
 
+    // Unlike other patches, an apply creates an object that does not exist.
     match (current.as_deref(), &old) {
         (Some(entry), Some(old)) => update::from_apply(ctx, entry, old, object, ownership),
         _ => {
@@ -49,9 +50,11 @@ pub(super) fn attempt(
 }
 
 fn decode_merged(ctx: &WriteCtx<'_>, value: Value) -> Result<Object, Box<Status>> {
-    let failed = |detail: String| Box::new(Status::new(500, Reason::Unknown, detail));
-    let (mut object, _) = decode::patched(ctx.inbound.request.kind, value)
-        .map_err(|error| failed(format!("failed to convert new typed object: {error}")))?;
+    let (mut object, _) = decode::patched(ctx.inbound.request.kind, value).map_err(|error| {
+        let message = format!("failed to convert new typed object: {error}");
+        Box::new(Status::new(500, Reason::Unknown, message))
+    })?;
+
     object.meta_mut().managed_fields = None;
     // Pruned fields revert to their defaults.
     registry::apply_defaults(&mut object);

@@ -31,40 +31,20 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     };
     let Some(pod) = Pod::of(&old) else { return Err(ctx.not_found()) };
 
-    let name = pod.metadata.name();
-    let conflict = |reason: String| {
-        let resource = Kind::Pod.plural();
-        let message =
-            format!("Operation cannot be fulfilled on {resource}/binding \"{name}\": {reason}");
-        Box::new(Status { message, ..Status::conflict(Kind::Pod, name, "") })
-    };
-
     if node.is_empty() {
         let mut errors = crate::field_errors::Errors::default();
         errors.required("target.name", "");
-        return Err(Box::new(errors.into_invalid("Binding", name)));
+        return Err(Box::new(errors.into_invalid("Binding", pod.metadata.name())));
     }
-    if pod.metadata.is_terminating() {
-        return Err(conflict(format!("pod {name} is being deleted, cannot be assigned to a host")));
-    }
-    if !pod.node_name().is_empty() {
-        return Err(conflict(format!(
-            "pod {name} is already assigned to node \"{}\"",
-            pod.node_name()
-        )));
-    }
-    if pod.spec.scheduling_gates.as_ref().is_some_and(|gates| !gates.is_empty()) {
-        return Err(conflict(format!("pod {name} has non-empty .spec.schedulingGates")));
+    if let Some(reason) = obstacle(pod) {
+        return Err(conflict(pod.metadata.name(), &reason));
     }
 
-    let admission_objects = || {
-        let target = json!({"kind": "Node", "name": node});
-        (
-            json!({"apiVersion": "v1", "kind": "Binding", "metadata": subresource_metadata(pod), "target": target}),
-            Value::Null,
-        )
-    };
-    admission::validate_subresource(admission_objects, Some(&old), &mut ctx.admission_ctx())?;
+    admission::validate_subresource(
+        || (binding_json(pod, node), Value::Null),
+        Some(&old),
+        &mut ctx.admission_ctx(),
+    )?;
 
     let mut bound = Pod::clone(pod);
     bound.set_node_name(Arc::clone(node));
@@ -79,6 +59,37 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     let ownership = ctx.ownership_after_untracked_update(entry, &old, &bound);
     let step = update::store(ctx, entry, &old, bound, Change::new(detail, ownership))?;
     Ok(step.with_reply(Reply::Fixed(Box::new(created_status()))))
+}
+
+/// Why a Pod cannot be bound. A Pod never changes its node, so the first binding wins.
+fn obstacle(pod: &Pod) -> Option<String> {
+    let name = pod.metadata.name();
+    if pod.metadata.is_terminating() {
+        Some(format!("pod {name} is being deleted, cannot be assigned to a host"))
+    } else if !pod.node_name().is_empty() {
+        Some(format!("pod {name} is already assigned to node \"{}\"", pod.node_name()))
+    } else if pod.spec.scheduling_gates.as_ref().is_some_and(|gates| !gates.is_empty()) {
+        Some(format!("pod {name} has non-empty .spec.schedulingGates"))
+    } else {
+        None
+    }
+}
+
+fn conflict(name: &str, reason: &str) -> Box<Status> {
+    let resource = Kind::Pod.plural();
+    let message =
+        format!("Operation cannot be fulfilled on {resource}/binding \"{name}\": {reason}");
+    Box::new(Status { message, ..Status::conflict(Kind::Pod, name, "") })
+}
+
+/// The Binding as webhooks and policies see it.
+fn binding_json(pod: &Pod, node: &str) -> Value {
+    json!({
+        "apiVersion": "v1",
+        "kind": "Binding",
+        "metadata": subresource_metadata(pod),
+        "target": {"kind": "Node", "name": node},
+    })
 }
 
 /// The response to a successful binding or eviction: `Success`, 201.
@@ -96,6 +107,11 @@ fn set_scheduled(status: &mut PodStatus, now: SimTime) {
         ..PodCondition::default()
     };
 
+    set_condition(status, condition);
+}
+
+/// Replaces the condition of the same type, or adds it.
+pub(super) fn set_condition(status: &mut PodStatus, condition: PodCondition) {
     let conditions = status.conditions.get_or_insert_with(|| Vec::with_capacity(1));
     match conditions.iter_mut().find(|one| one.type_ == condition.type_) {
         Some(existing) => *existing = condition,

@@ -102,6 +102,8 @@ fn prepare(
     check_names(object, ctx)?;
 
     let request = &ctx.inbound.request;
+    // A controller sends the same Pod many times. While nothing that admission reads has changed,
+    // the result is the same too.
     let mut submitted = None;
     if let (Object::Pod(pod), Some(cache)) = (&mut *object, &mut ctx.admission_cache)
         && AdmissionCache::may_repeat(pod, request)
@@ -116,6 +118,7 @@ fn prepare(
     let ownership = ctx.ownership_after_create(object);
     let reservations = admit(object, ctx)?;
 
+    // A repeat would skip the charge and the warnings, so such a Pod is not cached.
     if let (Some(submitted), Object::Pod(pod), Some(cache)) =
         (submitted, object, &mut ctx.admission_cache)
         && reservations.charges.is_empty()

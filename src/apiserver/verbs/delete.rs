@@ -17,6 +17,7 @@ use podlab_model::core::PodCondition;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Meta, Object, ObjectKey, Pod, time};
 
+use super::binding::{created_status, set_condition};
 use super::cause_detail::{Action, CauseDetail};
 use super::update::{self, Change};
 use super::{CurrentEntry, Reply, Step, Write, WriteCtx, object_of};
@@ -67,16 +68,12 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     if old.is_terminating() && object == old {
         // The object is already terminating and nothing changed: return it without a write.
         let waiting = Payload::Object(ctx.for_response(old.clone(), entry.value.ownership()));
-        return Ok(if is_eviction { super::binding::created_status() } else { waiting }.into());
+        return Ok(if is_eviction { created_status() } else { waiting }.into());
     }
 
     let ownership = ctx.ownership_after_untracked_update(entry, &old, &object);
     let step = update::store(ctx, entry, &old, object, Change::new(action, ownership))?;
-    Ok(if is_eviction {
-        step.with_reply(Reply::Fixed(Box::new(super::binding::created_status())))
-    } else {
-        step
-    })
+    Ok(if is_eviction { step.with_reply(Reply::Fixed(Box::new(created_status()))) } else { step })
 }
 
 /// Custom resources are deleted before their definition. Source:
@@ -146,6 +143,7 @@ pub(super) fn remove(
         _ => AllocationChanges::default(),
     };
 
+    // A deleted key has no value that could carry the cause to the watches, so another key does.
     let deletion_record = Stored::new(Record::Deletion(key.clone()), cause);
     let put_record =
         Op::Put { key: storage_key::LAST_DELETION.into(), value: deletion_record, lease: None };
@@ -179,7 +177,7 @@ fn deletion_response(ctx: &WriteCtx<'_>, entry: &KeyValue<Stored>, object: &Obje
 
     let is_delete = matches!(ctx.inbound.request.body, Body::Delete(_) | Body::None);
     if ctx.inbound.request.subresource == Subresource::Eviction {
-        super::binding::created_status()
+        created_status()
     } else if returns_object || !is_delete {
         Payload::Object(ctx.for_response(object.clone(), entry.value.ownership()))
     } else {
@@ -280,6 +278,7 @@ fn grace_period_seconds(object: &Object, options: &DeleteOptions) -> i64 {
         // A later deletion changes the grace period only by asking for a shorter one.
         (Some(before), None) => before,
         (Some(before), Some(_)) => requested.min(before),
+        // No container runs, so there is nothing to wait for.
         _ if pod.node_name().is_empty() || pod.is_terminal() => 0,
         _ => requested,
     }
@@ -288,7 +287,6 @@ fn grace_period_seconds(object: &Object, options: &DeleteOptions) -> i64 {
 /// Sets `deletionTimestamp` and the grace period; the first deletion also increments the
 /// generation.
 fn mark_terminating(object: &mut Object, grace: i64, ctx: &WriteCtx<'_>) {
-    let duration = |seconds: i64| SimDuration::from_secs(u64::try_from(seconds).unwrap_or(0));
     if let Object::Namespace(namespace) = object
         && !namespace.metadata.is_terminating()
     {
@@ -332,6 +330,11 @@ fn mark_terminating(object: &mut Object, grace: i64, ctx: &WriteCtx<'_>) {
     }
 }
 
+/// A negative period counts as 0.
+fn duration(seconds: i64) -> SimDuration {
+    SimDuration::from_secs(u64::try_from(seconds).unwrap_or(0))
+}
+
 /// Source: `pkg/registry/core/pod/storage/eviction.go`.
 fn set_disruption_condition(pod: &mut Pod, ctx: &WriteCtx<'_>) {
     let condition = PodCondition {
@@ -343,9 +346,5 @@ fn set_disruption_condition(pod: &mut Pod, ctx: &WriteCtx<'_>) {
         observed_generation: pod.metadata.common().generation,
         ..PodCondition::default()
     };
-    let conditions = pod.status_mut().conditions.get_or_insert_default();
-    match conditions.iter_mut().find(|one| one.type_ == condition.type_) {
-        Some(existing) => *existing = condition,
-        None => conditions.push(condition),
-    }
+    set_condition(pod.status_mut(), condition);
 }

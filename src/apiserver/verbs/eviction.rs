@@ -30,13 +30,11 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     let old = object_of(current);
     let Some(pod) = old.as_ref().and_then(Pod::of) else { return Err(ctx.not_found()) };
 
-    let admission_objects = || {
-        (
-            json!({"apiVersion": "policy/v1", "kind": "Eviction", "metadata": subresource_metadata(pod)}),
-            Value::Null,
-        )
-    };
-    admission::validate_subresource(admission_objects, old.as_ref(), &mut ctx.admission_ctx())?;
+    admission::validate_subresource(
+        || (eviction_json(pod), Value::Null),
+        old.as_ref(),
+        &mut ctx.admission_ctx(),
+    )?;
 
     let budgets = if can_ignore_budget(pod) { Vec::new() } else { matching_budgets(ctx, pod) };
     let (entry, budget) = match &budgets[..] {
@@ -71,11 +69,17 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     Ok(step)
 }
 
+/// The Eviction as webhooks and policies see it.
+fn eviction_json(pod: &Pod) -> Value {
+    json!({"apiVersion": "policy/v1", "kind": "Eviction", "metadata": subresource_metadata(pod)})
+}
+
 /// The `metadata` of a Binding or Eviction for this Pod.
 pub(super) fn subresource_metadata(pod: &Pod) -> Value {
     json!({"name": pod.metadata.name(), "namespace": pod.metadata.namespace()})
 }
 
+/// Such a Pod serves nobody, so its removal disrupts nothing.
 fn can_ignore_budget(pod: &Pod) -> bool {
     pod.is_terminal() || pod.phase() == "Pending" || pod.metadata.is_terminating()
 }
@@ -85,16 +89,16 @@ fn matching_budgets(
     pod: &Pod,
 ) -> Vec<(Arc<KeyValue<Stored>>, Arc<PodDisruptionBudget>)> {
     let range = storage_key::range(Kind::PodDisruptionBudget, pod.metadata.namespace());
-    let selects = |budget: &PodDisruptionBudget| {
-        let selector = budget.spec.as_ref().and_then(|spec| spec.selector.as_ref());
-        Selector::from_typed(selector)
-            .is_ok_and(|selector| selector.matches(pod.metadata.label_map()))
-    };
     let found = ctx.store.iter(&range).filter_map(|entry| {
         let budget = Stored::read_as::<PodDisruptionBudget>(entry)?;
-        selects(&budget).then(|| (Arc::clone(entry), budget))
+        selects(&budget, pod).then(|| (Arc::clone(entry), budget))
     });
     found.collect()
+}
+
+fn selects(budget: &PodDisruptionBudget, pod: &Pod) -> bool {
+    let selector = budget.spec.as_ref().and_then(|spec| spec.selector.as_ref());
+    Selector::from_typed(selector).is_ok_and(|selector| selector.matches(pod.metadata.label_map()))
 }
 
 /// Whether an unready Pod may be evicted without charging the budget.
@@ -125,16 +129,14 @@ fn charge(
         return Err(budget_violation(&detail, Some(RETRY_SECONDS)));
     }
 
-    let forbidden =
-        |detail: &str| Err(Box::new(Status::forbidden(Kind::PodDisruptionBudget, name, detail)));
     let allowed = status.disruptions_allowed.unwrap_or(0);
     if allowed < 0 {
-        return forbidden("pdb disruptions allowed is negative");
+        return Err(forbidden(name, "pdb disruptions allowed is negative"));
     }
     if status.disrupted_pods.as_ref().is_some_and(|pods| pods.len() > DISRUPTED_MAX) {
-        return forbidden(
-            "DisruptedPods map too big - too many evictions not confirmed by PDB controller",
-        );
+        let detail =
+            "DisruptedPods map too big - too many evictions not confirmed by PDB controller";
+        return Err(forbidden(name, detail));
     }
     if allowed == 0 {
         let condition =
@@ -174,6 +176,10 @@ fn charge(
     charged.status = Some(status);
     charged.metadata.resource_version = None;
     Ok(charged)
+}
+
+fn forbidden(budget: &str, detail: &str) -> Box<Status> {
+    Box::new(Status::forbidden(Kind::PodDisruptionBudget, budget, detail))
 }
 
 fn budget_violation(detail: &str, retry_after_seconds: Option<u32>) -> Box<Status> {

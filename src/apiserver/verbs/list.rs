@@ -33,6 +33,23 @@ struct ContinueToken {
     last: String,
 }
 
+/// Why a continue token is invalid, in the words of Kubernetes.
+#[derive(Debug, thiserror::Error)]
+enum TokenError {
+    #[error("{}", base64_error(.0))]
+    Base64(base64::DecodeError),
+    #[error(transparent)]
+    Json(#[from] serde_json::Error),
+    #[error("server does not recognize this encoded version {0}")]
+    Version(String),
+    #[error("incorrect encoded start resourceVersion (version meta.k8s.io/v1)")]
+    NoRevision,
+    #[error("encoded start key empty (version meta.k8s.io/v1)")]
+    NoStart,
+    #[error("{0}")]
+    Start(String),
+}
+
 /// Validates the options of a list or watch.
 ///
 /// # Errors
@@ -97,7 +114,12 @@ pub(crate) fn read(request: &Request, store: &Store<Stored>) -> Result<List, Box
         .as_deref()
         .filter(|token| !token.is_empty())
         .map(parse_token)
-        .transpose()?;
+        .transpose()
+        .map_err(|error| {
+            Box::new(Status::bad_request(format!(
+                "invalid continue token: continue key is not valid: {error}"
+            )))
+        })?;
 
     let paginator = Paginator { request, selection, store, limit };
     match from {
@@ -106,10 +128,9 @@ pub(crate) fn read(request: &Request, store: &Store<Stored>) -> Result<List, Box
         )),
         Some(from) => paginator.next_page(from),
         None => match exact_revision(options) {
-            Some(revision) => {
-                let expired = || Box::new(Status::new(410, Reason::Expired, REVISION_EXPIRED));
-                paginator.page_at(revision, &range_of(request)).ok_or_else(expired)
-            }
+            Some(revision) => paginator
+                .page_at(revision, &range_of(request))
+                .ok_or_else(|| Box::new(Status::new(410, Reason::Expired, REVISION_EXPIRED))),
             None => Ok(paginator.latest_page(&range_of(request))),
         },
     }
@@ -159,6 +180,7 @@ impl Paginator<'_> {
             if self.limit == Some(list.items.len()) {
                 list.continue_token =
                     Some(token_after(self.store.revision(), self.request.kind, last));
+                // With a selector the number would need all the rest to be read.
                 list.remaining = self.selection.is_everything().then(|| 1 + entries.count());
                 break;
             }
@@ -178,10 +200,11 @@ impl Paginator<'_> {
         let entries: Vec<_> = found.kvs.iter().filter(|entry| self.selects(entry)).collect();
         let taken = entries.len().min(self.limit.unwrap_or(usize::MAX));
 
-        let read_entry = |entry: &&Arc<KeyValue<Stored>>| {
-            Stored::read_for_response(entry, self.request.options.managed_fields)
-        };
-        let items = entries[..taken].iter().filter_map(read_entry).collect();
+        let managed_fields = self.request.options.managed_fields;
+        let items = entries[..taken]
+            .iter()
+            .filter_map(|entry| Stored::read_for_response(entry, managed_fields))
+            .collect();
         let mut list = List { items, revision: revision.0, ..List::default() };
 
         if let Some(last) = entries.get(taken.saturating_sub(1)).filter(|_| taken < entries.len()) {
@@ -225,37 +248,27 @@ fn encode_token(revision: i64, start: &str) -> Arc<str> {
         .into()
 }
 
-fn parse_token(token: &str) -> Result<ContinueToken, Box<Status>> {
-    let invalid = |detail: &str| {
-        let message = format!("invalid continue token: continue key is not valid{detail}");
-        Box::new(Status::bad_request(message))
-    };
-
-    let bytes = URL_SAFE_NO_PAD
-        .decode(token)
-        .map_err(|error| invalid(&format!(": {}", base64_error(&error))))?;
-    let value: Value =
-        serde_json::from_slice(&bytes).map_err(|error| invalid(&format!(": {error}")))?;
+fn parse_token(token: &str) -> Result<ContinueToken, TokenError> {
+    let bytes = URL_SAFE_NO_PAD.decode(token).map_err(TokenError::Base64)?;
+    let value: Value = serde_json::from_slice(&bytes)?;
 
     let version = value["v"].as_str().unwrap_or_default();
     if version != "meta.k8s.io/v1" {
-        return Err(invalid(&format!(
-            ": server does not recognize this encoded version {version}"
-        )));
+        return Err(TokenError::Version(version.to_owned()));
     }
 
     let revision = value["rv"].as_i64().unwrap_or(0);
     let start = value["start"].as_str().unwrap_or_default();
     if revision == 0 {
-        return Err(invalid(": incorrect encoded start resourceVersion (version meta.k8s.io/v1)"));
+        return Err(TokenError::NoRevision);
     }
     if start.is_empty() {
-        return Err(invalid(": encoded start key empty (version meta.k8s.io/v1)"));
+        return Err(TokenError::NoStart);
     }
 
     // Reject path traversal out of the kind's prefix.
     if start.split('/').any(|part| matches!(part, "." | "..")) || start.contains("//") {
-        return Err(invalid(&format!(": {start}")));
+        return Err(TokenError::Start(start.to_owned()));
     }
 
     Ok(ContinueToken {

@@ -88,10 +88,9 @@ fn reduced_node(object: &Object, patch: &Value) -> Option<Object> {
 }
 
 fn may_touch_labels(patch: &Value) -> bool {
-    let is_harmless = |fields: &Map<_, _>| {
-        fields.keys().all(|key| key == "annotations" || key == "resourceVersion")
-    };
-    patch.get("metadata").is_some_and(|metadata| !metadata.as_object().is_some_and(is_harmless))
+    let Some(metadata) = patch.get("metadata") else { return false };
+    let Some(fields) = metadata.as_object() else { return true };
+    fields.keys().any(|key| key != "annotations" && key != "resourceVersion")
 }
 
 fn apply_patch(type_: PatchType, old: &Object, patch: &Value) -> Result<Value, Box<Status>> {
@@ -217,16 +216,14 @@ fn invalid(value: &str, reason: &str) -> Box<Status> {
 
 /// Whether a patch may touch `metadata.managedFields`, which are computed only on demand.
 fn touches_managed_fields(patch: &Value) -> bool {
-    let at = |operation: &Value, field: &str| {
-        let path = operation[field].as_str();
-        path.is_some_and(|path| {
-            path.starts_with("/metadata/managedFields") || matches!(path, "" | "/metadata")
-        })
+    let Value::Array(operations) = patch else {
+        return patch["metadata"].get("managedFields").is_some();
     };
-    match patch {
-        Value::Array(operations) => operations.iter().any(|one| at(one, "path") || at(one, "from")),
-        other => other["metadata"].get("managedFields").is_some(),
-    }
+
+    let pointers = operations.iter().flat_map(|operation| [&operation["path"], &operation["from"]]);
+    pointers
+        .filter_map(Value::as_str)
+        .any(|path| path.starts_with("/metadata/managedFields") || matches!(path, "" | "/metadata"))
 }
 
 /// Source: `ValidatePatchOptions`.

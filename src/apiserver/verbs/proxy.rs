@@ -33,6 +33,8 @@ pub(crate) fn locate(request: &Request, store: &Store<Stored>) -> Result<Payload
         Body::Exec(options) | Body::Attach(options) => options.container.as_deref(),
         _ => None,
     };
+
+    // Ports belong to the Pod, and not to one of its containers.
     if request.body != Body::PortForward {
         check_container(&pod, container.unwrap_or_default())?;
     }
@@ -87,7 +89,6 @@ fn check_container(pod: &Pod, container: &str) -> Result<(), Box<Status>> {
     let init: Vec<_> =
         pod.spec.init_containers.iter().flatten().map(|one| one.name.as_str()).collect();
     let main: Vec<_> = pod.spec.containers.iter().map(|one| one.name.as_str()).collect();
-    let bad_request = |message: String| Err(Box::new(Status::bad_request(message)));
 
     if container.is_empty() {
         if main.len() == 1 || pod.metadata.annotation(DEFAULT_CONTAINER).is_some() {
@@ -97,7 +98,8 @@ fn check_container(pod: &Pod, container: &str) -> Result<(), Box<Status>> {
         if !init.is_empty() {
             choice.push_str(&format!(" or one of the init containers: [{}]", init.join(" ")));
         }
-        return bad_request(format!("a container name must be specified for pod {name}, {choice}"));
+        let message = format!("a container name must be specified for pod {name}, {choice}");
+        return Err(Box::new(Status::bad_request(message)));
     }
 
     let mut ephemeral = pod.spec.ephemeral_containers.iter().flatten();
@@ -107,5 +109,6 @@ fn check_container(pod: &Pod, container: &str) -> Result<(), Box<Status>> {
     {
         return Ok(());
     }
-    bad_request(format!("container {container} is not valid for pod {name}"))
+    let message = format!("container {container} is not valid for pod {name}");
+    Err(Box::new(Status::bad_request(message)))
 }

@@ -58,8 +58,6 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     let mut object = old.clone();
     set_replicas(&mut object, desired).ok_or_else(|| ctx.not_found())?;
 
-    let scale_json =
-        |object: &Object| from_object(object).map_or(Value::Null, |scale| scale.to_value());
     admission::validate_subresource(
         || (scale_json(&object), scale_json(&old)),
         Some(&old),
@@ -87,6 +85,11 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         }
         step => Ok(step.with_reply(Reply::Scale)),
     }
+}
+
+/// The Scale as webhooks and policies see it.
+fn scale_json(object: &Object) -> Value {
+    from_object(object).map_or(Value::Null, |scale| scale.to_value())
 }
 
 /// `None` for kinds that cannot be scaled.
@@ -121,7 +124,7 @@ fn apply_patch(type_: PatchType, scale: &Scale, patch: &Value) -> Result<Value, 
 fn replicas_in(scale: &Value) -> Result<i32, Box<Status>> {
     match &scale["spec"]["replicas"] {
         Value::Null => Ok(0),
-        number => number.as_i64().and_then(|number| i32::try_from(number).ok()).ok_or_else(|| {
+        number => as_i32(number).ok_or_else(|| {
             let message = format!(
                 "Scale in version \"v1\" cannot be handled as a Scale: spec.replicas: {number}"
             );
@@ -140,9 +143,10 @@ fn apply(
     old: &Object,
     configuration: &Value,
 ) -> Result<(i32, Ownership), Box<Status>> {
-    let text = |field: &str| configuration[field].as_str().unwrap_or_default();
-    if (text("apiVersion"), text("kind")) != ("autoscaling/v1", "Scale") {
-        let message = format!("invalid object type: {}, Kind={}", text("apiVersion"), text("kind"));
+    let sent_version = configuration["apiVersion"].as_str().unwrap_or_default();
+    let sent_kind = configuration["kind"].as_str().unwrap_or_default();
+    if sent_version != "autoscaling/v1" || sent_kind != "Scale" {
+        let message = format!("invalid object type: {sent_version}, Kind={sent_kind}");
         return Err(Box::new(Status::bad_request(message)));
     }
 
@@ -191,7 +195,7 @@ fn apply(
 
     let replicas =
         path.split('.').filter(|step| !step.is_empty()).fold(&value, |place, step| &place[step]);
-    let replicas = replicas.as_i64().and_then(|number| i32::try_from(number).ok()).unwrap_or(1);
+    let replicas = as_i32(replicas).unwrap_or(1);
     Ok((replicas, Ownership::from_managers(&managers)))
 }
 
@@ -228,15 +232,12 @@ pub(crate) fn from_object(object: &Object) -> Option<Scale> {
         }
         Object::Custom(custom) => {
             let paths = custom.kind.definition().scale.as_ref()?;
-            let number = |path: &str| {
-                custom.get_path(path).and_then(Value::as_i64).and_then(|it| i32::try_from(it).ok())
-            };
             let selector = paths
                 .label_selector_path
                 .as_deref()
                 .and_then(|path| custom.get_path(path)?.as_str());
-            let spec = number(&paths.spec_replicas_path);
-            let status = number(&paths.status_replicas_path);
+            let spec = custom.get_path(&paths.spec_replicas_path).and_then(as_i32);
+            let status = custom.get_path(&paths.status_replicas_path).and_then(as_i32);
             (spec.unwrap_or(0), status.unwrap_or(0), selector.unwrap_or_default().into())
         }
         _ => return None,
@@ -265,6 +266,10 @@ fn set_custom_replicas(object: &mut CustomObject, replicas: i32) -> Option<()> {
     }
     fields.insert(last.to_owned(), replicas.into());
     Some(())
+}
+
+fn as_i32(value: &Value) -> Option<i32> {
+    i32::try_from(value.as_i64()?).ok()
 }
 
 fn selector_string(selector: &LabelSelector) -> Arc<str> {

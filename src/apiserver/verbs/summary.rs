@@ -7,16 +7,12 @@ pub(super) fn describe_change(old: &Object, new: &Object) -> String {
     match (old, new) {
         (Object::Pod(old), Object::Pod(new)) => describe_pod_change(old, new),
         (Object::Deployment(old), Object::Deployment(new)) => {
-            let replicas = |one: &podlab_model::apps::Deployment| {
-                one.spec.as_ref().and_then(|spec| spec.replicas)
-            };
-            describe_transition("replicas", replicas(old), replicas(new))
+            let [old, new] = [old, new].map(|one| one.spec.as_ref()?.replicas);
+            describe_transition("replicas", old, new)
         }
         (Object::ReplicaSet(old), Object::ReplicaSet(new)) => {
-            let replicas = |one: &podlab_model::apps::ReplicaSet| {
-                one.spec.as_ref().and_then(|spec| spec.replicas)
-            };
-            describe_transition("replicas", replicas(old), replicas(new))
+            let [old, new] = [old, new].map(|one| one.spec.as_ref()?.replicas);
+            describe_transition("replicas", old, new)
         }
         _ => String::new(),
     }

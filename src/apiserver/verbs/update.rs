@@ -296,6 +296,7 @@ pub(super) fn check_names(object: &mut Object, ctx: &WriteCtx<'_>) -> Result<(),
 fn check_revision(object: &Object, old: &Object, verb: Verb) -> Result<(), Box<Status>> {
     let given = object.meta().resource_version.as_deref().unwrap_or_default();
     if given.is_empty() || given == "0" {
+        // Most kinds may be replaced blindly.
         if registry::update_needs_revision(object) {
             let mut errors = crate::field_errors::Errors::default();
             errors.invalid("metadata.resourceVersion", 0, "must be specified for an update");

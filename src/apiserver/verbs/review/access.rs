@@ -73,13 +73,14 @@ pub(super) fn review_local(
     Ok(())
 }
 
+/// What a review asks about. Exactly one of the two must be given.
 type Action<'a> = (Option<&'a ResourceAttributes>, Option<&'a NonResourceAttributes>);
 
 fn validate_action(action: Action<'_>, errors: &mut Errors) {
     match action {
-        (Some(_), Some(_)) => errors.invalid(
+        (Some(_), Some(path)) => errors.invalid(
             "spec.nonResourceAttributes",
-            serde_json::json!(action.1),
+            serde_json::json!(path),
             "cannot be specified in combination with resourceAttributes",
         ),
         (None, None) => errors.invalid("spec.resourceAttributes", serde_json::Value::Null, ONE_OF),

@@ -20,16 +20,17 @@ pub(super) fn review_self(
     let mut status = SubjectRulesReviewStatus::default();
     let mut errors = Vec::new();
     if ctx.authorizer.allows_all() {
-        let all = || Some(vec!["*".to_owned()]);
-        let verbs = vec!["*".to_owned()];
+        let all = vec!["*".to_owned()];
         let rule = ResourceRule {
-            api_groups: all(),
-            resources: all(),
-            verbs: verbs.clone(),
+            api_groups: Some(all.clone()),
+            resources: Some(all.clone()),
+            verbs: all.clone(),
             ..ResourceRule::default()
         };
         status.resource_rules.push(rule);
-        status.non_resource_rules.push(NonResourceRule { non_resource_urls: all(), verbs });
+        status
+            .non_resource_rules
+            .push(NonResourceRule { non_resource_urls: Some(all.clone()), verbs: all });
     }
 
     // These modes can answer for one action, but cannot list what they allow.
