@@ -8,11 +8,19 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, Sort};
 use podlab_machine::image::spec::parse_duration;
 
 use crate::eviction::{Amount, Signal, Threshold};
 use crate::resources::qos::SYSTEM_CRITICAL;
+
+const DEFAULT_EVICTION_HARD: [(&str, &str); 5] = [
+    ("memory.available", "100Mi"),
+    ("nodefs.available", "10%"),
+    ("nodefs.inodesFree", "5%"),
+    ("imagefs.available", "15%"),
+    ("imagefs.inodesFree", "5%"),
+];
 
 /// Settings of a kubelet, named as in `/var/lib/kubelet/config.yaml`. Spans of time are written
 /// like `1m30s`.
@@ -92,17 +100,13 @@ impl Default for CrashLoopBackOff {
 
 impl Default for KubeletConfiguration {
     fn default() -> Self {
-        let hard = [
-            ("memory.available", "100Mi"),
-            ("nodefs.available", "10%"),
-            ("nodefs.inodesFree", "5%"),
-            ("imagefs.available", "15%"),
-            ("imagefs.inodesFree", "5%"),
-        ];
+        let mut eviction_hard = BTreeMap::new();
+        for (signal, amount) in DEFAULT_EVICTION_HARD {
+            eviction_hard.insert(signal.to_owned(), amount.to_owned());
+        }
+
         Self {
-            eviction_hard: hard
-                .map(|(signal, amount)| (signal.to_owned(), amount.to_owned()))
-                .into(),
+            eviction_hard,
             eviction_soft: BTreeMap::new(),
             eviction_soft_grace_period: BTreeMap::new(),
             eviction_max_pod_grace_period: 0,
@@ -203,6 +207,7 @@ impl KubeletConfiguration {
             other => return Err(format!("unknown policy: \"{other}\"")),
         }
 
+        // Simplified: every CPU up to the last one that is named is reserved.
         let last = self.reserved_system_cpus.rsplit([',', '-']).next().unwrap_or_default();
         let last = last.parse::<u32>().map_err(|_| {
             "the static policy requires systemreserved.cpu + kubereserved.cpu to be greater than zero".to_owned()
@@ -228,6 +233,7 @@ impl KubeletConfiguration {
             all.push(threshold);
         }
 
+        // A grace period needs no threshold, but its signal must exist.
         for name in self.eviction_soft_grace_period.keys() {
             Signal::parse(name).ok_or_else(|| unsupported(name))?;
         }
@@ -257,11 +263,14 @@ impl KubeletConfiguration {
         }
 
         if groups.is_empty() && all > 0 {
-            let group = |priority, seconds| ShutdownGroup {
-                priority,
-                shutdown_grace_period_seconds: seconds,
-            };
-            groups = vec![group(0, all - critical), group(SYSTEM_CRITICAL, critical)];
+            // The two plain settings are shorthand for two groups.
+            groups = vec![
+                ShutdownGroup { priority: 0, shutdown_grace_period_seconds: all - critical },
+                ShutdownGroup {
+                    priority: SYSTEM_CRITICAL,
+                    shutdown_grace_period_seconds: critical,
+                },
+            ];
         } else if all > 0 {
             return Err(
                 "invalid configuration: Cannot specify both shutdownGracePeriodByPodPriority and shutdownGracePeriod at the same time"
@@ -269,7 +278,7 @@ impl KubeletConfiguration {
             );
         }
 
-        groups.sort_by_key(|group| group.priority);
+        groups.stable_sort_by_key(|group| group.priority);
         Ok(groups)
     }
 }

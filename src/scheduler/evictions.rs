@@ -3,7 +3,6 @@
 //!
 //! Models `pkg/scheduler/framework/preemption/executor.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::json;
@@ -11,7 +10,7 @@ use serde_json::json;
 use podlab_client::{
     Body, CallId, Ctx, DeleteOptions, EventType, Outcome, PatchType, Subresource, Verb,
 };
-use podlab_engine::CauseId;
+use podlab_engine::{CauseId, SortedMap};
 use podlab_model::{Kind, Meta, Object, time};
 
 use super::component::Scheduler;
@@ -20,7 +19,7 @@ use super::preemption::{Candidate, VICTIM_REASON};
 
 /// Victims that are being evicted, by the current request.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Evictions(BTreeMap<CallId, Eviction>);
+pub(super) struct Evictions(SortedMap<CallId, Eviction>);
 
 #[derive(Clone, Debug)]
 struct Eviction {
@@ -48,15 +47,8 @@ impl Scheduler {
         ctx: &mut Ctx<'_>,
     ) {
         // The room that they were waiting for now goes to this Pod.
-        let lower = |other: &&Arc<PodInfo>| other.priority() < pod.priority();
-        let lower_priority: Vec<_> = self
-            .cache
-            .snapshot
-            .nominated_on(&candidate.node)
-            .iter()
-            .filter(lower)
-            .cloned()
-            .collect();
+        let mut lower_priority = self.cache.snapshot.nominated_on(&candidate.node).to_vec();
+        lower_priority.retain(|other| other.priority() < pod.priority());
         for other in lower_priority {
             self.clear_nomination(&other, ctx);
         }
@@ -121,7 +113,7 @@ impl Scheduler {
 
 /// Sets the condition `DisruptionTarget` of a victim.
 fn disruption_request(victim: &PodInfo, ctx: &Ctx<'_>) -> podlab_client::Request {
-    let scheduler = victim.pod.spec.scheduler_name.as_deref().unwrap_or("default-scheduler");
+    let scheduler = victim.scheduler_name();
     let condition = json!({
         "type": "DisruptionTarget", "status": "True", "reason": VICTIM_REASON,
         "message": format!("{scheduler}: preempting to accommodate a higher priority pod"),

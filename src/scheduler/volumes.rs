@@ -2,9 +2,9 @@
 //!
 //! Models `pkg/scheduler/framework/plugins/volumebinding/assume_cache.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_model::core::{ObjectReference, PersistentVolume, PersistentVolumeClaim};
 use podlab_model::storage::{CSINode, StorageClass};
 use podlab_model::{Kind, Meta, Object};
@@ -14,13 +14,13 @@ type Name = (Arc<str>, Arc<str>);
 /// All storage objects that VolumeBinding needs.
 #[derive(Clone, Debug, Default)]
 pub struct Volumes {
-    claims: BTreeMap<Name, Arc<PersistentVolumeClaim>>,
-    volumes: BTreeMap<Arc<str>, Arc<PersistentVolume>>,
-    classes: BTreeMap<Arc<str>, Arc<StorageClass>>,
+    claims: SortedMap<Name, Arc<PersistentVolumeClaim>>,
+    volumes: SortedMap<Arc<str>, Arc<PersistentVolume>>,
+    classes: SortedMap<Arc<str>, Arc<StorageClass>>,
     /// The highest number of volumes per driver, by node.
-    limits: BTreeMap<Arc<str>, Vec<(String, i64)>>,
+    limits: SortedMap<Arc<str>, Vec<(String, i64)>>,
     /// Volumes that are reserved for a Pod, each with its claim.
-    assumed: BTreeMap<Arc<str>, Name>,
+    assumed: SortedMap<Arc<str>, Name>,
 }
 
 impl Volumes {
@@ -122,10 +122,12 @@ impl Volumes {
 }
 
 fn limits_of(node: &CSINode) -> Vec<(String, i64)> {
-    let counted = |driver: &podlab_model::storage::CSINodeDriver| {
-        Some((driver.name.clone(), i64::from(driver.allocatable.as_ref()?.count?)))
-    };
-    node.spec.drivers.iter().filter_map(counted).collect()
+    let drivers = node.spec.drivers.iter();
+    drivers
+        .filter_map(|driver| {
+            Some((driver.name.clone(), driver.allocatable.as_ref()?.count?.into()))
+        })
+        .collect()
 }
 
 fn claim_of(volume: &PersistentVolume) -> Option<&ObjectReference> {
@@ -133,6 +135,7 @@ fn claim_of(volume: &PersistentVolume) -> Option<&ObjectReference> {
 }
 
 fn is_for(reference: &ObjectReference, claim: &PersistentVolumeClaim) -> bool {
+    // A user who reserves a volume for a claim names it without a UID.
     let same_uid =
         reference.uid.as_deref().is_none_or(|uid| uid.is_empty() || uid == claim.metadata.uid());
     reference.name.as_deref() == Some(claim.metadata.name())

@@ -1,10 +1,9 @@
 //! Requests of clients outside the simulation, such as the real kubectl.
 
-use std::collections::BTreeSet;
-
 use podlab_apiserver::{Request, Subresource, Verb};
 use podlab_cluster::Input;
 use podlab_cluster::external::ExternalMessage;
+use podlab_engine::SortedSet;
 
 use super::session::Session;
 
@@ -24,13 +23,7 @@ impl Session {
 
     /// Ends the watches and streams of a replayed session, whose clients are gone.
     pub fn cancel_all_requests(&mut self) {
-        let is_lasting = |request: &Request| {
-            request.verb == Verb::Watch
-                || request.subresource == Subresource::Log
-                || request.subresource.is_upgraded()
-        };
-
-        let mut open = BTreeSet::new();
+        let mut open = SortedSet::new();
         for entry in self.journal.entries() {
             match &entry.input {
                 Input::Api { call, request } if is_lasting(request) => open.insert(*call),
@@ -50,4 +43,11 @@ impl Session {
     pub fn take_external_messages(&mut self) -> Vec<ExternalMessage> {
         self.cluster.take_external_messages()
     }
+}
+
+/// Whether a request stays open after its first answer.
+fn is_lasting(request: &Request) -> bool {
+    request.verb == Verb::Watch
+        || request.subresource == Subresource::Log
+        || request.subresource.is_upgraded()
 }

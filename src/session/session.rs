@@ -1,11 +1,11 @@
 //! A session: a scenario being played.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_cluster::{Cluster, ExceededLimit, Fault, FaultError, Input, SpecError};
 use podlab_engine::journal::Entry;
-use podlab_engine::{Journal, SimDuration, SimTime};
+use podlab_engine::{Journal, SimDuration, SimTime, SortedSet};
 use podlab_scenario::{Lesson, LessonAction, Scenario};
 
 use super::attempt::Witness;
@@ -29,8 +29,9 @@ pub(super) fn observation_instants(
     now: SimTime,
     until: SimTime,
 ) -> impl Iterator<Item = SimTime> {
-    let count = |at: SimTime| at.since(arrived_at).as_micros() / OBSERVE_INTERVAL.as_micros();
-    (count(now) + 1..=count(until)).map(move |number| arrived_at + OBSERVE_INTERVAL * number)
+    let [passed, last] =
+        [now, until].map(|at| at.since(arrived_at).as_micros() / OBSERVE_INTERVAL.as_micros());
+    (passed + 1..=last).map(move |number| arrived_at + OBSERVE_INTERVAL * number)
 }
 
 /// Tells apart the lines of history that rewinds and forks begin. On one branch the journal only
@@ -55,7 +56,7 @@ pub struct Session {
     pub(super) keeps_journal: bool,
     pub(super) branch: Branch,
     /// The indexes of the journal's entries that came from the scenario and not from the learner.
-    pub(super) timeline_entries: BTreeSet<usize>,
+    pub(super) timeline_entries: SortedSet<usize>,
     pub(super) checkpoints: Checkpoints,
     pub(super) pace: Pace,
     pub(super) files: Arc<BTreeMap<String, String>>,
@@ -99,7 +100,7 @@ impl Session {
             journal: Journal::new(),
             keeps_journal: true,
             branch: Branch::default(),
-            timeline_entries: BTreeSet::new(),
+            timeline_entries: SortedSet::new(),
             checkpoints: Checkpoints::default(),
             pace: Pace::default(),
             files,

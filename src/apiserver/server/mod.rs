@@ -19,15 +19,14 @@ mod timers;
 mod webhooks;
 mod write;
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use podlab_engine::{SequenceMap, SimTime, Stream};
+use podlab_engine::{SequenceMap, SimTime, SortedSet, Stream};
 use podlab_etcd::{AdminResponse, EtcdError, Event, RequestId, Revision};
 use podlab_model::feature_gates::FeatureGates;
 
-use super::admission;
 use super::admission::cache::{self, AdmissionCache};
+use super::admission::{self, TaintedNodes};
 use super::aggregation;
 use super::authentication::Tokens;
 use super::authorization::{self, Authorizer};
@@ -50,6 +49,8 @@ use limits::StoreLimits;
 use pending::{Pending, Stage};
 use timers::Timer;
 
+pub use super::verbs::cause_detail::CauseDetail;
+
 /// One kube-apiserver.
 #[derive(Clone, Debug)]
 pub struct ApiServer {
@@ -67,14 +68,14 @@ pub struct ApiServer {
     /// By [`RequestId`].
     pending: SequenceMap<Box<Pending>>,
     /// The pending requests in `Stage::AwaitRevision`.
-    awaiting_revision: BTreeSet<RequestId>,
+    awaiting_revision: SortedSet<RequestId>,
     next_request: u64,
     /// `deletecollection` requests in progress.
     collections: Vec<CollectionDeletion>,
     next_collection: u64,
     watches: Watches,
     evaluated_objects: u64,
-    timers: BTreeSet<(SimTime, Timer)>,
+    timers: SortedSet<(SimTime, Timer)>,
     /// The next [`Timer::Bookmarks`]. Later deadlines of requests get their timers then: few
     /// requests last so long.
     next_tick: SimTime,
@@ -86,7 +87,7 @@ pub struct ApiServer {
     pack_queue: PackQueue,
     limits: StoreLimits,
     gates: FeatureGates,
-    is_fast_start: bool,
+    tainted_nodes: TaintedNodes,
     /// Whether any admission webhook or policy exists; `None` after invalidation.
     dynamic_admission_cache: Option<bool>,
 }
@@ -105,13 +106,13 @@ impl ApiServer {
             ready: false,
             applied: Revision::NONE,
             pending: SequenceMap::default(),
-            awaiting_revision: BTreeSet::new(),
+            awaiting_revision: SortedSet::new(),
             next_request: 0,
             collections: Vec::new(),
             next_collection: 0,
             watches: Watches::default(),
             evaluated_objects: 0,
-            timers: BTreeSet::new(),
+            timers: SortedSet::new(),
             next_tick: SimTime::ZERO,
             event_lease: None,
             next_compaction_revision: None,
@@ -120,7 +121,7 @@ impl ApiServer {
             pack_queue: PackQueue::default(),
             limits: StoreLimits::default(),
             gates: FeatureGates::default(),
-            is_fast_start: false,
+            tainted_nodes: TaintedNodes::All,
             dynamic_admission_cache: None,
         }
     }
@@ -143,7 +144,7 @@ impl ApiServer {
     /// In a fast start a Node that registers as Ready gets no taint, which its controller would
     /// remove at once.
     pub fn set_fast_start(&mut self, is_on: bool) {
-        self.is_fast_start = is_on;
+        self.tainted_nodes = if is_on { TaintedNodes::NotReady } else { TaintedNodes::All };
     }
 
     /// `--feature-gates`.

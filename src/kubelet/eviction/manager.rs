@@ -2,16 +2,16 @@
 //!
 //! Models `synchronize` in `pkg/kubelet/eviction/eviction_manager.go`.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::EventType;
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, Sort, SortedMap};
 use podlab_machine::Machine;
 
 use super::threshold::{Observation, Resource, Threshold};
 use super::{local_storage, message, ranking};
 use crate::image::gc;
+use crate::pod::grace;
 use crate::pod::worker::{PodWorker, Stage, Termination, Workers};
 use crate::shared::{PodNumber, Scope};
 
@@ -29,12 +29,13 @@ pub struct Pressure {
     pub pids: bool,
 }
 
+/// Watches the resources of the node, and remembers for how long they have been scarce.
 #[derive(Clone, Debug, Default)]
 pub struct EvictionManager {
     /// Since when a threshold has been met, by its index in the settings.
-    met_since: BTreeMap<usize, SimTime>,
+    met_since: SortedMap<usize, SimTime>,
     /// When each kind of pressure was last seen.
-    seen_at: BTreeMap<Resource, SimTime>,
+    seen_at: SortedMap<Resource, SimTime>,
     /// The Pod that was evicted last, and when.
     victim: Option<(PodNumber, SimTime)>,
 }
@@ -66,7 +67,7 @@ impl EvictionManager {
         }
 
         // Memory comes before all other resources.
-        met.sort_by_key(|(threshold, _)| threshold.signal.resource() != Resource::Memory);
+        met.stable_sort_by_key(|(threshold, _)| threshold.signal.resource() != Resource::Memory);
         let (threshold, _) = met[0];
         let resource = threshold.signal.resource();
         let text = format!("Attempting to reclaim {}", resource.as_str());
@@ -79,14 +80,16 @@ impl EvictionManager {
             return Vec::new();
         }
 
+        // One Pod at a time: its end may be enough.
         let candidates = workers.values().filter(|worker| ranking::is_evictable(worker));
         let victim = candidates.max_by_key(|worker| ranking::rank(worker, resource, scope.machine));
         let Some(victim) = victim else { return Vec::new() };
         self.victim = Some((victim.number, now));
 
+        // A hard threshold leaves no time. A soft one leaves at most `evictionMaxPodGracePeriod`.
         let grace = match threshold.grace {
             None => HARD_GRACE,
-            Some(_) => scope.shared.config.settings.soft_grace.min(victim.spec_grace()),
+            Some(_) => scope.shared.config.settings.soft_grace.min(grace::of_spec(&victim.pod)),
         };
         let message = message::eviction_message(victim, resource, &met, scope.machine);
         vec![(victim.number, termination(&message, grace, true))]
@@ -131,6 +134,7 @@ impl EvictionManager {
         };
     }
 
+    /// Whether the last victim is still ending, so that what it frees does not show yet.
     fn waits_for_victim(&mut self, workers: &Workers, now: SimTime) -> bool {
         self.victim = self.victim.filter(|(number, since)| {
             let is_there =
@@ -144,7 +148,10 @@ impl EvictionManager {
 /// Removes dead containers and unused images. Returns whether that was enough.
 fn reclaim(workers: &mut Workers, threshold: &Threshold, scope: &mut Scope<'_, '_>) -> bool {
     for worker in workers.values_mut() {
-        Arc::make_mut(worker).drop_dead_containers(scope);
+        let worker = Arc::make_mut(worker);
+        for slot in 0..worker.slots.len() {
+            worker.launcher(slot).remove_previous(scope);
+        }
     }
     gc::remove_unused(scope);
     !threshold.is_met(threshold.signal.observe(scope.machine), true)

@@ -4,11 +4,10 @@
 //! Models `pkg/kubelet/images/image_gc_manager.go`. The kubelet checks every five minutes which
 //! images are in use, so the time of the last use is no more exact than that.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use podlab_client::EventType;
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, Sort, SortedMap, SortedSet};
 use podlab_machine::Machine;
 
 use crate::shared::Scope;
@@ -24,7 +23,7 @@ struct ImageRecord {
 
 #[derive(Clone, Debug, Default)]
 pub struct ImageGc {
-    records: BTreeMap<Arc<str>, ImageRecord>,
+    records: SortedMap<Arc<str>, ImageRecord>,
     last_run_at: Option<SimTime>,
     has_failed: bool,
 }
@@ -53,7 +52,7 @@ impl ImageGc {
     /// Records which images exist and which are in use.
     fn update_records(&mut self, machine: &Machine, now: SimTime) {
         let used = images_in_use(machine);
-        let present: BTreeSet<Arc<str>> =
+        let present: SortedSet<Arc<str>> =
             machine.images().map(|image| Arc::clone(&image.reference)).collect();
         self.records.retain(|name, _| present.contains(name));
 
@@ -78,6 +77,7 @@ impl ImageGc {
             return Ok(());
         }
 
+        // It starts above the high threshold, and frees down to the low one.
         let wanted = (capacity / 100 * (100 - low)).saturating_sub(available);
         let freed = self.free_space(wanted, scope);
         if freed >= wanted {
@@ -92,14 +92,15 @@ impl ImageGc {
         Err(error)
     }
 
+    /// Removes unused images until `wanted` bytes are free. Returns how many it has freed.
     fn free_space(&mut self, wanted: u64, scope: &mut Scope<'_, '_>) -> u64 {
         let now = scope.now();
         let age = scope.shared.config.settings.image_age;
-        let is_old =
-            // An image in use was marked with the present time just before.
-            |record: &ImageRecord| record.used_at < now && now.since(record.seen_at) >= age;
-        let mut unused: Vec<_> = self.records.iter().filter(|(_, record)| is_old(record)).collect();
-        unused.sort_by_key(|(_, record)| (record.used_at, record.seen_at));
+        // An image in use was marked with the present time just before.
+        let unused = self.records.iter().filter(|(_, record)| record.used_at < now);
+        let mut unused: Vec<_> =
+            unused.filter(|(_, record)| now.since(record.seen_at) >= age).collect();
+        unused.stable_sort_by_key(|(_, record)| (record.used_at, record.seen_at));
         let names: Vec<Arc<str>> = unused.into_iter().map(|(name, _)| Arc::clone(name)).collect();
 
         let mut freed = 0;
@@ -124,6 +125,7 @@ pub fn remove_unused(scope: &mut Scope<'_, '_>) {
     }
 }
 
+/// Returns the size of the image.
 fn remove(name: &str, scope: &mut Scope<'_, '_>) -> u64 {
     let size = scope.machine.image_status(name).ok().flatten().map_or(0, |image| image.size);
     let node = scope.node_name();
@@ -137,7 +139,7 @@ fn remove(name: &str, scope: &mut Scope<'_, '_>) -> u64 {
 }
 
 /// Images of all containers, whether they run or not.
-fn images_in_use(machine: &Machine) -> BTreeSet<Arc<str>> {
+fn images_in_use(machine: &Machine) -> SortedSet<Arc<str>> {
     machine.containers().map(|container| Arc::clone(&container.image.info.reference)).collect()
 }
 

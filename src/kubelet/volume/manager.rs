@@ -3,11 +3,10 @@
 //!
 //! Models `pkg/kubelet/volumemanager/` and the retry times of `pkg/volume/util/operationexecutor`.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use podlab_client::{Ctx, EventType, Subresource, Verb};
-use podlab_engine::{SimDuration, SimTime, VecMap};
+use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet, VecMap};
 use podlab_machine::{
     Lookup, Machine, MountedVolume, VolumeError, VolumeHandle, VolumeObjects, VolumePlugins,
     VolumeRequest,
@@ -26,13 +25,14 @@ const RETRY_LONGEST: SimDuration = SimDuration::from_secs(122);
 /// latest. Source: `syncFrequency`.
 const REFRESH_LONGEST: SimDuration = SimDuration::from_secs(60);
 
+/// The state of the volumes of one Pod.
 #[derive(Clone, Debug, Default)]
 pub struct PodVolumes {
     /// Mounted volumes by name.
     pub mounted: VecMap<Arc<str>, MountedVolume>,
     /// Copies for `subPath` mounts.
     pub copies: Vec<VolumeHandle>,
-    failures: BTreeMap<Arc<str>, Retry>,
+    failures: SortedMap<Arc<str>, Retry>,
     refresh_at: Option<SimTime>,
     /// The indexes of the volumes on which podlab has given its advice.
     advised: Vec<usize>,
@@ -93,11 +93,18 @@ impl VolumeManager<'_> {
         }
 
         let wanted = mounted_names(self.pod);
-        let is_missing =
-            |name: &str| wanted.contains(name) && !self.volumes.mounted.contains_key(name);
-        (0..volumes.len())
-            .filter(|index| volumes[*index].image.is_none() && is_missing(&volumes[*index].name))
-            .collect()
+        let mut missing = Vec::new();
+        for (index, volume) in volumes.iter().enumerate() {
+            let name = volume.name.as_str();
+            // An image volume is mounted later, when its container starts.
+            if volume.image.is_none()
+                && wanted.contains(name)
+                && !self.volumes.mounted.contains_key(name)
+            {
+                missing.push(index);
+            }
+        }
+        missing
     }
 
     /// Mounts the missing volumes that are not in back-off.
@@ -150,6 +157,7 @@ impl VolumeManager<'_> {
         }
     }
 
+    /// Writes podlab's own hint on a volume that cannot be mounted, once.
     fn advise(&mut self, index: usize, scope: &mut Scope<'_, '_>) {
         let advice = self.with_plugins(index, scope, |plugins, request, objects, _| {
             plugins
@@ -248,6 +256,8 @@ impl VolumeManager<'_> {
             .values()
             .any(|mounted| mounted.is_live || mounted.device.is_some());
         if may_change && self.volumes.refresh_at.is_none() {
+            // Upstream the change waits for the periodic sync of the Pod, which may be at any
+            // moment of that minute.
             let wait = scope.ctx.random.between(SimDuration::from_secs(1), REFRESH_LONGEST);
             let at = scope.now() + wait;
             self.volumes.refresh_at = Some(at);
@@ -317,7 +327,7 @@ impl VolumeManager<'_> {
 }
 
 /// Names of volumes that at least one container uses.
-fn mounted_names(pod: &Pod) -> BTreeSet<&str> {
+fn mounted_names(pod: &Pod) -> SortedSet<&str> {
     let inits = pod.spec.init_containers.as_deref().unwrap_or_default();
     let all = inits.iter().chain(&pod.spec.containers);
     all.flat_map(|container| container.volume_mounts.as_deref().unwrap_or_default())

@@ -2,8 +2,7 @@
 //!
 //! Models `makeMounts` in `pkg/kubelet/kubelet_pods.go` and `pkg/volume/util/subpath`.
 
-use std::collections::BTreeSet;
-
+use podlab_engine::{Sort, SortedSet};
 use podlab_machine::fs::{Directory, Node, path};
 use podlab_machine::{Mount, MountSource, MountedVolume, VolumeHandle};
 use podlab_model::core::{Container, VolumeMount};
@@ -38,7 +37,7 @@ impl Mounter<'_> {
             mounts.push(self.mount(index, mount, scope)?);
         }
         // Deeper paths are mounted later. Source: containerd's `orderedMounts`.
-        mounts.sort_by_key(|mount| path::parts("/", &mount.path).len());
+        mounts.stable_sort_by_key(|mount| path::parts("/", &mount.path).len());
         Ok(mounts)
     }
 
@@ -109,8 +108,8 @@ impl Mounter<'_> {
 fn expand_sub_path(expression: &str, env: &Variables) -> Result<String, String> {
     let unescaped = expression.split("$$").flat_map(|part| part.split("$(").skip(1));
     let names = unescaped.filter_map(|rest| Some(rest.split_once(')')?.0));
-    let is_missing = |name: &&str| env.get(name).is_none_or(str::is_empty);
-    let missing: BTreeSet<&str> = names.filter(is_missing).collect();
+    let missing: SortedSet<&str> =
+        names.filter(|name| env.get(name).is_none_or(str::is_empty)).collect();
     if !missing.is_empty() {
         return Err(format!("missing value for {}", Vec::from_iter(missing).join(", ")));
     }
@@ -127,13 +126,13 @@ fn expand_sub_path(expression: &str, env: &Variables) -> Result<String, String> 
 
 /// Creates the directory of a `subPath` if it does not exist.
 fn create_sub_path(source: &MountSource, sub_path: &str, scope: &mut Scope<'_, '_>) {
-    let folder = || Node::Directory(Directory::with_mode(SUB_PATH_MODE));
+    let folder = Node::Directory(Directory::with_mode(SUB_PATH_MODE));
     match source {
         MountSource::Volume(handle) => {
             let parts = path::parts("/", sub_path);
             let Some(volume) = scope.machine.volume(handle) else { return };
             let mut contents = volume.directory.clone();
-            if contents.get(&parts).is_none() && contents.put(&parts, folder()).is_ok() {
+            if contents.get(&parts).is_none() && contents.put(&parts, folder).is_ok() {
                 scope.machine.update_volume(handle, contents);
             }
         }
@@ -142,7 +141,7 @@ fn create_sub_path(source: &MountSource, sub_path: &str, scope: &mut Scope<'_, '
             let files = scope.machine.host_files_mut();
             if files.get(&parts).is_none() {
                 // If the parent is a file, the directory cannot be created and the mount is empty.
-                files.put(&parts, folder()).map(|_| ()).unwrap_or_default();
+                _ = files.put(&parts, folder);
             }
         }
     }

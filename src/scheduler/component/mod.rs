@@ -1,13 +1,12 @@
 //! The kube-scheduler process: watches, leader election, timers, and one scheduling cycle after
 //! another.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{
     Caches, CallId, Component, Ctx, Election, Incoming, Informer, LeaderElector, Recorder, Timer,
 };
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::{Kind, Meta};
 
 use super::binding::Bindings;
@@ -54,9 +53,6 @@ pub(super) const TIMER_BINDING: u16 = 4;
 /// Node metrics are due.
 pub(super) const TIMER_METRICS: u16 = 5;
 
-/// Not zero, so that bindings are answered while others are made.
-const FAST_START_CYCLE: SimDuration = SimDuration::from_micros(10);
-
 /// The scheduler process.
 #[derive(Clone)]
 pub struct Scheduler {
@@ -64,7 +60,7 @@ pub struct Scheduler {
     pub(super) cache: Cache,
     pub(super) queue: SchedulingQueue,
     /// By the name of the profile.
-    recorders: BTreeMap<Arc<str>, Recorder>,
+    recorders: SortedMap<Arc<str>, Recorder>,
     pub(super) demands: Demands,
     pub(super) bindings: Bindings,
     pub(super) evictions: Evictions,
@@ -214,6 +210,7 @@ impl Scheduler {
     }
 
     fn on_election(&mut self, election: Election, ctx: &mut Ctx<'_>) {
+        // Another instance may be scheduling already, so the process ends and is restarted.
         if election == Election::Lost {
             ctx.exit("leaderelection lost");
         }
@@ -251,11 +248,8 @@ impl Scheduler {
         // than it is.
         if !self.is_busy && self.leads() && self.have_informers_synced && self.queue.is_ready() {
             self.is_busy = true;
-            let duration = if ctx.is_fast_start() {
-                FAST_START_CYCLE
-            } else {
-                self.algorithm.duration(&self.cache.snapshot)
-            };
+            let duration = self.algorithm.duration(&self.cache.snapshot);
+            let duration = ctx.tuning().scheduling_cycle.instead_of(duration);
             ctx.timer(duration, Timer::new(TIMER_CYCLE, 0));
         }
 
@@ -268,6 +262,8 @@ impl Scheduler {
 
         if !self.is_unschedulable_timer_set && self.queue.has_unschedulable() {
             self.is_unschedulable_timer_set = true;
+
+            // The flush keeps a fixed period, although its timer only runs while Pods wait.
             let into_period = SimDuration::from_micros(
                 ctx.now.as_micros() % UNSCHEDULABLE_FLUSH_PERIOD.as_micros(),
             );
@@ -285,6 +281,7 @@ impl Scheduler {
             return;
         }
 
+        // Most messages are timers and answers to bindings; they skip the search for an informer.
         let informer = match &incoming {
             Incoming::Timer(timer) if timer.purpose != Timer::INFORMER => None,
             Incoming::Response { ticket: call, .. } if self.bindings.is_sent(*call) => None,

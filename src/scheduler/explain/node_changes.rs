@@ -5,6 +5,7 @@ use std::sync::Arc;
 use crate::node_info::NodeInfo;
 use crate::plugins::node_unschedulable::TAINT_KEY;
 use crate::pod_info::PodInfo;
+use podlab_engine::Sort;
 use podlab_model::core::NodeSelectorRequirement;
 
 use super::Counterfactual;
@@ -21,16 +22,17 @@ impl FitCheck<'_> {
             .snapshot
             .nodes()
             .filter(|node| node.is_unschedulable)
-            .filter(|node| self.fits_open(node));
+            .filter(|node| self.fits_uncordoned(node));
         helped
             .take(MAX_ANSWERS)
             .map(|node| Counterfactual::Uncordoned { node: Arc::clone(&node.name) })
             .collect()
     }
 
-    fn fits_open(&self, node: &Arc<NodeInfo>) -> bool {
+    fn fits_uncordoned(&self, node: &Arc<NodeInfo>) -> bool {
         let Some(object) = &node.node else { return false };
         let mut open = (**object).clone();
+        // A cordon is both the field and the taint that a controller adds for it.
         if let Some(spec) = &mut open.spec {
             spec.unschedulable = None;
             spec.taints.get_or_insert_default().retain(|taint| taint.key != TAINT_KEY);
@@ -58,8 +60,8 @@ impl FitCheck<'_> {
         wanted: &[(String, String)],
     ) -> Option<Counterfactual> {
         let object = node.node.as_ref()?;
-        let is_lacking = |(key, value): &&(String, String)| node.labels().get(key) != Some(value);
-        let lacking: Vec<&(String, String)> = wanted.iter().filter(is_lacking).collect();
+        let lacking: Vec<_> =
+            wanted.iter().filter(|(key, value)| node.labels().get(key) != Some(value)).collect();
         if lacking.is_empty() {
             return None;
         }
@@ -107,7 +109,7 @@ impl FitCheck<'_> {
 
     fn after_deleting_on(&self, node: &Arc<NodeInfo>) -> Option<Counterfactual> {
         let mut candidates: Vec<&Arc<PodInfo>> = node.pods.iter().collect();
-        candidates.sort_by_key(|pod| {
+        candidates.stable_sort_by_key(|pod| {
             (pod.demand.requests.milli_cpu, pod.demand.requests.memory, pod.full_name())
         });
         let pod = candidates.iter().find(|other| self.fits_without(other, node))?;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use crate::framework::{CycleState, PostFilterContext, Rejection};
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort};
 use podlab_model::time::sim_time;
 
 use super::cost::{Cost, cost};
@@ -112,14 +112,14 @@ fn select_victims(
         node.remove_pod(&other.uid);
         context.profile.remove_pod(&mut state, pod, other, &node);
     }
-    let fits = |state: &_, node: &NodeInfo| {
-        context.profile.filter_with_nominated(state, pod, node, context.snapshot)
-    };
-    fits(&state, &node).map_err(|(_, rejection)| rejection)?;
+    context
+        .profile
+        .filter_with_nominated(&state, pod, &node, context.snapshot)
+        .map_err(|(_, rejection)| rejection)?;
 
     // Then they are put back one by one: first those that a budget protects, and in each group the
     // most important first. Those that no longer fit are the victims.
-    lower.sort_by_key(|other| importance(other));
+    lower.stable_sort_by_key(|other| importance(other));
     let (violating, others) = context.snapshot.budgets.split(&lower);
     let mut victims = Vec::new();
     let mut violations = 0;
@@ -127,7 +127,7 @@ fn select_victims(
     for (index, other) in violating.into_iter().chain(others).enumerate() {
         node.add_pod(Arc::clone(&other));
         context.profile.add_pod(&mut state, pod, &other, &node);
-        if fits(&state, &node).is_err() {
+        if context.profile.filter_with_nominated(&state, pod, &node, context.snapshot).is_err() {
             node.remove_pod(&other.uid);
             context.profile.remove_pod(&mut state, pod, &other, &node);
             violations += usize::from(index < protected);
@@ -135,7 +135,7 @@ fn select_victims(
         }
     }
 
-    victims.sort_by_key(|other| importance(other));
+    victims.stable_sort_by_key(|other| importance(other));
     Ok(Candidate { node: Arc::clone(&node.name), victims, violations, rivals: Vec::new() })
 }
 

@@ -13,7 +13,7 @@ mod nominations;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_engine::FastMap;
+use podlab_engine::{FastMap, Sort, SortedMap};
 use podlab_model::core::Node;
 use podlab_model::node::NodeExt;
 use podlab_model::{Meta, Resource, Resources};
@@ -235,6 +235,9 @@ impl Snapshot {
 
         let old = &before.pod;
         let new = &pod.pod;
+
+        // Counts depend on the demand, and on whether a Pod is terminating. Other changes leave
+        // them valid.
         if !Arc::ptr_eq(&before.demand, &pod.demand)
             || old.metadata.is_terminating() != new.metadata.is_terminating()
         {
@@ -265,11 +268,11 @@ impl Snapshot {
 
         let mut present: Vec<usize> =
             (0..self.slots.len()).filter(|slot| self.slots[*slot].info.node.is_some()).collect();
-        present.sort_by_key(|slot| self.slots[*slot].sequence);
+        present.stable_sort_by_key(|slot| self.slots[*slot].sequence);
 
         // A search that stops early then still sees nodes of all zones.
         let mut zones: Vec<Vec<usize>> = Vec::new();
-        let mut number_of: BTreeMap<&str, usize> = BTreeMap::new();
+        let mut number_of: SortedMap<&str, usize> = SortedMap::new();
         for slot in present {
             let number = *number_of.entry(&self.slots[slot].zone).or_insert(zones.len());
             if number == zones.len() {
@@ -306,9 +309,7 @@ impl Snapshot {
     /// Whether another Pod of the same or a higher priority is nominated.
     #[must_use]
     pub fn is_outranked(&self, pod: &PodInfo) -> bool {
-        self.nominated
-            .pods()
-            .any(|other| other.priority() >= pod.priority() && other.uid != pod.uid)
+        self.nominated.pods().any(|other| other.outranks(pod))
     }
 
     /// Nominates a Pod for a node. An earlier nomination is replaced.
@@ -352,6 +353,7 @@ impl Snapshot {
             .saturating_add_signed(if terms.anti_affinity.is_empty() { 0 } else { change });
     }
 
+    /// The slot of a node, which is created if necessary: a Pod can be known before its node.
     fn slot(&mut self, name: &str) -> usize {
         if let Some(slot) = self.by_name.get(name) {
             return *slot;

@@ -2,13 +2,13 @@
 //!
 //! Models `filtering.go`.
 
-use std::collections::BTreeMap;
-
+use super::scoring::held_on;
 use crate::demand::Constraint;
 use crate::framework::{CycleState, Filter, PreFilter, PreFilterOutcome, Rejection};
 use crate::node_info::NodeInfo;
 use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
+use podlab_engine::SortedMap;
 use podlab_model::Meta;
 
 use super::{PodTopologySpread, REASON, REASON_LABEL, has_all_labels, includes};
@@ -17,7 +17,7 @@ use super::{PodTopologySpread, REASON, REASON_LABEL, has_all_labels, includes};
 #[derive(Clone)]
 struct Counted {
     constraints: Vec<Constraint>,
-    domains: Vec<BTreeMap<String, i64>>,
+    domains: Vec<SortedMap<String, i64>>,
 }
 
 impl PreFilter for PodTopologySpread {
@@ -34,14 +34,11 @@ impl PreFilter for PodTopologySpread {
 
         // A domain without matching Pods is entered with 0: it is the minimum that the skew is
         // measured against.
-        let mut domains = vec![BTreeMap::new(); constraints.len()];
+        let mut domains = vec![SortedMap::new(); constraints.len()];
         for node in snapshot.nodes().filter(|node| has_all_labels(&constraints, node)) {
             for (constraint, domains) in constraints.iter().zip(&mut domains) {
                 if includes(constraint, pod, node) {
-                    let counts = |other: &&std::sync::Arc<PodInfo>| {
-                        constraint.counts(pod.namespace(), &other.pod)
-                    };
-                    let counted = node.pods.iter().filter(counts).count() as i64;
+                    let counted = held_on(node, constraint, pod);
                     *domains.entry(node.labels()[&constraint.key].clone()).or_default() += counted;
                 }
             }
