@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use podlab_apiserver::{Body, CallId};
 use podlab_client::{Incoming, Timer};
-use podlab_engine::{CauseId, SimTime};
+use podlab_engine::{CauseId, SimTime, SortedMap};
 use podlab_kubectl::kubeconfig::Kubeconfig;
 use podlab_kubectl::ssh::SshRequest;
 use podlab_kubectl::{Defaults, Invocation, Reply, Step, StreamName, Workspace};
@@ -28,14 +28,14 @@ const INTERRUPTED: i32 = 130;
 #[derive(Clone)]
 pub(crate) struct Kubectl {
     pub(crate) config: Arc<Kubeconfig>,
-    invocations: BTreeMap<u64, RunningInvocation>,
+    invocations: SortedMap<u64, RunningInvocation>,
     /// Files that commands have written for the learner.
     pub(crate) written_files: Vec<(String, String)>,
 }
 
 impl Kubectl {
     pub(crate) fn new(config: Kubeconfig) -> Self {
-        Self { config: Arc::new(config), invocations: BTreeMap::new(), written_files: Vec::new() }
+        Self { config: Arc::new(config), invocations: SortedMap::new(), written_files: Vec::new() }
     }
 
     pub(crate) fn output_bytes(&self) -> u64 {
@@ -64,7 +64,7 @@ pub struct RunningInvocation {
     line: String,
     started_at: SimTime,
     program: Invocation,
-    request_ids: BTreeMap<CallId, u64>,
+    request_ids: SortedMap<CallId, u64>,
     output: String,
     /// Where in `output` each run of one stream begins.
     stream_starts: Vec<(StreamName, usize)>,
@@ -171,7 +171,7 @@ impl Cluster {
             line,
             started_at: self.now,
             program,
-            request_ids: BTreeMap::new(),
+            request_ids: SortedMap::new(),
             output: String::new(),
             stream_starts: Vec::new(),
             editing: None,
@@ -329,5 +329,9 @@ impl Cluster {
 }
 
 pub(crate) fn to_workspace_files(files: &BTreeMap<String, String>) -> BTreeMap<String, Arc<str>> {
-    files.iter().map(|(name, text)| (name.clone(), text.as_str().into())).collect()
+    let mut shared = BTreeMap::new();
+    for (name, text) in files {
+        shared.insert(name.clone(), text.as_str().into());
+    }
+    shared
 }

@@ -7,7 +7,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use podlab_apiserver::{DEFAULT_MODES, Mode};
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedSet};
 use podlab_model::feature_gates::FeatureGates;
 use podlab_model::quantity::Quantity;
 use podlab_model::time;
@@ -331,7 +331,7 @@ impl ClusterSpec {
             return Err(SpecError::TooManyNodes(total));
         }
 
-        let mut seen: std::collections::BTreeSet<String> = self.control_plane_names().collect();
+        let mut seen: SortedSet<String> = self.control_plane_names().collect();
         for pool in self.pools() {
             pool.check()?;
             for name in pool.names() {

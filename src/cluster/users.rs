@@ -1,9 +1,9 @@
 //! The users of a cluster specification: their entries in the kubeconfig, and the bindings for
 //! their roles.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use podlab_engine::SortedSet;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -101,7 +101,7 @@ impl ClusterSpec {
     }
 
     pub(crate) fn check_users(&self) -> Result<(), SpecError> {
-        let mut taken = BTreeSet::from(["", ADMIN, CLUSTER]);
+        let mut taken = SortedSet::from(["", ADMIN, CLUSTER]);
         let duplicate = self.users.iter().find(|user| !taken.insert(&user.name));
         duplicate.map_or(Ok(()), |user| Err(SpecError::User(user.name.clone())))
     }

@@ -4,11 +4,10 @@
 //! modelled:** the discovery request with which upstream probes the backend, and the APIServices of
 //! groups that kube-apiserver serves itself.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{Component, Ctx, Incoming, Informer, Subresource, Timer, Verb};
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedMap};
 use podlab_model::apiregistration::{APIService, APIServiceCondition, ServiceReference};
 use podlab_model::core::Service;
 use podlab_model::discovery::EndpointSlice;
@@ -24,7 +23,7 @@ const DEFAULT_PORT: i32 = 443;
 pub struct ApiServices {
     services: Informer,
     /// Services and slices of the namespaces to which APIServices point.
-    namespace_informers: BTreeMap<Arc<str>, (Informer, Informer)>,
+    namespace_informers: SortedMap<Arc<str>, (Informer, Informer)>,
     next_number: u16,
     is_resync_scheduled: bool,
 }
@@ -39,7 +38,7 @@ impl Default for ApiServices {
     fn default() -> Self {
         Self {
             services: Informer::new(0, Kind::APIService),
-            namespace_informers: BTreeMap::new(),
+            namespace_informers: SortedMap::new(),
             next_number: 1,
             is_resync_scheduled: false,
         }

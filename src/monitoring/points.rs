@@ -62,7 +62,8 @@ impl Points {
                 let last = last.and_then(|last| last.get(name));
                 Some((Arc::clone(name), baseline(point, last, resolution)?))
             };
-            let found: BTreeMap<_, _> = containers.iter().filter_map(with_baseline).collect();
+            let mut found = BTreeMap::new();
+            found.extend(containers.iter().filter_map(with_baseline));
             if !found.is_empty() {
                 previous.pods.insert(pod.clone(), found);
             }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_model::Meta;
 use podlab_model::discovery::EndpointSlice;
 
@@ -81,7 +82,7 @@ impl FromIterator<Arc<[Endpoint]>> for Endpoints {
 
 /// The slices of each Service.
 #[derive(Clone, Debug, Default)]
-pub struct SliceIndex(BTreeMap<ServiceName, BTreeMap<Arc<str>, Arc<[Endpoint]>>>);
+pub struct SliceIndex(SortedMap<ServiceName, SortedMap<Arc<str>, Arc<[Endpoint]>>>);
 
 /// A slice's endpoints before and after a change.
 #[derive(Clone, Debug)]
@@ -113,7 +114,7 @@ impl SliceIndex {
 
     #[must_use]
     pub fn endpoints(&self, service: &ServiceName) -> Endpoints {
-        self.0.get(service).into_iter().flat_map(BTreeMap::values).cloned().collect()
+        self.0.get(service).into_iter().flat_map(SortedMap::values).cloned().collect()
     }
 }
 
@@ -151,7 +152,9 @@ fn ports_of(slice: &EndpointSlice) -> BTreeMap<Arc<str>, u16> {
         let number = u16::try_from(port.port?).ok()?;
         Some((Arc::from(port.name.as_deref().unwrap_or_default()), number))
     };
-    ports.iter().filter_map(port).collect()
+    let mut by_name = BTreeMap::new();
+    by_name.extend(ports.iter().filter_map(port));
+    by_name
 }
 
 fn hints_of(endpoint: &podlab_model::discovery::Endpoint) -> Option<Arc<Hints>> {

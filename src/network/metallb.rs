@@ -5,13 +5,13 @@
 //! `spec.loadBalancerIP` request a specific one. Announcing the address is the speakers' job
 //! (`announcing from node`).
 
-use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 use ipnet::Ipv4Net;
 use podlab_client::{Component, Ctx, EventType, Incoming, Informer, Recorder, Subresource, Verb};
+use podlab_engine::SortedMap;
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::core::{LoadBalancerIngress, Service};
 use podlab_model::{Kind, Meta, Object, Resource, custom_kind};
@@ -30,9 +30,9 @@ pub struct MetalLb {
     pools: Option<Informer>,
     recorder: Recorder,
     /// Prevents assigning an address twice before the watch reports the first assignment.
-    assigned: BTreeMap<(Arc<str>, Arc<str>), Ipv4Addr>,
+    assigned: SortedMap<(Arc<str>, Arc<str>), Ipv4Addr>,
     /// The last allocation error per Service, to avoid repeating its Event.
-    last_failures: BTreeMap<(Arc<str>, Arc<str>), String>,
+    last_failures: SortedMap<(Arc<str>, Arc<str>), String>,
 }
 
 impl Default for MetalLb {
@@ -42,8 +42,8 @@ impl Default for MetalLb {
             definitions: Informer::new(1, Kind::CustomResourceDefinition),
             pools: None,
             recorder: Recorder::new("metallb-controller"),
-            assigned: BTreeMap::new(),
-            last_failures: BTreeMap::new(),
+            assigned: SortedMap::new(),
+            last_failures: SortedMap::new(),
         }
     }
 }

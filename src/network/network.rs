@@ -1,11 +1,10 @@
 //! The Services, endpoints and nodes as watched by kube-proxy and the cluster DNS.
 
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::sync::Arc;
 
 use podlab_client::{Component, Ctx, Delta, Incoming, Informer};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::core::{Node, Service};
 use podlab_model::discovery::EndpointSlice;
 use podlab_model::{Kind, Meta, Resource};
@@ -35,17 +34,17 @@ pub struct Network {
     table: ServiceTable,
     removed_endpoints: RemovedEndpoints,
     slice_index: SliceIndex,
-    node_by_ip: BTreeMap<IpAddr, Arc<str>>,
+    node_by_ip: SortedMap<IpAddr, Arc<str>>,
     /// Nodes by Pod CIDR, keyed by the first three octets of the /24.
-    node_by_range: BTreeMap<[u8; 3], Arc<str>>,
-    zones: BTreeMap<Arc<str>, Arc<str>>,
+    node_by_range: SortedMap<[u8; 3], Arc<str>>,
+    zones: SortedMap<Arc<str>, Arc<str>>,
     proxy: ProxySpec,
     /// The mode with which each node last started a kube-proxy Pod.
-    started_modes: BTreeMap<Arc<str>, Mode>,
+    started_modes: SortedMap<Arc<str>, Mode>,
     /// The maximum delay before a kube-proxy starts to sync a change.
     lag: SimDuration,
     /// The stop times of kube-proxies that are down; their rules are frozen.
-    stopped: BTreeMap<Arc<str>, SimTime>,
+    stopped: SortedMap<Arc<str>, SimTime>,
     affinity: AffinityTable,
     pub conntrack: Conntrack,
 }
@@ -61,14 +60,14 @@ impl Network {
             table: ServiceTable::default(),
             removed_endpoints: RemovedEndpoints::default(),
             slice_index: SliceIndex::default(),
-            node_by_ip: BTreeMap::new(),
-            node_by_range: BTreeMap::new(),
-            zones: BTreeMap::new(),
+            node_by_ip: SortedMap::new(),
+            node_by_range: SortedMap::new(),
+            zones: SortedMap::new(),
             conntrack: Conntrack::new(proxy.conntrack_max),
             proxy,
-            started_modes: BTreeMap::new(),
+            started_modes: SortedMap::new(),
             lag,
-            stopped: BTreeMap::new(),
+            stopped: SortedMap::new(),
             affinity: AffinityTable::default(),
         }
     }

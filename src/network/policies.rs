@@ -3,11 +3,11 @@
 //! One cache serves all nodes, like [`Network`](super::Network). The agent exists only if the
 //! plugin enforces policies; otherwise they are stored but ignored.
 
-use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
 use podlab_client::{Component, Ctx, Delta, Incoming, Informer};
+use podlab_engine::SortedMap;
 use podlab_model::core::Namespace;
 use podlab_model::networking::NetworkPolicy;
 use podlab_model::selector::Labels;
@@ -71,9 +71,9 @@ pub struct Policies {
     policies: Informer,
     pods: Informer,
     namespaces: Informer,
-    by_namespace: BTreeMap<Arc<str>, BTreeMap<Arc<str>, Arc<NetworkPolicy>>>,
-    peers: BTreeMap<IpAddr, Arc<Peer>>,
-    labels: BTreeMap<Arc<str>, Labels>,
+    by_namespace: SortedMap<Arc<str>, SortedMap<Arc<str>, Arc<NetworkPolicy>>>,
+    peers: SortedMap<IpAddr, Arc<Peer>>,
+    labels: SortedMap<Arc<str>, Labels>,
 }
 
 impl Default for Policies {
@@ -82,9 +82,9 @@ impl Default for Policies {
             policies: Informer::new(0, Kind::NetworkPolicy),
             pods: Informer::new(1, Kind::Pod),
             namespaces: Informer::new(2, Kind::Namespace),
-            by_namespace: BTreeMap::new(),
-            peers: BTreeMap::new(),
-            labels: BTreeMap::new(),
+            by_namespace: SortedMap::new(),
+            peers: SortedMap::new(),
+            labels: SortedMap::new(),
         }
     }
 }
@@ -101,7 +101,7 @@ impl Policies {
         &self,
         namespace: &str,
     ) -> impl Iterator<Item = &Arc<NetworkPolicy>> {
-        self.by_namespace.get(namespace).into_iter().flat_map(BTreeMap::values)
+        self.by_namespace.get(namespace).into_iter().flat_map(SortedMap::values)
     }
 
     pub(super) fn namespace_labels(&self, namespace: &str) -> Labels {

@@ -1,13 +1,13 @@
 //! A history of endpoints removed from Services, used to show which nodes still sent requests to a
 //! terminating Pod.
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::VecDeque;
 use std::net::IpAddr;
 use std::sync::Arc;
 
 use super::endpoint::{Endpoints, SliceChange};
 use super::service_table::ServiceName;
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedSet};
 
 const HISTORY_MAX: usize = 256;
 
@@ -35,7 +35,7 @@ impl RemovedEndpoints {
         (at, sync): (SimTime, SimDuration),
     ) {
         let ready = change.after.iter().filter(|endpoint| endpoint.is_ready);
-        let ready: BTreeSet<IpAddr> = ready.map(|one| one.ip).collect();
+        let ready: SortedSet<IpAddr> = ready.map(|one| one.ip).collect();
         let removed = change
             .before
             .iter()

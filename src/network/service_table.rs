@@ -1,10 +1,10 @@
 //! The table of Services and their endpoints, in the versions that nodes may still be using.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::net::IpAddr;
 use std::sync::Arc;
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_model::Meta;
 use podlab_model::core::Service;
 
@@ -16,9 +16,9 @@ pub type ServiceName = (Arc<str>, Arc<str>);
 
 #[derive(Clone, Debug, Default)]
 pub struct ServiceTable {
-    entries: BTreeMap<ServiceName, VecDeque<Version>>,
-    by_ip: BTreeMap<IpAddr, ServiceName>,
-    by_node_port: BTreeMap<u16, ServiceName>,
+    entries: SortedMap<ServiceName, VecDeque<Version>>,
+    by_ip: SortedMap<IpAddr, ServiceName>,
+    by_node_port: SortedMap<u16, ServiceName>,
     size: RuleSetSize,
 }
 

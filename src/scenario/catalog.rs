@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use podlab_engine::Sort;
+
 use super::load::{LoadError, read};
 use super::scenario::Scenario;
 
@@ -94,7 +96,7 @@ pub fn all() -> Result<Vec<Arc<Scenario>>, LoadError> {
         scenarios.push(Arc::new(read(file, text)?));
     }
 
-    scenarios.sort_by_key(|scenario| scenario.label("order").map(str::to_owned));
+    scenarios.stable_sort_by_key(|scenario| scenario.label("order").map(str::to_owned));
     Ok(scenarios)
 }
 
@@ -132,6 +134,8 @@ pub fn hall() -> Result<Arc<Scenario>, LoadError> {
 
 #[cfg(test)]
 mod tests {
+    use podlab_engine::Sort;
+
     use super::*;
 
     #[test]
@@ -141,9 +145,9 @@ mod tests {
             .unwrap()
             .map(|entry| format!("scenarios/{}", entry.unwrap().file_name().to_string_lossy()))
             .collect();
-        files.sort();
+        files.stable_sort();
         let mut known: Vec<&str> = FILES.iter().map(|(file, _)| *file).collect();
-        known.sort_unstable();
+        known.stable_sort();
         assert_eq!(files, known);
     }
 

@@ -8,7 +8,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use podlab_engine::random::Stream;
-use podlab_engine::{Seed, SimDuration};
+use podlab_engine::{Seed, SimDuration, Sort};
 use podlab_model::yaml;
 
 use super::learning_path::{self, LearningPath};
@@ -191,7 +191,7 @@ fn apportion(weights: &[u32]) -> Vec<u32> {
     let mut counts: Vec<u32> = weights.iter().map(|weight| weight * EXAM_TASKS / 100).collect();
     let mut by_remainder: Vec<usize> = (0..weights.len()).collect();
     by_remainder
-        .sort_by_key(|index| (Reverse(weights[*index] * EXAM_TASKS % 100), weights[*index]));
+        .stable_sort_by_key(|index| (Reverse(weights[*index] * EXAM_TASKS % 100), weights[*index]));
 
     let left = EXAM_TASKS - counts.iter().sum::<u32>();
     for index in by_remainder.into_iter().take(left as usize) {

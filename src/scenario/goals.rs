@@ -90,6 +90,10 @@ impl Goals {
 
     #[must_use]
     pub fn kinds(&self) -> BTreeSet<Kind> {
-        self.by_pointer.iter().flat_map(|(_, expression)| expression.kinds()).collect()
+        let mut kinds = BTreeSet::new();
+        for (_, expression) in &self.by_pointer {
+            kinds.extend(expression.kinds());
+        }
+        kinds
     }
 }

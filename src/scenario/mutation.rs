@@ -3,6 +3,8 @@
 
 use std::sync::Arc;
 
+use podlab_engine::SortedSet;
+
 use super::command::Command;
 use super::run::{Run, RunError};
 use super::scenario::Scenario;
@@ -17,7 +19,7 @@ use super::text::Language;
 pub fn weaknesses(scenario: &Arc<Scenario>, seed: u64) -> Result<Vec<String>, RunError> {
     let start = Run::open(Arc::clone(scenario), seed)?;
     let mut found = Vec::new();
-    let mut early = std::collections::BTreeSet::new();
+    let mut early = SortedSet::new();
 
     for (index, Solution { name, run: lines }) in scenario.spec().solutions.iter().enumerate() {
         let mut run = start.clone();

@@ -1,6 +1,7 @@
 //! The JSON Schema of the format, for editors. `assets/scenario.schema.json` is the same without
 //! the types of Kubernetes, which are ten times as large.
 
+use podlab_engine::SortedSet;
 use serde_json::{Value, json};
 
 use podlab_model::Kind;
@@ -34,8 +35,7 @@ pub fn schema() -> String {
     }
 
     let kinds: Vec<_> = Kind::all().map(Kind::name).collect();
-    let versions: std::collections::BTreeSet<_> =
-        Kind::all().map(|kind| kind.api_version().to_string()).collect();
+    let versions: SortedSet<_> = Kind::all().map(|kind| kind.api_version().to_string()).collect();
     definitions["Manifest"] = json!({
         "type": "object",
         "required": ["apiVersion", "kind"],

@@ -1,18 +1,18 @@
 //! Runs the scripts of a scenario so that commands with which several begin are simulated once.
 
-use std::collections::BTreeMap;
+use podlab_engine::SortedMap;
 
 use super::run::{Run, RunError};
 
 pub(super) struct SharedRuns<'s> {
     scripts: Vec<&'s [String]>,
     /// The state at the start, and wherever two scripts part.
-    saved: BTreeMap<&'s [String], Run>,
+    saved: SortedMap<&'s [String], Run>,
 }
 
 impl<'s> SharedRuns<'s> {
     pub(super) fn new(start: Run, scripts: Vec<&'s [String]>) -> Self {
-        Self { scripts, saved: BTreeMap::from([([].as_slice(), start)]) }
+        Self { scripts, saved: SortedMap::from([([].as_slice(), start)]) }
     }
 
     /// The state after `script`.

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use podlab_engine::SortedMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -75,7 +76,7 @@ pub enum Text {
 }
 
 fn languages_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
-    let texts = BTreeMap::from(
+    let texts = SortedMap::from(
         Language::ALL.map(|language| (language.tag(), serde_json::json!({"type": "string"}))),
     );
     schemars::json_schema!({"type": "object", "properties": texts, "required": ["en"], "additionalProperties": false})

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use podlab_cluster::Input;
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, Sort};
 use podlab_model::yaml;
 
 use super::scenario::Scenario;
@@ -25,7 +25,7 @@ impl Timeline {
     pub fn of(scenario: &Scenario) -> Self {
         let entries = scenario.spec().timeline.iter().enumerate();
         let mut entries: Vec<_> = entries.map(|(index, entry)| (entry.at.0, index)).collect();
-        entries.sort();
+        entries.stable_sort();
         Self { entries: Arc::new(entries), done: 0 }
     }
 

@@ -1,12 +1,12 @@
 //! The storage outside the nodes: cloud disks, iSCSI LUNs, NFS exports and snapshots. It outlives
 //! containers, Pods and nodes.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use podlab_engine::{SortedMap, SortedSet};
 use podlab_machine::fs::{Census, Directory, Node};
 use podlab_machine::{Machine, VolumeHandle, VolumeOptions};
 use podlab_model::Quantity;
@@ -94,23 +94,23 @@ pub(crate) enum AttachError {
 struct Mount {
     disk: DiskId,
     /// The volumes of Pods that use it.
-    users: BTreeSet<Arc<str>>,
+    users: SortedSet<Arc<str>>,
     last_synced: Directory,
 }
 
 #[derive(Clone, Debug, Default)]
 pub struct Disks {
-    disks: BTreeMap<DiskId, Disk>,
+    disks: SortedMap<DiskId, Disk>,
     /// Of the other types, a disk exists as soon as it is named, so that manifests from elsewhere
     /// work unchanged.
-    declared_types: BTreeSet<DiskType>,
-    destroyed: BTreeSet<DiskId>,
+    declared_types: SortedSet<DiskType>,
+    destroyed: SortedSet<DiskId>,
     /// By the name of their VolumeAttachment.
-    attachments: BTreeMap<String, Attachment>,
+    attachments: SortedMap<String, Attachment>,
     /// By machine.
-    mounts: BTreeMap<Arc<str>, BTreeMap<VolumeHandle, Mount>>,
+    mounts: SortedMap<Arc<str>, SortedMap<VolumeHandle, Mount>>,
     /// By snapshot handle.
-    pub(crate) snapshots: BTreeMap<String, Disk>,
+    pub(crate) snapshots: SortedMap<String, Disk>,
 }
 
 impl Disks {
@@ -211,8 +211,8 @@ impl Disks {
     /// What the snapshots, and the disks that no machine has mounted, take of the host's memory.
     #[must_use]
     pub fn detached_bytes(&self) -> u64 {
-        let mounted: BTreeSet<&DiskId> =
-            self.mounts.values().flat_map(BTreeMap::values).map(|it| &it.disk).collect();
+        let mounted: SortedSet<&DiskId> =
+            self.mounts.values().flat_map(SortedMap::values).map(|it| &it.disk).collect();
         let detached =
             self.disks.iter().filter(|(id, _)| !mounted.contains(id)).map(|(_, disk)| disk);
 
@@ -237,7 +237,7 @@ impl Disks {
         let mounts = self.mounts.entry(Arc::clone(&machine.config().name)).or_default();
         let mount = mounts.entry(handle.clone()).or_insert_with(|| {
             copy_to(machine, &handle, disk);
-            Mount { disk: id.clone(), users: BTreeSet::new(), last_synced: disk.contents.clone() }
+            Mount { disk: id.clone(), users: SortedSet::new(), last_synced: disk.contents.clone() }
         });
         mount.users.insert(Arc::clone(user));
         Some(handle)

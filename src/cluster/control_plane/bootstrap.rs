@@ -1,12 +1,11 @@
 //! The kube-apiserver post-start hook that creates a cluster's initial objects through ordinary API
 //! requests.
 
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 use podlab_apiserver::{CallId, Reason, Verb, bootstrap_objects};
 use podlab_client::{Component, Ctx, Incoming, Timer};
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedMap};
 use podlab_model::Object;
 
 /// How long the hook waits before it tries again. Source: the RBAC and scheduling hooks of
@@ -18,7 +17,7 @@ pub(crate) struct Bootstrap {
     /// Where the API servers listen.
     servers: Vec<IpAddr>,
     addons: Vec<Object>,
-    pending: BTreeMap<CallId, Object>,
+    pending: SortedMap<CallId, Object>,
     failed: Vec<Object>,
 }
 

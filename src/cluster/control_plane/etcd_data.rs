@@ -2,9 +2,8 @@
 //! from a restored snapshot, or joins a group to which it has been added. Error texts:
 //! `server/etcdserver/bootstrap.go`.
 
-use std::collections::BTreeMap;
-
 use podlab_apiserver::Stored;
+use podlab_engine::SortedMap;
 use podlab_etcd::{Member, MemberId, QUOTA_DEFAULT, Store};
 use podlab_machine::data::etcd::{DATABASE_FILE, Database, Restore};
 
@@ -23,8 +22,8 @@ const INVALID_DATABASE: &str = "failed to open database: invalid database";
 #[derive(Clone, Default)]
 pub(crate) struct Disks {
     /// By revision and hash.
-    snapshots: BTreeMap<(u64, u32), Store<Stored>>,
-    replaced: BTreeMap<MemberId, Member<Stored>>,
+    snapshots: SortedMap<(u64, u32), Store<Stored>>,
+    replaced: SortedMap<MemberId, Member<Stored>>,
     /// The first members of each restored group.
     restores: Vec<(Restore, Vec<MemberId>)>,
 }

@@ -1,9 +1,8 @@
 //! Serves `etcdctl` requests from the etcd members. Writes and linearizable reads wait for a
 //! quorum.
 
-use std::collections::BTreeMap;
-
 use podlab_apiserver::Stored;
+use podlab_engine::SortedMap;
 use podlab_etcd::{
     AdminResponse, Alarm, Change, Effect, EtcdError, KeyRange, MemberId, RequestId, Revision,
 };
@@ -23,7 +22,7 @@ const REQUEST_ID_BASE: u64 = 1 << 62;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct EtcdctlRequests {
     count: u64,
-    pending: BTreeMap<u64, Pending>,
+    pending: SortedMap<u64, Pending>,
 }
 
 #[derive(Clone, Debug)]

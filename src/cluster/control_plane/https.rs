@@ -2,7 +2,6 @@
 //!
 //! **Not modelled.** Watches, streams, proxies, OpenAPI and impersonation, which return 501.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_apiserver::authorization::Attributes;
@@ -13,7 +12,7 @@ use podlab_apiserver::endpoints::rendering::{IncludeObjectPolicy, Rendering};
 use podlab_apiserver::endpoints::route::Route;
 use podlab_apiserver::{CallId, Credentials, Reason, Request, Status, User, Verb};
 use podlab_client::Incoming;
-use podlab_engine::{CauseId, SimDuration};
+use podlab_engine::{CauseId, SimDuration, SortedMap};
 use podlab_machine::cri::{Certificate, HttpRequest, HttpResponse, OutgoingResult};
 
 use crate::actor::{ActorId, Role};
@@ -36,8 +35,8 @@ const TEXT: &str = "text/plain; charset=utf-8";
 #[derive(Clone, Debug, Default)]
 pub(crate) struct HttpsClients {
     /// One actor beside each server stands for all the programs that connect to it.
-    actors: BTreeMap<ControlPlaneIndex, ActorId>,
-    waiting: BTreeMap<(ActorId, CallId), (Connection, Format)>,
+    actors: SortedMap<ControlPlaneIndex, ActorId>,
+    waiting: SortedMap<(ActorId, CallId), (Connection, Format)>,
 }
 
 #[derive(Clone, Copy, Debug)]

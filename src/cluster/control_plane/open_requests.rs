@@ -1,9 +1,7 @@
 //! The requests that wait for an answer, and the watches and streams that are open.
 
-use std::collections::BTreeMap;
-
 use podlab_apiserver::{CallId, Request};
-use podlab_engine::CauseId;
+use podlab_engine::{CauseId, SortedMap};
 
 use crate::actor::ActorId;
 use crate::index::{ControlPlaneIndex, IndexVec};
@@ -18,12 +16,12 @@ pub(crate) struct OpenRequest {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct OpenRequests(IndexVec<ActorId, BTreeMap<CallId, OpenRequest>>);
+pub(crate) struct OpenRequests(IndexVec<ActorId, SortedMap<CallId, OpenRequest>>);
 
 impl OpenRequests {
     pub(crate) fn insert(&mut self, actor: ActorId, call_id: CallId, request: OpenRequest) {
         while self.0.next_index() <= actor {
-            self.0.push(BTreeMap::new());
+            self.0.push(SortedMap::new());
         }
         self.0[actor].insert(call_id, request);
     }

@@ -1,12 +1,11 @@
 //! The control plane's static Pod manifests, as kubeadm writes them to `/etc/kubernetes/manifests`.
 //! They let learners inspect and break the control plane.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use podlab_engine::CauseId;
+use podlab_engine::{CauseId, SortedMap};
 use podlab_kubelet::Kubelet;
 use podlab_kubelet::static_pods::manifests::MANIFEST_DIR;
 use podlab_machine::Machine;
@@ -43,13 +42,13 @@ pub(crate) struct Manifest {
 #[derive(Clone, Debug)]
 pub(crate) struct StaticPods {
     /// The manifests that the kubelet has acted on.
-    pub(crate) applied: BTreeMap<ComponentName, Arc<str>>,
+    pub(crate) applied: SortedMap<ComponentName, Arc<str>>,
     /// Manifests that a fault has taken away.
-    parked: BTreeMap<ComponentName, Arc<str>>,
+    parked: SortedMap<ComponentName, Arc<str>>,
     /// Why a component cannot start.
-    pub(crate) failures: BTreeMap<ComponentName, String>,
+    pub(crate) failures: SortedMap<ComponentName, String>,
     /// The release with which each component but etcd was last started.
-    pub(crate) versions: BTreeMap<ComponentName, Version>,
+    pub(crate) versions: SortedMap<ComponentName, Version>,
 }
 
 impl StaticPods {
@@ -58,8 +57,8 @@ impl StaticPods {
             applied: COMPONENTS
                 .map(|component| (component, manifest(component, version, spec).text.into()))
                 .into(),
-            parked: BTreeMap::new(),
-            failures: BTreeMap::new(),
+            parked: SortedMap::new(),
+            failures: SortedMap::new(),
             versions: COMPONENTS[1..].iter().map(|component| (*component, version)).collect(),
         }
     }

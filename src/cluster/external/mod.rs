@@ -4,14 +4,12 @@
 
 pub mod streams;
 
-use std::collections::BTreeMap;
-
 use podlab_apiserver::authorization::Attributes;
 use podlab_apiserver::{
     CallId, Credentials, Outcome, Request, Status, StreamChunk, Verb, WatchEvent,
 };
 use podlab_client::Incoming;
-use podlab_engine::{CauseId, SimTime};
+use podlab_engine::{CauseId, SimTime, SortedMap};
 use podlab_kubelet::StreamInput;
 
 use crate::actor::{ActorId, Role};
@@ -51,12 +49,12 @@ pub enum ExternalResponse {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ExternalClients {
     /// Actors by user agent.
-    agents: BTreeMap<String, ActorId>,
+    agents: SortedMap<String, ActorId>,
     /// The client's number for each open request.
-    calls: BTreeMap<(ActorId, CallId), u64>,
-    call_ids: BTreeMap<u64, (ActorId, CallId)>,
+    calls: SortedMap<(ActorId, CallId), u64>,
+    call_ids: SortedMap<u64, (ActorId, CallId)>,
     /// Open streams, by the client's request number.
-    streams: BTreeMap<u64, StreamTarget>,
+    streams: SortedMap<u64, StreamTarget>,
     outbox: Vec<ExternalMessage>,
 }
 

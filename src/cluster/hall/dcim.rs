@@ -1,10 +1,9 @@
 //! `dcim`, podlab's own tool for data centre infrastructure management. It works without the API
 //! and the hall's network.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedSet};
 
 use super::{Hall, Part, TicketState, Unit};
 use crate::nodes::Nodes;
@@ -138,8 +137,8 @@ impl Hall {
         Ok(format!("servers rebooting into {kernel}: {}\n{skipped}", on.len()))
     }
 
-    fn find_targets(&self, targets: &[&str]) -> Result<BTreeSet<usize>, String> {
-        let mut servers = BTreeSet::new();
+    fn find_targets(&self, targets: &[&str]) -> Result<SortedSet<usize>, String> {
+        let mut servers = SortedSet::new();
         for target in targets {
             match self.find_server(target) {
                 Some(server) => servers.extend([server]),

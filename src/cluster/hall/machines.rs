@@ -1,9 +1,8 @@
 //! What the state of the hall means for each machine, and how the hall moves on in time.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap};
 use podlab_machine::{ContainerState, Machine};
 
 use super::{Hall, Part, ServerState, TICK, Ticket, TicketState, Unit};
@@ -31,7 +30,7 @@ pub(super) struct Settled {
     /// Control plane nodes first.
     pub(super) changes: Vec<StateChange>,
     /// All machines that are cut off, and not only new ones.
-    pub(super) isolated: BTreeMap<Arc<str>, Isolation>,
+    pub(super) isolated: SortedMap<Arc<str>, Isolation>,
 }
 
 impl Settled {

@@ -116,7 +116,9 @@ impl Hall {
     /// All equipment, that which serves most racks first.
     #[must_use]
     pub fn units(&self) -> BTreeSet<Unit> {
-        self.racks.iter().flat_map(Rack::units).collect()
+        let mut units = BTreeSet::new();
+        units.extend(self.racks.iter().flat_map(Rack::units));
+        units
     }
 
     fn find_unit(&self, name: &str) -> Result<Unit, String> {

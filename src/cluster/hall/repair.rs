@@ -1,11 +1,11 @@
 //! The repair queue: a broken server needs a ticket, a spare part and a technician.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 
 use super::RepairSpec;
 
@@ -54,7 +54,7 @@ pub struct RepairQueue {
     pub tickets: Vec<Ticket>,
     pub is_automatic: bool,
     pub repaired: u32,
-    spares: BTreeMap<Part, u32>,
+    spares: SortedMap<Part, u32>,
     /// By time of arrival.
     pub(super) orders: VecDeque<(SimTime, Part, u32)>,
 }

@@ -1,6 +1,7 @@
 //! The tables that `dcim` prints.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use podlab_engine::{SimDuration, SimTime};
 

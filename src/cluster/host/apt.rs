@@ -2,8 +2,7 @@
 //!
 //! **Simplified.** One repository has every release; pkgs.k8s.io has one for each minor version.
 
-use std::collections::{BTreeMap, BTreeSet};
-
+use podlab_engine::{SortedMap, SortedSet};
 use podlab_machine::data::host::HostReply;
 use podlab_model::version::Version;
 
@@ -16,8 +15,8 @@ const READING: &str = "Reading package lists... Done\n";
 
 #[derive(Clone, Debug)]
 pub(super) struct Packages {
-    installed: BTreeMap<&'static str, Version>,
-    held: BTreeSet<&'static str>,
+    installed: SortedMap<&'static str, Version>,
+    held: SortedSet<&'static str>,
 }
 
 fn package_version(release: Version) -> String {
@@ -58,7 +57,7 @@ fn madison(name: &str) -> String {
 
 impl Packages {
     pub(super) fn new(version: Version) -> Self {
-        Self { installed: NAMES.map(|name| (name, version)).into(), held: BTreeSet::new() }
+        Self { installed: NAMES.map(|name| (name, version)).into(), held: SortedSet::new() }
     }
 
     pub(super) fn version(&self, name: &str) -> Version {

@@ -1,7 +1,7 @@
 //! kube-proxy as seen on a machine: its log, and its rules through `iptables-save`, `iptables` and
 //! `ipvsadm`.
 
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort};
 use podlab_machine::data::host::HostReply;
 use podlab_model::time;
 use podlab_network::Network;
@@ -134,7 +134,7 @@ impl KubeProxy<'_> {
         )];
 
         let mut ports = network.programmed_ports(name, self.now);
-        ports.sort_by_key(|port| port.changed_at);
+        ports.stable_sort_by_key(|port| port.changed_at);
         for ProgrammedPort { name, protocol, address, changed_at, endpoints, .. } in ports {
             let endpoints = serde_json::json!(endpoints);
             let added = format!(

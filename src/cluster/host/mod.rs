@@ -17,10 +17,9 @@ pub(crate) mod ssh;
 mod ssh_link;
 pub(crate) mod systemd;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap};
 use podlab_machine::data::host::HostReply;
 use podlab_machine::kernel::host_system::{HAIRPIN_MODE, SystemService};
 use podlab_model::yaml;
@@ -36,7 +35,7 @@ const KUBELET_CONFIGURATION: &str = "/var/lib/kubelet/config.yaml";
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Hosts {
     /// By name; only machines that differ from a fresh installation.
-    changed: BTreeMap<Arc<str>, Host>,
+    changed: SortedMap<Arc<str>, Host>,
 }
 
 #[derive(Clone, Debug)]

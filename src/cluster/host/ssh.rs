@@ -1,10 +1,9 @@
 //! The SSH server of the machines: a root shell that works while the API is down.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_apiserver::{CallId, StreamChunk};
-use podlab_engine::{CauseId, SimTime};
+use podlab_engine::{CauseId, SimTime, SortedMap};
 use podlab_machine::runtime::login::Login;
 use podlab_machine::{ExecConfig, ExecId, LogStream, MachineEventKind, SandboxId, StreamOptions};
 
@@ -34,7 +33,7 @@ struct Session {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Sessions {
     /// By the actor of the `ssh` command.
-    open: BTreeMap<ActorId, Session>,
+    open: SortedMap<ActorId, Session>,
 }
 
 /// A login that the machine has not started yet.

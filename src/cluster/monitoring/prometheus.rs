@@ -5,10 +5,9 @@
 //! exporter `podlab/front-door` represents the external load balancer: it counts the outcomes of
 //! each load client's requests.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_engine::{CauseId, SimDuration, SimTime};
+use podlab_engine::{CauseId, SimDuration, SimTime, SortedMap};
 use podlab_guest_program::Monitors;
 use podlab_guest_program::prometheus::monitor::ScrapeResult;
 use podlab_guest_program::prometheus::series::{NAME, labels};
@@ -311,7 +310,7 @@ fn code(outcome: Outcome) -> &'static str {
 fn edge_exporter_samples(load: &Load, by_customer: Option<SimTime>) -> Vec<(Labels, f64)> {
     let service = load.spec.host.split('.').next().unwrap_or_default();
     let stats = load.total();
-    let mut samples: BTreeMap<Labels, f64> = BTreeMap::new();
+    let mut samples: SortedMap<Labels, f64> = SortedMap::new();
     for outcome in Outcome::ALL {
         let pairs =
             labels([(NAME, "http_requests_total"), ("service", service), ("code", code(outcome))]);

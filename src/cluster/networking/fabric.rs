@@ -1,10 +1,9 @@
 //! The network fabric: each machine's network plugin, the NetworkPolicy agent, and link delay, loss
 //! and MTU.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_engine::{CauseId, SimDuration};
+use podlab_engine::{CauseId, SimDuration, SortedMap};
 use podlab_kubelet::NodeNetwork;
 use podlab_machine::ContainerId;
 use podlab_network::{ETHERNET_MTU, Plugin, Policies};
@@ -58,13 +57,13 @@ pub(crate) struct Fabric {
     /// The plugin preinstalled on every machine, if any.
     built_in: Option<Plugin>,
     /// The plugins installed by agents, by machine name.
-    plugins: BTreeMap<Arc<str>, Plugin>,
+    plugins: SortedMap<Arc<str>, Plugin>,
     /// Overrides the plugin's default Pod MTU.
     mtu: Option<u32>,
-    segments: BTreeMap<String, String>,
-    links: BTreeMap<Arc<str>, Link>,
+    segments: SortedMap<String, String>,
+    links: SortedMap<Arc<str>, Link>,
     /// What each machine's top-of-rack switch loses, in percent. `Heal` does not repair switches.
-    switch_loss: BTreeMap<Arc<str>, u32>,
+    switch_loss: SortedMap<Arc<str>, u32>,
     agent: Option<(ActorId, Policies)>,
 }
 

@@ -15,10 +15,9 @@ pub(crate) mod plugins;
 pub(crate) mod reverse_proxy;
 pub(crate) mod traffic;
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use podlab_engine::{Seed, SimDuration, SimTime, Stream};
+use podlab_engine::{Seed, SimDuration, SimTime, SortedMap, SortedSet, Stream};
 use podlab_kubelet::KubeletConfig;
 use podlab_network::{Load, Network};
 
@@ -41,10 +40,10 @@ pub(crate) struct Networking {
     pub(crate) services: Network,
     pub(crate) fabric: Fabric,
     /// The machines on one side of a partition. Empty if there is none.
-    pub(crate) partitioned: BTreeSet<Arc<str>>,
-    pub(crate) isolated: BTreeMap<Arc<str>, Isolation>,
+    pub(crate) partitioned: SortedSet<Arc<str>>,
+    pub(crate) isolated: SortedMap<Arc<str>, Isolation>,
     /// Isolated machines whose kube-proxy runs, but keeps its last rules.
-    pub(crate) stale_proxies: BTreeSet<Arc<str>>,
+    pub(crate) stale_proxies: SortedSet<Arc<str>>,
     dns: BuiltInDns,
     pub(crate) addons: NetworkAddons,
     pub(crate) loads: Vec<Load>,
@@ -60,9 +59,9 @@ impl Networking {
                 spec.kube_proxy.clone(),
             ),
             fabric: Fabric::new(spec),
-            partitioned: BTreeSet::new(),
-            isolated: BTreeMap::new(),
-            stale_proxies: BTreeSet::new(),
+            partitioned: SortedSet::new(),
+            isolated: SortedMap::new(),
+            stale_proxies: SortedSet::new(),
             dns: BuiltInDns::new(spec, &KubeletConfig::new("", worker_address(0)).host_dns),
             addons: NetworkAddons::default(),
             loads: Vec::new(),
@@ -82,7 +81,7 @@ impl Networking {
     /// Replaces the set of isolated machines; returns whether it has changed.
     pub(crate) fn isolate(
         &mut self,
-        isolated: BTreeMap<Arc<str>, Isolation>,
+        isolated: SortedMap<Arc<str>, Isolation>,
         now: SimTime,
     ) -> bool {
         if isolated == self.isolated {

@@ -1,11 +1,10 @@
 //! HTTP reverse proxying at ingress controllers: direct responses, upstream requests, timeouts and
 //! retries.
 
-use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::sync::Arc;
 
-use podlab_engine::CauseId;
+use podlab_engine::{CauseId, SortedMap};
 use podlab_machine::cri::{HttpRequest, HttpResponse, OutgoingResult, SocketOutcome};
 use podlab_network::{AccessLogEntry, RoutingDecision, Upstream, UpstreamError};
 
@@ -16,7 +15,7 @@ use crate::state::Cluster;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct InFlightRequests {
-    requests: BTreeMap<u64, ProxiedRequest>,
+    requests: SortedMap<u64, ProxiedRequest>,
     next_id: u64,
 }
 

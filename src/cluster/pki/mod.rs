@@ -13,11 +13,10 @@ pub(crate) mod files;
 mod link;
 pub(crate) mod x509;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_apiserver::{Status, User};
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap};
 use podlab_machine::cri::Certificate;
 use podlab_model::time;
 
@@ -49,9 +48,9 @@ enum Holder {
 pub(crate) struct Pki {
     /// The expiry of every certificate that has not been reloaded since the installation.
     initial: i64,
-    reloaded: BTreeMap<Holder, i64>,
+    reloaded: SortedMap<Holder, i64>,
     /// The status code that each client logged last, so that retries do not fill its log.
-    logged: BTreeMap<ActorId, u16>,
+    logged: SortedMap<ActorId, u16>,
     /// The number of API servers.
     servers: usize,
 }
@@ -79,8 +78,8 @@ impl Pki {
     pub(crate) fn new(servers: usize, now: SimTime) -> Self {
         Self {
             initial: unix_seconds(now) + YEAR,
-            reloaded: BTreeMap::new(),
-            logged: BTreeMap::new(),
+            reloaded: SortedMap::new(),
+            logged: SortedMap::new(),
             servers,
         }
     }

@@ -1,10 +1,8 @@
 //! Lease expiry times. Only the leader tracks them; a new leader resets every lease to its full
 //! TTL.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use crate::store::LeaseId;
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap, SortedSet};
 
 /// How long the leader waits for a revocation to be committed before it tries again.
 /// Source: `server/lease/lessor.go`, `expiredLeaseRetryInterval`.
@@ -13,8 +11,8 @@ const REVOKE_RETRY: SimDuration = SimDuration::from_secs(3);
 /// Empty on followers.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lessor {
-    expiries: BTreeMap<LeaseId, SimTime>,
-    by_expiry: BTreeSet<(SimTime, LeaseId)>,
+    expiries: SortedMap<LeaseId, SimTime>,
+    by_expiry: SortedSet<(SimTime, LeaseId)>,
 }
 
 impl Lessor {

@@ -1,16 +1,14 @@
 //! Tracks how long each peer has been connected, inferred from the messages received.
 
-use std::collections::BTreeMap;
-
 use crate::member_id::MemberId;
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 
 /// A connection that is silent for longer counts as broken. Source:
 /// `server/etcdserver/api/rafthttp`, `ConnReadTimeout`.
 const READ_TIMEOUT: SimDuration = SimDuration::from_secs(5);
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct PeerConnections(BTreeMap<MemberId, Connection>);
+pub(super) struct PeerConnections(SortedMap<MemberId, Connection>);
 
 #[derive(Clone, Copy, Debug)]
 struct Connection {

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use podlab_engine::Sort;
+
 use super::entry::Index;
 use crate::member_id::MemberId;
 
@@ -27,7 +29,9 @@ pub enum Change {
 impl Configuration {
     #[must_use]
     pub fn from_voters(voters: impl IntoIterator<Item = MemberId>) -> Self {
-        Self { voters: voters.into_iter().collect(), learners: BTreeSet::new() }
+        let mut configuration = Self::default();
+        configuration.voters.extend(voters);
+        configuration
     }
 
     /// The size of a majority of the voters.
@@ -80,7 +84,7 @@ impl Configuration {
     /// The highest index that a quorum has reached, given each voter's index.
     pub(super) fn quorum_index(&self, reached: impl Fn(MemberId) -> Index) -> Index {
         let mut numbers: Vec<Index> = self.voters.iter().map(|id| reached(*id)).collect();
-        numbers.sort_unstable_by(|a, b| b.cmp(a));
+        numbers.stable_sort_by(|a, b| b.cmp(a));
         numbers.get(self.quorum() - 1).copied().unwrap_or(0)
     }
 }

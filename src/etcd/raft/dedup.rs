@@ -1,6 +1,6 @@
 //! Deduplication of forwarded proposals, so that a duplicated message is not applied twice.
 
-use std::collections::BTreeSet;
+use podlab_engine::SortedSet;
 
 /// Limit on the numbers tracked above a gap. Beyond it the gap counts as seen: losing a proposal is
 /// safer than applying it twice.
@@ -10,7 +10,7 @@ const GAP_MAX: usize = 1024;
 #[derive(Clone, Debug, Default)]
 pub(super) struct SeenProposals {
     below: u64,
-    above: BTreeSet<u64>,
+    above: SortedSet<u64>,
 }
 
 impl SeenProposals {

@@ -6,7 +6,7 @@ use super::dedup::SeenProposals;
 use super::entry::Index;
 use super::progress::Progress;
 use crate::member_id::MemberId;
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap};
 
 /// Created anew for each term.
 #[derive(Clone, Debug)]
@@ -20,7 +20,7 @@ pub(super) struct LeaderState {
     /// The target of a leadership transfer.
     pub(super) transferee: Option<MemberId>,
     /// Deduplicates forwarded proposals.
-    pub(super) seen: BTreeMap<MemberId, SeenProposals>,
+    pub(super) seen: SortedMap<MemberId, SeenProposals>,
     /// The latest ReadIndex round.
     pub(super) read_round: u64,
 }
@@ -32,13 +32,16 @@ impl LeaderState {
         heartbeat_due: SimTime,
         quorum_check_due: SimTime,
     ) -> Self {
+        let mut progress = BTreeMap::new();
+        progress.extend(others.map(|id| (id, Progress::probing(last_index + 1))));
+
         Self {
-            progress: others.map(|id| (id, Progress::probing(last_index + 1))).collect(),
+            progress,
             heartbeat_due,
             quorum_check_due,
             configuration_pending: last_index,
             transferee: None,
-            seen: BTreeMap::new(),
+            seen: SortedMap::new(),
             read_round: 0,
         }
     }

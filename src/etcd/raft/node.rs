@@ -1,6 +1,7 @@
 //! A Raft node without I/O: it takes inputs with the current time and produces [`Output`]s.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
+use std::collections::VecDeque;
 
 use super::configuration::Configuration;
 use super::disk::{Disk, HardState};

@@ -1,9 +1,8 @@
 //! The event history since the last compaction, for watches and reads at past revisions.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_engine::FastMap;
+use podlab_engine::{FastMap, SortedMap};
 
 use super::key_range::KeyRange;
 use super::key_value::{Key, KeyValue, Revision};
@@ -84,7 +83,7 @@ impl<V: Clone> History<V> {
         &self,
         range: &KeyRange,
         revision: Revision,
-    ) -> BTreeMap<Key, Option<Arc<KeyValue<V>>>> {
+    ) -> SortedMap<Key, Option<Arc<KeyValue<V>>>> {
         // Newest first, so that for each key its earliest later change is what remains.
         let later = self.range_since(range, revision.next()).rev();
         later.map(|event| (event.key.clone(), event.previous.clone())).collect()

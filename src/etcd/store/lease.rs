@@ -2,12 +2,11 @@
 //! it runs out is known to the leader alone, which then revokes it through the log. The API server
 //! ties Events to leases of one hour.
 
-use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 
 use super::key_value::Key;
-use podlab_engine::{FastSet, SimDuration};
+use podlab_engine::{FastSet, SimDuration, SortedMap};
 
 /// Displayed in hexadecimal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -29,7 +28,7 @@ pub struct Lease {
 
 /// All leases of a store; clones of the store share them.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Leases(BTreeMap<LeaseId, Arc<Lease>>);
+pub(super) struct Leases(SortedMap<LeaseId, Arc<Lease>>);
 
 impl Leases {
     /// Returns false if the ID is in use.

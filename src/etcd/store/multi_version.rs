@@ -1,9 +1,9 @@
 //! The multi-version store: every change makes a new revision, and old revisions can be read until
 //! they are compacted.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use podlab_engine::SortedSet;
 use podlab_engine::fnv;
 
 use super::alarm::{Alarm, AlarmKind};
@@ -24,7 +24,7 @@ pub struct Store<V> {
     pub(super) revision: Revision,
     pub(super) compacted: Revision,
     pub(super) leases: Leases,
-    pub(super) alarms: BTreeSet<Alarm>,
+    pub(super) alarms: SortedSet<Alarm>,
     pub(super) backend: Backend,
 }
 
@@ -38,7 +38,7 @@ impl<V: Value> Store<V> {
             revision: Revision(1),
             compacted: Revision::NONE,
             leases: Leases::default(),
-            alarms: BTreeSet::new(),
+            alarms: SortedSet::new(),
             backend: Backend::new(),
         }
     }

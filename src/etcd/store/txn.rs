@@ -1,8 +1,9 @@
 //! etcd transactions: comparisons with a success and a failure branch. Kubernetes makes every write
 //! with one, for optimistic concurrency.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
+
+use podlab_engine::SortedSet;
 
 use super::key_range::KeyRange;
 use super::key_value::{Key, KeyValue, Revision, Value};
@@ -158,7 +159,7 @@ impl<V: Value> Txn<V> {
 }
 
 fn branch_has_duplicate_key<V>(ops: &[Op<V>]) -> bool {
-    let mut keys = BTreeSet::new();
+    let mut keys = SortedSet::new();
     let repeated = ops.iter().any(|op| matches!(op, Op::Put { key, .. } if !keys.insert(key)));
     repeated
         || ops

@@ -11,7 +11,7 @@ use super::lease::LeaseId;
 use super::multi_version::Store;
 use super::txn::{Compare, Condition, Op, OpResponse, Txn, TxnResponse};
 use crate::error::EtcdError;
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, Sort};
 
 impl<V: Value> Store<V> {
     /// Executes a transaction and appends its changes to `events`.
@@ -84,7 +84,7 @@ impl<V: Value> Store<V> {
 
         let first = events.len();
         let mut keys: Vec<_> = lease.keys.iter().collect();
-        keys.sort_unstable();
+        keys.stable_sort();
         for key in keys {
             self.delete(key, events);
         }

@@ -5,9 +5,9 @@
 //! Status codes: 404 no rule, 503 no endpoint, 502 connection refused or reset, 504 timeout, 308
 //! plain HTTP to a host with a certificate.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use regex::RegexBuilder;
 
 use podlab_client::{Component, Ctx, EventType, Incoming, Recorder};
@@ -35,7 +35,7 @@ const HTTPS_PORT: u16 = 443;
 pub struct IngressNginx {
     watched: Ingresses,
     recorder: Recorder,
-    scheduled: BTreeMap<(String, String), i64>,
+    scheduled: SortedMap<(String, String), i64>,
     log_lines: Vec<String>,
     default_certificate: Arc<Certificate>,
 }
@@ -47,7 +47,7 @@ impl IngressNginx {
         Self {
             watched: Ingresses::new(CONTROLLER, "ingress-nginx-controller", arguments, namespace),
             recorder: Recorder::new("nginx-ingress-controller"),
-            scheduled: BTreeMap::new(),
+            scheduled: SortedMap::new(),
             log_lines: Vec::new(),
             default_certificate: Arc::new(Certificate {
                 issuer: subject.clone(),

@@ -1,9 +1,9 @@
 //! The informers and rule matching shared by all Ingress controllers.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{Ctx, Incoming, Informer, Subresource, Verb};
+use podlab_engine::{Sort, SortedMap};
 use podlab_machine::cri::Certificate;
 use podlab_model::core::Secret;
 use podlab_model::networking::{
@@ -111,7 +111,7 @@ impl Ingresses {
             .filter(is_managed)
             .cloned()
             .collect();
-        managed.sort_by(|one, other| {
+        managed.stable_sort_by(|one, other| {
             let key = |ingress: &Ingress| ingress.metadata.created_at();
             key(one).cmp(&key(other)).then_with(|| {
                 (one.metadata.namespace(), one.metadata.name())
@@ -219,7 +219,7 @@ impl Ingresses {
     /// Returns the Ingresses whose generation differs from `known`, and updates `known`.
     pub(super) fn take_changed(
         &self,
-        known: &mut BTreeMap<(String, String), i64>,
+        known: &mut SortedMap<(String, String), i64>,
     ) -> Vec<Arc<Ingress>> {
         let key =
             |one: &Ingress| (one.metadata.namespace().to_owned(), one.metadata.name().to_owned());

@@ -11,7 +11,7 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use podlab_client::{Component, Ctx, Incoming, Informer, Subresource, Verb};
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, Sort};
 use podlab_machine::cri::Certificate;
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::gateway::{
@@ -147,7 +147,7 @@ impl Traefik {
             .filter_map(CustomObject::of)
             .cloned()
             .collect();
-        all.sort_by_key(|one| {
+        all.stable_sort_by_key(|one| {
             (
                 one.metadata.created_at(),
                 one.metadata.namespace().to_owned(),

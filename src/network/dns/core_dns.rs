@@ -3,7 +3,6 @@
 //! Models <https://github.com/coredns/coredns> v1.14. If the API is unreachable at startup, it
 //! starts serving after five seconds and returns SERVFAIL for cluster names.
 
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::sync::Arc;
 
@@ -14,7 +13,7 @@ use super::resolve::chain_for;
 use crate::endpoint::SliceIndex;
 use crate::service_table::{ServiceTable, Version, name_of};
 use podlab_client::{Component, Ctx, Incoming, Informer, Timer};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_machine::cri::{DnsOutcome, RecordType};
 use podlab_model::core::Service;
 use podlab_model::discovery::EndpointSlice;
@@ -54,7 +53,7 @@ pub struct CoreDns {
     pub(super) pods: Option<Informer>,
     pub(super) table: ServiceTable,
     index: SliceIndex,
-    pub(super) cache: BTreeMap<(String, RecordType), (DnsOutcome, SimTime)>,
+    pub(super) cache: SortedMap<(String, RecordType), (DnsOutcome, SimTime)>,
     pub usage: ServerUsage,
     log_lines: Vec<String>,
     is_reload_due: bool,
@@ -71,7 +70,7 @@ impl Default for CoreDns {
             pods: None,
             table: ServiceTable::default(),
             index: SliceIndex::default(),
-            cache: BTreeMap::new(),
+            cache: SortedMap::new(),
             usage: ServerUsage::default(),
             log_lines: Vec::new(),
             is_reload_due: false,

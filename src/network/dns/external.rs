@@ -5,11 +5,12 @@
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
+use podlab_engine::SortedMap;
 use podlab_machine::cri::{DnsData, DnsOutcome, DnsRecord, RecordType};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ExternalDns {
-    servers: BTreeMap<IpAddr, BTreeMap<String, IpAddr>>,
+    servers: SortedMap<IpAddr, SortedMap<String, IpAddr>>,
 }
 
 impl ExternalDns {

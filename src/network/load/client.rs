@@ -1,10 +1,9 @@
 //! A load client: attempts in flight, keep-alive connections, retries and statistics.
 
-use std::collections::BTreeMap;
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 
 use super::latency::Latency;
 use super::outcome::{LoadStats, Outcome};
@@ -14,12 +13,12 @@ use super::spec::LoadSpec;
 pub struct Load {
     pub spec: Arc<LoadSpec>,
     next: u64,
-    in_flight: BTreeMap<u64, Attempt>,
+    in_flight: SortedMap<u64, Attempt>,
     connections: Vec<Option<Connection>>,
     cached_address: Option<(IpAddr, SimTime)>,
     total: LoadStats,
     /// Counts per second of simulated time, by the second in which the request was sent.
-    seconds: BTreeMap<u64, LoadStats>,
+    seconds: SortedMap<u64, LoadStats>,
     latency: Latency,
     throttled: u64,
     retried: u64,
@@ -61,10 +60,10 @@ impl Load {
             connections: vec![None; spec.connections as usize],
             spec: Arc::new(spec),
             next: 0,
-            in_flight: BTreeMap::new(),
+            in_flight: SortedMap::new(),
             cached_address: None,
             total: LoadStats::default(),
-            seconds: BTreeMap::new(),
+            seconds: SortedMap::new(),
             latency: Latency::default(),
             throttled: 0,
             retried: 0,

@@ -1,16 +1,14 @@
 //! A log-linear latency histogram with eight buckets per power of two, so that its size does not
 //! depend on the number of requests.
 
-use std::collections::BTreeMap;
-
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedMap};
 
 /// log2 of the number of buckets per power of two.
 const SUB_BUCKET_BITS: u32 = 3;
 
 #[derive(Clone, Debug, Default)]
 pub struct Latency {
-    buckets: BTreeMap<u32, u64>,
+    buckets: SortedMap<u32, u64>,
     count: u64,
 }
 

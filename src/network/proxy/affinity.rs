@@ -1,10 +1,9 @@
 //! Per-node load balancing state: session affinity, UDP flows and round-robin counters.
 
-use std::collections::BTreeMap;
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 
 use super::route::{Choice, Pick};
 use crate::service_table::ServiceName;
@@ -17,8 +16,8 @@ type VirtualServerKey = (Arc<str>, ServiceName, Arc<str>);
 /// Shared between copies of the cluster until one of them changes it.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AffinityTable {
-    clients: Arc<BTreeMap<ClientKey, (SocketAddr, SimTime)>>,
-    round_robin: Arc<BTreeMap<VirtualServerKey, usize>>,
+    clients: Arc<SortedMap<ClientKey, (SocketAddr, SimTime)>>,
+    round_robin: Arc<SortedMap<VirtualServerKey, usize>>,
 }
 
 impl AffinityTable {

@@ -2,10 +2,10 @@
 //! passes, and the entry outlives it. When a table is full, the first packet of a new connection is
 //! dropped silently.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 
 /// The lifetime of an entry, equal for closed connections (`nf_conntrack_tcp_timeout_time_wait`)
 /// and unanswered ones (`nf_conntrack_tcp_timeout_syn_sent`). Source:
@@ -23,13 +23,13 @@ const LOG_ENTRIES_MAX: usize = 32;
 #[derive(Clone, Debug, Default)]
 pub struct Conntrack {
     max: u32,
-    nodes: Arc<BTreeMap<Arc<str>, Table>>,
+    nodes: Arc<SortedMap<Arc<str>, Table>>,
 }
 
 #[derive(Clone, Debug, Default)]
 struct Table {
     /// Entry counts by second of expiry.
-    expiring: BTreeMap<u64, u32>,
+    expiring: SortedMap<u64, u32>,
     count: u32,
     dropped: u64,
     insert_failed: u64,

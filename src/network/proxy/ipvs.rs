@@ -3,8 +3,9 @@
 //! **Not modelled.** Connections are not counted, and a removed endpoint does not linger with
 //! weight 0.
 
-use std::collections::BTreeMap;
 use std::net::{IpAddr, SocketAddr};
+
+use podlab_engine::SortedMap;
 
 use super::ports::ProgrammedPort;
 
@@ -15,7 +16,7 @@ Prot LocalAddress:Port Scheduler Flags
 
 #[must_use]
 pub fn list(ports: &[ProgrammedPort], node: IpAddr) -> String {
-    let mut servers = BTreeMap::new();
+    let mut servers = SortedMap::new();
     for port in ports {
         servers.insert((&port.protocol, port.address), (port, port.is_internal_local));
         let ips = port

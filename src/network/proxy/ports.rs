@@ -4,7 +4,7 @@
 
 use std::net::{IpAddr, SocketAddr};
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, Sort};
 use podlab_model::core::ServicePort;
 
 use super::chain::port_name;
@@ -78,7 +78,7 @@ impl Network {
             let mut all: Vec<_> =
                 candidates.iter().map(|(one, port)| SocketAddr::new(one.ip, *port)).collect();
             // kube-proxy sorts them as text.
-            all.sort_by_cached_key(ToString::to_string);
+            all.stable_sort_by_key(ToString::to_string);
             all.dedup();
             all
         };

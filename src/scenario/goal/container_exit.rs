@@ -1,10 +1,9 @@
 //! How containers exited. etcd forgets a Pod that is gone, but goals about a graceful shutdown need
 //! its exit code.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedSet};
 use podlab_model::core::{ContainerState, ContainerStateTerminated};
 use podlab_model::selector::Labels;
 use podlab_model::{Meta, Pod, time};
@@ -33,7 +32,7 @@ pub struct ContainerExit {
 pub struct ContainerExits {
     all: Vec<Arc<ContainerExit>>,
     /// UID of the Pod, container and restart count of each exit in `all`.
-    known: BTreeSet<(Arc<str>, Arc<str>, i32)>,
+    known: SortedSet<(Arc<str>, Arc<str>, i32)>,
 }
 
 impl ContainerExit {

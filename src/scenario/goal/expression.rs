@@ -1,12 +1,13 @@
 //! Compiles and evaluates CEL expressions.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
 use cel::common::ast::{CallExpr, Expr, IdedExpr};
 use cel::common::types::{CelBool, CelInt, CelString};
 use cel::common::value::{CowVal, Val};
 use cel::{Context, Env, ExecutionError, FunctionContext, Program, Value};
+use podlab_engine::SortedSet;
 
 use podlab_model::{Kind, Meta, Pod};
 
@@ -27,14 +28,14 @@ pub struct Expression {
 /// What an expression reads; while none of it changes, its value does not either.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Dependencies {
-    pub(super) kinds: BTreeSet<Kind>,
+    pub(super) kinds: SortedSet<Kind>,
     pub(super) exits: bool,
     /// Whether it reads something that changes with the clock, or is not in etcd.
     pub(super) clock: bool,
-    functions: BTreeSet<String>,
-    loads: BTreeSet<String>,
+    functions: SortedSet<String>,
+    loads: SortedSet<String>,
     /// Namespaces, names and selectors.
-    object_names: BTreeSet<String>,
+    object_names: SortedSet<String>,
     /// The Pods that it names, by namespace.
     pods: Vec<(String, PodFilter)>,
 }
@@ -178,7 +179,7 @@ type Answer = Box<
 /// encodes the call.
 fn register_functions(
     context: &mut Context<'_, '_>,
-    called: &BTreeSet<String>,
+    called: &SortedSet<String>,
 ) -> Result<(), String> {
     let own = call::FUNCTIONS.iter().map(|known| known.name);
     let all = own.chain(Kind::all().filter(|kind| *kind != Kind::Event).map(Kind::plural));

@@ -1,6 +1,9 @@
 //! Objects as CEL values: their JSON, and helper fields such as `p.ready`, `p.node`,
 //! `d.availableReplicas`.
 
+use std::collections::BTreeMap;
+
+use podlab_engine::SortedMap;
 use podlab_model::core::{Event, Node, PersistentVolumeClaim, ResourceQuota, Service};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::node::NodeExt;
@@ -151,7 +154,7 @@ fn add_pod(pod: &Pod, add: &mut impl FnMut(&str, Any)) {
         .containers
         .iter()
         .filter_map(|container| container.resources.as_ref()?.requests.as_ref());
-    let mut sums = std::collections::BTreeMap::<String, i64>::new();
+    let mut sums = SortedMap::<String, i64>::new();
     for (name, amount) in requests.flatten() {
         *sums.entry(name.clone()).or_default() += milli(amount);
     }
@@ -232,7 +235,7 @@ fn add_event(event: &Event, add: &mut impl FnMut(&str, Any)) {
     add("reason", text(event.reason.as_deref().unwrap_or_default()));
 }
 
-fn amounts(amounts: Option<&std::collections::BTreeMap<String, WireQuantity>>) -> Any {
+fn amounts(amounts: Option<&BTreeMap<String, WireQuantity>>) -> Any {
     let entries =
         amounts.into_iter().flatten().map(|(name, amount)| (name.clone(), number(milli(amount))));
     Box::new(Map::new(entries))

@@ -1,12 +1,11 @@
 //! Follows etcd as a watch does, and keeps what goals need: the objects of the kinds that they
 //! name, and how containers exited.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
 use podlab_apiserver::{Stored, storage_key};
 use podlab_cluster::Cluster;
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap, SortedSet};
 use podlab_etcd::{Event, KeyRange, Revision, Store};
 use podlab_model::{Kind, Object};
 
@@ -17,16 +16,16 @@ use podlab_model::cel::value::Map;
 /// A copy of the objects that goals read, kept up to date from the events of etcd.
 #[derive(Clone, Debug, Default)]
 pub struct ObservedObjects {
-    kinds: BTreeSet<Kind>,
+    kinds: SortedSet<Kind>,
     last_revision: Revision,
-    objects: BTreeMap<Kind, ObjectsByName>,
-    changed: BTreeMap<Kind, Revision>,
+    objects: SortedMap<Kind, ObjectsByName>,
+    changed: SortedMap<Kind, Revision>,
     exits: ContainerExits,
     exits_changed: Revision,
     pub(crate) step_began_at: SimTime,
 }
 
-type ObjectsByName = BTreeMap<(Arc<str>, Arc<str>), ObservedObject>;
+type ObjectsByName = SortedMap<(Arc<str>, Arc<str>), ObservedObject>;
 
 #[derive(Clone, Debug)]
 pub(super) struct ObservedObject {
@@ -42,7 +41,8 @@ impl ObservedObject {
 }
 
 impl ObservedObjects {
-    pub(crate) fn of(kinds: BTreeSet<Kind>) -> Self {
+    pub(crate) fn of(kinds: impl IntoIterator<Item = Kind>) -> Self {
+        let kinds = kinds.into_iter().collect();
         Self { kinds, ..Self::default() }
     }
 
@@ -77,7 +77,7 @@ impl ObservedObjects {
         let revision = store.revision();
         for kind in self.kinds.clone() {
             let range = storage_key::range(kind, "");
-            self.objects.insert(kind, BTreeMap::new());
+            self.objects.insert(kind, SortedMap::new());
             self.changed.insert(kind, revision);
             for object in store.iter(&range).filter_map(|entry| Stored::read(entry)) {
                 self.insert_object(&object);
@@ -142,8 +142,8 @@ impl ObservedObjects {
             .map(|(_, observed)| observed)
     }
 
-    pub(super) fn count(&self, kinds: &BTreeSet<Kind>) -> usize {
-        kinds.iter().filter_map(|kind| self.objects.get(kind)).map(BTreeMap::len).sum()
+    pub(super) fn count(&self, kinds: &SortedSet<Kind>) -> usize {
+        kinds.iter().filter_map(|kind| self.objects.get(kind)).map(SortedMap::len).sum()
     }
 
     pub(super) fn get(&self, kind: Kind, namespace: &str, name: &str) -> Option<&ObservedObject> {
@@ -151,7 +151,7 @@ impl ObservedObjects {
     }
 
     /// The last revision that changed these kinds or, if asked, the container exits.
-    pub(super) fn changed(&self, kinds: &BTreeSet<Kind>, with_exits: bool) -> Revision {
+    pub(super) fn changed(&self, kinds: &SortedSet<Kind>, with_exits: bool) -> Revision {
         let objects = kinds.iter().filter_map(|kind| self.changed.get(kind)).max();
         let exits = if with_exits { self.exits_changed } else { Revision::NONE };
         objects.copied().unwrap_or(Revision::NONE).max(exits)

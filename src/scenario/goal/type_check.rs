@@ -1,12 +1,11 @@
 //! Checks a compiled expression before there is a cluster: whether its functions exist, take such
 //! arguments, and objects have such fields.
 
-use std::collections::BTreeMap;
-
 use cel::Program;
 use cel::common::ast::{
     CallExpr, ComprehensionExpr, EntryExpr, Expr, IdedExpr, LiteralValue, SelectExpr,
 };
+use podlab_engine::SortedMap;
 use serde_json::{Value, json};
 
 use crate::field_suggestion;
@@ -35,12 +34,12 @@ enum Shape {
 pub(super) struct TypeCheck<'p> {
     program: &'p Program,
     source: &'p str,
-    variables: BTreeMap<String, Vec<Shape>>,
+    variables: SortedMap<String, Vec<Shape>>,
 }
 
 impl<'p> TypeCheck<'p> {
     pub(super) fn run(program: &'p Program, source: &'p str) -> Result<(), ExpressionError> {
-        let mut check = Self { program, source, variables: BTreeMap::new() };
+        let mut check = Self { program, source, variables: SortedMap::new() };
         check.shape(program.expression()).map(|_| ())
     }
 

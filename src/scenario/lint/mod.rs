@@ -8,8 +8,7 @@ mod manifests;
 mod names;
 mod texts;
 
-use std::collections::BTreeMap;
-
+use podlab_engine::{Sort, SortedMap};
 use podlab_model::suggest;
 use podlab_model::yaml::Place;
 
@@ -44,7 +43,7 @@ struct Lint<'s> {
     findings: Vec<Finding>,
     text_count: usize,
     /// The pointers of the texts that lack a language.
-    untranslated: BTreeMap<Language, Vec<String>>,
+    untranslated: SortedMap<Language, Vec<String>>,
 }
 
 /// Checks the text of a file; one that does not load has exactly one finding.
@@ -60,7 +59,7 @@ pub fn lint_text(file: &str, text: &str) -> Vec<Finding> {
 #[must_use]
 pub fn lint(scenario: &Scenario) -> Vec<Finding> {
     let mut lint =
-        Lint { scenario, findings: Vec::new(), text_count: 0, untranslated: BTreeMap::new() };
+        Lint { scenario, findings: Vec::new(), text_count: 0, untranslated: SortedMap::new() };
     lint.metadata();
     lint.expressions();
     lint.steps();
@@ -72,7 +71,7 @@ pub fn lint(scenario: &Scenario) -> Vec<Finding> {
     lint.names();
     lint.cluster();
 
-    lint.findings.sort_by_key(|finding| (finding.line, finding.column));
+    lint.findings.stable_sort_by_key(|finding| (finding.line, finding.column));
     lint.findings
 }
 

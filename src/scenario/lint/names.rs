@@ -1,8 +1,7 @@
 //! Finds misspelt names of clients and objects in expressions, which would just stay false for
 //! ever.
 
-use std::collections::BTreeSet;
-
+use podlab_engine::SortedSet;
 use serde_json::json;
 
 use crate::goal::Expression;
@@ -34,7 +33,7 @@ impl Lint<'_> {
             self.machines()
         ]);
         let sources = sources.to_string().replace("\\n", " ");
-        let known: BTreeSet<&str> = words(&sources).chain(words(IMPLICIT_NAMES)).collect();
+        let known: SortedSet<&str> = words(&sources).chain(words(IMPLICIT_NAMES)).collect();
 
         for (pointer, expression) in &goals.by_pointer {
             self.names_in(pointer, expression, &known);
@@ -47,7 +46,7 @@ impl Lint<'_> {
         }
     }
 
-    fn names_in(&mut self, at: &str, expression: &Expression, known: &BTreeSet<&str>) {
+    fn names_in(&mut self, at: &str, expression: &Expression, known: &SortedSet<&str>) {
         let loads: Vec<String> =
             self.scenario.spec().load.iter().map(|load| load.name.clone()).collect();
         for name in expression.loads().filter(|name| !loads.contains(name)) {
@@ -59,7 +58,7 @@ impl Lint<'_> {
             self.warning(at, format!("there is no load \"{name}\""), hint);
         }
 
-        for name in expression.object_names().flat_map(|text| words(text)).collect::<BTreeSet<_>>()
+        for name in expression.object_names().flat_map(|text| words(text)).collect::<SortedSet<_>>()
         {
             self.object_name(at, name, known);
         }
@@ -67,7 +66,7 @@ impl Lint<'_> {
 
     /// Controllers make up names too, so only a name that is close to a known one counts as
     /// misspelt.
-    fn object_name(&mut self, at: &str, name: &str, known: &BTreeSet<&str>) {
+    fn object_name(&mut self, at: &str, name: &str, known: &SortedSet<&str>) {
         // Without an ordinal, as in `web-0` or `node-2`.
         let stem = name
             .trim_end_matches(|letter: char| letter.is_ascii_digit())

@@ -1,7 +1,7 @@
 //! Checks the texts: every language has to be complete, and early hints must not contain the
 //! solution.
 
-use std::collections::BTreeSet;
+use podlab_engine::SortedSet;
 
 use crate::command::Command;
 use crate::diagnosis::COLON_HINT;
@@ -172,7 +172,7 @@ impl Lint<'_> {
             return format!("{language} (all texts)");
         }
 
-        let lines: BTreeSet<usize> = pointers.iter().map(|at| self.place(at).line).collect();
+        let lines: SortedSet<usize> = pointers.iter().map(|at| self.place(at).line).collect();
         let shown: Vec<String> = lines.iter().take(LINES_SHOWN).map(usize::to_string).collect();
         match lines.len() {
             1 => format!("{language} (line {})", shown[0]),

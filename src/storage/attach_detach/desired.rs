@@ -1,9 +1,9 @@
 //! The desired state of the attach/detach controller: the disks that the Pods of a node need.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{Caches, Ctx, EventType, Recorder};
+use podlab_engine::SortedMap;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim, Volume};
 use podlab_model::storage::CSIDriver;
 use podlab_model::{Meta, Object, Pod, claim};
@@ -65,8 +65,8 @@ pub(super) fn may_need_disks(pod: &Pod) -> bool {
 pub(super) fn volumes_of<'a>(
     node: &'a str,
     caches: &'a Caches,
-) -> BTreeMap<String, DesiredVolume<'a>> {
-    let mut desired = BTreeMap::new();
+) -> SortedMap<String, DesiredVolume<'a>> {
+    let mut desired = SortedMap::new();
     for pod in caches.pods_on(node).filter(|pod| !pod.is_terminal()) {
         for volume in
             pod.spec.volumes.iter().flatten().filter_map(|volume| resolve(pod, volume, caches))

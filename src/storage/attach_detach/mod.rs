@@ -6,13 +6,12 @@
 mod attachment;
 mod desired;
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde_json::json;
 
 use podlab_client::{Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Plan, Recorder};
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedMap, SortedSet};
 use podlab_model::core::{AttachedVolume, Node};
 use podlab_model::storage::VolumeAttachment;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
@@ -31,11 +30,11 @@ const BUSY_RETRY: SimDuration = SimDuration::from_secs(30);
 pub struct AttachDetach {
     /// By node and device. It is ahead of the caches, so that two nodes are never granted the same
     /// disk.
-    actual: BTreeMap<Arc<str>, BTreeMap<String, Attachment>>,
+    actual: SortedMap<Arc<str>, SortedMap<String, Attachment>>,
     is_populated: bool,
     /// By node: the Pod UIDs and devices that wait for another node, and have had their
     /// Multi-Attach Event.
-    waiting: BTreeMap<Arc<str>, BTreeSet<(String, String)>>,
+    waiting: SortedMap<Arc<str>, SortedSet<(String, String)>>,
 }
 
 impl Controller for AttachDetach {

@@ -3,10 +3,10 @@
 //!
 //! Models `pkg/volume/util/atomic_writer.go`.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
-use podlab_engine::{SimTime, VecMap};
+use podlab_engine::{SimTime, SortedMap, VecMap};
 use podlab_machine::fs::{Content, Directory, File, Meta, Node};
 use podlab_model::time;
 
@@ -110,7 +110,7 @@ pub fn copy_sub_path(root: &Directory, path: &str) -> Option<Directory> {
 /// Whether two volumes have the same files, ignoring timestamps.
 #[must_use]
 pub fn is_same(one: &Directory, two: &Directory) -> bool {
-    fn flatten(prefix: &str, directory: &Directory, into: &mut BTreeMap<String, (Vec<u8>, u16)>) {
+    fn flatten(prefix: &str, directory: &Directory, into: &mut SortedMap<String, (Vec<u8>, u16)>) {
         for (name, node) in directory.iter() {
             match node {
                 Node::File(file) => {
@@ -126,7 +126,7 @@ pub fn is_same(one: &Directory, two: &Directory) -> bool {
     }
 
     let all = |root| {
-        let mut files = BTreeMap::new();
+        let mut files = SortedMap::new();
         if let Some(version) = current_version(root) {
             flatten("", version, &mut files);
         }

@@ -2,9 +2,9 @@
 //!
 //! Models `pkg/volume/{configmap,secret,downwardapi,projected}`.
 
-use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
 
+use podlab_engine::SortedMap;
 use podlab_machine::{Lookup, VolumeError, VolumeObjects, VolumeRequest};
 use podlab_model::core::{
     ConfigMap, DownwardAPIVolumeFile, KeyToPath, Secret, Volume, VolumeProjection,
@@ -153,7 +153,7 @@ fn config_map(
     let Some(object) = found else { return Ok(()) };
     let Some(map) = object.get::<ConfigMap>() else { return Ok(()) };
 
-    let mut data: BTreeMap<&str, &[u8]> = BTreeMap::new();
+    let mut data: SortedMap<&str, &[u8]> = SortedMap::new();
     data.extend(map.data.iter().flatten().map(|(key, text)| (key.as_str(), text.as_bytes())));
     data.extend(
         map.binary_data.iter().flatten().map(|(key, bytes)| (key.as_str(), bytes.0.as_slice())),
@@ -200,7 +200,7 @@ fn lookup(
 
 fn select(
     selection: &Selection<'_>,
-    data: &BTreeMap<&str, &[u8]>,
+    data: &SortedMap<&str, &[u8]>,
     missing: impl Fn(&str) -> String,
     payload: &mut PayloadBuilder<'_>,
 ) -> Result<(), PayloadError> {

@@ -4,10 +4,11 @@
 //! Models `kubernetes-csi/external-provisioner`. Binding is the business of the persistent volume
 //! controller.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_client::{Caches, Ctx, EventType, Plan, Recorder, Verb, reference};
+use podlab_engine::SortedSet;
 use podlab_model::core::{
     AWSElasticBlockStoreVolumeSource, CSIPersistentVolumeSource, GCEPersistentDiskVolumeSource,
     Node, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, PersistentVolume,
@@ -125,7 +126,7 @@ fn choose_zone<'a>(
         .caches
         .all::<Node>()
         .filter(|node| scope.is_registered_on(node.metadata.name()) && allows(class, node));
-    let zones: BTreeSet<_> = nodes.map(|node| node.metadata.label(ZONE_LABEL)).collect();
+    let zones: SortedSet<_> = nodes.map(|node| node.metadata.label(ZONE_LABEL)).collect();
     let index = volume.bytes().map(usize::from).sum::<usize>();
     zones.iter().copied().cycle().nth(index).ok_or_else(|| error("no available topology found"))
 }

@@ -1,14 +1,13 @@
 //! Which upgrades kubeadm refuses. Rules and messages: `cmd/kubeadm/app/phases/upgrade/policy.go`.
 
-use std::collections::BTreeSet;
-
+use podlab_engine::SortedSet;
 use podlab_model::version::{KUBELET_SKEW_MAX, Version};
 
 pub(super) struct Upgrade {
     pub(super) cluster: Version,
     pub(super) target: Version,
     pub(super) kubeadm: Version,
-    pub(super) kubelets: BTreeSet<Version>,
+    pub(super) kubelets: SortedSet<Version>,
 }
 
 impl Upgrade {

@@ -2,11 +2,9 @@
 //! restored, no acknowledged write is lost. A restore keeps the writes up to the revision of its
 //! snapshot.
 
-use std::collections::BTreeMap;
-
 use super::group::{Group, id, ms};
 use crate::{Change, EtcdError, MemberId, QUOTA_DEFAULT, Revision, Store};
-use podlab_engine::{Seed, Stream};
+use podlab_engine::{Seed, SortedMap, Stream};
 
 const SEEDS: u64 = 24;
 const ROUNDS: u64 = 3;
@@ -26,7 +24,7 @@ struct Round {
     group: Group,
     random: Stream,
     /// Keys by request.
-    writes: BTreeMap<u64, String>,
+    writes: SortedMap<u64, String>,
     snapshot: Store<u64>,
 }
 
@@ -99,7 +97,12 @@ impl Round {
         self.group.run(12_000);
     }
 
-    fn check(&self, promised: &mut BTreeMap<String, Revision>, coverage: &mut Coverage, seed: u64) {
+    fn check(
+        &self,
+        promised: &mut SortedMap<String, Revision>,
+        coverage: &mut Coverage,
+        seed: u64,
+    ) {
         for (request, key) in &self.writes {
             match self.group.done.get(request) {
                 Some((_, Ok(revision))) => {
@@ -134,11 +137,11 @@ fn no_acknowledged_write_is_lost() {
     let mut coverage = Coverage::default();
     for seed in 0..SEEDS {
         let mut store = Store::new();
-        let mut promised = BTreeMap::new();
+        let mut promised = SortedMap::new();
         for number in 0..ROUNDS {
             let group = Group::with_store(3, seed, &store);
             let random = Seed(seed).stream(&format!("round {number}"));
-            let mut round = Round { group, random, writes: BTreeMap::new(), snapshot: store };
+            let mut round = Round { group, random, writes: SortedMap::new(), snapshot: store };
             round.play(number);
             round.check(&mut promised, &mut coverage, seed);
             promised.retain(|_, revision| *revision <= round.snapshot.revision());

@@ -1,12 +1,10 @@
 //! Test harness: members on a simulated network with 0.5 ms of latency.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use crate::{
     AdminResponse, Change, Effect, EtcdError, Event, Member, MemberId, Message, RequestId,
     Revision, Settings, Store, Txn,
 };
-use podlab_engine::{Agenda, Seed, SimDuration, SimTime};
+use podlab_engine::{Agenda, Seed, SimDuration, SimTime, SortedMap, SortedSet};
 
 enum Signal {
     Deliver(MemberId, MemberId, Message<u64>),
@@ -15,14 +13,14 @@ enum Signal {
 
 /// A group of members and the responses to its clients.
 pub(super) struct Group {
-    pub(super) members: BTreeMap<MemberId, Member<u64>>,
+    pub(super) members: SortedMap<MemberId, Member<u64>>,
     pub(super) now: SimTime,
-    pub(super) isolated: BTreeSet<MemberId>,
+    pub(super) isolated: SortedSet<MemberId>,
     /// Completion time and result by request ID.
-    pub(super) done: BTreeMap<u64, (SimTime, Result<Revision, EtcdError>)>,
-    pub(super) responses: BTreeMap<u64, (SimTime, Result<AdminResponse, EtcdError>)>,
+    pub(super) done: SortedMap<u64, (SimTime, Result<Revision, EtcdError>)>,
+    pub(super) responses: SortedMap<u64, (SimTime, Result<AdminResponse, EtcdError>)>,
     /// The watch events of each member.
-    pub(super) events: BTreeMap<MemberId, Vec<Event<u64>>>,
+    pub(super) events: SortedMap<MemberId, Vec<Event<u64>>>,
     pub(super) cancelled: Vec<(SimTime, MemberId)>,
     agenda: Agenda<Signal>,
     next: u64,
@@ -45,12 +43,12 @@ impl Group {
     pub(super) fn with_store(size: u64, seed: u64, store: &Store<u64>) -> Self {
         let ids: Vec<_> = (1..=size).map(id).collect();
         let mut group = Self {
-            members: BTreeMap::new(),
+            members: SortedMap::new(),
             now: SimTime::ZERO,
-            isolated: BTreeSet::new(),
-            done: BTreeMap::new(),
-            responses: BTreeMap::new(),
-            events: BTreeMap::new(),
+            isolated: SortedSet::new(),
+            done: SortedMap::new(),
+            responses: SortedMap::new(),
+            events: SortedMap::new(),
             cancelled: Vec::new(),
             agenda: Agenda::new(),
             next: 0,

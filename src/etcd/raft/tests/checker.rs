@@ -1,7 +1,7 @@
 //! The five safety properties of the Raft paper (figure 3), checked on every member after
 //! everything it does.
 
-use std::collections::BTreeMap;
+use podlab_engine::SortedMap;
 
 use super::network::Recorder;
 use crate::member_id::MemberId;
@@ -10,15 +10,15 @@ use crate::raft::{Index, Payload, Raft, Role, Term};
 /// The observed history of the whole group.
 #[derive(Default)]
 pub(super) struct Checker {
-    leaders: BTreeMap<Term, MemberId>,
+    leaders: SortedMap<Term, MemberId>,
     /// The command of every entry ever logged, and the term of its predecessor.
-    entries: BTreeMap<(Index, Term), (Option<u64>, Term)>,
+    entries: SortedMap<(Index, Term), (Option<u64>, Term)>,
     /// The committed entries: their term, and the term in which that was first seen.
-    committed: BTreeMap<Index, (Term, Term)>,
+    committed: SortedMap<Index, (Term, Term)>,
     /// The state machine's digest after each entry.
-    states: BTreeMap<Index, u64>,
+    states: SortedMap<Index, u64>,
     /// The end of each member's log when it was last seen.
-    seen: BTreeMap<MemberId, NodeState>,
+    seen: SortedMap<MemberId, NodeState>,
 }
 
 #[derive(Clone, Copy, PartialEq)]

@@ -2,12 +2,10 @@
 //! membership changes. The safety properties must hold at every step, and the group must recover
 //! once the faults stop.
 
-use std::collections::BTreeSet;
-
 use super::network::{Network, id};
 use crate::member_id::MemberId;
 use crate::raft::{Change, Settings};
-use podlab_engine::{Seed, SimDuration, Stream};
+use podlab_engine::{Seed, SimDuration, SortedSet, Stream};
 
 #[derive(Clone, Copy)]
 struct FuzzConfig {
@@ -160,7 +158,7 @@ impl Fuzzer {
             assert_eq!(&self.network.nodes[&member].machine().numbers, numbers, "{member}");
         }
         assert_eq!(
-            numbers.iter().collect::<BTreeSet<_>>().len(),
+            numbers.iter().collect::<SortedSet<_>>().len(),
             numbers.len(),
             "a command was obeyed twice"
         );

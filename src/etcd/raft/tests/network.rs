@@ -1,14 +1,12 @@
 //! Test harness: Raft nodes on an unreliable simulated network.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use super::checker::Checker;
 use crate::member_id::MemberId;
 use crate::raft::node::MessageOf;
 use crate::raft::{
     Change, Configuration, Index, Output, Proposal, Raft, Role, Settings, StateMachine,
 };
-use podlab_engine::{Agenda, Seed, SimDuration, SimTime, Stream};
+use podlab_engine::{Agenda, Seed, SimDuration, SimTime, SortedMap, SortedSet, Stream};
 
 /// A state machine that records every command.
 #[derive(Clone, Debug, Default)]
@@ -34,28 +32,28 @@ enum Signal {
 }
 
 pub(super) struct Network {
-    pub(super) nodes: BTreeMap<MemberId, Raft<Recorder>>,
+    pub(super) nodes: SortedMap<MemberId, Raft<Recorder>>,
     pub(super) now: SimTime,
     pub(super) random: Stream,
     pub(super) checker: Checker,
     pub(super) settings: Settings,
     /// Blocked links, as (from, to).
-    pub(super) cut: BTreeSet<(MemberId, MemberId)>,
+    pub(super) cut: SortedSet<(MemberId, MemberId)>,
     /// Loss and duplication rates, per million messages.
     pub(super) loss: u32,
     pub(super) duplication: u32,
     /// Minimum and maximum latency.
     pub(super) delay: (SimDuration, SimDuration),
     /// When each command was first applied, and when each read became ready.
-    pub(super) applied_at: BTreeMap<u64, SimTime>,
-    pub(super) readable: BTreeMap<u64, SimTime>,
+    pub(super) applied_at: SortedMap<u64, SimTime>,
+    pub(super) readable: SortedMap<u64, SimTime>,
     /// The last entry committed anywhere when each read was asked for.
-    commit_at_read: BTreeMap<u64, Index>,
+    commit_at_read: SortedMap<u64, Index>,
     /// How many messages were sent.
     pub(super) sent: u64,
     pub(super) snapshots: u64,
     agenda: Agenda<Signal>,
-    wakes: BTreeMap<MemberId, SimTime>,
+    wakes: SortedMap<MemberId, SimTime>,
     next_number: u64,
     seed: Seed,
 }
@@ -73,22 +71,22 @@ impl Network {
         let seed = Seed(seed);
         let configuration = Configuration::from_voters((1..=size).map(id));
         let mut network = Self {
-            nodes: BTreeMap::new(),
+            nodes: SortedMap::new(),
             now: SimTime::ZERO,
             random: seed.stream("network"),
             checker: Checker::default(),
             settings,
-            cut: BTreeSet::new(),
+            cut: SortedSet::new(),
             loss: 0,
             duplication: 0,
             delay: (SimDuration::from_micros(500), SimDuration::from_micros(1500)),
-            applied_at: BTreeMap::new(),
-            readable: BTreeMap::new(),
-            commit_at_read: BTreeMap::new(),
+            applied_at: SortedMap::new(),
+            readable: SortedMap::new(),
+            commit_at_read: SortedMap::new(),
             sent: 0,
             snapshots: 0,
             agenda: Agenda::new(),
-            wakes: BTreeMap::new(),
+            wakes: SortedMap::new(),
             next_number: 0,
             seed,
         };

@@ -7,7 +7,7 @@ use crate::raft::{
     Body, Configuration, Entry, Message, Output, Payload, ProgressState, Proposal, Raft, Settings,
     Snapshot, Term,
 };
-use podlab_engine::{Seed, SimDuration, SimTime};
+use podlab_engine::{Seed, SimDuration, SimTime, Sort};
 
 #[test]
 fn with_one_of_three_stopped_writes_go_on() {
@@ -36,7 +36,7 @@ fn proposals_at_a_follower_reach_the_leader_once_each() {
     let numbers: Vec<_> = (0..50).map(|_| network.propose(follower)).collect();
     network.run_ms(200);
     let mut applied = network.nodes[&follower].machine().numbers.clone();
-    applied.sort_unstable();
+    applied.stable_sort();
     assert_eq!(applied, numbers);
 }
 

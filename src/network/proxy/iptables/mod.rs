@@ -7,11 +7,11 @@
 
 mod table;
 
-use std::collections::BTreeSet;
 use std::net::{IpAddr, SocketAddr};
 
 use super::chain::iptables_hash;
 use super::ports::ProgrammedPort;
+use podlab_engine::SortedSet;
 use table::Rule;
 pub use table::Table;
 
@@ -212,12 +212,12 @@ impl RuleSet {
 
     /// Fills the chains of the traffic policies that a rule leads to.
     fn add_endpoints(&mut self, port: &ProgrammedPort) {
-        let mut used = BTreeSet::<SocketAddr>::new();
+        let mut used = SortedSet::<SocketAddr>::new();
         for is_local in [false, true] {
             let chain = policy_chain(port, is_local);
             if self.nat.has_chain(&chain) {
                 self.add_choice(&chain, port, port.endpoints_for(is_local));
-                used.extend(port.endpoints_for(is_local));
+                used.extend(port.endpoints_for(is_local).iter().copied());
             }
         }
 

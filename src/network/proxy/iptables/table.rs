@@ -1,6 +1,6 @@
 //! An iptables table, in the three forms in which iptables 1.8 prints it. Packets are not counted.
 
-use std::collections::BTreeMap;
+use podlab_engine::SortedMap;
 
 const ANYWHERE: &str = "0.0.0.0/0";
 
@@ -100,15 +100,15 @@ impl Rule {
 pub struct Table {
     pub name: &'static str,
     built_in: &'static [&'static str],
-    rules: BTreeMap<String, Vec<Rule>>,
+    rules: SortedMap<String, Vec<Rule>>,
     /// How many rules jump to each chain.
-    references: BTreeMap<String, usize>,
+    references: SortedMap<String, usize>,
 }
 
 impl Table {
     pub(super) fn new(name: &'static str, built_in: &'static [&'static str]) -> Self {
         let rules = built_in.iter().map(|chain| ((*chain).to_owned(), Vec::new())).collect();
-        Self { name, built_in, rules, references: BTreeMap::new() }
+        Self { name, built_in, rules, references: SortedMap::new() }
     }
 
     /// Also creates the chain, and the one that the rule jumps to.
