@@ -32,7 +32,7 @@ impl<'a> Permission<'a> {
 impl Cluster {
     #[must_use]
     pub fn kubeconfig(&self) -> &kubeconfig::Kubeconfig {
-        &self.kubectl.config
+        self.kubectl.config()
     }
 
     /// The first API server that runs, or else the first, with the flags that it last ran with.

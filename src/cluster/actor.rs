@@ -2,11 +2,19 @@
 
 use podlab_apiserver::Caller;
 use podlab_client::{Ctx, EffectBuffer, Identity};
-use podlab_engine::{CauseId, SimTime, Stream, Trace};
+use podlab_engine::{CauseId, SimDuration, SimTime, Stream, Trace};
 
 use crate::index::{
-    AddonIndex, ControlPlaneIndex, MetricsServerIndex, NodeIndex, StorageAddonIndex, TypedIndex,
+    AddonIndex, ControlPlaneIndex, IndexVec, MetricsServerIndex, NodeIndex, StorageAddonIndex,
+    TypedIndex,
 };
+
+/// Initial and maximum restart back-off. Source: the kubelet's container back-off.
+const RESTART_INITIAL: SimDuration = SimDuration::from_secs(10);
+const RESTART_MAX: SimDuration = SimDuration::from_secs(300);
+/// Uptime after which the back-off resets. Source: the kubelet resets its back-off after 10
+/// minutes.
+const RESTART_RESET: SimDuration = SimDuration::from_secs(600);
 
 /// Index of an actor; also its [`Caller`] number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -60,6 +68,9 @@ pub enum Role {
     External,
 }
 
+/// Every actor there ever was; one that has exited keeps its number.
+pub(crate) type Actors = IndexVec<ActorId, Actor>;
+
 /// The cluster's bookkeeping for one process.
 #[derive(Clone, Debug)]
 pub struct Actor {
@@ -96,5 +107,23 @@ impl Actor {
             identity: &self.identity,
             desk: &mut self.effects,
         }
+    }
+
+    /// Stops the process and invalidates the messages in flight to it.
+    pub(crate) fn stop(&mut self) {
+        self.is_up = false;
+        self.incarnation += 1;
+        self.server = None;
+        self.effects.take();
+    }
+
+    /// Counts an exit, and returns how long to wait before the restart.
+    pub(crate) fn back_off(&mut self, now: SimTime) -> SimDuration {
+        if now.since(self.started_at) >= RESTART_RESET {
+            self.crashes = 0;
+        }
+        let backoff = (RESTART_INITIAL * (1 << self.crashes.min(5))).min(RESTART_MAX);
+        self.crashes += 1;
+        backoff
     }
 }

@@ -14,6 +14,7 @@ use podlab_etcd::{Member, MemberId, Settings, Store};
 use podlab_kubelet::{Kubelet, KubeletConfig, NodeNetwork};
 use podlab_machine::{Catalogue, Machine, fs};
 use podlab_model::jwt::Key;
+use podlab_model::{Meta, Pod};
 use podlab_scheduler::Scheduler;
 use podlab_storage::attach_detach::AttachDetach;
 
@@ -29,21 +30,25 @@ use crate::kubectl::Kubectl;
 use crate::limits::Limits;
 use crate::monitoring::Monitoring;
 use crate::networking::Networking;
-use crate::nodes::Nodes;
+use crate::networking::load_clients::LoadClients;
+use crate::networking::reverse_proxy::ReverseProxy;
 use crate::nodes::hardware::{
     control_plane_address, control_plane_pool, kubelet_config, machine_config, worker_address,
 };
 use crate::nodes::node::ClusterNode;
+use crate::nodes::{Nodes, Placement};
 use crate::pki::Pki;
 use crate::signal::Signal;
 use crate::spec::{ClusterSpec, NodePool, SpecError};
 use crate::state::Cluster;
 use crate::storage::Storage;
-use ::podlab_controllers;
 
 /// When the hooks of kube-apiserver run after its start, and when the other components come up.
 const HOOKS_DELAY: SimDuration = SimDuration::from_millis(5);
 const START_DELAY: SimDuration = SimDuration::from_millis(20);
+
+/// What Pods trust. Simulated TLS compares only names, so its key was not kept.
+const ROOT_CA: &str = include_str!("../../assets/kubernetes/ca.crt");
 
 impl Cluster {
     /// Builds a cluster and schedules the start of every component, without running anything.
@@ -77,6 +82,8 @@ impl Cluster {
             hosts: Hosts::default(),
             ssh: Sessions::default(),
             networking: Networking::new(&spec, seed),
+            loads: LoadClients::new(&spec.dns.domain),
+            reverse_proxy: ReverseProxy::default(),
             monitoring: Monitoring::default(),
             storage: Storage::new(signing_key(&spec, seed), &spec.disks),
             kubectl: Kubectl::new(spec.kubeconfig()),
@@ -87,6 +94,8 @@ impl Cluster {
             spec: Arc::new(spec),
         };
 
+        // The order of the actors decides their numbers, and so their random streams and start
+        // times.
         cluster.add_control_plane_nodes();
         cluster.add_actor(
             Role::Bootstrap,
@@ -221,18 +230,24 @@ impl Cluster {
         id
     }
 
-    /// Adds the actor of a kubectl invocation.
-    pub(crate) fn add_kubectl(&mut self, invocation: u64, actor: &str) -> ActorId {
-        let id = self.add_actor(
-            Role::Kubectl(invocation),
-            actor,
-            "kubectl",
-            "",
-            "kubernetes-admin",
-            &["system:masters"],
-        );
+    /// Adds the actor of a program in a container, authenticated as the Pod's ServiceAccount.
+    pub(crate) fn add_pod_actor(
+        &mut self,
+        placement: Placement,
+        role: Role,
+        agent: &str,
+    ) -> Option<(ActorId, Arc<Pod>)> {
+        let pod = Arc::clone(self.nodes.pod_of(placement)?);
+        let host = Arc::clone(&self.nodes[placement.node].name);
+        let namespace = pod.metadata.namespace();
+        let account = pod.spec.service_account_name.as_deref().unwrap_or("default");
+        let user = format!("system:serviceaccount:{namespace}:{account}");
+        let groups = ["system:serviceaccounts", &format!("system:serviceaccounts:{namespace}")];
+
+        let id = self.add_actor(role, pod.metadata.name(), agent, &host, &user, &groups);
         self.actors[id].is_up = true;
-        id
+        self.actors[id].started_at = self.now;
+        Some((id, pod))
     }
 
     fn add_nodes(&mut self, catalogue: &Arc<Catalogue>) {
@@ -320,7 +335,10 @@ impl Cluster {
         };
 
         self.nodes.push(node);
-        self.raise_limits(pool);
+        let node_count = self.limits.add_node(pool);
+        for host in self.control_plane.nodes.iter_mut() {
+            host.server.set_limits_for_nodes(node_count);
+        }
         self.install_host_files(index, pool);
     }
 
@@ -349,10 +367,11 @@ impl Cluster {
         }
 
         for index in self.actors.indices() {
-            // Stagger the starts, as machines are powered on one after another.
             let actor = &self.actors[index];
             // kube-apiserver's post-start hooks run before any client connects.
             let delay = if actor.role == Role::Bootstrap { HOOKS_DELAY } else { START_DELAY };
+
+            // Stagger the starts, as machines are powered on one after another.
             let after = delay + SimDuration::from_micros(137 * u64::from(index.0));
             let signal = Signal::Start { actor: actor.id, incarnation: actor.incarnation };
             self.schedule_after(after, signal);
@@ -362,23 +381,22 @@ impl Cluster {
 
     /// Starts a process with fresh in-memory state.
     pub(crate) fn on_start(&mut self, id: ActorId, incarnation: u32) {
-        let now = self.now;
-        let actor = &mut self.actors[id];
+        let actor = &self.actors[id];
         // The process may have been started, or stopped again, since this start was scheduled.
         if actor.is_up || actor.incarnation != incarnation {
             return;
         }
 
-        let host_is_on = |cluster: &Self, host: &str| host.is_empty() || cluster.is_on(host);
+        // An actor without a host stands for something that all machines share.
         let role = actor.role;
-        let host = Arc::clone(&actor.identity.host);
-        if !host_is_on(self, &host) {
+        let host = &actor.identity.host;
+        if !host.is_empty() && !self.is_on(host) {
             return;
         }
 
         let actor = &mut self.actors[id];
         actor.is_up = true;
-        actor.started_at = now;
+        actor.started_at = self.now;
 
         // A restarted process has lost its memory, and reads its kubeconfig anew.
         if incarnation > 0 {
@@ -409,14 +427,12 @@ impl Cluster {
     }
 }
 
-/// The configuration was checked with the rest of the specification.
 fn new_scheduler(spec: &ClusterSpec) -> Scheduler {
-    let configured = spec.scheduler.as_ref().and_then(|config| Scheduler::configured(config).ok());
-    configured.unwrap_or_default()
+    match &spec.scheduler {
+        Some(config) => Scheduler::configured(config).expect("the spec has been validated"),
+        None => Scheduler::default(),
+    }
 }
-
-/// What Pods trust. Simulated TLS compares only names, so its key was not kept.
-const ROOT_CA: &str = include_str!("../../assets/kubernetes/ca.crt");
 
 /// The ServiceAccount token signing key, shared by the API servers and controller managers.
 fn signing_key(spec: &ClusterSpec, seed: Seed) -> Key {

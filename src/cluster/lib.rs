@@ -8,10 +8,10 @@
 //! 1. The cluster and its event loop: [`spec`], [`state`], [`index`], [`actor`], [`signal`],
 //!    [`input`], [`boot`], [`step`].
 //! 2. Its parts, each a field of [`Cluster`]: `control_plane`, `nodes`, `networking`, `monitoring`,
-//!    `storage`, [`kubectl`], [`external`], `pki`, `host`, `limits`, [`hall`]. The hall, the PKI,
-//!    the host tools and DNS do not know [`Cluster`]: they are given what they read, and their file
-//!    `link` applies what they return. In the other parts, an `impl Cluster` connects the part to
-//!    the rest.
+//!    `storage`, [`kubectl`], [`external`], `pki`, `host`, `limits`, [`hall`]. A part owns its
+//!    state and does not know [`Cluster`]. It borrows what else it needs, such as the `Timeline` or
+//!    the `Machines`, and returns what another part has to do. Its file `link` is the
+//!    `impl Cluster` that lends the one and carries the other.
 //! 3. Operations on the whole cluster: [`fault`], [`view`], [`access`], [`explain`], [`trace`].
 
 pub mod access;
@@ -40,6 +40,7 @@ pub mod spec;
 pub mod state;
 pub mod step;
 mod storage;
+mod timeline;
 pub mod trace;
 mod users;
 pub mod view;

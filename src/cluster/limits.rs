@@ -4,15 +4,16 @@
 //! stop it: a face only tells the user, and may pause.
 
 use std::fmt;
+use std::sync::Arc;
 
 use podlab_engine::trace::Recording;
 use podlab_engine::{CauseId, SimDuration, SimTime};
-use podlab_machine::Ledger;
+use podlab_machine::{Ledger, Machine};
 use podlab_model::limits::{Limit, PODS_PER_NODE};
 
-use crate::index::NodeIndex;
 use crate::spec::NodePool;
 use crate::state::Cluster;
+use crate::timeline::Timeline;
 
 /// How often what can shrink or grow unnoticed is measured.
 const REVIEW_PERIOD: SimDuration = SimDuration::from_secs(10);
@@ -52,6 +53,52 @@ pub(crate) struct Limits {
     reviewed_at: SimTime,
 }
 
+impl Limits {
+    /// Raises the limits for a new node of this pool. Returns how many nodes they now allow for.
+    pub(crate) fn add_node(&mut self, pool: &NodePool) -> u64 {
+        let pods = pool.allocatable.get("pods").and_then(|pods| pods.parse::<u64>().ok());
+        let counts_as = pods.map_or(1, |pods| pods.div_ceil(PODS_PER_NODE).max(1));
+        self.nodes = self.nodes.saturating_add(counts_as);
+        self.ledger.set_nodes(self.nodes);
+        self.nodes
+    }
+
+    /// Notes that something was refused, and tells the trace if that is news.
+    pub(crate) fn note_exceeded(&mut self, limit: Limit, timeline: &mut Timeline<'_>) {
+        let now = timeline.now();
+        let before = self.last_met[limit as usize].replace(now);
+        if before.is_none_or(|before| now.since(before) > QUIET_TIME) {
+            let exceeded = ExceededLimit { limit, at: now, nodes: self.nodes };
+            self.exceeded.push(exceeded);
+            timeline.record(CauseId::NONE, "podlab", "note", "", &exceeded.to_string());
+        }
+    }
+
+    pub(crate) fn is_measurement_due(&self, machine: &Machine) -> bool {
+        self.ledger.is_due(machine)
+    }
+
+    pub(crate) fn measure(&mut self, machine: &mut Machine, timeline: &mut Timeline<'_>) {
+        for limit in self.ledger.measure(machine, timeline.now()) {
+            self.note_exceeded(limit, timeline);
+        }
+    }
+
+    pub(crate) fn large_machines(&self) -> Vec<Arc<str>> {
+        self.ledger.large_machines()
+    }
+
+    /// Stops recording causes once there are too many.
+    fn bound_trace(&mut self, timeline: &mut Timeline<'_>) {
+        let trace = timeline.trace();
+        if trace.is_recording() && trace.len() as u64 >= Limit::Causes.for_nodes(self.nodes) {
+            // The note is the last entry, so it comes before the switch.
+            self.note_exceeded(Limit::Causes, timeline);
+            timeline.trace().set_recording(Recording::Off);
+        }
+    }
+}
+
 impl Cluster {
     /// The last of podlab's own limits that this run has met, if any. It stays when the cluster has
     /// shrunk again.
@@ -74,43 +121,6 @@ impl Cluster {
         self.limits.ledger.held_bytes() + objects + self.kubectl.output_bytes()
     }
 
-    /// Raises the limits for a new node of this pool.
-    pub(crate) fn raise_limits(&mut self, pool: &NodePool) {
-        let pods = pool.allocatable.get("pods").and_then(|pods| pods.parse::<u64>().ok());
-        let nodes = self
-            .limits
-            .nodes
-            .saturating_add(pods.map_or(1, |pods| pods.div_ceil(PODS_PER_NODE).max(1)));
-
-        self.limits.nodes = nodes;
-        self.limits.ledger.set_nodes(nodes);
-        for control_plane in self.control_plane.nodes.iter_mut() {
-            control_plane.server.set_limits_for_nodes(nodes);
-        }
-    }
-
-    pub(crate) fn note_exceeded(&mut self, limit: Limit) {
-        let before = self.limits.last_met[limit as usize].replace(self.now);
-        if before.is_none_or(|before| self.now.since(before) > QUIET_TIME) {
-            let exceeded = ExceededLimit { limit, at: self.now, nodes: self.limits.nodes };
-            self.limits.exceeded.push(exceeded);
-            self.record(CauseId::NONE, "podlab", "note", "", &exceeded.to_string());
-        }
-    }
-
-    /// To be called after a machine has run.
-    pub(crate) fn measure_if_due(&mut self, index: NodeIndex) {
-        if self.limits.ledger.is_due(&self.nodes[index].machine) {
-            self.measure(index);
-        }
-    }
-
-    fn measure(&mut self, index: NodeIndex) {
-        for limit in self.limits.ledger.measure(&mut self.nodes[index].machine, self.now) {
-            self.note_exceeded(limit);
-        }
-    }
-
     /// To be called every few seconds.
     pub(crate) fn review_limits(&mut self) {
         if self.now.since(self.limits.reviewed_at) < REVIEW_PERIOD {
@@ -118,19 +128,8 @@ impl Cluster {
         }
         self.limits.reviewed_at = self.now;
 
-        for name in self.limits.ledger.large_machines() {
-            if let Some(index) = self.nodes.find(&name) {
-                self.measure(index);
-                self.schedule_machine_wake(index);
-            }
-        }
-        self.limits.ledger.set_detached_bytes(self.storage.volumes.disks.detached_bytes());
-
-        if self.trace.is_recording()
-            && self.trace.len() as u64 >= Limit::Causes.for_nodes(self.limits.nodes)
-        {
-            self.note_exceeded(Limit::Causes);
-            self.trace.set_recording(Recording::Off);
-        }
+        self.machines().measure_large();
+        self.limits.ledger.set_detached_bytes(self.disks().detached_bytes());
+        self.limits.bound_trace(&mut Timeline::new(self.now, &mut self.agenda, &mut self.trace));
     }
 }

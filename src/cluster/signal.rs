@@ -9,7 +9,7 @@ use podlab_etcd::{MemberId, Message};
 use crate::actor::ActorId;
 use crate::index::{ControlPlaneIndex, EtcdIndex, HeapsterIndex, NodeIndex, PrometheusIndex};
 use crate::input::Input;
-use crate::networking::traffic::Hop;
+use crate::networking::hop::Hop;
 
 #[derive(Clone, Debug)]
 pub enum Signal {

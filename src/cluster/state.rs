@@ -2,27 +2,32 @@
 
 use std::sync::Arc;
 
-use podlab_engine::{Agenda, Cause, CauseId, Seed, SimDuration, SimTime, Trace};
+use podlab_client::Incoming;
+use podlab_engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Trace};
 
-use crate::actor::{Actor, ActorId};
+use crate::actor::{ActorId, Actors};
 use crate::control_plane::ControlPlane;
 use crate::external::ExternalClients;
 use crate::fast_start::FastStart;
 use crate::hall::Hall;
 use crate::host::Hosts;
 use crate::host::ssh::Sessions;
-use crate::index::IndexVec;
 use crate::kubectl::Kubectl;
 use crate::limits::Limits;
 use crate::monitoring::Monitoring;
 use crate::networking::Networking;
 use crate::networking::connection_path::Router;
+use crate::networking::load_clients::LoadClients;
+use crate::networking::reverse_proxy::ReverseProxy;
 use crate::nodes::Nodes;
+use crate::nodes::machines::Machines;
 use crate::pki::Pki;
 use crate::signal::Signal;
 use crate::spec::ClusterSpec;
 use crate::storage::Storage;
+use crate::timeline::Timeline;
 
+/// A whole simulated cluster. A clone is a checkpoint, which runs on independently.
 #[derive(Clone)]
 pub struct Cluster {
     pub(crate) now: SimTime,
@@ -32,7 +37,7 @@ pub struct Cluster {
     pub(crate) spec: Arc<ClusterSpec>,
     pub(crate) steps: u64,
     pub(crate) fast_start: FastStart,
-    pub(crate) actors: IndexVec<ActorId, Actor>,
+    pub(crate) actors: Actors,
     pub(crate) control_plane: ControlPlane,
     pub(crate) nodes: Nodes,
     pub(crate) hall: Option<Box<Hall>>,
@@ -40,6 +45,8 @@ pub struct Cluster {
     pub(crate) hosts: Hosts,
     pub(crate) ssh: Sessions,
     pub(crate) networking: Networking,
+    pub(crate) loads: LoadClients,
+    pub(crate) reverse_proxy: ReverseProxy,
     pub(crate) monitoring: Monitoring,
     pub(crate) storage: Storage,
     pub(crate) kubectl: Kubectl,
@@ -78,7 +85,16 @@ impl Cluster {
     /// The namespace of the learner's kubectl context.
     #[must_use]
     pub fn namespace(&self) -> &str {
-        &self.kubectl.config.current().namespace
+        &self.kubectl.config().current().namespace
+    }
+
+    pub(crate) fn timeline(&mut self) -> Timeline<'_> {
+        Timeline::new(self.now, &mut self.agenda, &mut self.trace)
+    }
+
+    pub(crate) fn machines(&mut self) -> Machines<'_> {
+        let timeline = Timeline::new(self.now, &mut self.agenda, &mut self.trace);
+        Machines::new(&mut self.nodes, &mut self.limits, timeline)
     }
 
     pub(crate) fn schedule_after(&mut self, delay: SimDuration, signal: Signal) {
@@ -94,22 +110,6 @@ impl Cluster {
         }
     }
 
-    /// One-way latency between two machines; loopback is faster.
-    pub(crate) fn latency(&self, from: &str, to: &str) -> SimDuration {
-        let base = self.spec.delays.network;
-        if from == to {
-            return SimDuration::from_micros(base / 10);
-        }
-        // Latency is constant per pair, so that messages arrive in order.
-        let hash = from
-            .bytes()
-            .chain(to.bytes())
-            .fold(17_u64, |hash, byte| hash.wrapping_mul(31) ^ u64::from(byte));
-        let link_delay =
-            self.networking.fabric.link(from).delay + self.networking.fabric.link(to).delay;
-        SimDuration::from_micros(base + hash % (base / 2 + 1)) + link_delay
-    }
-
     pub(crate) fn record(
         &mut self,
         parent: CauseId,
@@ -118,8 +118,18 @@ impl Cluster {
         object: &str,
         text: &str,
     ) -> CauseId {
-        let object = object.into();
-        let text = text.into();
-        self.trace.record(Cause { parent, at: self.now, actor: actor.into(), verb, object, text })
+        self.timeline().record(parent, actor, verb, object, text)
+    }
+
+    /// Delivers a message after `delay`, unless the actor has stopped by then.
+    pub(crate) fn deliver(
+        &mut self,
+        actor: ActorId,
+        cause: CauseId,
+        incoming: Incoming,
+        delay: SimDuration,
+    ) {
+        let mut timeline = Timeline::new(self.now, &mut self.agenda, &mut self.trace);
+        timeline.deliver(&self.actors[actor], cause, incoming, delay);
     }
 }

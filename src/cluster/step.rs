@@ -1,13 +1,14 @@
 //! The event loop: takes the next scheduled signal and dispatches it to its component.
 
 use podlab_client::{Component, Ctx, Incoming, Timer};
-use podlab_engine::{CauseId, SimTime};
-use podlab_kubectl::{Reply, Workspace};
+use podlab_engine::{CauseId, SimDuration, SimTime};
+use podlab_kubectl::Reply;
 use podlab_kubelet::StreamInput;
 
 use crate::actor::{ActorId, Role};
 use crate::input::Input;
-use crate::kubectl::to_workspace_files;
+use crate::kubectl;
+use crate::nodes::Placement;
 use crate::signal::Signal;
 use crate::state::Cluster;
 
@@ -26,7 +27,7 @@ impl Cluster {
                 self.on_request(server, incarnation, inbound)
             }
             Signal::Cancel { server, actor, call_id } => {
-                self.control_plane.on_cancel(server, actor, call_id)
+                self.control_plane[server].server.cancel(actor.caller(), call_id)
             }
             Signal::ServerWake(server) => self.on_server_wake(server),
             Signal::Deliver { actor, incarnation, cause, incoming } => {
@@ -75,20 +76,8 @@ impl Cluster {
     pub(crate) fn call_actor(&mut self, id: ActorId, cause: CauseId, incoming: Option<Incoming>) {
         let role = self.actors[id].role;
         // An add-on stops with the first message after its container has ended.
-        if let Role::MetricsServer(index) = role
-            && !self.is_metrics_server_up(index)
-        {
-            return self.stop_actor(id);
-        }
-        if let Role::StorageAddon(index) = role
-            && !self.is_storage_addon_up(index)
-        {
-            return self.stop_actor(id);
-        }
-        if let Role::NetworkAddon(index) = role
-            && !self.networking.addons.is_up(index, &self.nodes)
-        {
-            return self.stop_actor(id);
+        if self.placement_of(role).is_some_and(|placement| !self.nodes.is_running(placement)) {
+            return self.transport().stop_actor(id);
         }
 
         let actor = &mut self.actors[id];
@@ -110,18 +99,14 @@ impl Cluster {
                     dispatch(policies, incoming, &mut ctx);
                 }
             }
-            Role::Provisioner => {
-                self.storage.built_in.call(incoming, &mut self.storage.volumes.disks, &mut ctx)
-            }
-            Role::StorageAddon(index) => self.storage.addons[index].process.call(
-                incoming,
-                &mut self.storage.volumes.disks,
-                &mut ctx,
-            ),
+            Role::Provisioner => self.storage.call_built_in(incoming, &mut ctx),
+            Role::StorageAddon(index) => self.storage.call_addon(index, incoming, &mut ctx),
             Role::ApiServices => dispatch(&mut self.control_plane.api_services, incoming, &mut ctx),
             Role::MetricsServer(index) => {
-                dispatch(&mut self.monitoring.metrics_servers[index].server, incoming, &mut ctx)
+                dispatch(self.monitoring.metrics_servers.component_mut(index), incoming, &mut ctx)
             }
+
+            // These apply their effects themselves.
             Role::Kubelet(node_index) => return self.call_kubelet(node_index, cause, incoming),
             Role::Kubectl(invocation) => return self.call_kubectl(invocation, incoming),
             Role::External if self.control_plane.https_clients.includes(id) => {
@@ -130,11 +115,23 @@ impl Cluster {
             Role::External => return self.deliver_external(id, incoming),
         }
 
-        self.apply_effects(id);
+        self.transport().apply_effects(id);
         match role {
             Role::MetricsServer(index) => self.scrape_if_due(index),
-            Role::NetworkAddon(index) => self.sync_addon(index),
+            Role::NetworkAddon(index) => {
+                self.networking.addons.sync(index, &mut self.nodes, self.now)
+            }
             _ => {}
+        }
+    }
+
+    /// The container of an add-on; `None` for the roles that have none.
+    fn placement_of(&self, role: Role) -> Option<Placement> {
+        match role {
+            Role::MetricsServer(index) => Some(self.monitoring.metrics_servers.placement(index)),
+            Role::StorageAddon(index) => Some(self.storage.placement(index)),
+            Role::NetworkAddon(index) => Some(self.networking.addons.placement(index)),
+            _ => None,
         }
     }
 
@@ -152,22 +149,20 @@ impl Cluster {
 
         match input {
             Input::Kubectl { invocation, line, files, stdin } => {
-                let workspace = Workspace {
-                    files: to_workspace_files(&files),
-                    stdin: stdin.map(Into::into),
-                    has_terminal: false,
-                };
-                let program = self.kubectl.new_invocation(invocation, &line, workspace);
-                self.run_kubectl(invocation, "kubectl", line, program);
+                self.run_kubectl(
+                    invocation,
+                    "kubectl",
+                    line,
+                    kubectl::workspace(&files, stdin, false),
+                );
             }
             Input::AtTerminal { invocation, line, files } => {
-                let workspace = Workspace {
-                    files: to_workspace_files(&files),
-                    stdin: None,
-                    has_terminal: true,
-                };
-                let program = self.kubectl.new_invocation(invocation, &line, workspace);
-                self.run_kubectl(invocation, "kubectl", line, program);
+                self.run_kubectl(
+                    invocation,
+                    "kubectl",
+                    line,
+                    kubectl::workspace(&files, None, true),
+                );
             }
             Input::Typed { invocation, bytes } => self.on_terminal_input(invocation, bytes),
             Input::Edited { invocation, text } => {
@@ -199,9 +194,7 @@ impl Cluster {
             Input::Forward { call, connection, port, request } => {
                 self.on_port_forward(call, connection, port, request)
             }
-            Input::StartLoad { load } => {
-                self.schedule_after(podlab_engine::SimDuration::ZERO, Signal::Load(load))
-            }
+            Input::StartLoad { load } => self.schedule_after(SimDuration::ZERO, Signal::Load(load)),
             Input::Note(text) => {
                 self.record(CauseId::NONE, "learner", "note", "", &text);
             }
@@ -209,11 +202,7 @@ impl Cluster {
     }
 }
 
-fn dispatch(
-    component: &mut (impl Component + ?Sized),
-    incoming: Option<Incoming>,
-    ctx: &mut Ctx<'_>,
-) {
+fn dispatch(component: &mut dyn Component, incoming: Option<Incoming>, ctx: &mut Ctx<'_>) {
     match incoming {
         Some(incoming) => component.handle(incoming, ctx),
         None => component.start(ctx),

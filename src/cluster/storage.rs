@@ -1,14 +1,15 @@
 //! Persistent storage: the disks, the volume plugins of the nodes, and the controllers of CSI
 //! drivers and snapshots.
 
+use podlab_client::{Ctx, Incoming};
 use podlab_engine::CauseId;
-use podlab_machine::ContainerId;
 use podlab_model::jwt::Key;
 use podlab_storage::driver::Service;
 use podlab_storage::{ControllerProcess, DiskSpec, Disks, Driver, VolumeBackend};
 
 use crate::actor::Role;
-use crate::index::{IndexVec, NodeIndex, StorageAddonIndex};
+use crate::index::{IndexVec, StorageAddonIndex};
+use crate::nodes::Placement;
 use crate::state::Cluster;
 
 const SNAPSHOT_CONTROLLER: &str = "snapshot-controller";
@@ -18,17 +19,16 @@ pub(crate) const COMPONENTS: [&str; 3] =
 
 #[derive(Clone)]
 pub(crate) struct Storage {
-    pub(crate) built_in: ControllerProcess,
-    pub(crate) addons: IndexVec<StorageAddonIndex, StorageAddon>,
+    built_in: ControllerProcess,
+    addons: IndexVec<StorageAddonIndex, StorageAddon>,
     pub(crate) volumes: VolumeBackend,
 }
 
 /// A controller that works for as long as its container runs.
 #[derive(Clone)]
-pub(crate) struct StorageAddon {
-    node_index: NodeIndex,
-    container: ContainerId,
-    pub(crate) process: ControllerProcess,
+struct StorageAddon {
+    placement: Placement,
+    process: ControllerProcess,
 }
 
 impl Storage {
@@ -40,6 +40,23 @@ impl Storage {
         }
         Self { built_in: ControllerProcess::built_in(), addons: IndexVec::default(), volumes }
     }
+
+    pub(crate) fn placement(&self, index: StorageAddonIndex) -> Placement {
+        self.addons[index].placement
+    }
+
+    pub(crate) fn call_built_in(&mut self, incoming: Option<Incoming>, ctx: &mut Ctx<'_>) {
+        self.built_in.call(incoming, &mut self.volumes.disks, ctx);
+    }
+
+    pub(crate) fn call_addon(
+        &mut self,
+        index: StorageAddonIndex,
+        incoming: Option<Incoming>,
+        ctx: &mut Ctx<'_>,
+    ) {
+        self.addons[index].process.call(incoming, &mut self.volumes.disks, ctx);
+    }
 }
 
 impl Cluster {
@@ -48,13 +65,9 @@ impl Cluster {
         &self.storage.volumes.disks
     }
 
-    pub(crate) fn start_storage_addon(
-        &mut self,
-        node_index: NodeIndex,
-        container: ContainerId,
-        cause: CauseId,
-    ) {
-        let machine = &self.nodes[node_index].machine;
+    pub(crate) fn start_storage_addon(&mut self, placement: Placement, cause: CauseId) {
+        let Placement { node, container } = placement;
+        let machine = &self.nodes[node].machine;
         let (agent, process) = match Driver::in_container(container, Service::Controller, machine) {
             Some(driver) => (driver.name(), ControllerProcess::driver(driver)),
             None if machine.component_of(container) == Some(SNAPSHOT_CONTROLLER) => {
@@ -63,16 +76,12 @@ impl Cluster {
             // The kubelet finds node plugins by itself.
             None => return,
         };
+
         let role = Role::StorageAddon(self.storage.addons.next_index());
-        let Some((actor, _)) = self.add_pod_actor(node_index, container, role, agent) else {
+        let Some((actor, _)) = self.add_pod_actor(placement, role, agent) else {
             return;
         };
-        self.storage.addons.push(StorageAddon { node_index, container, process });
+        self.storage.addons.push(StorageAddon { placement, process });
         self.call_actor(actor, cause, None);
-    }
-
-    pub(crate) fn is_storage_addon_up(&self, index: StorageAddonIndex) -> bool {
-        let addon = &self.storage.addons[index];
-        self.nodes.is_running(addon.node_index, addon.container)
     }
 }

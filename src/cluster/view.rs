@@ -10,7 +10,6 @@ use podlab_etcd::{Revision, Store};
 use podlab_model::core::Event;
 use podlab_model::{Kind, Object, ObjectKey, Pod, Resource};
 
-use crate::actor::ActorId;
 use crate::control_plane::node::ControlPlaneNode;
 use crate::fault::ComponentName;
 use crate::index::ControlPlaneIndex;
@@ -60,32 +59,26 @@ impl Cluster {
     /// Whether the `Partition` fault has cut a machine off, so that `Heal` reconnects it.
     #[must_use]
     pub fn is_named_in_partition(&self, name: &str) -> bool {
-        self.networking.partitioned.contains(name)
+        self.networking.fabric.is_named_in_partition(name)
     }
 
     /// Whether a machine is cut off from the outside, by a partition or by a failure in the hall.
     #[must_use]
     pub fn is_partitioned(&self, name: &str) -> bool {
-        !self.networking.can_reach("", name)
+        !self.networking.fabric.can_reach("", name)
     }
 
     /// Whether the load balancer sends new connections to this control plane node.
     #[must_use]
     pub fn is_in_rotation(&self, control_plane: usize) -> bool {
-        self.control_plane.balancer.is_healthy(ControlPlaneIndex(control_plane))
+        self.control_plane.is_in_rotation(ControlPlaneIndex(control_plane))
     }
 
     /// The store of the etcd member with the highest revision. Unlike `kubectl`, screens can read
     /// it without a quorum.
     #[must_use]
     pub fn store(&self) -> Option<&Store<Stored>> {
-        let current = self.control_plane.etcd_peers.current_group;
-        let newest = self
-            .control_plane
-            .nodes
-            .iter()
-            .max_by_key(|node| (node.etcd_group == current, node.etcd.store().revision()));
-        newest.map(|node| node.etcd.store())
+        self.control_plane.store()
     }
 
     /// All objects of a kind, by namespace and name.
@@ -176,14 +169,14 @@ impl Cluster {
     pub fn events_about(&self, key: &ObjectKey) -> Vec<Arc<Event>> {
         let range = storage_key::range(Kind::Event, "");
         let entries = self.store().into_iter().flat_map(|store| store.iter(&range));
+
+        // Unpacking an Event is costly, so most are ruled out while packed.
         let candidates = entries.filter(|entry| entry.value.may_involve(&key.name));
-        let is_about = |event: &Arc<Event>| {
-            let about = &event.involved_object;
-            about.kind.as_deref() == Some(key.kind.name())
-                && about.name.as_deref() == Some(&*key.name)
-                && about.namespace.as_deref().unwrap_or_default() == &*key.namespace
-        };
-        candidates.filter_map(|entry| Stored::read_as(entry)).filter(is_about).collect()
+
+        candidates
+            .filter_map(|entry| Stored::read_as(entry))
+            .filter(|event: &Arc<Event>| is_about(event, key))
+            .collect()
     }
 
     /// The Events that exist, the last written first. Only those that are taken are unpacked.
@@ -244,6 +237,8 @@ impl Cluster {
     #[must_use]
     pub fn pods_on(&self, node: &str) -> Vec<Arc<Pod>> {
         let Some(store) = self.store() else { return Vec::new() };
+
+        // An API server has an index by node; without one, every Pod is read.
         match self
             .control_plane
             .nodes
@@ -262,44 +257,40 @@ impl Cluster {
     pub fn components(&self) -> Vec<ComponentState> {
         let mut states = Vec::new();
         for control_plane in self.control_plane.nodes.iter() {
-            let state = |component, is_up, is_leader, since| ComponentState {
-                component,
-                node: Arc::clone(&control_plane.name),
-                is_up,
-                is_leader,
-                since,
-            };
-            let actor = |id: ActorId| &self.actors[id];
-            let scheduler = actor(control_plane.scheduler.0);
-            let manager = actor(control_plane.manager.0);
-
-            let is_etcd_leader = control_plane.is_etcd_running() && control_plane.etcd.is_leader();
-            states.push(state(
-                ComponentName::Etcd,
-                control_plane.is_etcd_running(),
-                is_etcd_leader,
-                SimTime::ZERO,
-            ));
-            states.push(state(
-                ComponentName::KubeApiserver,
-                control_plane.is_server_running(),
-                false,
-                SimTime::ZERO,
-            ));
-            let is_leader = scheduler.is_up && control_plane.scheduler.1.leads();
-            states.push(state(
-                ComponentName::KubeScheduler,
-                scheduler.is_up,
-                is_leader,
-                scheduler.started_at,
-            ));
-            let is_leader = manager.is_up && control_plane.manager.1.leads();
-            states.push(state(
-                ComponentName::KubeControllerManager,
-                manager.is_up,
-                is_leader,
-                manager.started_at,
-            ));
+            let etcd_runs = control_plane.is_etcd_running();
+            let scheduler = &self.actors[control_plane.scheduler.0];
+            let manager = &self.actors[control_plane.manager.0];
+            for (component, is_up, leads, since) in [
+                (ComponentName::Etcd, etcd_runs, control_plane.etcd.is_leader(), SimTime::ZERO),
+                (
+                    ComponentName::KubeApiserver,
+                    control_plane.is_server_running(),
+                    false,
+                    SimTime::ZERO,
+                ),
+                (
+                    ComponentName::KubeScheduler,
+                    scheduler.is_up,
+                    control_plane.scheduler.1.leads(),
+                    scheduler.started_at,
+                ),
+                (
+                    ComponentName::KubeControllerManager,
+                    manager.is_up,
+                    control_plane.manager.1.leads(),
+                    manager.started_at,
+                ),
+            ] {
+                // A process that has stopped still remembers having led.
+                let is_leader = is_up && leads;
+                states.push(ComponentState {
+                    component,
+                    node: Arc::clone(&control_plane.name),
+                    is_up,
+                    is_leader,
+                    since,
+                });
+            }
         }
 
         for node in self.nodes.iter() {
@@ -314,9 +305,7 @@ impl Cluster {
             states.push(ComponentState {
                 component: ComponentName::KubeProxy,
                 node: Arc::clone(&node.name),
-                is_up: node.is_on
-                    && (self.networking.services.proxy_stopped_at(&node.name).is_none()
-                        || self.networking.stale_proxies.contains(&node.name)),
+                is_up: node.is_on && self.networking.is_proxy_running(&node.name),
                 is_leader: false,
                 since: actor.started_at,
             });
@@ -324,6 +313,13 @@ impl Cluster {
 
         states
     }
+}
+
+fn is_about(event: &Event, key: &ObjectKey) -> bool {
+    let about = &event.involved_object;
+    about.kind.as_deref() == Some(key.kind.name())
+        && about.name.as_deref() == Some(&*key.name)
+        && about.namespace.as_deref().unwrap_or_default() == &*key.namespace
 }
 
 fn objects_in(store: Option<&Store<Stored>>, kind: Kind) -> Vec<Object> {

@@ -3,20 +3,45 @@
 //! `server/etcdserver/bootstrap.go`.
 
 use podlab_apiserver::Stored;
-use podlab_engine::SortedMap;
+use podlab_engine::{Seed, SimTime, SortedMap};
 use podlab_etcd::{Member, MemberId, QUOTA_DEFAULT, Store};
 use podlab_machine::data::etcd::{DATABASE_FILE, Database, Restore};
 
-use crate::control_plane::ControlPlane;
-use crate::control_plane::static_pods::StaticPod;
-use crate::index::{ControlPlaneIndex, NodeIndex};
+use super::etcd_membership::{Members, Peers};
+use super::node::ControlPlaneNode;
+use super::static_pods::StaticPod;
+use crate::index::ControlPlaneIndex;
 use crate::nodes::hardware::control_plane_address;
-use crate::state::Cluster;
+use crate::nodes::node::ClusterNode;
+use crate::spec::ClusterSpec;
 
 /// kubeadm's default.
 pub(crate) const DATA_DIR: &str = "/var/lib/etcd";
-pub(super) const REMOVED: &str = "the member has been permanently removed from the cluster";
-const INVALID_DATABASE: &str = "failed to open database: invalid database";
+
+/// Why etcd does not start with its flags and data directory.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum DataError {
+    #[error("invalid value {0:?} for flag -quota-backend-bytes: parse error")]
+    InvalidQuota(String),
+    #[error("the member has been permanently removed from the cluster")]
+    Removed,
+    #[error("failed to open database: invalid database")]
+    InvalidDatabase,
+    #[error("podlab does not model a data directory that was copied from another member")]
+    Copied,
+    #[error("podlab: the --initial-cluster of the restore lacks this machine, {0}")]
+    NotInRestore(String),
+    #[error("podlab does not model a new, empty etcd; restore a snapshot into the data directory")]
+    Empty,
+    #[error(
+        "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs"
+    )]
+    NoPeer,
+    #[error("error validating peerURLs: member count is unequal")]
+    NotAdded,
+    #[error("member {0} has already been bootstrapped")]
+    AlreadyStarted(MemberId),
+}
 
 /// The data that snapshot files and unused data directories stand for.
 #[derive(Clone, Default)]
@@ -32,183 +57,169 @@ impl Disks {
     pub(super) fn snapshot_count(&self) -> usize {
         self.snapshots.len()
     }
-}
 
-impl ControlPlane {
-    pub(super) fn keep_snapshot(&mut self, host: ControlPlaneIndex) {
-        let store = self[host].etcd.store().clone();
-        self.etcd_disks.snapshots.insert((store.revision().0, store.digest()), store);
+    pub(super) fn keep_snapshot(&mut self, store: &Store<Stored>) {
+        self.snapshots.insert((store.revision().0, store.digest()), store.clone());
     }
 
-    /// Machines that restore the same snapshot with the same options form one group, but each of
-    /// them only once.
-    fn restored_group(&mut self, restore: Restore, position: usize) -> Vec<MemberId> {
-        let latest = self.etcd_disks.restores.iter().rfind(|(known, _)| *known == restore);
-        if let Some((_, ids)) =
-            latest.filter(|(_, ids)| self.etcd_peers.get(ids[position]).host.is_none())
-        {
-            return ids.clone();
-        }
-
-        let group = self.etcd_peers.new_group();
-        let ids: Vec<_> =
-            restore.peers.iter().map(|address| self.etcd_peers.add(address, group)).collect();
-        self.etcd_disks.restores.push((restore, ids.clone()));
-        ids
-    }
-}
-
-impl Cluster {
-    /// Makes the member in the data directory this machine's member, ready to start.
-    pub(super) fn open_etcd_data(
+    /// The member that a data directory stands for; `None` if it is the one that ran there last.
+    /// `database` is what [`read`] has found.
+    pub(super) fn other_member(
         &mut self,
+        database: Option<&str>,
         host: ControlPlaneIndex,
-        node: NodeIndex,
-        pod: &StaticPod,
-    ) -> Result<(), String> {
-        let quota = match pod.flag("quota-backend-bytes") {
-            Some("0") => QUOTA_DEFAULT,
-            Some(text) => text.parse().map_err(|_| {
-                format!("invalid value {text:?} for flag -quota-backend-bytes: parse error")
-            })?,
-            None => self.spec.etcd_quota_bytes().expect("the spec was checked"),
-        };
-
-        let directory = pod.data_dir();
-        if let Some(member) = self.other_member_in(&directory, host, node)? {
-            self.replace_member(host, member);
-            self.write_etcd_data(host, node, &directory);
-        }
-
-        let id = self.control_plane[host].etcd.id();
-        if pod.flag("force-new-cluster").is_some_and(|value| value != "false") {
-            let group = self.control_plane.etcd_peers.new_group();
-            let peer = self.control_plane.etcd_peers.get_mut(id);
-            peer.group = group;
-            peer.is_removed = false;
-            self.control_plane[host].etcd_group = group;
-            self.control_plane[host].etcd.force_new_cluster();
-        }
-
-        self.control_plane[host].etcd.set_quota(quota);
-        if self.control_plane.etcd_peers.get(id).is_removed { Err(REMOVED.into()) } else { Ok(()) }
-    }
-
-    pub(crate) fn write_etcd_data(
-        &mut self,
-        host: ControlPlaneIndex,
-        node: NodeIndex,
-        directory: &str,
-    ) {
-        let text = serde_json::to_string(&Database::Member(self.control_plane[host].etcd.id().0))
-            .expect("plain data is valid JSON");
-        self.nodes[node].write_file(&format!("{directory}/{DATABASE_FILE}"), &text, self.now);
-    }
-
-    /// `None` if the directory belongs to the member that ran here last.
-    fn other_member_in(
-        &mut self,
-        directory: &str,
-        host: ControlPlaneIndex,
-        node: NodeIndex,
-    ) -> Result<Option<Member<Stored>>, String> {
+        members: &mut Members<'_>,
+        seed: Seed,
+    ) -> Result<Option<Member<Stored>>, DataError> {
         // An empty data directory can only join a group to which the member was added.
-        let Some(text) = self.nodes[node].read_file(&format!("{directory}/{DATABASE_FILE}")) else {
-            return self.joining_member(host).map(Some);
-        };
+        let Some(text) = database else { return joining_member(host, members, seed).map(Some) };
 
-        match serde_json::from_str(&text).map_err(|_| INVALID_DATABASE)? {
-            Database::Restored(restore) => self.restored_member(host, restore).map(Some),
-            Database::Member(id) if MemberId(id) == self.control_plane[host].etcd.id() => Ok(None),
+        match serde_json::from_str(text).map_err(|_| DataError::InvalidDatabase)? {
+            Database::Restored(restore) => {
+                self.restored_member(restore, host, members, seed).map(Some)
+            }
+            Database::Member(id) if MemberId(id) == members.hosts[host].etcd.id() => Ok(None),
             Database::Member(id) => {
-                let member = self.control_plane.etcd_disks.replaced.remove(&MemberId(id));
-                member.map(Some).ok_or_else(|| {
-                    "podlab does not model a data directory that was copied from another member"
-                        .into()
-                })
+                self.replaced.remove(&MemberId(id)).map(Some).ok_or(DataError::Copied)
             }
         }
     }
 
     fn restored_member(
         &mut self,
-        host: ControlPlaneIndex,
         mut restore: Restore,
-    ) -> Result<Member<Stored>, String> {
-        let snapshot = self
-            .control_plane
-            .etcd_disks
-            .snapshots
-            .get(&(restore.snapshot.revision, restore.snapshot.hash));
-        let store = Store::restored(
-            snapshot.ok_or(INVALID_DATABASE)?,
-            restore.bump.map(|bump| bump.min(Restore::BUMP_MAX)),
-        );
+        host: ControlPlaneIndex,
+        members: &mut Members<'_>,
+        seed: Seed,
+    ) -> Result<Member<Stored>, DataError> {
+        let key = (restore.snapshot.revision, restore.snapshot.hash);
+        let snapshot = self.snapshots.get(&key).ok_or(DataError::InvalidDatabase)?;
+        let store = Store::restored(snapshot, restore.bump.map(|bump| bump.min(Restore::BUMP_MAX)));
 
         // A restore for a single member counts as this machine's, whatever address it names.
         let address = control_plane_address(host).to_string();
         if let [only] = &mut restore.peers[..] {
             only.clone_from(&address);
         }
-
         let position = restore.peers.iter().position(|peer| *peer == address);
-        let position = position.ok_or_else(|| {
-            format!("podlab: the --initial-cluster of the restore lacks this machine, {address}")
-        })?;
+        let position = position.ok_or(DataError::NotInRestore(address))?;
 
-        let ids = self.control_plane.restored_group(restore, position);
-        Ok(Member::bootstrap(
-            ids[position],
-            &ids,
-            store,
-            *self.control_plane[host].etcd.raft().settings(),
-            self.seed,
-        ))
+        let ids = self.restored_group(restore, position, members.peers);
+        let settings = *members.hosts[host].etcd.raft().settings();
+        Ok(Member::bootstrap(ids[position], &ids, store, settings, seed))
     }
 
-    fn joining_member(&self, host: ControlPlaneIndex) -> Result<Member<Stored>, String> {
-        let nodes = &self.control_plane.nodes;
-        let peers = &self.control_plane.etcd_peers;
-        if nodes.len() == 1 {
-            return Err("podlab does not model a new, empty etcd; restore a snapshot into the data directory".into());
-        }
-
-        let running =
-            nodes.iter().filter(|node| self.reachable_member(host, node.etcd.id()).is_some());
-        let source = running.max_by_key(|node| (node.etcd.is_leader(), node.etcd.raft().applied()));
-        let source = source.ok_or(
-            "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs",
-        )?;
-
-        let address = control_plane_address(host).to_string();
-        match source
-            .etcd
-            .raft()
-            .configuration()
-            .members()
-            .find(|id| peers.get(*id).address == address)
+    /// Machines that restore the same snapshot with the same options form one group, but each of
+    /// them only once.
+    fn restored_group(
+        &mut self,
+        restore: Restore,
+        position: usize,
+        peers: &mut Peers,
+    ) -> Vec<MemberId> {
+        if let Some((_, ids)) = self.restores.iter().rfind(|(known, _)| *known == restore)
+            && peers.get(ids[position]).host.is_none()
         {
-            None => Err("error validating peerURLs: member count is unequal".into()),
-            Some(id) if peers.get(id).host.is_some() => {
-                Err(format!("member {id} has already been bootstrapped"))
-            }
-            Some(id) => Ok(Member::joining(id, *nodes[host].etcd.raft().settings(), self.seed)),
+            return ids.clone();
         }
+
+        let group = peers.new_group();
+        let ids: Vec<_> = restore.peers.iter().map(|address| peers.add(address, group)).collect();
+        self.restores.push((restore, ids.clone()));
+        ids
     }
 
-    fn replace_member(&mut self, host: ControlPlaneIndex, member: Member<Stored>) {
-        // The API server's cache and event lease belong to the old data.
-        let has_server = self.control_plane[host].is_server_running();
-        self.crash_server(host);
-
-        let peer = self.control_plane.etcd_peers.get_mut(member.id());
+    /// Makes `member` the member of a machine. The old one is kept, since its data directory may be
+    /// put back.
+    pub(super) fn replace(
+        &mut self,
+        host: ControlPlaneIndex,
+        member: Member<Stored>,
+        members: &mut Members<'_>,
+    ) {
+        let peer = members.peers.get_mut(member.id());
         peer.host = Some(host);
-        self.control_plane[host].etcd_group = peer.group;
-        let old = std::mem::replace(&mut self.control_plane[host].etcd, member);
-        self.control_plane.etcd_disks.replaced.insert(old.id(), old);
+        members.hosts[host].etcd_group = peer.group;
 
-        if has_server {
-            self.boot_server(host);
-        }
+        let old = std::mem::replace(&mut members.hosts[host].etcd, member);
+        self.replaced.insert(old.id(), old);
     }
+}
+
+fn joining_member(
+    host: ControlPlaneIndex,
+    members: &Members<'_>,
+    seed: Seed,
+) -> Result<Member<Stored>, DataError> {
+    if members.hosts.len() == 1 {
+        return Err(DataError::Empty);
+    }
+
+    // The leader, or else the member that is furthest, knows best who has been added.
+    let running =
+        members.hosts.iter().filter(|other| members.reachable(host, other.etcd.id()).is_some());
+    let source = running.max_by_key(|other| (other.etcd.is_leader(), other.etcd.raft().applied()));
+    let configuration = source.ok_or(DataError::NoPeer)?.etcd.raft().configuration();
+
+    let address = control_plane_address(host).to_string();
+    match configuration.members().find(|id| members.peers.get(*id).address == address) {
+        None => Err(DataError::NotAdded),
+        Some(id) if members.peers.get(id).host.is_some() => Err(DataError::AlreadyStarted(id)),
+        Some(id) => Ok(Member::joining(id, *members.hosts[host].etcd.raft().settings(), seed)),
+    }
+}
+
+/// The flags of etcd that podlab reads.
+pub(super) struct Flags {
+    pub(super) data_dir: String,
+    quota: u64,
+    force_new_cluster: bool,
+}
+
+impl Flags {
+    pub(super) fn parse(pod: &StaticPod, spec: &ClusterSpec) -> Result<Self, DataError> {
+        let quota = match pod.flag("quota-backend-bytes") {
+            Some("0") => QUOTA_DEFAULT,
+            Some(text) => text.parse().map_err(|_| DataError::InvalidQuota(text.to_owned()))?,
+            None => spec.etcd_quota_bytes().expect("the spec was checked"),
+        };
+        let force_new_cluster = pod.flag("force-new-cluster").is_some_and(|value| value != "false");
+        Ok(Self { data_dir: pod.data_dir(), quota, force_new_cluster })
+    }
+
+    /// Makes a machine's member ready to start.
+    pub(super) fn apply(
+        &self,
+        host: &mut ControlPlaneNode,
+        peers: &mut Peers,
+    ) -> Result<(), DataError> {
+        let id = host.etcd.id();
+        if self.force_new_cluster {
+            host.etcd_group = peers.new_group();
+            let peer = peers.get_mut(id);
+            peer.group = host.etcd_group;
+            peer.is_removed = false;
+            host.etcd.force_new_cluster();
+        }
+
+        host.etcd.set_quota(self.quota);
+        if peers.get(id).is_removed { Err(DataError::Removed) } else { Ok(()) }
+    }
+}
+
+/// The database file in a data directory.
+pub(super) fn read(node: &ClusterNode, directory: &str) -> Option<String> {
+    node.read_file(&format!("{directory}/{DATABASE_FILE}"))
+}
+
+/// Writes a database file, which only names the member whose data it stands for.
+pub(crate) fn write(
+    host: &ControlPlaneNode,
+    node: &mut ClusterNode,
+    directory: &str,
+    now: SimTime,
+) {
+    let database = Database::Member(host.etcd.id().0);
+    let text = serde_json::to_string(&database).expect("plain data is valid JSON");
+    node.write_file(&format!("{directory}/{DATABASE_FILE}"), &text, now);
 }

@@ -1,37 +1,35 @@
-//! Connects each etcd member to its API server and its peers: proposals, results, watch events and
-//! Raft messages.
+//! Connects etcd and the API servers to the cluster: wakes them, and carries what they send.
 
-use podlab_apiserver::{self, ApiServer, Stored};
-use podlab_engine::{CauseId, SimTime};
-use podlab_etcd::{Effect, MemberId, Message};
+use std::sync::Arc;
 
-use crate::control_plane::ControlPlane;
+use podlab_apiserver::{ApiServer, Ctx, Stored};
+use podlab_engine::SimTime;
+use podlab_etcd::{Effect, Member, MemberId, Message};
+use podlab_machine::data::etcd::EtcdResponse;
+
+use super::Etcd;
+use super::etcd_membership::EtcdSummary;
+use super::etcdctl::{self, Action, Client};
+use super::exchange::{EffectBuffers, Exchange};
 use crate::index::{ControlPlaneIndex, EtcdIndex};
-use crate::signal::Signal;
+use crate::networking::hop::Origin;
 use crate::state::Cluster;
-
-/// Reused between calls to avoid an allocation at almost every step.
-#[derive(Debug, Default)]
-pub(crate) struct EffectBuffers {
-    from_etcd: Vec<Effect<Stored>>,
-    from_server: Vec<podlab_apiserver::Effect>,
-}
-
-/// The buffers are empty between steps, so there is nothing to copy.
-impl Clone for EffectBuffers {
-    fn clone(&self) -> Self {
-        Self::default()
-    }
-}
-
-impl ControlPlane {
-    fn member_name(&self, id: MemberId) -> String {
-        let found = self.nodes.iter().find(|control_plane| control_plane.etcd.id() == id);
-        found.map_or_else(|| id.to_string(), |control_plane| control_plane.name.to_string())
-    }
-}
+use crate::timeline::{Timeline, take_due_wake};
 
 impl Cluster {
+    #[must_use]
+    pub fn etcd_summary(&self) -> EtcdSummary {
+        let control_plane = &self.control_plane;
+        let snapshots = control_plane.etcd_disks.snapshot_count();
+        control_plane.etcd_peers.summary(&control_plane.nodes, &self.networking.fabric, snapshots)
+    }
+
+    fn exchange(&mut self, host: ControlPlaneIndex) -> Exchange<'_> {
+        let Etcd { members, etcdctl, .. } = self.control_plane.etcd(&self.networking.fabric);
+        let timeline = Timeline::new(self.now, &mut self.agenda, &mut self.trace);
+        Exchange { host, members, etcdctl, limits: &mut self.limits, timeline }
+    }
+
     pub(crate) fn on_etcd_message(
         &mut self,
         from: MemberId,
@@ -68,7 +66,7 @@ impl Cluster {
     pub(crate) fn with_etcd(
         &mut self,
         etcd: EtcdIndex,
-        call: impl FnOnce(&mut podlab_etcd::Member<Stored>, SimTime, &mut Vec<Effect<Stored>>),
+        call: impl FnOnce(&mut Member<Stored>, SimTime, &mut Vec<Effect<Stored>>),
     ) {
         let mut buffers = std::mem::take(&mut self.control_plane.effect_buffers);
         call(&mut self.control_plane[etcd], self.now, &mut buffers.from_etcd);
@@ -79,192 +77,72 @@ impl Cluster {
     pub(crate) fn with_server(
         &mut self,
         server: ControlPlaneIndex,
-        call: impl FnOnce(&mut ApiServer, &mut podlab_apiserver::Ctx<'_>),
+        call: impl FnOnce(&mut ApiServer, &mut Ctx<'_>),
     ) {
         let mut buffers = std::mem::take(&mut self.control_plane.effect_buffers);
-        self.call_server(server, &mut buffers.from_server, call);
+        self.exchange(server).call_server(&mut buffers.from_server, call);
         self.drain_effects(server, buffers);
     }
 
-    fn call_server(
-        &mut self,
-        server: ControlPlaneIndex,
-        effects: &mut Vec<podlab_apiserver::Effect>,
-        call: impl FnOnce(&mut ApiServer, &mut podlab_apiserver::Ctx<'_>),
-    ) {
-        let control_plane = &mut self.control_plane[server];
-        let store = control_plane.etcd.store();
-        let mut ctx =
-            podlab_apiserver::Ctx { now: self.now, store, trace: &mut self.trace, effects };
-        call(&mut control_plane.server, &mut ctx);
-
-        if let Some(limit) = control_plane.server.take_exceeded_limit() {
-            self.note_exceeded(limit);
-        }
-    }
-
     /// Exchanges effects between a member and its API server until neither produces more.
-    fn drain_effects(&mut self, control_plane: ControlPlaneIndex, buffers: EffectBuffers) {
+    fn drain_effects(&mut self, host: ControlPlaneIndex, buffers: EffectBuffers) {
         let EffectBuffers { mut from_etcd, mut from_server } = buffers;
         while !(from_etcd.is_empty() && from_server.is_empty()) {
             for effect in from_etcd.drain(..) {
-                self.on_etcd_effect(control_plane, effect, &mut from_server);
+                self.exchange(host).on_etcd_effect(effect, &mut from_server);
             }
             for effect in from_server.drain(..) {
-                self.on_server_effect(control_plane, effect, &mut from_etcd);
+                if let Some(outgoing) = self.exchange(host).on_server_effect(effect, &mut from_etcd)
+                {
+                    self.send_from_server(host, outgoing);
+                }
             }
         }
 
         self.control_plane.effect_buffers = EffectBuffers { from_etcd, from_server };
-        self.schedule_wakes(control_plane);
+        self.exchange(host).schedule_wakes();
     }
 
-    fn on_etcd_effect(
-        &mut self,
-        control_plane: ControlPlaneIndex,
-        effect: Effect<Stored>,
-        out: &mut Vec<podlab_apiserver::Effect>,
-    ) {
-        let Some(effect) = self.take_etcdctl_effect(control_plane, effect) else { return };
-        match effect {
-            Effect::Send { to, message } => self.send_etcd_message(control_plane, to, message),
-            Effect::RoleChanged { role, term, leader } => {
-                if role == podlab_etcd::Role::Leader {
-                    self.control_plane.etcd_peers.current_group =
-                        self.control_plane[control_plane].etcd_group;
-                }
+    /// A request of `etcdctl` reaches a member.
+    pub(crate) fn on_etcd_call(&mut self, origin: Origin, host: ControlPlaneIndex, body: &[u8]) {
+        let client_host = match origin {
+            Origin::Process(node, _) => Some(Arc::clone(&self.nodes[node].name)),
+            _ => None,
+        };
+        let client = Client { origin, host: client_host };
 
-                let name = format!("etcd {}", self.control_plane[control_plane].name);
-                let leader_text = leader.map_or_else(
-                    || "no leader".to_owned(),
-                    |leader| format!("leader {}", self.control_plane.member_name(leader)),
-                );
-                self.record(
-                    CauseId::NONE,
-                    &name,
-                    "election",
-                    "",
-                    &format!(
-                        "{} in term {term}, {leader_text}",
-                        format!("{role:?}").to_lowercase()
-                    ),
-                );
+        let Etcd { mut members, disks, etcdctl } = self.control_plane.etcd(&self.networking.fabric);
+        let call =
+            etcdctl::authenticated_call(body).filter(|_| members.hosts[host].is_etcd_running());
+        let response = match call
+            .map(|call| etcdctl.accept(&client, call, host, &mut members, disks))
+        {
+            None => None,
+            Some(Action::Reply(response)) => Some(response),
+            Some(Action::MoveLeader(to)) => Some(self.move_leader(host.etcd(), to)),
+            Some(Action::AskQuorum(host, request)) => {
+                return self
+                    .with_etcd(host.etcd(), |member, now, out| request.submit(member, now, out));
             }
-            Effect::Removed => {
-                let id = self.control_plane[control_plane].etcd.id();
-                self.control_plane.etcd_peers.get_mut(id).is_removed = true;
-            }
-            // The effects below are for the API server, and are lost while it is down.
-            effect if !self.control_plane[control_plane].is_server_running() => drop(effect),
-            Effect::TxnDone { request, result } => {
-                self.call_server(control_plane, out, |server, ctx| {
-                    server.on_txn_result(request, result, ctx)
-                })
-            }
-            Effect::ReadReady { request, result } => {
-                self.call_server(control_plane, out, |server, ctx| {
-                    server.on_read_ready(request, result, ctx)
-                });
-            }
-            Effect::AdminDone { request, result } => {
-                self.call_server(control_plane, out, |server, ctx| {
-                    server.on_etcd_response(request, result, ctx)
-                });
-            }
-            Effect::Applied { revision, events } => {
-                self.call_server(control_plane, out, |server, ctx| {
-                    server.on_applied(revision, &events, ctx)
-                });
-            }
-            Effect::SnapshotInstalled { .. } => {
-                self.call_server(control_plane, out, ApiServer::on_snapshot)
-            }
-            Effect::WatchesCancelled => {
-                self.call_server(control_plane, out, ApiServer::on_watches_cancelled)
-            }
-        }
-    }
-
-    fn on_server_effect(
-        &mut self,
-        control_plane: ControlPlaneIndex,
-        effect: podlab_apiserver::Effect,
-        out: &mut Vec<Effect<Stored>>,
-    ) {
-        let now = self.now;
-        let member = &mut self.control_plane[control_plane].etcd;
-        match effect {
-            podlab_apiserver::Effect::Propose { request, txn } => {
-                member.propose(now, request, txn, out)
-            }
-            podlab_apiserver::Effect::ReadIndex { request } => member.read_index(now, request, out),
-            podlab_apiserver::Effect::GrantLease { request, lease, ttl } => {
-                member.lease_grant(now, request, (lease, ttl), out)
-            }
-            podlab_apiserver::Effect::Compact { request, revision } => {
-                member.compact(now, request, revision, out)
-            }
-            podlab_apiserver::Effect::CallWebhook(call) => self.call_webhook(control_plane, *call),
-            other => self.send_to_caller(control_plane, other),
-        }
-    }
-
-    fn send_etcd_message(
-        &mut self,
-        from: ControlPlaneIndex,
-        to: MemberId,
-        message: Message<Stored>,
-    ) {
-        let Some(index) =
-            self.control_plane.nodes.position(|control_plane| control_plane.etcd.id() == to)
-        else {
-            return;
         };
 
-        let source = &self.control_plane[from].name;
-        let target = &self.control_plane[index].name;
-        if self.networking.can_reach(source, target) {
-            let delay = self.latency(source, target);
-            let from = self.control_plane[from].etcd.id();
-            self.schedule_after(
-                delay,
-                Signal::EtcdMessage { from, to: index.etcd(), message: Box::new(message) },
-            );
-        }
+        let mut timeline = Timeline::new(self.now, &mut self.agenda, &mut self.trace);
+        client.reply(
+            response.as_ref(),
+            &self.control_plane[host].name,
+            &self.networking.fabric,
+            &mut timeline,
+        );
     }
 
-    /// Schedules the next wake-ups of a member and its API server, unless earlier ones are pending.
-    pub(crate) fn schedule_wakes(&mut self, control_plane: ControlPlaneIndex) {
-        let now = self.now;
-        let entry = &mut self.control_plane[control_plane];
-        let etcd_at = entry.etcd.next_wake().map(|at| at.max(now));
-        if let Some(at) = update_wake_if_earlier(&mut entry.etcd_wake_at, etcd_at) {
-            self.agenda.push(at, Signal::EtcdWake(control_plane.etcd()));
-        }
-
-        let entry = &mut self.control_plane[control_plane];
-        let server_at = entry.server.next_wake().map(|at| at.max(now));
-        if let Some(at) = update_wake_if_earlier(&mut entry.server_wake_at, server_at) {
-            self.agenda.push(at, Signal::ServerWake(control_plane));
-        }
+    fn move_leader(&mut self, leader: EtcdIndex, to: MemberId) -> EtcdResponse {
+        let mut response =
+            EtcdResponse::LeaderMoved { from: self.control_plane[leader].id().0, to: to.0 };
+        self.with_etcd(leader, |member, now, out| {
+            if let Err(error) = member.move_leader(now, to, out) {
+                response = etcdctl::error_response(error);
+            }
+        });
+        response
     }
-}
-
-/// Clears the pending wake-up and returns true if it is due. Superseded wake-ups stay queued and
-/// must be ignored: each would schedule another, and their number would only grow.
-pub(crate) fn take_due_wake(scheduled: &mut Option<SimTime>, now: SimTime) -> bool {
-    scheduled.take_if(|at| *at <= now).is_some()
-}
-
-/// Records and returns `wanted`, unless a wake-up at least as early is already scheduled.
-pub(crate) fn update_wake_if_earlier(
-    scheduled: &mut Option<SimTime>,
-    wanted: Option<SimTime>,
-) -> Option<SimTime> {
-    let at = wanted?;
-    if scheduled.is_some_and(|scheduled| scheduled <= at) {
-        return None;
-    }
-    *scheduled = Some(at);
-    Some(at)
 }

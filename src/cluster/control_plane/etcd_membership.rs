@@ -4,17 +4,18 @@
 use podlab_etcd::{Change, Configuration, EtcdError, MemberId};
 use podlab_machine::data::etcd::{Call, EtcdResponse, Member};
 
-use crate::control_plane::ControlPlane;
+use super::ControlPlaneNodes;
+use super::node::ControlPlaneNode;
 use crate::index::ControlPlaneIndex;
+use crate::networking::fabric::Fabric;
 use crate::nodes::hardware::control_plane_address;
-use crate::state::Cluster;
 
 /// Every member that there ever was. IDs count from 1 and are never reused.
 #[derive(Clone, Debug)]
 pub(crate) struct Peers {
     all: Vec<Peer>,
     /// The group that last elected a leader; screens and goals show its data.
-    pub(crate) current_group: u64,
+    current_group: u64,
     last_group: u64,
 }
 
@@ -46,17 +47,13 @@ impl EtcdSummary {
 
 impl Peers {
     pub(crate) fn new(count: u32) -> Self {
-        let peer = |host| Peer {
+        let all = (0..count as usize).map(ControlPlaneIndex).map(|host| Peer {
             address: control_plane_address(host).to_string(),
             group: 0,
             host: Some(host),
             is_removed: false,
-        };
-        Self {
-            all: (0..count as usize).map(ControlPlaneIndex).map(peer).collect(),
-            current_group: 0,
-            last_group: 0,
-        }
+        });
+        Self { all: all.collect(), current_group: 0, last_group: 0 }
     }
 
     pub(super) fn add(&mut self, address: &str, group: u64) -> MemberId {
@@ -76,101 +73,109 @@ impl Peers {
     pub(super) fn get_mut(&mut self, id: MemberId) -> &mut Peer {
         &mut self.all[id.0 as usize - 1]
     }
-}
 
-impl ControlPlane {
-    pub(super) fn member_list(&self, host: ControlPlaneIndex) -> Vec<Member> {
-        let configuration = self[host].etcd.raft().configuration();
-        let member = |id: &MemberId| {
-            let peer = self.etcd_peers.get(*id);
-            let name = peer.host.map(|host| self[host].name.to_string()).unwrap_or_default();
-            Member {
-                id: id.0,
-                name,
-                address: peer.address.clone(),
-                is_learner: !configuration.is_voter(*id),
-            }
-        };
-        configuration.voters.union(&configuration.learners).map(member).collect()
+    /// Whether a machine's member is in the group that last elected a leader.
+    pub(super) fn is_current(&self, host: &ControlPlaneNode) -> bool {
+        host.etcd_group == self.current_group
     }
 
-    pub(super) fn on_member_changed(
-        &mut self,
-        host: ControlPlaneIndex,
-        change: Change,
-    ) -> EtcdResponse {
-        let (Change::AddVoter(id)
-        | Change::AddLearner(id)
-        | Change::Promote(id)
-        | Change::Remove(id)) = change;
-        self.etcd_peers.get_mut(id).is_removed |= change == Change::Remove(id);
-        let cluster = MemberId::from_name(&format!("{} cluster", self[host].etcd_group)).0;
-        EtcdResponse::MemberChanged { id: id.0, cluster, members: self.member_list(host) }
-    }
-}
-
-impl Cluster {
-    #[must_use]
-    pub fn etcd_summary(&self) -> EtcdSummary {
-        let nodes = &self.control_plane.nodes;
-        let current = self.control_plane.etcd_peers.current_group;
-        let newest = nodes
-            .iter()
-            .max_by_key(|node| (node.etcd_group == current, node.etcd.raft().applied()));
+    pub(super) fn summary(
+        &self,
+        hosts: &[ControlPlaneNode],
+        fabric: &Fabric,
+        snapshots: usize,
+    ) -> EtcdSummary {
+        let newest =
+            hosts.iter().max_by_key(|host| (self.is_current(host), host.etcd.raft().applied()));
         let configuration =
             newest.expect("a cluster has a control plane").etcd.raft().configuration().clone();
 
-        let voters = nodes
+        let voters = hosts
             .iter()
-            .filter(|node| node.is_etcd_running() && configuration.is_voter(node.etcd.id()));
-        let (cut_off, others): (Vec<_>, Vec<_>) =
-            voters.partition(|node| self.is_partitioned(&node.name));
+            .filter(|host| host.is_etcd_running() && configuration.is_voter(host.etcd.id()));
+        let (reachable, cut_off): (Vec<_>, Vec<_>) =
+            voters.partition(|host| fabric.can_reach("", &host.name));
+        EtcdSummary { connected: reachable.len().max(cut_off.len()), configuration, snapshots }
+    }
+}
 
-        EtcdSummary {
-            connected: cut_off.len().max(others.len()),
-            configuration,
-            snapshots: self.control_plane.etcd_disks.snapshot_count(),
-        }
+/// The members of etcd with their machines, and the network between them.
+pub(super) struct Members<'a> {
+    pub(super) hosts: &'a mut ControlPlaneNodes,
+    pub(super) peers: &'a mut Peers,
+    pub(super) fabric: &'a Fabric,
+}
+
+impl<'a> Members<'a> {
+    pub(super) fn new(
+        hosts: &'a mut ControlPlaneNodes,
+        peers: &'a mut Peers,
+        fabric: &'a Fabric,
+    ) -> Self {
+        Self { hosts, peers, fabric }
+    }
+
+    /// The machine on which a member is installed.
+    pub(super) fn host_of(&self, id: MemberId) -> Option<ControlPlaneIndex> {
+        self.hosts.position(|host| host.etcd.id() == id)
     }
 
     /// The machine of a member that runs and can be reached from `from`.
-    pub(super) fn reachable_member(
+    pub(super) fn reachable(
         &self,
         from: ControlPlaneIndex,
         id: MemberId,
     ) -> Option<ControlPlaneIndex> {
-        let source = &self.control_plane[from].name;
-        self.control_plane.nodes.position(|node| {
-            node.etcd.id() == id
-                && node.is_etcd_running()
-                && self.networking.can_reach(source, &node.name)
+        let source = &self.hosts[from].name;
+        self.hosts.position(|host| {
+            host.etcd.id() == id
+                && host.is_etcd_running()
+                && self.fabric.can_reach(source, &host.name)
         })
+    }
+
+    pub(super) fn on_elected(&mut self, leader: ControlPlaneIndex) {
+        self.peers.current_group = self.hosts[leader].etcd_group;
+    }
+
+    /// The members as one of them knows them.
+    pub(super) fn list(&self, host: ControlPlaneIndex) -> Vec<Member> {
+        let configuration = self.hosts[host].etcd.raft().configuration();
+        let mut members = Vec::new();
+        for &id in configuration.voters.union(&configuration.learners) {
+            // A member has no name before its first start.
+            let peer = self.peers.get(id);
+            let name = peer.host.map(|host| self.hosts[host].name.to_string()).unwrap_or_default();
+            members.push(Member {
+                id: id.0,
+                name,
+                address: peer.address.clone(),
+                is_learner: !configuration.is_voter(id),
+            });
+        }
+        members
     }
 
     /// The change that a call asks for, if any. Source: `mayAddMember` and `mayRemoveMember` of
     /// `server/etcdserver/server.go`.
-    pub(super) fn membership_change(
+    pub(super) fn change_for(
         &mut self,
         host: ControlPlaneIndex,
         call: &Call,
     ) -> Result<Option<Change>, EtcdError> {
-        let configuration = self.control_plane[host].etcd.raft().configuration();
-        let group = self.control_plane[host].etcd_group;
-        let is_connected = |id| self.reachable_member(host, id).is_some();
+        let configuration = self.hosts[host].etcd.raft().configuration();
+        let is_connected = |id| self.reachable(host, id).is_some();
 
         Ok(Some(match call {
             Call::AddMember { address, is_learner, .. } => {
                 if !configuration.voters.iter().copied().all(is_connected) {
                     return Err(EtcdError::UnhealthyCluster);
                 }
-                if configuration
-                    .members()
-                    .any(|id| self.control_plane.etcd_peers.get(id).address == *address)
-                {
+                if configuration.members().any(|id| self.peers.get(id).address == *address) {
                     return Err(EtcdError::PeerUrlExists);
                 }
 
-                let id = self.control_plane.etcd_peers.add(address, group);
+                let id = self.peers.add(address, self.hosts[host].etcd_group);
                 if *is_learner { Change::AddLearner(id) } else { Change::AddVoter(id) }
             }
             Call::RemoveMember(id) => {
@@ -188,5 +193,16 @@ impl Cluster {
             Call::PromoteMember(id) => Change::Promote(MemberId(*id)),
             _ => return Ok(None),
         }))
+    }
+
+    /// Notes a change that has been committed, and returns the response for `etcdctl`.
+    pub(super) fn on_changed(&mut self, host: ControlPlaneIndex, change: Change) -> EtcdResponse {
+        let (Change::AddVoter(id)
+        | Change::AddLearner(id)
+        | Change::Promote(id)
+        | Change::Remove(id)) = change;
+        self.peers.get_mut(id).is_removed |= change == Change::Remove(id);
+        let cluster = MemberId::from_name(&format!("{} cluster", self.hosts[host].etcd_group)).0;
+        EtcdResponse::MemberChanged { id: id.0, cluster, members: self.list(host) }
     }
 }

@@ -10,15 +10,17 @@ use podlab_apiserver::endpoints::path;
 use podlab_apiserver::endpoints::query::Query;
 use podlab_apiserver::endpoints::rendering::{IncludeObjectPolicy, Rendering};
 use podlab_apiserver::endpoints::route::Route;
-use podlab_apiserver::{CallId, Credentials, Reason, Request, Status, User, Verb};
-use podlab_client::Incoming;
-use podlab_engine::{CauseId, SimDuration, SortedMap};
+use podlab_apiserver::{CallId, Credentials, Outcome, Reason, Request, Status, User, Verb};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_machine::cri::{Certificate, HttpRequest, HttpResponse, OutgoingResult};
 
-use crate::actor::{ActorId, Role};
+use super::ControlPlaneNodes;
+use crate::actor::ActorId;
 use crate::control_plane::discovery;
 use crate::index::ControlPlaneIndex;
-use crate::networking::traffic::Origin;
+use crate::networking::hop::Origin;
+use crate::nodes::hardware::control_plane_address;
+use crate::pki::Pki;
 use crate::state::Cluster;
 
 /// Names that the certificate of every API server has. Source: kubeadm,
@@ -39,15 +41,17 @@ pub(crate) struct HttpsClients {
     waiting: SortedMap<(ActorId, CallId), (Connection, Format)>,
 }
 
+/// A program's connection to an API server.
 #[derive(Clone, Copy, Debug)]
-struct Connection {
-    server: ControlPlaneIndex,
-    origin: Origin,
-    round_trip: SimDuration,
+pub(crate) struct Connection {
+    pub(crate) server: ControlPlaneIndex,
+    pub(crate) origin: Origin,
+    pub(crate) round_trip: SimDuration,
 }
 
+/// How a client wants its response.
 #[derive(Clone, Copy, Debug)]
-struct Format {
+pub(super) struct Format {
     accept: Accept,
     rendering: Rendering,
     verb: Verb,
@@ -57,181 +61,164 @@ impl HttpsClients {
     pub(crate) fn includes(&self, actor: ActorId) -> bool {
         self.actors.values().any(|known| *known == actor)
     }
-}
 
-impl Cluster {
-    pub(crate) fn serve_https(
-        &mut self,
-        server: ControlPlaneIndex,
-        origin: Origin,
-        request: &HttpRequest,
-        round_trip: SimDuration,
-        cause: CauseId,
-    ) {
-        if request.tls.is_none() {
-            // Source: Go's `net/http/server.go`.
-            let body = b"Client sent an HTTP request to an HTTPS server.\n".as_slice().into();
-            return self.send_result(
-                origin,
-                OutgoingResult::Http(HttpResponse::plain(400, Vec::new(), body)),
-                round_trip,
-            );
-        }
-
-        let connection = Connection { server, origin, round_trip };
-        let (path, query) = request.path.split_once('?').unwrap_or((&request.path, ""));
-        let query = Query::parse(Some(query));
-        let user_agent = header(request, "user-agent").to_owned();
-        let encoding = Encoding::json(&query, &user_agent);
-
-        let Some(target) = path::parse(path) else {
-            let result = self.serve_document(request, path, encoding);
-            return self.send_https(connection, result.unwrap_or_else(|it| failure(&it, encoding)));
-        };
-
-        let route = Route { credentials: credentials(request), target, query, user_agent };
-        match self.api_request(&route, request) {
-            Ok((request, format)) => {
-                let actor = self.https_actor(server);
-                let call_id = self.send_as(actor, cause, request);
-                let clients = &mut self.control_plane.https_clients;
-                clients.waiting.insert((actor, call_id), (connection, format));
-            }
-            Err(status) => self.send_https(connection, failure(&status, encoding)),
-        }
+    pub(super) fn actor_at(&self, server: ControlPlaneIndex) -> Option<ActorId> {
+        self.actors.get(&server).copied()
     }
 
-    pub(crate) fn finish_https(&mut self, actor: ActorId, incoming: Option<Incoming>) {
-        let Some(Incoming::Response { ticket: call_id, outcome }) = incoming else { return };
-        let Some((connection, format)) =
-            self.control_plane.https_clients.waiting.remove(&(actor, call_id))
-        else {
-            return;
-        };
+    /// Remembers a request that `actor` has sent for a program.
+    pub(super) fn wait(
+        &mut self,
+        actor: ActorId,
+        call_id: CallId,
+        connection: Connection,
+        format: Format,
+    ) {
+        self.actors.insert(connection.server, actor);
+        self.waiting.insert((actor, call_id), (connection, format));
+    }
 
-        match outcome {
+    /// Renders the outcome of a request, and says which connection gets it.
+    pub(super) fn finish(
+        &mut self,
+        actor: ActorId,
+        call_id: CallId,
+        outcome: Outcome,
+        pki: &Pki,
+        servers: &ControlPlaneNodes,
+        now: SimTime,
+    ) -> Option<(Connection, OutgoingResult)> {
+        let (connection, Format { accept, rendering, verb }) =
+            self.waiting.remove(&(actor, call_id))?;
+        let response = match outcome {
             Ok(answer) => {
-                let body = format
-                    .accept
-                    .encoding
-                    .encode(&format.rendering.payload(&answer.payload, self.now));
-                self.send_https(
-                    connection,
-                    response(
-                        answer.http_status(format.verb),
-                        format.accept.content_type(),
-                        body.as_bytes(),
-                    ),
-                );
+                let body = accept.encoding.encode(&rendering.payload(&answer.payload, now));
+                response(answer.http_status(verb), accept.content_type(), body.as_bytes())
             }
             Err(status) if status.is(Reason::NoConnection) => {
-                self.send_result(connection.origin, OutgoingResult::Reset, connection.round_trip)
+                return Some((connection, OutgoingResult::Reset));
             }
-            Err(status) => self.send_https(connection, failure(&status, format.accept.encoding)),
-        }
-    }
-
-    fn serve_document(
-        &self,
-        request: &HttpRequest,
-        path: &str,
-        encoding: Encoding,
-    ) -> Result<HttpResponse, Box<Status>> {
-        if matches!(path, "/healthz" | "/livez" | "/readyz") {
-            return Ok(response(200, TEXT, b"ok"));
-        }
-
-        let credentials = credentials(request);
-        let verb = request.method.to_ascii_lowercase();
-        self.authorize(&credentials, &Attributes::path(&credentials.user, &verb, path))
-            .unwrap_or(Ok(()))?;
-
-        match discovery::find(self, path, header(request, "accept"), encoding) {
-            Some(document) => Ok(response(200, &document.content_type, &document.bytes)),
-            None if path.starts_with("/openapi/") => Err(not_modelled("OpenAPI")),
-            None => Ok(response(404, TEXT, b"404 page not found\n")),
-        }
-    }
-
-    fn api_request(
-        &self,
-        route: &Route,
-        request: &HttpRequest,
-    ) -> Result<(Request, Format), Box<Status>> {
-        let verb = route.verb(&request.method)?;
-        let subresource = path::subresource(&route.target.subresource);
-        if verb == Verb::Watch
-            || route.target.subresource == "proxy"
-            || subresource.is_some_and(|it| it.is_stream())
-        {
-            return Err(not_modelled("a watch, stream or proxy"));
-        }
-        if !header(request, "impersonate-user").is_empty() {
-            return Err(not_modelled("impersonation"));
-        }
-
-        let Some((kind, subresource)) =
-            discovery::resolve_kind(self, &route.target).zip(subresource)
-        else {
-            return Err(Box::new(Status::new(
-                404,
-                Reason::NotFound,
-                "the server could not find the requested resource",
-            )));
+            Err(status) => failure(&status, accept.encoding),
         };
+        Some((connection, over_tls(response, connection.server, pki, servers)))
+    }
+}
 
-        let (accept, rendering) = route.negotiate(kind, subresource, header(request, "accept"))?;
-        let mut request = route.build_request(
-            kind,
-            verb,
-            subresource,
-            header(request, "content-type"),
-            &request.body,
-        )?;
+/// What an API server makes of an HTTP request.
+pub(super) enum Routed {
+    Answered(OutgoingResult),
+    /// It concerns a resource, and goes the way of every API request.
+    Api(Box<Request>, Format),
+}
 
-        // Managed fields are costly to compute, and a table without objects does not show them.
-        request.options.managed_fields &= (rendering.representation, rendering.include)
-            != (Representation::Table, IncludeObjectPolicy::None);
-        Ok((request, Format { accept, rendering, verb }))
+pub(super) fn route(cluster: &Cluster, server: ControlPlaneIndex, request: &HttpRequest) -> Routed {
+    if request.tls.is_none() {
+        // Source: Go's `net/http/server.go`.
+        let body = b"Client sent an HTTP request to an HTTPS server.\n".as_slice().into();
+        return Routed::Answered(OutgoingResult::Http(HttpResponse::plain(400, Vec::new(), body)));
     }
 
-    fn https_actor(&mut self, server: ControlPlaneIndex) -> ActorId {
-        let known = self.control_plane.https_clients.actors.get(&server).copied();
-        let host = Arc::clone(&self.control_plane[server].name);
-        let actor = known.unwrap_or_else(|| {
-            self.add_actor(Role::External, "a program in a Pod", "client", &host, "", &[])
-        });
+    let (path, query) = request.path.split_once('?').unwrap_or((&request.path, ""));
+    let query = Query::parse(Some(query));
+    let user_agent = header(request, "user-agent").to_owned();
+    let encoding = Encoding::json(&query, &user_agent);
 
-        self.control_plane.https_clients.actors.insert(server, actor);
-        self.actors[actor].is_up = true;
-        self.actors[actor].server = Some(server);
-        actor
+    let result = match path::parse(path) {
+        None => serve_document(cluster, request, path, encoding),
+        Some(target) => {
+            let route = Route { credentials: credentials(request), target, query, user_agent };
+            match api_request(cluster, &route, request) {
+                Ok((request, format)) => return Routed::Api(Box::new(request), format),
+                Err(status) => Err(status),
+            }
+        }
+    };
+    let response = result.unwrap_or_else(|status| failure(&status, encoding));
+    Routed::Answered(over_tls(response, server, &cluster.pki, &cluster.control_plane.nodes))
+}
+
+fn serve_document(
+    cluster: &Cluster,
+    request: &HttpRequest,
+    path: &str,
+    encoding: Encoding,
+) -> Result<HttpResponse, Box<Status>> {
+    if matches!(path, "/healthz" | "/livez" | "/readyz") {
+        return Ok(response(200, TEXT, b"ok"));
     }
 
-    fn send_https(&mut self, connection: Connection, response: HttpResponse) {
-        let server = &*self.control_plane[connection.server].name;
-        let address = crate::nodes::hardware::control_plane_address(connection.server).to_string();
-        let names = CERTIFICATE_NAMES
-            .iter()
-            .copied()
-            .chain([server, &address])
-            .map(str::to_owned)
-            .collect();
-        let subject = "CN=kube-apiserver".to_owned();
-        let issuer = "CN=kubernetes".to_owned();
-        let certificate = Some(Arc::new(Certificate {
-            subject,
-            issuer,
-            names,
-            valid: (0, self.pki.serving_expiry(connection.server)),
-        }));
+    // Without a running API server nobody refuses; the connection would have failed before.
+    let credentials = credentials(request);
+    let verb = request.method.to_ascii_lowercase();
+    cluster
+        .authorize(&credentials, &Attributes::path(&credentials.user, &verb, path))
+        .unwrap_or(Ok(()))?;
 
-        self.send_result(
-            connection.origin,
-            OutgoingResult::Http(HttpResponse { certificate, ..response }),
-            connection.round_trip,
-        );
+    match discovery::find(cluster, path, header(request, "accept"), encoding) {
+        Some(document) => Ok(response(200, &document.content_type, &document.bytes)),
+        None if path.starts_with("/openapi/") => Err(not_modelled("OpenAPI")),
+        None => Ok(response(404, TEXT, b"404 page not found\n")),
     }
+}
+
+fn api_request(
+    cluster: &Cluster,
+    route: &Route,
+    request: &HttpRequest,
+) -> Result<(Request, Format), Box<Status>> {
+    let verb = route.verb(&request.method)?;
+    let subresource = path::subresource(&route.target.subresource);
+    if verb == Verb::Watch
+        || route.target.subresource == "proxy"
+        || subresource.is_some_and(|subresource| subresource.is_stream())
+    {
+        return Err(not_modelled("a watch, stream or proxy"));
+    }
+    if !header(request, "impersonate-user").is_empty() {
+        return Err(not_modelled("impersonation"));
+    }
+
+    let Some((kind, subresource)) =
+        discovery::resolve_kind(cluster, &route.target).zip(subresource)
+    else {
+        return Err(Box::new(Status::new(
+            404,
+            Reason::NotFound,
+            "the server could not find the requested resource",
+        )));
+    };
+
+    let (accept, rendering) = route.negotiate(kind, subresource, header(request, "accept"))?;
+    let mut request = route.build_request(
+        kind,
+        verb,
+        subresource,
+        header(request, "content-type"),
+        &request.body,
+    )?;
+
+    // Managed fields are costly to compute, and a table without objects does not show them.
+    request.options.managed_fields &= (rendering.representation, rendering.include)
+        != (Representation::Table, IncludeObjectPolicy::None);
+    Ok((request, Format { accept, rendering, verb }))
+}
+
+/// Adds the certificate that the server presents.
+fn over_tls(
+    response: HttpResponse,
+    server: ControlPlaneIndex,
+    pki: &Pki,
+    servers: &ControlPlaneNodes,
+) -> OutgoingResult {
+    let mut names: Vec<String> = CERTIFICATE_NAMES.map(str::to_owned).into();
+    names.extend([servers[server].name.to_string(), control_plane_address(server).to_string()]);
+    let certificate = Certificate {
+        subject: "CN=kube-apiserver".to_owned(),
+        issuer: "CN=kubernetes".to_owned(),
+        names,
+        valid: (0, pki.serving_expiry(server)),
+    };
+    OutgoingResult::Http(HttpResponse { certificate: Some(Arc::new(certificate)), ..response })
 }
 
 /// The last value, so that a header from the command line replaces the tool's own.

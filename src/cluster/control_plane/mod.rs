@@ -1,89 +1,103 @@
 //! The control plane: its nodes, the load balancer in front of the API servers, and the open
 //! requests.
 //!
-//! Reading order: `node`, `bootstrap`, `balancer`, `transport`, `open_requests`, `etcd_link`,
-//! `etcdctl`, `etcd_membership`, `etcd_data`, `static_pods`, `processes`, `problem`, `webhooks`,
-//! `discovery`, `https`.
+//! Reading order:
+//! 1. `node`, `bootstrap`; `static_pods` and `process_link` start and stop a node's components.
+//! 2. From a client to a server: `balancer`, `open_requests`, `transport`; `https` and `webhooks`
+//!    go over the cluster network; `api_link` connects them to the cluster.
+//! 3. From a server to etcd: `exchange`, `etcd_membership`, `etcd_data`, `etcdctl`; `etcd_link`
+//!    connects them to the cluster.
+//! 4. What only reads: `discovery`, `health`, `problem`.
 
+mod api_link;
 pub(crate) mod balancer;
 pub(crate) mod bootstrap;
 pub mod discovery;
 pub(crate) mod etcd_data;
-pub(crate) mod etcd_link;
+mod etcd_link;
 pub(crate) mod etcd_membership;
-pub(crate) mod etcdctl;
+mod etcdctl;
+mod exchange;
+mod health;
 pub(crate) mod https;
 pub(crate) mod node;
-mod non_resource;
 pub(crate) mod open_requests;
 pub(crate) mod problem;
-pub(crate) mod processes;
+mod process_link;
 pub(crate) mod server_options;
 pub(crate) mod static_pods;
 pub(crate) mod transport;
-pub(crate) mod webhooks;
+mod webhooks;
 
 use std::net::IpAddr;
 use std::ops::{Index, IndexMut};
 
-use podlab_apiserver::Stored;
-use podlab_etcd::Member;
+use podlab_apiserver::authorization::Attributes;
+use podlab_apiserver::{Credentials, Status, Stored};
+use podlab_engine::SimTime;
+use podlab_etcd::{Member, RequestId, Store};
 use podlab_model::version::Version;
 use podlab_monitoring::ApiServices;
 
 use crate::control_plane::balancer::Balancer;
 use crate::control_plane::bootstrap::Bootstrap;
-use crate::control_plane::etcd_link::EffectBuffers;
-use crate::control_plane::etcdctl::EtcdctlRequests;
+use crate::control_plane::etcd_membership::{Members, Peers};
+use crate::control_plane::etcdctl::Etcdctl;
+use crate::control_plane::exchange::EffectBuffers;
 use crate::control_plane::node::ControlPlaneNode;
 use crate::control_plane::open_requests::OpenRequests;
 use crate::index::{ControlPlaneIndex, EtcdIndex, IndexVec};
+use crate::networking::fabric::Fabric;
 use crate::networking::plugins;
 use crate::nodes::hardware::control_plane_address;
 use crate::spec::ClusterSpec;
 
+pub(crate) type ControlPlaneNodes = IndexVec<ControlPlaneIndex, ControlPlaneNode>;
+
 #[derive(Clone)]
 pub(crate) struct ControlPlane {
-    pub(crate) nodes: IndexVec<ControlPlaneIndex, ControlPlaneNode>,
-    pub(crate) balancer: Balancer,
+    pub(crate) nodes: ControlPlaneNodes,
+    balancer: Balancer,
     pub(crate) bootstrap: Bootstrap,
     pub(crate) api_services: ApiServices,
     pub(crate) open_requests: OpenRequests,
     pub(crate) https_clients: https::HttpsClients,
     /// `kubernetesVersion` of kubeadm's `ClusterConfiguration`.
     pub(crate) version: Version,
-    pub(crate) etcd_peers: etcd_membership::Peers,
+    etcd_peers: Peers,
     etcd_disks: etcd_data::Disks,
     effect_buffers: EffectBuffers,
-    etcdctl_requests: EtcdctlRequests,
+    etcdctl: Etcdctl,
+}
+
+/// The parts of a [`ControlPlane`] that make up etcd, each borrowed by itself.
+struct Etcd<'a> {
+    members: Members<'a>,
+    disks: &'a mut etcd_data::Disks,
+    etcdctl: &'a mut Etcdctl,
 }
 
 impl ControlPlane {
     pub(crate) fn new(spec: &ClusterSpec) -> Self {
+        let addresses =
+            (0..spec.control_planes as usize).map(ControlPlaneIndex).map(control_plane_address);
+        let plugin = spec.network.as_ref().and_then(|network| network.plugin);
+        let mut objects: Vec<_> = plugin.into_iter().flat_map(plugins::objects).collect();
+        objects.extend(spec.addons.iter().flat_map(|addon| addon.objects(&spec.dns.domain)));
+        objects.extend(spec.users.iter().filter_map(crate::UserSpec::binding));
+
         Self {
             nodes: IndexVec::default(),
             balancer: Balancer::new(spec.control_planes as usize),
-            bootstrap: Bootstrap::new(
-                (0..spec.control_planes as usize)
-                    .map(ControlPlaneIndex)
-                    .map(control_plane_address)
-                    .collect(),
-                spec.network
-                    .iter()
-                    .filter_map(|network| network.plugin)
-                    .flat_map(plugins::objects)
-                    .chain(spec.addons.iter().flat_map(|addon| addon.objects(&spec.dns.domain)))
-                    .chain(spec.users.iter().filter_map(crate::UserSpec::binding))
-                    .collect(),
-            ),
+            bootstrap: Bootstrap::new(addresses.collect(), objects),
             api_services: ApiServices::default(),
             open_requests: OpenRequests::default(),
             https_clients: https::HttpsClients::default(),
             version: spec.release(None),
-            etcd_peers: etcd_membership::Peers::new(spec.control_planes),
+            etcd_peers: Peers::new(spec.control_planes),
             etcd_disks: etcd_data::Disks::default(),
             effect_buffers: EffectBuffers::default(),
-            etcdctl_requests: EtcdctlRequests::default(),
+            etcdctl: Etcdctl::default(),
         }
     }
 
@@ -98,6 +112,44 @@ impl ControlPlane {
 
     pub(crate) fn find_by_ip(&self, ip: IpAddr) -> Option<ControlPlaneIndex> {
         self.nodes.indices().find(|index| control_plane_address(*index) == ip)
+    }
+
+    /// Whether the load balancer sends new connections to this server.
+    pub(crate) fn is_in_rotation(&self, server: ControlPlaneIndex) -> bool {
+        self.balancer.is_healthy(server)
+    }
+
+    /// Runs the authorizers of the first API server that runs, if any does.
+    pub(crate) fn authorize(
+        &self,
+        credentials: &Credentials,
+        attributes: &Attributes<'_>,
+        now: SimTime,
+    ) -> Option<Result<(), Box<Status>>> {
+        let host = self.nodes.iter().find(|host| host.is_server_running())?;
+        Some(host.server.authorize(credentials, attributes, host.etcd.store(), now))
+    }
+
+    /// The store with the highest revision in the etcd group that last elected a leader.
+    pub(crate) fn store(&self) -> Option<&Store<Stored>> {
+        let newest = self
+            .nodes
+            .iter()
+            .max_by_key(|host| (self.etcd_peers.is_current(host), host.etcd.store().revision()))?;
+        Some(newest.etcd.store())
+    }
+
+    /// An ID for a request to etcd that no API server uses.
+    pub(crate) fn next_etcd_request(&mut self) -> RequestId {
+        self.etcdctl.next_request()
+    }
+
+    fn etcd<'a>(&'a mut self, fabric: &'a Fabric) -> Etcd<'a> {
+        Etcd {
+            members: Members::new(&mut self.nodes, &mut self.etcd_peers, fabric),
+            disks: &mut self.etcd_disks,
+            etcdctl: &mut self.etcdctl,
+        }
     }
 }
 

@@ -10,7 +10,7 @@ use podlab_etcd::Member;
 use podlab_model::version::Version;
 use podlab_scheduler::Scheduler;
 
-use crate::actor::ActorId;
+use crate::actor::{ActorId, Actors};
 use crate::control_plane::static_pods::StaticPods;
 use crate::fault::ComponentName;
 
@@ -41,7 +41,7 @@ pub struct ControlPlaneNode {
 impl ControlPlaneNode {
     #[must_use]
     pub fn server_version(&self) -> Version {
-        self.static_pods.versions[&ComponentName::KubeApiserver]
+        self.static_pods.version(ComponentName::KubeApiserver)
     }
 
     #[must_use]
@@ -52,5 +52,22 @@ impl ControlPlaneNode {
     #[must_use]
     pub fn is_server_running(&self) -> bool {
         self.is_on && self.server_is_up
+    }
+
+    /// The actor of the scheduler or the controller manager, which alone are clients of the API.
+    pub(crate) fn actor_of(&self, component: ComponentName) -> ActorId {
+        match component {
+            ComponentName::KubeScheduler => self.scheduler.0,
+            ComponentName::KubeControllerManager => self.manager.0,
+            _ => unreachable!("only these two static Pods are clients of the API"),
+        }
+    }
+
+    pub(crate) fn is_up(&self, component: ComponentName, actors: &Actors) -> bool {
+        match component {
+            ComponentName::Etcd => self.etcd_is_up,
+            ComponentName::KubeApiserver => self.server_is_up,
+            _ => actors[self.actor_of(component)].is_up,
+        }
     }
 }

@@ -2,11 +2,15 @@
 
 use std::sync::Arc;
 
+use podlab_apiserver::Stored;
 use podlab_engine::SimDuration;
+use podlab_etcd::Store;
 use podlab_model::version::{KUBELET_SKEW_MAX, Version};
 
+use crate::control_plane::etcd_membership::{EtcdSummary, Peers};
 use crate::control_plane::node::ControlPlaneNode;
 use crate::fault::ComponentName;
+use crate::nodes::Nodes;
 use crate::state::Cluster;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -78,114 +82,116 @@ impl ControlPlaneProblem {
 impl Cluster {
     #[must_use]
     pub fn control_plane_problems(&self) -> Vec<ControlPlaneProblem> {
-        let mut problems = self.etcd_problems();
+        let peers = &self.control_plane.etcd_peers;
+        let mut problems = etcd_problems(&self.etcd_summary(), peers, self.store());
         for host in self.control_plane.nodes.iter().filter(|host| host.is_on) {
-            problems.extend(self.process_problems(host));
+            problems.extend(process_problems(host, peers));
         }
         let servers = &self.control_plane.nodes;
         problems.extend(self.pki.problems(servers, &self.actors, &self.nodes, self.now));
-        problems.extend(self.version_problems());
+        problems.extend(version_problems(servers, &self.nodes));
         problems
     }
+}
 
-    fn etcd_problems(&self) -> Vec<ControlPlaneProblem> {
-        let summary = self.etcd_summary();
-        let mut problems = Vec::new();
-        let members = &summary.configuration;
-        if !summary.has_quorum() {
-            problems.push(ControlPlaneProblem::NoQuorum {
-                connected: summary.connected,
-                voters: members.voters.len(),
-                quorum: members.quorum(),
-            });
-        }
-
-        for id in members.members() {
-            let peer = self.control_plane.etcd_peers.get(id);
-            if peer.host.is_none() {
-                problems.push(ControlPlaneProblem::UnstartedMember {
-                    id: id.0,
-                    address: peer.address.clone(),
-                });
-            }
-        }
-
-        if let Some(store) = self.store().filter(|store| store.is_read_only()) {
-            problems.push(ControlPlaneProblem::NoSpace {
-                in_use: store.backend().in_use(),
-                quota: store.backend().quota(),
-            });
-        }
-        problems
+fn etcd_problems(
+    summary: &EtcdSummary,
+    peers: &Peers,
+    store: Option<&Store<Stored>>,
+) -> Vec<ControlPlaneProblem> {
+    let mut problems = Vec::new();
+    let members = &summary.configuration;
+    if !summary.has_quorum() {
+        problems.push(ControlPlaneProblem::NoQuorum {
+            connected: summary.connected,
+            voters: members.voters.len(),
+            quorum: members.quorum(),
+        });
     }
 
-    fn process_problems(&self, host: &ControlPlaneNode) -> Vec<ControlPlaneProblem> {
-        let node = || Arc::clone(&host.name);
-        let settings = host.etcd.raft().settings();
-        let mut problems = Vec::new();
-
-        for (component, error) in &host.static_pods.failures {
-            problems.push(ControlPlaneProblem::CannotStart {
-                component: *component,
-                node: node(),
-                error: error.clone(),
+    for id in members.members() {
+        let peer = peers.get(id);
+        if peer.host.is_none() {
+            problems.push(ControlPlaneProblem::UnstartedMember {
+                id: id.0,
+                address: peer.address.clone(),
             });
         }
-
-        if host.is_etcd_running() && host.etcd_group != self.control_plane.etcd_peers.current_group
-        {
-            problems.push(ControlPlaneProblem::SeparateEtcd { node: node() });
-        }
-        if host.is_etcd_running() && settings.fsync > settings.heartbeat {
-            problems.push(ControlPlaneProblem::SlowDisk { node: node(), fsync: settings.fsync });
-        }
-        problems
     }
 
-    /// Source: the version skew policy.
-    fn version_problems(&self) -> Vec<ControlPlaneProblem> {
-        let servers: Vec<Version> =
-            self.control_plane.nodes.iter().map(ControlPlaneNode::server_version).collect();
-        let mut problems = Vec::new();
-
-        let mut check = |component,
-                         node: &Arc<str>,
-                         version: Version,
-                         servers: &[Version],
-                         (older, newer): (u32, u32)| {
-            let unsupported = servers.iter().find(|server| {
-                version.minor + older < server.minor || version.minor > server.minor + newer
-            });
-            problems.extend(unsupported.map(|&server| ControlPlaneProblem::VersionSkew {
-                component,
-                node: Arc::clone(node),
-                version,
-                server,
-            }));
-        };
-
-        for host in self.control_plane.nodes.iter() {
-            for (&component, &version) in &host.static_pods.versions {
-                match component {
-                    ComponentName::KubeApiserver => {
-                        check(component, &host.name, version, &servers, (1, 1))
-                    }
-                    // They talk to the API server of their own machine.
-                    _ => check(component, &host.name, version, &[host.server_version()], (1, 0)),
-                }
-            }
-        }
-
-        for node in self.nodes.iter() {
-            check(
-                ComponentName::Kubelet,
-                &node.name,
-                node.config.version,
-                &servers,
-                (KUBELET_SKEW_MAX, 0),
-            );
-        }
-
-        problems
+    if let Some(store) = store.filter(|store| store.is_read_only()) {
+        problems.push(ControlPlaneProblem::NoSpace {
+            in_use: store.backend().in_use(),
+            quota: store.backend().quota(),
+        });
     }
+    problems
+}
+
+fn process_problems(host: &ControlPlaneNode, peers: &Peers) -> Vec<ControlPlaneProblem> {
+    let settings = host.etcd.raft().settings();
+    let mut problems = Vec::new();
+
+    for (component, error) in host.static_pods.failures() {
+        problems.push(ControlPlaneProblem::CannotStart {
+            component: *component,
+            node: Arc::clone(&host.name),
+            error: error.clone(),
+        });
+    }
+
+    if host.is_etcd_running() && !peers.is_current(host) {
+        problems.push(ControlPlaneProblem::SeparateEtcd { node: Arc::clone(&host.name) });
+    }
+    if host.is_etcd_running() && settings.fsync > settings.heartbeat {
+        problems.push(ControlPlaneProblem::SlowDisk {
+            node: Arc::clone(&host.name),
+            fsync: settings.fsync,
+        });
+    }
+    problems
+}
+
+/// Source: the version skew policy.
+fn version_problems(hosts: &[ControlPlaneNode], nodes: &Nodes) -> Vec<ControlPlaneProblem> {
+    let servers: Vec<Version> = hosts.iter().map(ControlPlaneNode::server_version).collect();
+    let mut problems = Vec::new();
+
+    for host in hosts {
+        // The scheduler and the controller manager talk to the API server of their own machine.
+        let local = [host.server_version()];
+        for (component, version) in host.static_pods.versions() {
+            let partners =
+                if component == ComponentName::KubeApiserver { &servers[..] } else { &local };
+            problems.extend(skew_problem(component, &host.name, version, partners));
+        }
+    }
+
+    for node in nodes.iter() {
+        problems.extend(skew_problem(
+            ComponentName::Kubelet,
+            &node.name,
+            node.config.version,
+            &servers,
+        ));
+    }
+    problems
+}
+
+fn skew_problem(
+    component: ComponentName,
+    node: &Arc<str>,
+    version: Version,
+    servers: &[Version],
+) -> Option<ControlPlaneProblem> {
+    // How many minor versions the component may be behind a server, and ahead of it.
+    let (behind, ahead) = match component {
+        ComponentName::KubeApiserver => (1, 1),
+        ComponentName::Kubelet => (KUBELET_SKEW_MAX, 0),
+        _ => (1, 0),
+    };
+    let server = *servers.iter().find(|server| {
+        version.minor + behind < server.minor || version.minor > server.minor + ahead
+    })?;
+    Some(ControlPlaneProblem::VersionSkew { component, node: Arc::clone(node), version, server })
 }

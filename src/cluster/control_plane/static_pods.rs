@@ -5,19 +5,17 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use podlab_engine::{CauseId, SortedMap};
-use podlab_kubelet::Kubelet;
-use podlab_kubelet::static_pods::manifests::MANIFEST_DIR;
+use podlab_engine::SortedMap;
+use podlab_kubelet::static_pods::manifests::{self, MANIFEST_DIR};
 use podlab_machine::Machine;
 use podlab_machine::fs::{File, Node};
+use podlab_machine::image::Reference;
 use podlab_model::version::Version;
 use podlab_model::{Pod, yaml};
 
-use crate::control_plane::etcd_data::DATA_DIR;
+use crate::control_plane::etcd_data::{DATA_DIR, DataError};
 use crate::fault::ComponentName;
-use crate::index::{ControlPlaneIndex, NodeIndex};
 use crate::spec::ClusterSpec;
-use crate::state::Cluster;
 
 /// The tag of etcd that kubeadm v1.36 asks for. Source: `cmd/kubeadm/app/constants/constants.go`,
 /// `DefaultEtcdVersion`.
@@ -35,20 +33,42 @@ pub(crate) const COMPONENTS: [ComponentName; 4] = [
 pub(crate) struct Manifest {
     pub(crate) image: String,
     path: [String; 4],
-    text: String,
+    pub(super) text: String,
 }
 
 /// The state of the static Pods of one machine.
 #[derive(Clone, Debug)]
 pub(crate) struct StaticPods {
     /// The manifests that the kubelet has acted on.
-    pub(crate) applied: SortedMap<ComponentName, Arc<str>>,
+    applied: SortedMap<ComponentName, Arc<str>>,
     /// Manifests that a fault has taken away.
     parked: SortedMap<ComponentName, Arc<str>>,
     /// Why a component cannot start.
-    pub(crate) failures: SortedMap<ComponentName, String>,
+    failures: SortedMap<ComponentName, String>,
     /// The release with which each component but etcd was last started.
-    pub(crate) versions: SortedMap<ComponentName, Version>,
+    versions: SortedMap<ComponentName, Version>,
+}
+
+pub(super) enum ManifestChange {
+    None,
+    Added,
+    EditedOrRemoved,
+}
+
+/// Why a component of the control plane does not start.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum StartError {
+    #[error("{0}")]
+    Manifest(String),
+    #[error("podlab has no image {image:?} of {}", component.as_str())]
+    UnknownImage { component: ComponentName, image: String },
+    /// The tag of the image is no release of Kubernetes.
+    #[error("{0}")]
+    Version(String),
+    #[error("Error: {0}")]
+    ServerFlags(String),
+    #[error(transparent)]
+    Etcd(#[from] DataError),
 }
 
 impl StaticPods {
@@ -63,15 +83,63 @@ impl StaticPods {
         }
     }
 
+    /// `None` if the component has no manifest.
     pub(crate) fn pod(&self, component: ComponentName) -> Option<Result<StaticPod, String>> {
         let text = self.applied.get(&component)?;
-        Some(
-            podlab_kubelet::static_pods::manifests::read(
-                &manifest_file(component),
-                text.as_bytes(),
-            )
-            .map(StaticPod),
-        )
+        Some(manifests::read(&manifest_file(component), text.as_bytes()).map(StaticPod))
+    }
+
+    pub(crate) fn version(&self, component: ComponentName) -> Version {
+        self.versions[&component]
+    }
+
+    pub(super) fn versions(&self) -> impl Iterator<Item = (ComponentName, Version)> {
+        self.versions.iter().map(|(component, version)| (*component, *version))
+    }
+
+    pub(super) fn set_version(&mut self, component: ComponentName, version: Version) {
+        self.versions.insert(component, version);
+    }
+
+    pub(super) fn failures(&self) -> &SortedMap<ComponentName, String> {
+        &self.failures
+    }
+
+    pub(super) fn has_failed(&self, component: ComponentName) -> bool {
+        self.failures.contains_key(&component)
+    }
+
+    /// Returns whether the error differs from that of the last attempt.
+    pub(super) fn note_failure(&mut self, component: ComponentName, error: &str) -> bool {
+        self.failures.insert(component, error.to_owned()).as_deref() != Some(error)
+    }
+
+    pub(super) fn clear_failure(&mut self, component: ComponentName) {
+        self.failures.remove(&component);
+    }
+
+    /// Takes note of a component's manifest, or of its absence.
+    pub(super) fn apply(
+        &mut self,
+        component: ComponentName,
+        text: Option<Arc<str>>,
+    ) -> ManifestChange {
+        if self.applied.get(&component) == text.as_ref() {
+            return ManifestChange::None;
+        }
+        let before = match text {
+            Some(text) => self.applied.insert(component, text),
+            None => self.applied.remove(&component),
+        };
+        if before.is_some() { ManifestChange::EditedOrRemoved } else { ManifestChange::Added }
+    }
+
+    pub(super) fn park(&mut self, component: ComponentName) {
+        self.parked.extend(self.applied.remove_entry(&component));
+    }
+
+    pub(super) fn unpark(&mut self, component: ComponentName) -> Option<Arc<str>> {
+        self.parked.remove(&component)
     }
 }
 
@@ -79,8 +147,22 @@ impl StaticPods {
 pub(crate) struct StaticPod(Arc<Pod>);
 
 impl StaticPod {
-    pub(crate) fn image(&self) -> &str {
-        self.0.spec.containers[0].image.as_deref().unwrap_or_default()
+    /// The tag of its image, which has to be one of this component that the machine can pull.
+    pub(super) fn image_tag(
+        &self,
+        component: ComponentName,
+        machine: &Machine,
+    ) -> Result<String, StartError> {
+        let image = self.0.spec.containers[0].image.as_deref().unwrap_or_default();
+        match Reference::parse(image) {
+            Ok(reference)
+                if reference.repository.ends_with(component.as_str())
+                    && machine.catalogue().get(&reference).is_some() =>
+            {
+                Ok(reference.tag.unwrap_or_default().to_string())
+            }
+            _ => Err(StartError::UnknownImage { component, image: image.to_owned() }),
+        }
     }
 
     pub(crate) fn words(&self) -> impl DoubleEndedIterator<Item = &String> {
@@ -123,11 +205,11 @@ pub(crate) fn manifest_file(component: ComponentName) -> String {
 
 pub(crate) fn install(manifest: &Manifest, machine: &mut Machine) {
     let file = Node::File(File::new(manifest.text.as_bytes(), 0o600));
-    // The directory exists from boot.
-    machine.host_files_mut().put(&manifest.path, file).unwrap_or_default();
+    // This fails only if the user has put a file in the place of the directory.
+    drop(machine.host_files_mut().put(&manifest.path, file));
 }
 
-fn path(component: ComponentName) -> [String; 4] {
+pub(super) fn path(component: ComponentName) -> [String; 4] {
     let [etc, kubernetes, manifests] = MANIFEST_DIR.map(str::to_owned);
     [etc, kubernetes, manifests, format!("{}.yaml", component.as_str())]
 }
@@ -147,9 +229,10 @@ pub(crate) fn manifest(component: ComponentName, version: Version, spec: &Cluste
         if component == ComponentName::Etcd { ETCD_TAG.to_owned() } else { version.to_string() };
 
     let mut command = vec![format!("/usr/local/bin/{name}")];
-    command.extend((component == ComponentName::Etcd).then(|| format!("--data-dir={DATA_DIR}")));
-    if component == ComponentName::KubeApiserver {
-        command.extend(spec.server_args());
+    match component {
+        ComponentName::Etcd => command.push(format!("--data-dir={DATA_DIR}")),
+        ComponentName::KubeApiserver => command.extend(spec.server_args()),
+        _ => {}
     }
     let image = format!("registry.k8s.io/{name}:{tag}");
 
@@ -171,81 +254,4 @@ pub(crate) fn manifest(component: ComponentName, version: Version, spec: &Cluste
         },
     });
     Manifest { image, path: path(component), text: yaml::writer::write(&value) }
-}
-
-impl Cluster {
-    /// Takes the manifest of a stopped component away, so that its Pod follows.
-    pub(crate) fn park_manifest(&mut self, component: ComponentName, host: ControlPlaneIndex) {
-        let pods = &mut self.control_plane[host].static_pods;
-        pods.parked.extend(pods.applied.remove_entry(&component));
-        if let Some(node) = self.machine_of(host) {
-            self.nodes[node].machine.host_files_mut().remove(&path(component));
-            self.check_manifests(node);
-        }
-    }
-
-    /// Puts back what [`Self::park_manifest`] took away, unless a manifest is there. If there is
-    /// neither, `recreate` writes kubeadm's.
-    pub(crate) fn restore_manifest(
-        &mut self,
-        component: ComponentName,
-        host: ControlPlaneIndex,
-        recreate: bool,
-    ) {
-        let node = self.machine_of(host);
-        let version = self.control_plane[host].server_version();
-        let file = manifest_file(component);
-        let pods = &mut self.control_plane[host].static_pods;
-
-        let present = node.and_then(|node| self.nodes[node].read_file(&file)).map(Arc::from);
-        let text = present.or(pods.parked.remove(&component));
-        let Some(text) = text.or_else(|| {
-            (recreate || node.is_none())
-                .then(|| manifest(component, version, &self.spec).text.into())
-        }) else {
-            pods.applied.remove(&component);
-            return;
-        };
-
-        if let Some(node) = node {
-            self.nodes[node].write_file(&file, &text, self.now);
-        }
-        pods.applied.insert(component, text);
-    }
-
-    pub(crate) fn check_manifests(&mut self, node: NodeIndex) {
-        if self.actors[self.nodes[node].actor].is_up {
-            self.with_kubelet(node, CauseId::NONE, Kubelet::check_manifests);
-        }
-    }
-
-    /// On a control plane node, stops, starts or restarts the components whose manifest has
-    /// changed.
-    pub(crate) fn sync_components_with_manifests(&mut self, node: NodeIndex) {
-        let Some(host) = self.control_plane_of(node) else { return };
-        for component in COMPONENTS {
-            let text = self.nodes[node].read_file(&manifest_file(component)).map(Arc::from);
-            let applied = &mut self.control_plane[host].static_pods.applied;
-            if applied.get(&component) == text.as_ref() {
-                continue;
-            }
-
-            let before = match text {
-                Some(text) => applied.insert(component, text),
-                None => applied.remove(&component),
-            };
-            if before.is_some() {
-                self.stop_process(component, host, CauseId::NONE);
-            }
-            self.start_process(component, host);
-        }
-    }
-
-    pub(crate) fn machine_of(&self, host: ControlPlaneIndex) -> Option<NodeIndex> {
-        self.nodes.find(&self.control_plane[host].name)
-    }
-
-    pub(crate) fn control_plane_of(&self, node: NodeIndex) -> Option<ControlPlaneIndex> {
-        self.control_plane.nodes.position(|host| host.name == self.nodes[node].name)
-    }
 }

@@ -74,17 +74,13 @@ impl ExternalClients {
             self.streams.insert(*call, stream_target);
         }
     }
-
-    pub(crate) fn send(&mut self, message: ExternalMessage) {
-        self.outbox.push(message);
-    }
 }
 
 impl Cluster {
     pub(crate) fn on_external_request(&mut self, call: u64, request: Request) {
         let actor = self.external_actor(&request.agent);
         let cause = self.cause_of_call(&request);
-        let call_id = self.send_as(actor, cause, request);
+        let call_id = self.transport().send_as(actor, cause, request);
         self.external.calls.insert((actor, call_id), call);
         self.external.call_ids.insert(call, (actor, call_id));
     }
@@ -97,7 +93,7 @@ impl Cluster {
             self.nodes[stream_target.node_index].streams.remove(&stream_target.stream);
         }
         self.external.calls.remove(&(actor, call_id));
-        self.send_cancel(actor, call_id);
+        self.transport().cancel(actor, call_id);
     }
 
     /// Queues a message for an external client.
@@ -146,17 +142,7 @@ impl Cluster {
         credentials: &Credentials,
         attributes: &Attributes<'_>,
     ) -> Option<Result<(), Box<Status>>> {
-        let control_plane = self
-            .control_plane
-            .nodes
-            .iter()
-            .find(|control_plane| control_plane.is_server_running())?;
-        Some(control_plane.server.authorize(
-            credentials,
-            attributes,
-            control_plane.etcd.store(),
-            self.now,
-        ))
+        self.control_plane.authorize(credentials, attributes, self.now)
     }
 
     pub fn take_external_messages(&mut self) -> Vec<ExternalMessage> {

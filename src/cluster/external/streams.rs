@@ -2,14 +2,14 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 
-use podlab_engine::CauseId;
+use podlab_engine::{CauseId, SimTime};
 use podlab_kubelet::{StreamId, StreamInput};
 use podlab_machine::cri::{HttpRequest, SandboxId, SocketOutcome};
 
-use crate::external::{ExternalMessage, ExternalResponse};
+use crate::external::{ExternalClients, ExternalMessage, ExternalResponse};
 use crate::index::NodeIndex;
 use crate::input::ForwardedRequest;
-use crate::networking::traffic::Origin;
+use crate::networking::hop::Origin;
 use crate::state::Cluster;
 
 pub use podlab_machine::cri::{HttpResponse, RAW_TCP};
@@ -34,30 +34,39 @@ pub enum ForwardOutcome {
     Closed,
 }
 
+impl ExternalClients {
+    /// Tells the client how a connection through its forwarded port has ended.
+    pub(crate) fn on_forwarded(
+        &mut self,
+        call: u64,
+        connection: u32,
+        port: u16,
+        outcome: SocketOutcome,
+        now: SimTime,
+    ) {
+        let Some(target) = self.stream_target(call) else { return };
+        let result = match outcome {
+            SocketOutcome::Connected => ForwardOutcome::Connected,
+            SocketOutcome::Answered(response) => ForwardOutcome::Response(response),
+            SocketOutcome::Refused => {
+                let sandbox = target.sandbox.map(|sandbox| sandbox.to_string()).unwrap_or_default();
+                ForwardOutcome::Refused(refused_text(port, &sandbox))
+            }
+            SocketOutcome::Reset | SocketOutcome::Unreachable => ForwardOutcome::Closed,
+        };
+
+        self.outbox.push(ExternalMessage {
+            call,
+            at: now,
+            response: ExternalResponse::Forwarded { connection, outcome: result },
+        });
+    }
+}
+
 impl Cluster {
     pub(crate) fn on_stream_input(&mut self, call: u64, input: &StreamInput) {
         let Some(target) = self.external.stream_target(call) else { return };
         self.write_to_stream(target.node_index, target.stream, input, CauseId::NONE);
-    }
-
-    /// Passes input to the kubelet; drops it if the kubelet is unreachable.
-    pub(crate) fn write_to_stream(
-        &mut self,
-        node_index: NodeIndex,
-        stream: StreamId,
-        input: &StreamInput,
-        cause: CauseId,
-    ) {
-        if self.is_kubelet_reachable(node_index) {
-            self.with_kubelet(node_index, cause, |kubelet, host, ctx| {
-                kubelet.write_input(stream, input, host, ctx)
-            });
-        }
-    }
-
-    fn is_kubelet_reachable(&self, node_index: NodeIndex) -> bool {
-        let entry = &self.nodes[node_index];
-        entry.is_on && self.actors[entry.actor].is_up && !self.is_partitioned(&entry.name)
     }
 
     /// Opens a connection through a forwarded port, or sends a request over it.
@@ -69,10 +78,10 @@ impl Cluster {
         request: Option<ForwardedRequest>,
     ) {
         let Some(target) = self.external.stream_target(call) else { return };
-        let (Some(sandbox), true) = (target.sandbox, self.is_kubelet_reachable(target.node_index))
-        else {
+        let Some(sandbox) = target.sandbox else { return };
+        if !self.is_kubelet_reachable(target.node_index) {
             return;
-        };
+        }
 
         let now = self.now;
         let entry = &mut self.nodes[target.node_index];
@@ -96,32 +105,7 @@ impl Cluster {
         };
 
         entry.sockets.insert(socket, Origin::Forward { call, connection, port });
-        self.schedule_machine_wake(target.node_index);
-    }
-
-    pub(crate) fn on_port_forward_done(
-        &mut self,
-        call: u64,
-        connection: u32,
-        port: u16,
-        outcome: SocketOutcome,
-    ) {
-        let Some(target) = self.external.stream_target(call) else { return };
-        let result = match outcome {
-            SocketOutcome::Connected => ForwardOutcome::Connected,
-            SocketOutcome::Answered(response) => ForwardOutcome::Response(response),
-            SocketOutcome::Refused => {
-                let sandbox = target.sandbox.map(|sandbox| sandbox.to_string()).unwrap_or_default();
-                ForwardOutcome::Refused(refused_text(port, &sandbox))
-            }
-            SocketOutcome::Reset | SocketOutcome::Unreachable => ForwardOutcome::Closed,
-        };
-
-        self.external.send(ExternalMessage {
-            call,
-            at: self.now,
-            response: ExternalResponse::Forwarded { connection, outcome: result },
-        });
+        self.machines().wake(target.node_index);
     }
 }
 

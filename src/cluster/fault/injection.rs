@@ -190,24 +190,20 @@ impl Cluster {
             Fault::Cordon { node } => self.run_for_fault(&format!("cordon {node}")),
             Fault::Uncordon { node } => self.run_for_fault(&format!("uncordon {node}")),
             Fault::Partition { nodes } => {
-                self.networking.partitioned =
-                    nodes.iter().map(|node| Arc::from(node.as_str())).collect();
-                self.time_out_partitioned_connections();
+                self.networking.fabric.partition(nodes);
+                self.transport().time_out_partitioned_connections();
             }
-            Fault::Heal => {
-                self.networking.partitioned.clear();
-                self.networking.fabric.reset_links();
-            }
+            Fault::Heal => self.networking.fabric.heal(),
             Fault::SlowNetwork { nodes, millis } => {
                 let delay = SimDuration::from_millis(*millis);
-                self.networking.fabric.update_links(nodes, |link| link.delay = delay);
+                self.networking.fabric.update_links(nodes, &|link| link.delay = delay);
             }
             Fault::LossyNetwork { nodes, percent } => {
                 let loss = (*percent).min(100);
-                self.networking.fabric.update_links(nodes, |link| link.loss = loss);
+                self.networking.fabric.update_links(nodes, &|link| link.loss = loss);
             }
             Fault::SmallPackets { nodes, mtu } => {
-                self.networking.fabric.update_links(nodes, |link| link.mtu = *mtu)
+                self.networking.fabric.update_links(nodes, &|link| link.mtu = *mtu)
             }
             Fault::LoseNetworkPlugin { node }
             | Fault::BreakNetworkPlugin { node }
@@ -297,7 +293,7 @@ impl Cluster {
         let now = self.now;
         // A container that ended in the same instant has nothing left to kill.
         drop(self.nodes[node_index].machine.signal(now, id, UnixSignal::Kill, cause));
-        self.schedule_machine_wake(node_index);
+        self.machines().wake(node_index);
         Ok(())
     }
 
@@ -315,7 +311,7 @@ impl Cluster {
             self.close_ssh_sessions(node_index);
             let now = self.now;
             let actor = self.nodes[node_index].actor;
-            self.stop_actor(actor);
+            self.transport().stop_actor(actor);
             let entry = &mut self.nodes[node_index];
             entry.machine.power_off(now, cause);
             entry.is_on = false;
@@ -329,6 +325,8 @@ impl Cluster {
             && !self.control_plane[control_plane].is_on
         {
             self.control_plane[control_plane].is_on = true;
+
+            // A power failure left it marked as running, and only what is stopped can start.
             self.control_plane[control_plane].etcd_is_up = false;
             for component in [
                 ComponentName::Etcd,
@@ -358,7 +356,10 @@ impl Cluster {
         }
 
         match (component, self.find_control_plane_node(host), self.nodes.find(host)) {
-            (ComponentName::Kubelet, _, Some(node)) => self.stop_actor(self.nodes[node].actor),
+            (ComponentName::Kubelet, _, Some(node)) => {
+                let kubelet = self.nodes[node].actor;
+                self.transport().stop_actor(kubelet);
+            }
             (ComponentName::KubeProxy, _, Some(node)) => {
                 self.networking.services.stop_proxy(&self.nodes[node].name, self.now)
             }
@@ -399,18 +400,11 @@ impl Cluster {
         component: ComponentName,
         node: Option<&str>,
     ) -> Result<Vec<String>, FaultError> {
-        let control_plane_names = || {
-            self.control_plane
-                .nodes
-                .iter()
-                .map(|control_plane| control_plane.name.to_string())
-                .collect::<Vec<_>>()
-        };
         let runs_on: Vec<String> = match component {
             ComponentName::Kubelet | ComponentName::KubeProxy => {
                 self.nodes.iter().map(|cluster_node| cluster_node.name.to_string()).collect()
             }
-            _ => control_plane_names(),
+            _ => self.control_plane.nodes.iter().map(|host| host.name.to_string()).collect(),
         };
 
         let Some(node) = node else { return Ok(runs_on) };

@@ -79,7 +79,7 @@ impl Cluster {
             self.change_state(change, cause);
         }
         if self.networking.isolate(settled.isolated, self.now) {
-            self.time_out_partitioned_connections();
+            self.transport().time_out_partitioned_connections();
         }
 
         // Last, because the registry's containers may have just lost their power.

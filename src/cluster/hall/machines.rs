@@ -6,7 +6,7 @@ use podlab_engine::{SimTime, SortedMap};
 use podlab_machine::{ContainerState, Machine};
 
 use super::{Hall, Part, ServerState, TICK, Ticket, TicketState, Unit};
-use crate::networking::Isolation;
+use crate::networking::fabric::Isolation;
 use crate::nodes::Nodes;
 
 /// A control plane node that stands in the hall.

@@ -14,11 +14,10 @@ use super::kubeadm::{self, Health, Kubeadm};
 use super::systemd::{Action, Systemd};
 use super::{journal, only_modelled};
 use crate::addon::Addon;
-use crate::control_plane::etcd_data::DATA_DIR;
+use crate::control_plane::etcd_data::{self, DATA_DIR};
 use crate::control_plane::static_pods::COMPONENTS;
-use crate::fault::ComponentName;
 use crate::index::NodeIndex;
-use crate::networking::traffic::Origin;
+use crate::networking::hop::Origin;
 use crate::node_pool::NodePool;
 use crate::state::Cluster;
 
@@ -30,25 +29,19 @@ impl Cluster {
     pub(crate) fn install_host_files(&mut self, index: NodeIndex, pool: &NodePool) {
         let has_kube_proxy = !self.spec.addons.contains(&Addon::KubeProxy);
         Systemd::of(&mut self.nodes[index].machine).install(has_kube_proxy, self.now);
-        self.install_network_devices(index);
 
         let node = &mut self.nodes[index];
+        if let Some(plugin) = self.networking.fabric.plugin(&node.name) {
+            node.install_network_devices(plugin);
+        }
+
         let rotates = pool.kubelet.as_ref().is_none_or(|kubelet| kubelet.rotate_certificates);
         self.hosts.install_kubelet_configuration(node, rotates, self.now);
         node.install_kubelet_certificate(self.now);
 
         if let Some(host) = self.control_plane_of(index) {
             self.nodes[index].install_control_plane_certificates(self.now);
-            self.write_etcd_data(host, index, DATA_DIR);
-        }
-    }
-
-    /// Names the devices that the network plugin of a machine creates.
-    pub(crate) fn install_network_devices(&mut self, node: NodeIndex) {
-        if let Some(plugin) = self.networking.fabric.plugin(&self.nodes[node].name) {
-            let system = self.nodes[node].machine.host_system_mut();
-            system.veth_prefix = plugin.model().host_side;
-            system.bridge = plugin.model().bridge;
+            etcd_data::write(&self.control_plane[host], &mut self.nodes[index], DATA_DIR, self.now);
         }
     }
 
@@ -94,7 +87,7 @@ impl Cluster {
 
         let body = serde_json::to_vec(&reply).expect("plain data is valid JSON");
         let response = HttpResponse::plain(200, Vec::new(), body.into());
-        self.send_result(origin, OutgoingResult::Http(response), STAGE_TIME);
+        self.timeline().send_result(origin, OutgoingResult::Http(response), STAGE_TIME);
     }
 
     fn systemctl(&mut self, node: NodeIndex, args: &[&str], cause: CauseId) -> HostReply {
@@ -145,14 +138,14 @@ impl Cluster {
             object.as_ref().and_then(Node::of).is_some_and(|node| !is_ready(node))
         });
 
-        let host = self.control_plane_of(node);
-        let runs = |component: &ComponentName| {
-            host.is_some_and(|host| {
-                self.is_process_up(*component, host)
-                    && self.container_of(*component, host).is_some()
-            })
-        };
-        Health { api_error, not_ready, running: COMPONENTS.into_iter().filter(runs).collect() }
+        let mut running = Vec::new();
+        if let Some(host) = self.control_plane_of(node).map(|host| &self.control_plane[host]) {
+            running.extend(COMPONENTS.into_iter().filter(|component| {
+                host.is_up(*component, &self.actors)
+                    && self.nodes.find_component(&host.name, *component).is_some()
+            }));
+        }
+        Health { api_error, not_ready, running }
     }
 }
 

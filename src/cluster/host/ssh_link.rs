@@ -66,7 +66,7 @@ impl Cluster {
         let session = NewSession { client, node, is_control_plane, command };
 
         let started = self.ssh.log_in(session, &mut self.nodes, self.now, cause);
-        self.schedule_machine_wake(node);
+        self.machines().wake(node);
         started.map_err(|error| format!("podlab: {host} cannot start a session: {error}"))
     }
 
@@ -97,8 +97,8 @@ impl Cluster {
         let text = String::from_utf8_lossy(&file.bytes()).into_owned();
         match to.path.as_str() {
             target if scp::KUBECONFIG.contains(&target) => self.pki.load_kubeconfig(&text),
-            "" | "." => self.kubectl.written_files.push((name.to_owned(), text)),
-            target => self.kubectl.written_files.push((target.to_owned(), text)),
+            "" | "." => self.kubectl.write_file(name.to_owned(), text),
+            target => self.kubectl.write_file(target.to_owned(), text),
         }
         Ok(())
     }
@@ -116,14 +116,14 @@ impl Cluster {
 
     pub(crate) fn type_into_ssh_session(&mut self, client: ActorId, bytes: &[u8], cause: CauseId) {
         if let Some(node) = self.ssh.write(client, bytes, &mut self.nodes, self.now, cause) {
-            self.schedule_machine_wake(node);
+            self.machines().wake(node);
         }
     }
 
     /// Ends the session of a client that has exited.
     pub(crate) fn end_ssh_session(&mut self, client: ActorId) {
         if let Some(node) = self.ssh.end(client, &mut self.nodes, self.now) {
-            self.schedule_machine_wake(node);
+            self.machines().wake(node);
         }
     }
 

@@ -1,12 +1,14 @@
 //! Runs Heapster: scrapes the kubelets periodically and charges the memory this takes to its
 //! container.
 
-use podlab_machine::{ContainerId, ContainerState};
+use podlab_machine::{ContainerState, Machine};
 use podlab_monitoring::Heapster;
 
-use crate::index::{HeapsterIndex, NodeIndex};
+use super::Targets;
+use crate::index::{HeapsterIndex, IndexVec};
+use crate::nodes::Placement;
+use crate::nodes::machines::Machines;
 use crate::signal::Signal;
-use crate::state::Cluster;
 
 /// The component name in the image catalogue.
 pub(crate) const COMPONENT: &str = "heapster";
@@ -15,62 +17,62 @@ pub(crate) const COMPONENT: &str = "heapster";
 /// stand for a big one.
 const WEIGHT_VARIABLE: &str = "PODLAB_SAMPLE_WEIGHT";
 
-/// A Heapster that runs, or has run, in a container.
+/// Every Heapster that runs, or has run, in a container.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Heapsters(IndexVec<HeapsterIndex, Process>);
+
 #[derive(Clone, Debug)]
-pub(crate) struct HeapsterProcess {
-    node_index: NodeIndex,
-    container: ContainerId,
+struct Process {
+    placement: Placement,
     heapster: Heapster,
     weight: u16,
 }
 
-impl Cluster {
-    pub(crate) fn start_heapster(&mut self, node_index: NodeIndex, container: ContainerId) {
-        let Some(running) = self.nodes[node_index].machine.container(container) else { return };
-        let heapster = Heapster::new(running.argv.iter().map(String::as_str));
+impl Heapsters {
+    pub(super) fn start(&mut self, placement: Placement, machines: &mut Machines<'_>) {
+        let Some(container) = machines.nodes.container(placement) else { return };
+        let heapster = Heapster::new(container.argv.iter().map(String::as_str));
         let weight =
-            running.env.get(WEIGHT_VARIABLE).and_then(|text| text.parse().ok()).unwrap_or(1);
+            container.env.get(WEIGHT_VARIABLE).and_then(|text| text.parse().ok()).unwrap_or(1);
+
         let interval = heapster.resolution();
-        let index = self.monitoring.heapsters.push(HeapsterProcess {
-            node_index,
-            container,
-            heapster,
-            weight,
-        });
-        self.schedule_after(interval, Signal::Heapster(index));
+        let index = self.0.push(Process { placement, heapster, weight });
+        machines.timeline.schedule_after(interval, Signal::Heapster(index));
     }
 
     /// Runs one scrape and schedules the next.
-    pub(crate) fn on_heapster(&mut self, index: HeapsterIndex) {
-        let HeapsterProcess { node_index, container, weight, .. } =
-            self.monitoring.heapsters[index];
-        if !self.nodes.is_running(node_index, container) {
+    pub(super) fn scrape(&mut self, index: HeapsterIndex, targets: &mut Targets<'_>) {
+        let Process { placement, heapster, weight } = &mut self.0[index];
+        if !targets.machines.nodes.is_running(*placement) {
             return;
         }
 
-        let now = self.now;
-        let host = self.nodes[node_index].name.clone();
-        // One sample for each node, Pod and running container.
-        let mut count = 0;
-        for other in self
-            .nodes
-            .iter()
-            .filter(|other| other.is_on && self.networking.can_reach(&host, &other.name))
-        {
-            let sandboxes = other.machine.sandboxes();
-            let running =
-                |one: &&podlab_machine::kernel::Container| one.state == ContainerState::Running;
-            count += 1 + sandboxes
-                .map(|one| 1 + one.containers.values().filter(running).count() as u64)
-                .sum::<u64>();
-        }
+        let samples: u64 =
+            targets.reachable_from(placement.node).map(|node| sample_count(&node.machine)).sum();
+        let machines = &mut targets.machines;
+        let now = machines.now();
+        let bytes = heapster.record_scrape(now, samples * u64::from(*weight));
+        machines.nodes[placement.node].machine.set_component_memory(
+            now,
+            placement.container,
+            bytes,
+        );
 
-        let bytes =
-            self.monitoring.heapsters[index].heapster.record_scrape(now, count * u64::from(weight));
-        let interval = self.monitoring.heapsters[index].heapster.resolution();
-        self.nodes[node_index].machine.set_component_memory(now, container, bytes);
-
-        self.schedule_machine_wake(node_index);
-        self.schedule_after(interval, Signal::Heapster(index));
+        // The machine has to run, because that much memory may get the container killed.
+        machines.wake(placement.node);
+        machines.timeline.schedule_after(heapster.resolution(), Signal::Heapster(index));
     }
+}
+
+/// One sample for the node, and one for each Pod and running container.
+fn sample_count(machine: &Machine) -> u64 {
+    let mut count = 1;
+    for sandbox in machine.sandboxes() {
+        let running = sandbox
+            .containers
+            .values()
+            .filter(|container| container.state == ContainerState::Running);
+        count += 1 + running.count() as u64;
+    }
+    count
 }

@@ -1,149 +1,163 @@
 //! Runs metrics-server: scrapes the kubelets and serves the requests that the API aggregation layer
 //! proxies to it.
 
+use std::net::SocketAddr;
 use std::sync::Arc;
 
 use podlab_apiserver::authorization::Attributes;
-use podlab_apiserver::{CallId, Credentials, Request};
-use podlab_client::Incoming;
-use podlab_engine::{CauseId, SimDuration};
+use podlab_apiserver::{Credentials, Outcome, Request, Verb};
+use podlab_engine::{SimDuration, SimTime};
 use podlab_kubelet::{Counters, ResourceMetrics};
-use podlab_machine::ContainerId;
 use podlab_model::Meta;
 use podlab_model::core::Node;
 use podlab_monitoring::metrics_server::unavailable;
 use podlab_monitoring::{Batch, MetricsServer, Point};
+use podlab_network::service_table::ServiceName;
 
-use crate::actor::{ActorId, Role};
-use crate::index::{MetricsServerIndex, NodeIndex};
-use crate::networking::connection_path::PathEnd;
-use crate::state::Cluster;
-use ::podlab_apiserver;
+use super::Targets;
+use crate::actor::ActorId;
+use crate::index::{IndexVec, MetricsServerIndex};
+use crate::networking::connection_path::{PathEnd, Router};
+use crate::nodes::Placement;
 
 /// The component name in the image catalogue.
 pub(crate) const COMPONENT: &str = "metrics-server";
 const KUBELET_PORT: u16 = 10250;
 
-/// A metrics server that runs, or has run, in a container.
+/// Every metrics server that runs, or has run, in a container.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct MetricsServers(IndexVec<MetricsServerIndex, Process>);
+
 #[derive(Clone, Debug)]
-pub(crate) struct MetricsProcess {
-    node_index: NodeIndex,
-    container: ContainerId,
+struct Process {
+    placement: Placement,
     actor: ActorId,
-    pub(crate) server: MetricsServer,
+    server: MetricsServer,
     is_ready: bool,
 }
 
-impl Cluster {
-    pub(crate) fn start_metrics_server(
-        &mut self,
-        node_index: NodeIndex,
-        container: ContainerId,
-        cause: CauseId,
-    ) {
-        let Some(running) = self.nodes[node_index].machine.container(container) else { return };
-        let server = MetricsServer::new(running.argv.iter().map(String::as_str));
-        let role = Role::MetricsServer(self.monitoring.metrics_servers.next_index());
-        let Some((actor, _)) = self.add_pod_actor(node_index, container, role, COMPONENT) else {
-            return;
-        };
-        self.monitoring.metrics_servers.push(MetricsProcess {
-            node_index,
-            container,
-            actor,
-            server,
-            is_ready: false,
-        });
-        self.call_actor(actor, cause, None);
+/// Why a kubelet gave no metrics, in the words of Go's HTTP client.
+#[derive(Debug, thiserror::Error)]
+enum ScrapeError {
+    #[error("Get \"https://{0}:{KUBELET_PORT}/metrics/resource\": no route to host")]
+    NoRoute(String),
+    #[error("Get \"https://{0}:{KUBELET_PORT}/metrics/resource\": context deadline exceeded")]
+    Timeout(String),
+    #[error(
+        "Get \"https://{0}:{KUBELET_PORT}/metrics/resource\": dial tcp {0}:{KUBELET_PORT}: connect: connection refused"
+    )]
+    Refused(String),
+    #[error(
+        "Get \"https://{0}:{KUBELET_PORT}/metrics/resource\": tls: failed to verify certificate: \
+         x509: cannot validate certificate for {0} because it doesn't contain any IP SANs"
+    )]
+    SelfSigned(String),
+    #[error("request failed, status: \"403 Forbidden\"")]
+    Forbidden,
+}
+
+impl MetricsServers {
+    pub(super) fn next_index(&self) -> MetricsServerIndex {
+        self.0.next_index()
     }
 
-    pub(crate) fn is_metrics_server_up(&self, index: MetricsServerIndex) -> bool {
-        let process = &self.monitoring.metrics_servers[index];
-        self.nodes.is_running(process.node_index, process.container)
+    pub(super) fn add(&mut self, placement: Placement, actor: ActorId, server: MetricsServer) {
+        self.0.push(Process { placement, actor, server, is_ready: false });
     }
 
-    pub(crate) fn scrape_if_due(&mut self, index: MetricsServerIndex) {
-        if let Some(nodes) = self.monitoring.metrics_servers[index].server.take_due_scrape() {
-            self.scrape_kubelets(index, &nodes);
+    pub(crate) fn placement(&self, index: MetricsServerIndex) -> Placement {
+        self.0[index].placement
+    }
+
+    pub(crate) fn component_mut(&mut self, index: MetricsServerIndex) -> &mut MetricsServer {
+        &mut self.0[index].server
+    }
+
+    pub(super) fn scrape_if_due(&mut self, index: MetricsServerIndex, targets: &mut Targets<'_>) {
+        let process = &mut self.0[index];
+        if let Some(nodes) = process.server.take_due_scrape() {
+            process.scrape(&nodes, targets);
         }
     }
 
-    fn scrape_kubelets(&mut self, index: MetricsServerIndex, nodes: &[Arc<Node>]) {
-        let MetricsProcess { node_index, container, actor, .. } =
-            self.monitoring.metrics_servers[index];
-        let now = self.now;
+    /// Lets the first server behind the Service answer. Also returns how long that takes.
+    pub(super) fn serve(
+        &self,
+        service: &ServiceName,
+        request: &Request,
+        router: Router<'_>,
+    ) -> (Outcome, SimDuration) {
+        let Some(process) = self.0.iter().find(|process| process.is_backend(service, router))
+        else {
+            return (Err(unavailable(verb_of(request), request.kind)), SimDuration::ZERO);
+        };
+
+        let host = &router.nodes[process.placement.node].name;
+        let round_trip = router.networking.fabric.latency("", host) * 2;
+        (process.server.serve(request, router.now + round_trip).map(Into::into), round_trip)
+    }
+}
+
+impl Process {
+    fn scrape(&mut self, nodes: &[Arc<Node>], targets: &mut Targets<'_>) {
         let mut batch = Batch::default();
         for node in nodes {
-            match self.scrape_kubelet(index, actor, node) {
-                Ok(metrics) => add_to_batch(&mut batch, &node.metadata.name().into(), &metrics),
+            let name = node.metadata.name();
+            match self.scrape_kubelet(node, targets) {
+                Ok(metrics) => add_to_batch(&mut batch, &name.into(), &metrics),
                 Err(error) => {
-                    let line = format!(
-                        "\"Failed to scrape node\" err={error:?} node=\"{}\"",
-                        node.metadata.name()
-                    );
-                    self.nodes[node_index].machine.write_component_log(now, container, &line);
+                    let error = error.to_string();
+                    let line = format!("\"Failed to scrape node\" err={error:?} node=\"{name}\"");
+                    targets.machines.log(self.placement, &line);
                 }
             }
         }
+        self.server.store(batch);
 
-        let process = &mut self.monitoring.metrics_servers[index];
-        process.server.store(batch);
-        let is_ready = process.server.is_ready();
-        if std::mem::replace(&mut process.is_ready, is_ready) != is_ready {
-            self.nodes[node_index].machine.set_component_ready(now, container, is_ready);
+        let Placement { node, container } = self.placement;
+        let machines = &mut targets.machines;
+        let now = machines.now();
+        if self.is_ready != self.server.is_ready() {
+            self.is_ready = self.server.is_ready();
+            machines.nodes[node].machine.set_component_ready(now, container, self.is_ready);
         }
-        self.schedule_machine_wake(node_index);
+        machines.wake(node);
     }
 
-    /// Fetches `/metrics/resource`. Errors are worded like those of Go's HTTP client.
+    /// Fetches `/metrics/resource`.
     fn scrape_kubelet(
-        &mut self,
-        index: MetricsServerIndex,
-        actor: ActorId,
+        &self,
         node: &Node,
-    ) -> Result<ResourceMetrics, String> {
+        targets: &mut Targets<'_>,
+    ) -> Result<ResourceMetrics, ScrapeError> {
         let name = node.metadata.name();
-        let addresses =
-            node.status.as_ref().and_then(|status| status.addresses.as_deref()).unwrap_or_default();
-        let address = addresses
-            .iter()
-            .find(|one| one.type_ == "InternalIP")
-            .map_or(name, |one| one.address.as_str());
-        let failed = |reason: &str| {
-            Err(format!("Get \"https://{address}:{KUBELET_PORT}/metrics/resource\": {reason}"))
+        let address = internal_ip(node).unwrap_or(name).to_owned();
+        let Some(target) = targets.machines.nodes.find(name) else {
+            return Err(ScrapeError::NoRoute(address));
         };
+        if !targets.can_reach(self.placement.node, target) {
+            return Err(ScrapeError::Timeout(address));
+        }
+        if !targets.is_kubelet_up(target) {
+            return Err(ScrapeError::Refused(address));
+        }
 
-        let host = Arc::clone(&self.actors[actor].identity.host);
-        let Some(target) = self.nodes.find(name) else { return failed("no route to host") };
-        if !self.nodes[target].is_on || !self.networking.can_reach(&host, name) {
-            return failed("context deadline exceeded");
-        }
-        if !self.actors[self.nodes[target].actor].is_up {
-            return failed(&format!(
-                "dial tcp {address}:{KUBELET_PORT}: connect: connection refused"
-            ));
-        }
         // A kubelet signs its certificate itself unless its configuration says
         // `serverTLSBootstrap`.
-        let is_signed = self.nodes[target].config.settings.server_tls_bootstrap;
-        if !is_signed && !self.monitoring.metrics_servers[index].server.skips_tls_verify() {
-            return failed(&format!(
-                "tls: failed to verify certificate: x509: cannot validate certificate for {address} because it doesn't contain any \
-                 IP SANs"
-            ));
+        let is_signed = targets.machines.nodes[target].config.settings.server_tls_bootstrap;
+        if !is_signed && !self.server.skips_tls_verify() {
+            return Err(ScrapeError::SelfSigned(address));
         }
-        if !self.may_read_metrics(actor, name) {
-            return Err("request failed, status: \"403 Forbidden\"".to_owned());
+        if !self.may_read_metrics(name, targets) {
+            return Err(ScrapeError::Forbidden);
         }
 
-        let now = self.now;
-        let entry = &mut self.nodes[target];
-        Ok(entry.kubelet.resource_metrics(&mut entry.machine, now))
+        Ok(targets.resource_metrics(target))
     }
 
     /// The kubelet's authorization check: whether the caller may get `nodes/metrics`.
-    fn may_read_metrics(&self, actor: ActorId, node: &str) -> bool {
-        let user = &self.actors[actor].identity.user;
+    fn may_read_metrics(&self, node: &str, targets: &Targets<'_>) -> bool {
+        let user = &targets.actors[self.actor].identity.user;
         let attributes = Attributes {
             user,
             verb: "get",
@@ -156,93 +170,54 @@ impl Cluster {
             path: "",
         };
         let credentials = Credentials { user: Arc::clone(user), ..Credentials::default() };
-        self.authorize(&credentials, &attributes).is_some_and(|verdict| verdict.is_ok())
+        let verdict =
+            targets.control_plane.authorize(&credentials, &attributes, targets.machines.now());
+        matches!(verdict, Some(Ok(())))
     }
 
-    /// Proxies a request for an aggregated API to the add-on's Service.
-    pub(crate) fn proxy_to_service(
-        &mut self,
-        caller: ActorId,
-        call_id: CallId,
-        service: (Arc<str>, Arc<str>),
-        cause: CauseId,
-        delay: SimDuration,
-    ) {
-        let Some(request) =
-            self.control_plane.open_requests.remove(caller, call_id).and_then(|open| open.request)
-        else {
-            return;
-        };
-
-        let outcome = match self.metrics_server_behind(&service) {
-            Some(index) => {
-                let target =
-                    self.nodes[self.monitoring.metrics_servers[index].node_index].name.clone();
-                let round_trip = self.latency("", &target) * 2;
-                let outcome = self.monitoring.metrics_servers[index]
-                    .server
-                    .serve(&request, self.now + round_trip)
-                    .map(Into::into);
-                return self.deliver(
-                    caller,
-                    cause,
-                    Incoming::Response { ticket: call_id, outcome },
-                    delay + round_trip,
-                );
-            }
-            None => Err(unavailable(verb_of(&request), request.kind)),
-        };
-        self.deliver(caller, cause, Incoming::Response { ticket: call_id, outcome }, delay);
-    }
-
-    /// The first running, reachable metrics server among the Service's ready endpoints.
-    fn metrics_server_behind(&self, service: &(Arc<str>, Arc<str>)) -> Option<MetricsServerIndex> {
-        let version = self.networking.services.table().newest(service)?;
-        let is_backend = |process: &MetricsProcess| {
-            let machine = &self.nodes[process.node_index].machine;
-            let sandbox = machine
-                .container(process.container)
-                .and_then(|container| machine.sandbox(container.sandbox));
-            let ip = sandbox.and_then(|sandbox| sandbox.config.ip);
-            let endpoint = version.endpoints.iter().find(|one| one.is_ready && ip == Some(one.ip));
-            let port = endpoint.and_then(|one| one.ports.values().next().copied());
-            let (Some(ip), Some(port)) = (ip, port) else { return false };
-
-            let is_reachable = self.control_plane.nodes.iter().any(|control_plane| {
-                let path = self.router().tcp_path(
-                    &self.router().sender_on(&control_plane.name),
-                    (ip, port).into(),
-                    &mut self.networking.random.clone(),
-                );
+    /// Whether this server's Pod is a ready endpoint of the Service, and answers an API server
+    /// there.
+    fn is_backend(&self, service: &ServiceName, router: Router<'_>) -> bool {
+        let Some(address) = self.address_in(service, router) else { return false };
+        router.nodes.is_running(self.placement)
+            && router.control_plane.nodes.iter().any(|host| {
+                let path = router.preview_path("TCP", &router.sender_on(&host.name), address);
                 matches!(path.end, PathEnd::Arrives(..))
-            });
-            self.nodes.is_running(process.node_index, process.container) && is_reachable
-        };
-        self.monitoring.metrics_servers.position(is_backend)
+            })
     }
+
+    fn address_in(&self, service: &ServiceName, router: Router<'_>) -> Option<SocketAddr> {
+        let ip = router.nodes.sandbox_of(self.placement)?.config.ip?;
+        let endpoints = &router.networking.services.table().newest(service)?.endpoints;
+        let endpoint = endpoints.iter().find(|endpoint| endpoint.is_ready && endpoint.ip == ip)?;
+        Some(SocketAddr::new(ip, *endpoint.ports.values().next()?))
+    }
+}
+
+fn internal_ip(node: &Node) -> Option<&str> {
+    let addresses = node.status.as_ref()?.addresses.as_ref()?;
+    Some(&addresses.iter().find(|address| address.type_ == "InternalIP")?.address)
 }
 
 /// client-go names the verb by the HTTP method.
 fn verb_of(request: &Request) -> &'static str {
     match request.verb {
-        podlab_apiserver::Verb::List => "get",
+        Verb::List => "get",
         verb => verb.as_str(),
     }
 }
 
 fn add_to_batch(batch: &mut Batch, node: &Arc<str>, metrics: &ResourceMetrics) {
-    let point = |counters: &Counters| Point {
-        started_at: counters.started_at,
-        at: metrics.at,
-        cpu: counters.cpu,
-        memory: counters.memory,
-    };
-    batch.nodes.insert(Arc::clone(node), point(&metrics.node));
+    batch.nodes.insert(Arc::clone(node), point(&metrics.node, metrics.at));
     for container in &metrics.containers {
         let pod = batch
             .pods
             .entry((Arc::clone(&container.namespace), Arc::clone(&container.pod)))
             .or_default();
-        pod.insert(Arc::clone(&container.name), point(&container.counters));
+        pod.insert(Arc::clone(&container.name), point(&container.counters, metrics.at));
     }
+}
+
+fn point(counters: &Counters, at: SimTime) -> Point {
+    Point { started_at: counters.started_at, at, cpu: counters.cpu, memory: counters.memory }
 }

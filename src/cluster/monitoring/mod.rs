@@ -1,33 +1,65 @@
 //! The monitoring add-ons. Exited processes are kept, because signals and actors refer to them by
 //! index.
 //!
-//! Reading order: `metrics_server`, `heapster`, `prometheus`.
+//! Reading order: `metrics_server`, `heapster`, `prometheus`, `exporters`; `link` connects them to
+//! the cluster.
 
+mod exporters;
 pub(crate) mod heapster;
+mod link;
 pub(crate) mod metrics_server;
 pub(crate) mod prometheus;
 
-use podlab_engine::SimTime;
-use podlab_guest_program::prometheus::AlertInstance;
+use podlab_kubelet::ResourceMetrics;
+use podlab_network::Load;
 
-use crate::index::{HeapsterIndex, IndexVec, MetricsServerIndex, PrometheusIndex};
-use crate::monitoring::heapster::HeapsterProcess;
-use crate::monitoring::metrics_server::MetricsProcess;
-use crate::monitoring::prometheus::PrometheusProcess;
+use crate::actor::Actors;
+use crate::control_plane::ControlPlane;
+use crate::index::NodeIndex;
+use crate::monitoring::heapster::Heapsters;
+use crate::monitoring::metrics_server::MetricsServers;
+use crate::monitoring::prometheus::PrometheusServers;
+use crate::networking::fabric::Fabric;
+use crate::nodes::machines::Machines;
+use crate::nodes::node::ClusterNode;
 
 #[derive(Clone, Default)]
 pub(crate) struct Monitoring {
-    pub(crate) metrics_servers: IndexVec<MetricsServerIndex, MetricsProcess>,
-    heapsters: IndexVec<HeapsterIndex, HeapsterProcess>,
-    prometheuses: IndexVec<PrometheusIndex, PrometheusProcess>,
-    /// The alerts that paged someone, oldest first.
-    pages: Vec<AlertInstance>,
+    pub(crate) metrics_servers: MetricsServers,
+    heapsters: Heapsters,
+    prometheus: PrometheusServers,
 }
 
-impl Monitoring {
-    fn end_pages(&mut self, now: SimTime) {
-        for page in self.pages.iter_mut().filter(|page| page.is_firing()) {
-            page.ended_at = Some(now);
-        }
+/// What a scrape reads, and the machines on which the scrapers themselves run.
+struct Targets<'a> {
+    machines: Machines<'a>,
+    fabric: &'a Fabric,
+    actors: &'a Actors,
+    /// A kubelet asks it who may read metrics.
+    control_plane: &'a ControlPlane,
+    loads: &'a [Load],
+}
+
+impl Targets<'_> {
+    fn can_reach(&self, from: NodeIndex, to: NodeIndex) -> bool {
+        let nodes = &*self.machines.nodes;
+        nodes[to].is_on && self.fabric.can_reach(&nodes[from].name, &nodes[to].name)
+    }
+
+    /// The nodes that a scraper on `from` can reach.
+    fn reachable_from(&self, from: NodeIndex) -> impl Iterator<Item = &ClusterNode> {
+        let nodes = &*self.machines.nodes;
+        nodes.indices().filter(move |to| self.can_reach(from, *to)).map(|index| &nodes[index])
+    }
+
+    fn is_kubelet_up(&self, node: NodeIndex) -> bool {
+        self.actors[self.machines.nodes[node].actor].is_up
+    }
+
+    /// What a kubelet serves at `/metrics/resource`.
+    fn resource_metrics(&mut self, node: NodeIndex) -> ResourceMetrics {
+        let now = self.machines.now();
+        let node = &mut self.machines.nodes[node];
+        node.kubelet.resource_metrics(&mut node.machine, now)
     }
 }

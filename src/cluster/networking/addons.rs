@@ -1,21 +1,14 @@
 //! Runs the network add-ons (MetalLB's controller, ingress controllers, DNS servers) for as long as
 //! their containers run.
 
-use std::sync::Arc;
-
 use podlab_client::Component;
-use podlab_engine::CauseId;
-use podlab_kubelet::pod::worker::PodWorker;
-use podlab_machine::ContainerId;
-use podlab_model::{Meta, Pod};
+use podlab_engine::SimTime;
 use podlab_network::{HaProxy, HttpBalancer, IngressNginx, MetalLb, Traefik};
 
-use crate::actor::{ActorId, Role};
-use crate::index::{AddonIndex, IndexVec, NodeIndex};
+use crate::index::{AddonIndex, IndexVec};
 use crate::networking::dns::NameServer;
-use crate::networking::reverse_proxy::InFlightRequests;
-use crate::nodes::Nodes;
-use crate::state::Cluster;
+use crate::nodes::machines::Machines;
+use crate::nodes::{Nodes, Placement};
 
 /// Component names in the image catalogue. Those of DNS servers are in `dns::COMPONENTS`.
 pub(crate) const COMPONENTS: [&str; 4] =
@@ -23,9 +16,8 @@ pub(crate) const COMPONENTS: [&str; 4] =
 
 /// An add-on process, running or exited.
 #[derive(Clone, Debug)]
-pub(crate) struct NetworkAddon {
-    node_index: NodeIndex,
-    container: ContainerId,
+struct NetworkAddon {
+    placement: Placement,
     program: Program,
     /// Requests routed so far; drives round robin.
     request_count: usize,
@@ -43,26 +35,37 @@ enum Program {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct NetworkAddons {
     processes: IndexVec<AddonIndex, NetworkAddon>,
-    /// Requests between a balancer and an endpoint.
-    pub(crate) in_flight: InFlightRequests,
 }
 
 impl Program {
+    fn new(component: &str, argv: &[String], namespace: &str) -> Self {
+        let arguments = argv.iter().map(String::as_str);
+        match component {
+            "metallb-controller" => Self::MetalLb(Box::default()),
+            "ingress-nginx" => {
+                Self::IngressNginx(Box::new(IngressNginx::new(arguments, namespace)))
+            }
+            "haproxy-ingress" => Self::HaProxy(Box::new(HaProxy::new(arguments, namespace))),
+            "traefik" => Self::Traefik(Box::new(Traefik::new(arguments))),
+            _ => Self::NameServer(Box::new(NameServer::new(component, argv))),
+        }
+    }
+
     fn balancer(&self) -> Option<&dyn HttpBalancer> {
         match self {
-            Self::IngressNginx(one) => Some(&**one),
-            Self::HaProxy(one) => Some(&**one),
-            Self::Traefik(one) => Some(&**one),
+            Self::IngressNginx(program) => Some(&**program),
+            Self::HaProxy(program) => Some(&**program),
+            Self::Traefik(program) => Some(&**program),
             Self::MetalLb(_) | Self::NameServer(_) => None,
         }
     }
 
     fn component(&mut self) -> &mut dyn Component {
         match self {
-            Self::MetalLb(one) => &mut **one,
-            Self::IngressNginx(one) => &mut **one,
-            Self::HaProxy(one) => &mut **one,
-            Self::Traefik(one) => &mut **one,
+            Self::MetalLb(program) => &mut **program,
+            Self::IngressNginx(program) => &mut **program,
+            Self::HaProxy(program) => &mut **program,
+            Self::Traefik(program) => &mut **program,
             Self::NameServer(server) => &mut server.core,
         }
     }
@@ -70,43 +73,36 @@ impl Program {
     fn take_log_lines(&mut self) -> Vec<String> {
         match self {
             Self::MetalLb(_) => Vec::new(),
-            Self::IngressNginx(one) => one.take_log_lines(),
-            Self::HaProxy(one) => one.take_log_lines(),
-            Self::Traefik(one) => one.take_log_lines(),
+            Self::IngressNginx(program) => program.take_log_lines(),
+            Self::HaProxy(program) => program.take_log_lines(),
+            Self::Traefik(program) => program.take_log_lines(),
             Self::NameServer(server) => server.take_log_lines(),
         }
     }
 }
 
 impl NetworkAddons {
-    /// The add-on's node index and container.
-    pub(crate) fn location(&self, index: AddonIndex) -> (NodeIndex, ContainerId) {
-        (self.processes[index].node_index, self.processes[index].container)
+    pub(crate) fn placement(&self, index: AddonIndex) -> Placement {
+        self.processes[index].placement
     }
 
     /// Whether the add-on's container still runs.
     pub(crate) fn is_up(&self, index: AddonIndex, nodes: &Nodes) -> bool {
-        let (node, container) = self.location(index);
-        nodes.is_running(node, container)
+        nodes.is_running(self.placement(index))
     }
 
-    /// The add-on as an HTTP load balancer, if it is one.
+    /// The add-on as an HTTP load balancer, if it is program.
     pub(crate) fn balancer(&self, index: AddonIndex) -> Option<&dyn HttpBalancer> {
         self.processes.get(index)?.program.balancer()
     }
 
-    /// The balancers on a machine, with their containers.
-    pub(crate) fn balancers_on(
+    /// Every HTTP load balancer that was ever started.
+    pub(super) fn balancers(
         &self,
-        node_index: NodeIndex,
-    ) -> impl Iterator<Item = (AddonIndex, ContainerId)> {
-        let is_balancer = move |(_, addon): &(AddonIndex, &NetworkAddon)| {
-            addon.node_index == node_index && addon.program.balancer().is_some()
-        };
+    ) -> impl Iterator<Item = (AddonIndex, Placement, &dyn HttpBalancer)> {
         self.processes
             .iter_enumerated()
-            .filter(is_balancer)
-            .map(|(index, addon)| (index, addon.container))
+            .filter_map(|(index, addon)| Some((index, addon.placement, addon.program.balancer()?)))
     }
 
     pub(crate) fn request_count(&self, index: AddonIndex) -> usize {
@@ -134,116 +130,64 @@ impl NetworkAddons {
         }
     }
 
-    /// Every name server that was ever started, with its index and location.
+    /// Every name server that was ever started, with its index and placement.
     pub(crate) fn name_servers(
         &self,
-    ) -> impl Iterator<Item = (AddonIndex, (NodeIndex, ContainerId), &NameServer)> {
+    ) -> impl Iterator<Item = (AddonIndex, Placement, &NameServer)> {
         self.processes
             .indices()
-            .filter_map(|index| Some((index, self.location(index), self.name_server(index)?)))
+            .filter_map(|index| Some((index, self.placement(index), self.name_server(index)?)))
     }
 
     pub(crate) fn component_mut(&mut self, index: AddonIndex) -> &mut dyn Component {
         self.processes[index].program.component()
     }
-}
 
-impl Cluster {
-    pub(crate) fn start_network_addon(
-        &mut self,
-        node_index: NodeIndex,
-        container: ContainerId,
-        component: &str,
-        cause: CauseId,
-    ) {
-        let role = Role::NetworkAddon(self.networking.addons.processes.next_index());
-        let Some((actor, pod)) = self.add_pod_actor(node_index, container, role, component) else {
-            return;
-        };
-
-        let argv =
-            self.nodes[node_index].machine.container(container).map(|one| Arc::clone(&one.argv));
-        let argv = argv.unwrap_or_default();
-        let arguments = || argv.iter().map(String::as_str);
-        let namespace = pod.metadata.namespace();
-        let program = match component {
-            "metallb-controller" => Program::MetalLb(Box::default()),
-            "ingress-nginx" => {
-                Program::IngressNginx(Box::new(IngressNginx::new(arguments(), namespace)))
-            }
-            "haproxy-ingress" => Program::HaProxy(Box::new(HaProxy::new(arguments(), namespace))),
-            "traefik" => Program::Traefik(Box::new(Traefik::new(arguments()))),
-            _ => Program::NameServer(Box::new(NameServer::new(component, &argv))),
-        };
-
-        let index = self.networking.addons.processes.push(NetworkAddon {
-            node_index,
-            container,
-            program,
-            request_count: 0,
-        });
-
-        self.start_name_server(index);
-        self.call_actor(actor, cause, None);
+    pub(super) fn next_index(&self) -> AddonIndex {
+        self.processes.next_index()
     }
 
-    pub(crate) fn flush_addon_log(&mut self, index: AddonIndex) {
-        let now = self.now;
-        let NetworkAddon { node_index, container, program, .. } =
-            &mut self.networking.addons.processes[index];
-        let node_index = *node_index;
-        let container = *container;
-        let lines = program.take_log_lines();
-        for line in lines {
-            self.nodes[node_index].machine.write_component_log(now, container, &line);
+    /// Adds the program of a container that has started in a Pod of this namespace.
+    pub(super) fn start(
+        &mut self,
+        placement: Placement,
+        component: &str,
+        namespace: &str,
+        machines: &mut Machines<'_>,
+    ) {
+        let argv = machines.nodes.container(placement).map_or(&[][..], |container| &container.argv);
+        let mut program = Program::new(component, argv, namespace);
+
+        // A name server with an invalid Corefile exits at once.
+        if let Program::NameServer(server) = &mut program {
+            let now = machines.now();
+            let machine = &mut machines.nodes[placement.node].machine;
+            if let Err(error) = server.load(machine, placement.container, now) {
+                machines.fail(placement, &error);
+            }
         }
+
+        self.processes.push(NetworkAddon { placement, program, request_count: 0 });
     }
 
     /// Runs after each message to an add-on: reloads the Corefile if due, updates readiness and
     /// flushes the log.
-    pub(crate) fn sync_addon(&mut self, index: AddonIndex) {
-        let (node, container) = self.networking.addons.location(index);
-        if let Some(server) = self.networking.addons.name_server_mut(index) {
-            let machine = &mut self.nodes[node].machine;
+    pub(crate) fn sync(&mut self, index: AddonIndex, nodes: &mut Nodes, now: SimTime) {
+        let Placement { node, container } = self.placement(index);
+        if let Some(server) = self.name_server_mut(index) {
+            let machine = &mut nodes[node].machine;
             if server.core.take_reload_due() {
-                server.reload(machine, container, self.now);
+                server.reload(machine, container, now);
             }
-            machine.set_component_ready(self.now, container, server.core.is_ready());
+            machine.set_component_ready(now, container, server.core.is_ready());
         }
-        self.flush_addon_log(index);
+        self.flush_log(index, nodes, now);
     }
 
-    /// Adds an actor for a container's program, authenticated as the Pod's ServiceAccount.
-    pub(crate) fn add_pod_actor(
-        &mut self,
-        node_index: NodeIndex,
-        container: ContainerId,
-        role: Role,
-        agent: &str,
-    ) -> Option<(ActorId, Arc<Pod>)> {
-        let entry = &self.nodes[node_index];
-        let owns_container =
-            |pod: &&PodWorker| pod.slots.iter().any(|slot| slot.current == Some(container));
-        let pod = entry
-            .kubelet
-            .workers()
-            .find(owns_container)
-            .map(|pod_worker| Arc::clone(&pod_worker.pod))?;
-
-        let name = pod.metadata.name();
-        let namespace = pod.metadata.namespace();
-        let host = entry.name.to_string();
-        let account = pod.spec.service_account_name.as_deref().unwrap_or("default");
-        let user = format!("system:serviceaccount:{namespace}:{account}");
-        let groups =
-            ["system:serviceaccounts".to_owned(), format!("system:serviceaccounts:{namespace}")];
-        let groups: Vec<&str> = groups.iter().map(String::as_str).collect();
-
-        let actor = self.add_actor(role, name, agent, &host, &user, &groups);
-        let now = self.now;
-        let entry = &mut self.actors[actor];
-        entry.is_up = true;
-        entry.started_at = now;
-        Some((actor, pod))
+    pub(super) fn flush_log(&mut self, index: AddonIndex, nodes: &mut Nodes, now: SimTime) {
+        let NetworkAddon { placement, program, .. } = &mut self.processes[index];
+        for line in program.take_log_lines() {
+            nodes[placement.node].machine.write_component_log(now, placement.container, &line);
+        }
     }
 }

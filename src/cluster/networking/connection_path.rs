@@ -7,6 +7,7 @@ use std::sync::Arc;
 use podlab_engine::{SimTime, Stream};
 use podlab_machine::SandboxId;
 use podlab_machine::data::etcd;
+use podlab_machine::kernel::Sandbox;
 use podlab_network::{ConnectionSource, Denial, Direction, Flow, Plugin, Route};
 
 use crate::control_plane::ControlPlane;
@@ -14,6 +15,7 @@ use crate::index::{AddonIndex, ControlPlaneIndex, NodeIndex};
 use crate::networking::Networking;
 use crate::nodes::Nodes;
 use crate::nodes::hardware::control_plane_address;
+use crate::nodes::node::ClusterNode;
 
 /// Where API servers listen. Source: kube-apiserver's default `--secure-port`.
 pub(crate) const API_PORT: u16 = 6_443;
@@ -67,6 +69,15 @@ impl Sender {
     pub(crate) fn external() -> Self {
         Self { node: None, ip: Some(EXTERNAL_IP), port: None }
     }
+
+    pub(crate) fn in_pod(node: &ClusterNode, sandbox: &Sandbox) -> Self {
+        Self { node: Some(Arc::clone(&node.name)), ip: sandbox.config.ip, port: None }
+    }
+
+    /// The machine; empty outside the cluster.
+    pub(crate) fn host(&self) -> &str {
+        self.node.as_deref().unwrap_or_default()
+    }
 }
 
 /// Finds the paths of connections. It only reads, so that a trace can ask it as well as real
@@ -86,13 +97,10 @@ impl Router<'_> {
     }
 
     pub(crate) fn addon_sender(&self, index: AddonIndex) -> Sender {
-        let (node_index, container) = self.networking.addons.location(index);
-        let entry = &self.nodes[node_index];
-        let sandbox =
-            entry.machine.container(container).and_then(|one| entry.machine.sandbox(one.sandbox));
+        let placement = self.networking.addons.placement(index);
         Sender {
-            node: Some(Arc::clone(&entry.name)),
-            ip: sandbox.and_then(|one| one.config.ip),
+            node: Some(Arc::clone(&self.nodes[placement.node].name)),
+            ip: self.nodes.sandbox_of(placement).and_then(|sandbox| sandbox.config.ip),
             port: None,
         }
     }
@@ -102,17 +110,18 @@ impl Router<'_> {
         self.nodes.find(machine).map(|node| self.nodes[node].config.address).or(control_plane)
     }
 
-    /// Has no side effects, except that choosing a Service endpoint draws from `random`.
-    pub(crate) fn tcp_path(
+    /// The path that the next connection would take. It leaves the random stream as it is.
+    pub(crate) fn preview_path(
         &self,
+        protocol: &'static str,
         sender: &Sender,
         to: SocketAddr,
-        random: &mut Stream,
     ) -> ConnectionPath {
-        self.connection_path("TCP", sender, to, random)
+        self.connection_path(protocol, sender, to, &mut self.networking.random.clone())
     }
 
-    pub(crate) fn connection_path(
+    /// Has no side effects, except that choosing a Service endpoint draws from `random`.
+    pub(super) fn connection_path(
         &self,
         protocol: &'static str,
         sender: &Sender,
@@ -122,18 +131,7 @@ impl Router<'_> {
         let external: Arc<str> = "".into();
         let source = sender.node.as_ref().unwrap_or(&external);
         let network = &self.networking.services;
-        // Node ports and external traffic are routed by the rules of the addressed node.
-        let addressed_node =
-            network.node_by_ip(to.ip()).filter(|_| network.table().by_ip(to.ip()).is_none());
-        let entry = match &sender.node {
-            Some(node) => addressed_node
-                .filter(|_| network.table().by_node_port(to.port()).is_some())
-                .or(Some(node))
-                .cloned(),
-            None => self.entry_node(to.ip()),
-        };
-
-        let Some(entry) = entry else {
+        let Some(entry) = self.routing_node(sender, to) else {
             return ConnectionPath {
                 route: None,
                 routing_node: external,
@@ -145,14 +143,13 @@ impl Router<'_> {
         }
 
         let client = ConnectionSource {
-            node: source,
+            // An external client counts as being on the node at which it enters.
+            node: sender.node.as_ref().unwrap_or(&entry),
             from: sender.ip,
             port: sender.port,
             is_outside: sender.node.is_none(),
             protocol,
         };
-        let client =
-            if client.is_outside { ConnectionSource { node: &entry, ..client } } else { client };
 
         let route = network.route(client, to, self.now, random);
         let end = match &route {
@@ -168,6 +165,22 @@ impl Router<'_> {
             }
         };
         ConnectionPath { route: Some(route), routing_node: entry, end }
+    }
+
+    /// The node whose kube-proxy rules apply: the sender's own, except that node ports and external
+    /// traffic are routed by the addressed node.
+    fn routing_node(&self, sender: &Sender, to: SocketAddr) -> Option<Arc<str>> {
+        let Some(own) = &sender.node else { return self.entry_node(to.ip()) };
+        let network = &self.networking.services;
+        let table = network.table();
+        match network.node_by_ip(to.ip()) {
+            Some(addressed)
+                if table.by_ip(to.ip()).is_none() && table.by_node_port(to.port()).is_some() =>
+            {
+                Some(Arc::clone(addressed))
+            }
+            _ => Some(Arc::clone(own)),
+        }
     }
 
     /// With `hostNetwork`, `localhost` is the node: one of its `hostPort`s, or another Pod in its
@@ -193,18 +206,15 @@ impl Router<'_> {
         protocol: &str,
         to: SocketAddr,
     ) -> Option<SocketAddr> {
-        self.nodes[node].machine.sandboxes().filter(|sandbox| sandbox.is_ready).find_map(
-            |sandbox| {
-                let mut mappings = sandbox
-                    .config
-                    .port_mappings
-                    .iter()
-                    .filter(|it| it.host_ip.is_none_or(|ip| ip == to.ip()));
-                let mapping =
-                    mappings.find(|it| it.protocol == protocol && it.host_port == to.port())?;
-                Some(SocketAddr::new(sandbox.config.ip?, mapping.container_port))
-            },
-        )
+        let mut sandboxes = self.nodes[node].machine.sandboxes().filter(|sandbox| sandbox.is_ready);
+        sandboxes.find_map(|sandbox| {
+            let mapping = sandbox.config.port_mappings.iter().find(|mapping| {
+                mapping.protocol == protocol
+                    && mapping.host_port == to.port()
+                    && mapping.host_ip.is_none_or(|ip| ip == to.ip())
+            })?;
+            Some(SocketAddr::new(sandbox.config.ip?, mapping.container_port))
+        })
     }
 
     /// The ingress controller that takes the connections to this port of a Pod.
@@ -214,22 +224,14 @@ impl Router<'_> {
         sandbox: SandboxId,
         port: u16,
     ) -> Option<AddonIndex> {
-        let machine = &self.nodes[node_index].machine;
-        let is_in_sandbox =
-            |container| machine.container(container).is_some_and(|one| one.sandbox == sandbox);
-        // The health check has its own port and bypasses the routing rules.
-        let listens = |index| {
-            self.networking.addons.balancer(index).is_some_and(|balancer| balancer.listens(port))
-        };
-
-        let mut candidates = self
-            .networking
-            .addons
-            .balancers_on(node_index)
-            .filter(|(_, container)| is_in_sandbox(*container));
-        let found = candidates
-            .find(|(index, _)| listens(*index) && self.networking.addons.is_up(*index, self.nodes));
-        found.map(|(index, _)| index).filter(|_| machine.listening_ports(sandbox).contains(&port))
+        let (index, ..) = self.networking.addons.balancers().find(|(_, placement, balancer)| {
+            placement.node == node_index
+&& self.nodes.container(*placement).is_some_and(|container| container.sandbox == sandbox)
+// The health check has its own port and bypasses the routing rules.
+&& balancer.listens(port)
+&& self.nodes.is_running(*placement)
+        })?;
+        self.nodes[node_index].machine.listening_ports(sandbox).contains(&port).then_some(index)
     }
 
     /// The source address that a Pod sees after masquerading: the masquerading node's IP, or its
@@ -277,18 +279,18 @@ impl Router<'_> {
         }
 
         let policy = service.spec.as_ref().and_then(|spec| spec.external_traffic_policy.as_deref());
-        let serves =
-            |node: &str| version.endpoints.iter().any(|one| one.is_ready && *one.node == *node);
-
-        let eligible = self
-            .nodes
-            .iter()
-            .filter(|node| node.is_on && self.networking.can_reach("", &node.name));
-        let eligible = eligible.filter(|node| self.control_plane.find(&node.name).is_none());
-        eligible
-            .map(|node| &node.name)
-            .find(|node| policy != Some("Local") || serves(node))
-            .cloned()
+        let announcer = self.nodes.iter().find(|node| {
+            let name = &node.name;
+            node.is_on
+                && self.networking.fabric.can_reach("", name)
+                && self.control_plane.find(name).is_none()
+                && (policy != Some("Local")
+                    || version
+                        .endpoints
+                        .iter()
+                        .any(|endpoint| endpoint.is_ready && *endpoint.node == **name))
+        })?;
+        Some(Arc::clone(&announcer.name))
     }
 
     fn path_end(
@@ -369,7 +371,7 @@ impl Router<'_> {
         if source == target {
             return None;
         }
-        if !self.networking.can_reach(source, target) {
+        if !self.networking.fabric.can_reach(source, target) {
             return Some(PathEnd::Partitioned(Arc::clone(source), Arc::clone(target)));
         }
         (!self.is_on(target)).then(|| PathEnd::PoweredOff(Arc::clone(target)))

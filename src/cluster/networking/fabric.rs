@@ -1,18 +1,12 @@
-//! The network fabric: each machine's network plugin, the NetworkPolicy agent, and link delay, loss
-//! and MTU.
+//! The network fabric: each machine's network plugin, the NetworkPolicy agent, link delay, loss and
+//! MTU, and partitions.
 
 use std::sync::Arc;
 
-use podlab_engine::{CauseId, SimDuration, SortedMap};
-use podlab_kubelet::NodeNetwork;
-use podlab_machine::ContainerId;
+use podlab_engine::{SimDuration, SortedMap, SortedSet, Stream};
 use podlab_network::{ETHERNET_MTU, Plugin, Policies};
 
-use crate::actor::{ActorId, Role};
-use crate::index::NodeIndex;
-use crate::networking::Networking;
 use crate::spec::ClusterSpec;
-use crate::state::Cluster;
 
 /// Doubles with every retransmission.
 /// Source: RFC 6298, section 2; Linux' `TCP_TIMEOUT_INIT`.
@@ -35,6 +29,13 @@ impl Default for Link {
     fn default() -> Self {
         Self { delay: SimDuration::ZERO, loss: 0, mtu: ETHERNET_MTU }
     }
+}
+
+/// What a machine can still reach after a failure in the hall.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Isolation {
+    Alone,
+    WithinHall,
 }
 
 /// A read-only view of a machine's network settings.
@@ -64,7 +65,12 @@ pub(crate) struct Fabric {
     links: SortedMap<Arc<str>, Link>,
     /// What each machine's top-of-rack switch loses, in percent. `Heal` does not repair switches.
     switch_loss: SortedMap<Arc<str>, u32>,
-    agent: Option<(ActorId, Policies)>,
+    /// What the NetworkPolicy agent knows, once one has started.
+    policies: Option<Policies>,
+    /// The machines on one side of a partition. Empty if there is none.
+    partitioned: SortedSet<Arc<str>>,
+    isolated: SortedMap<Arc<str>, Isolation>,
+    base_micros: u64,
 }
 
 impl Fabric {
@@ -77,6 +83,7 @@ impl Fabric {
             built_in: spec.network.is_none().then_some(Plugin::Flannel),
             mtu: spec.network.as_ref().and_then(|network| network.mtu),
             segments: names.collect(),
+            base_micros: spec.delays.network,
             ..Self::default()
         }
     }
@@ -85,17 +92,25 @@ impl Fabric {
         self.plugins.get(machine).copied().or(self.built_in)
     }
 
+    pub(super) fn install_plugin(&mut self, machine: &Arc<str>, plugin: Plugin) {
+        self.plugins.insert(Arc::clone(machine), plugin);
+    }
+
     pub(crate) fn segment_of(&self, machine: &str) -> &str {
         self.segments.get(machine).map_or("", String::as_str)
     }
 
     /// `None` unless a NetworkPolicy agent has started.
     pub(crate) fn policies(&self) -> Option<&Policies> {
-        self.agent.as_ref().map(|(_, policies)| policies)
+        self.policies.as_ref()
     }
 
     pub(crate) fn policies_mut(&mut self) -> Option<&mut Policies> {
-        self.agent.as_mut().map(|(_, policies)| policies)
+        self.policies.as_mut()
+    }
+
+    pub(super) fn start_enforcing_policies(&mut self) {
+        self.policies = Some(Policies::default());
     }
 
     pub(crate) fn link(&self, machine: &str) -> Link {
@@ -109,13 +124,15 @@ impl Fabric {
         self.switch_loss.insert(Arc::clone(machine), percent);
     }
 
-    pub(crate) fn update_links(&mut self, machines: &[String], change: impl Fn(&mut Link)) {
+    pub(crate) fn update_links(&mut self, machines: &[String], change: &dyn Fn(&mut Link)) {
         for machine in machines {
             change(self.links.entry(machine.as_str().into()).or_default());
         }
     }
 
-    pub(crate) fn reset_links(&mut self) {
+    /// Ends the partition and restores every link.
+    pub(crate) fn heal(&mut self) {
+        self.partitioned.clear();
         self.links.clear();
     }
 
@@ -129,35 +146,77 @@ impl Fabric {
 
     /// Whether the packets that carry `payload` bytes fit the path MTU.
     pub(crate) fn fits_mtu(&self, source: &str, target: &str, payload: u64) -> bool {
-        let Some(plugin) = self
-            .plugin(source)
-            .filter(|_| source != target && !source.is_empty() && !target.is_empty())
-        else {
+        // Only what travels from one machine to another is encapsulated.
+        if source == target || source.is_empty() || target.is_empty() {
             return true;
-        };
+        }
+        let Some(plugin) = self.plugin(source) else { return true };
         plugin.model().wire_size(payload, self.pod_mtu(plugin)) <= self.path_mtu(source, target)
     }
-}
 
-impl Networking {
+    /// Whether two machines are on the same side of any partition. The empty name means outside the
+    /// cluster, including the load balancer.
+    pub(crate) fn can_reach(&self, from: &str, to: &str) -> bool {
+        let isolation = self.isolated.get(from);
+        let is_linked = isolation == self.isolated.get(to)
+            && (isolation != Some(&Isolation::Alone) || from == to);
+        is_linked && self.partitioned.contains(from) == self.partitioned.contains(to)
+    }
+
+    /// Cuts these machines off from the rest, in place of any earlier partition.
+    pub(crate) fn partition(&mut self, machines: &[String]) {
+        self.partitioned = machines.iter().map(|name| Arc::from(name.as_str())).collect();
+    }
+
+    pub(crate) fn is_named_in_partition(&self, machine: &str) -> bool {
+        self.partitioned.contains(machine)
+    }
+
+    pub(super) fn isolated(&self) -> &SortedMap<Arc<str>, Isolation> {
+        &self.isolated
+    }
+
+    pub(super) fn set_isolated(&mut self, isolated: SortedMap<Arc<str>, Isolation>) {
+        self.isolated = isolated;
+    }
+
+    /// The one-way latency of a healthy network, before it varies by pair of machines.
+    pub(crate) fn base_latency(&self) -> SimDuration {
+        SimDuration::from_micros(self.base_micros)
+    }
+
+    /// One-way latency between two machines; loopback is faster.
+    pub(crate) fn latency(&self, from: &str, to: &str) -> SimDuration {
+        let base = self.base_micros;
+        if from == to {
+            return SimDuration::from_micros(base / 10);
+        }
+
+        // Latency is constant per pair, so that messages arrive in order.
+        let hash = from
+            .bytes()
+            .chain(to.bytes())
+            .fold(17_u64, |hash, byte| hash.wrapping_mul(31) ^ u64::from(byte));
+        let link_delay = self.link(from).delay + self.link(to).delay;
+        SimDuration::from_micros(base + hash % (base / 2 + 1)) + link_delay
+    }
+
     /// The extra delay caused by packet loss; `None` if every retransmission is lost too.
-    pub(crate) fn retransmission_delay(
-        &mut self,
+    pub(super) fn retransmission_delay(
+        &self,
         source: &str,
         target: &str,
+        random: &mut Stream,
     ) -> Option<SimDuration> {
-        let source_loss = self.fabric.link(source).loss;
-        let target_loss = self.fabric.link(target).loss;
-        if source == target || source_loss + target_loss == 0 {
+        let losses = [self.link(source).loss, self.link(target).loss];
+        if source == target || losses == [0, 0] {
             return Some(SimDuration::ZERO);
         }
 
         let mut delay = SimDuration::ZERO;
         for attempt in 0..=RETRIES {
-            let draw =
-                |random: &mut podlab_engine::Stream, loss: u32| random.below(100) < u64::from(loss);
-            let is_lost =
-                draw(&mut self.random, source_loss) || draw(&mut self.random, target_loss);
+            // A packet that is lost on the first link draws nothing for the second.
+            let is_lost = losses.iter().any(|loss| random.below(100) < u64::from(*loss));
             if !is_lost {
                 return Some(delay);
             }
@@ -165,87 +224,22 @@ impl Networking {
         }
         None
     }
-}
 
-impl Cluster {
-    /// Configures the plugin on a node whose plugin agent has started.
-    pub(crate) fn install_plugin(
-        &mut self,
-        node_index: NodeIndex,
-        container: ContainerId,
-        plugin: Plugin,
-        cause: CauseId,
-    ) {
-        let node = Arc::clone(&self.nodes[node_index].name);
-        self.networking.fabric.plugins.insert(Arc::clone(&node), plugin);
-        let mtu = self.networking.fabric.pod_mtu(plugin);
-        self.nodes[node_index].machine.set_pod_mtu(mtu);
-        self.install_network_devices(node_index);
-
-        let network = NodeNetwork { plugin: plugin.model().name, ..NodeNetwork::default() };
-        self.set_node_network(node_index, network, cause);
-        self.record(
-            cause,
-            plugin.model().title,
-            "install",
-            &node,
-            "the network plugin of the machine is set up",
-        );
-
-        if plugin.model().enforces_policies && self.networking.fabric.agent.is_none() {
-            self.start_policy_agent(node_index, container, cause);
-        }
-    }
-
-    /// Updates a kubelet's network state. The state survives kubelet restarts.
-    pub(crate) fn set_node_network(
-        &mut self,
-        node_index: NodeIndex,
-        network: NodeNetwork,
-        cause: CauseId,
-    ) {
-        let mut config = podlab_kubelet::KubeletConfig::clone(&self.nodes[node_index].config);
-        config.network = network.clone();
-        self.nodes[node_index].config = Arc::new(config);
-        let is_up = self.actors[self.nodes[node_index].actor].is_up;
-        if is_up {
-            self.with_kubelet(node_index, cause, |kubelet, host, ctx| {
-                kubelet.set_network(network, host, ctx)
-            });
-        }
-    }
-
-    fn start_policy_agent(
-        &mut self,
-        node_index: NodeIndex,
-        container: ContainerId,
-        cause: CauseId,
-    ) {
-        let agent = "network-policy-agent";
-        let Some((actor, _)) = self.add_pod_actor(node_index, container, Role::PolicyAgent, agent)
-        else {
-            return;
-        };
-        self.networking.fabric.agent = Some((actor, Policies::default()));
-        self.call_actor(actor, cause, None);
-    }
-
-    #[must_use]
-    pub fn network_of(&self, machine: &str) -> MachineNetwork {
-        let plugin = self.router().plugin_on(machine);
-        let link = self.networking.fabric.link(machine);
+    /// The settings of a machine that runs this plugin.
+    pub(super) fn view(&self, machine: &str, plugin: Option<Plugin>) -> MachineNetwork {
+        let link = self.link(machine);
         MachineNetwork {
             plugin: plugin.map(|plugin| plugin.model().title),
             enforces_policies: plugin.is_some_and(|plugin| plugin.model().enforces_policies),
-            mtu: plugin.map_or(ETHERNET_MTU, |plugin| self.networking.fabric.pod_mtu(plugin)),
+            mtu: plugin.map_or(ETHERNET_MTU, |plugin| self.pod_mtu(plugin)),
             delay: link.delay,
             loss: link.loss,
             link_mtu: link.mtu,
         }
     }
 
-    #[must_use]
-    pub fn degraded_links(&self) -> Vec<String> {
-        self.networking.fabric.links.keys().map(ToString::to_string).collect()
+    /// The machines whose link a fault has changed.
+    pub(super) fn degraded_links(&self) -> Vec<String> {
+        self.links.keys().map(ToString::to_string).collect()
     }
 }

@@ -3,203 +3,196 @@
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
-use podlab_engine::{CauseId, SimDuration};
-use podlab_machine::cri::{DnsOutcome, HttpRequest, OutgoingResult};
+use podlab_engine::{CauseId, SimTime};
+use podlab_machine::DnsConfig;
+use podlab_machine::cri::{Certificate, DnsOutcome, HttpRequest, OutgoingResult};
 use podlab_network::load::{Connection, NextAction};
 use podlab_network::{Load, LoadSource, LoadSpec, Outcome};
 
+use super::connection_path::{Router, Sender};
+use super::dns::{DnsClient, stub};
+use super::hop::{Hop, Origin};
+use super::traffic::{Dial, Dialled, Traffic};
 use crate::index::NodeIndex;
-use crate::networking::connection_path::Sender;
-use crate::networking::dns::stub;
-use crate::networking::traffic::{Hop, Origin};
+use crate::nodes::Nodes;
 use crate::signal::Signal;
-use crate::state::Cluster;
 
-impl Cluster {
-    /// Adds a load client, which sends nothing until it is started.
-    pub fn add_load(&mut self, spec: LoadSpec) -> usize {
-        self.networking.loads.push(Load::new(spec));
-        self.networking.loads.len() - 1
+/// The load clients of a cluster. A request is known by its client's index and its number.
+#[derive(Clone)]
+pub(crate) struct LoadClients {
+    loads: Vec<Load>,
+    cluster_domain: Arc<str>,
+}
+
+impl LoadClients {
+    pub(crate) fn new(cluster_domain: &str) -> Self {
+        Self { loads: Vec::new(), cluster_domain: cluster_domain.into() }
     }
 
-    #[must_use]
-    pub fn loads(&self) -> &[Load] {
-        &self.networking.loads
+    pub(crate) fn all(&self) -> &[Load] {
+        &self.loads
+    }
+
+    pub(super) fn add(&mut self, spec: LoadSpec) -> usize {
+        self.loads.push(Load::new(spec));
+        self.loads.len() - 1
     }
 
     /// Sends a client's next request and schedules the one after it.
-    pub(crate) fn on_load(&mut self, index: usize) {
-        let Some(spec) = self.networking.loads.get(index).map(|load| Arc::clone(&load.spec)) else {
-            return;
-        };
-        // The client keeps its rhythm even while its Pod does not run.
-        self.schedule_after(spec.interval(), Signal::Load(index));
+    pub(super) fn send_next(&mut self, index: usize, traffic: &mut Traffic<'_>) {
+        // The index comes from an input, so there may be no such client.
+        let Some(load) = self.loads.get_mut(index) else { return };
 
-        if self.load_sender(&spec).is_none() {
-            return;
-        }
-        if let Some(number) = self.networking.loads[index].send(self.now) {
-            self.attempt_request(index, number);
+        // The client keeps its rhythm even while its Pod does not run.
+        traffic.machines.timeline.schedule_after(load.spec.interval(), Signal::Load(index));
+        if sender_of(&load.spec, traffic.router()).is_some()
+            && let Some(number) = load.send(traffic.now())
+        {
+            self.attempt(index, number, traffic);
         }
     }
 
     /// Makes one attempt, on an established connection if there is one.
-    fn attempt_request(&mut self, index: usize, number: u64) {
-        let spec = Arc::clone(&self.networking.loads[index].spec);
-        let Some(sender) = self.load_sender(&spec) else { return };
+    fn attempt(&mut self, index: usize, number: u64, traffic: &mut Traffic<'_>) {
+        let load = &mut self.loads[index];
+        let spec = Arc::clone(&load.spec);
+        let Some(sender) = sender_of(&spec, traffic.router()) else { return };
         let origin = Origin::Load(index, number);
-        self.schedule_after(spec.timeout, Signal::Hop(Box::new(Hop::Timeout { origin })));
+        traffic.schedule(spec.timeout, Hop::Timeout { origin });
 
-        let existing = self.networking.loads[index].connection_of(number);
-        if let Some(connection) =
-            existing.filter(|connection| !self.is_closed(&sender, *connection))
+        if let Some(connection) = load.connection_of(number)
+            && !is_closed(connection, &sender, traffic.router())
         {
-            return self.send_on_connection(
-                origin,
-                &sender,
-                connection,
-                build_request(&spec, &sender),
-            );
+            return send_on(connection, origin, &sender, &spec, traffic);
+        }
+        if let Some(ip) = load.cached_address(traffic.now()) {
+            return self.connect(index, number, ip, traffic);
+        }
+        if traffic.networking.dns_denial(&spec.host, sender.ip).is_some() {
+            return load.set_timeout_outcome(number, Outcome::Denied);
         }
 
-        if let Some(ip) = self.networking.loads[index].cached_address(self.now) {
-            return self.send_load(index, number, ip);
-        }
-
-        if self.networking.dns_denial(&spec.host, sender.ip).is_some() {
-            return self.networking.loads[index].set_timeout_outcome(number, Outcome::Denied);
-        }
-        match self.resolve_load_host(&sender, &spec) {
+        let config = self.dns_config(&spec, traffic.machines.nodes);
+        match DnsClient::new(traffic, &sender, &config.options).resolve(&config, &spec.host) {
             (None, elapsed) => {
                 let result = OutgoingResult::Dns(DnsOutcome::NoSuchName(Vec::new()));
-                self.send_result(origin, result, elapsed);
+                traffic.send_result(origin, result, elapsed);
             }
             (Some(ip), elapsed) if elapsed > stub::SLOW_LOOKUP => {
-                self.schedule_after(
-                    elapsed,
-                    Signal::Hop(Box::new(Hop::Resolved { load: index, number, ip })),
-                );
+                traffic.schedule(elapsed, Hop::Resolved { load: index, number, ip });
             }
-            (Some(ip), _) => self.on_resolved(index, number, ip),
+            (Some(ip), _) => self.on_resolved(index, number, ip, traffic),
         }
     }
 
-    pub(crate) fn on_resolved(&mut self, index: usize, number: u64, ip: IpAddr) {
-        if let Some(load) = self.networking.loads.get_mut(index) {
-            load.cache_address(ip, self.now);
-            self.send_load(index, number, ip);
-        }
-    }
-
-    fn send_load(&mut self, index: usize, number: u64, ip: IpAddr) {
-        let Some(spec) = self.networking.loads.get(index).map(|load| Arc::clone(&load.spec)) else {
-            return;
-        };
-        let Some(sender) = self.load_sender(&spec) else { return };
-        let to = SocketAddr::new(ip, spec.port);
-        self.open_connection(
-            Origin::Load(index, number),
-            &sender,
-            to,
-            Some(build_request(&spec, &sender)),
-            CauseId::NONE,
-        );
-    }
-
-    /// Whether the peer has closed the connection and its node can notify the client.
-    fn is_closed(&self, sender: &Sender, connection: Connection) -> bool {
-        let target = &self.nodes[NodeIndex(connection.node_index)];
-        let is_reachable = target.is_on
-            && self.networking.can_reach(sender.node.as_deref().unwrap_or_default(), &target.name);
-        let sandbox = self.nodes.find_sandbox(NodeIndex(connection.node_index), connection.to);
-        let listens = sandbox.is_some_and(|sandbox| {
-            target.machine.listening_ports(sandbox).contains(&connection.to.port())
-        });
-        is_reachable && !listens
-    }
-
-    /// Sends a request on an established connection, bypassing the kube-proxy rules.
-    fn send_on_connection(
-        &mut self,
-        origin: Origin,
-        sender: &Sender,
-        connection: Connection,
-        request: HttpRequest,
-    ) {
-        let node_index = NodeIndex(connection.node_index);
-        let to = connection.to;
-        let source = sender.node.clone().unwrap_or_default();
-        let target = Arc::clone(&self.nodes[node_index].name);
-        let request = HttpRequest { port: to.port(), ..request };
-        if self.networking.can_reach(&source, &target)
-            && let Some(delay) = self.transit_time(&source, &target, 0)
+    /// A client's `resolv.conf`. Even one outside the cluster can resolve cluster names.
+    fn dns_config(&self, spec: &LoadSpec, nodes: &Nodes) -> Arc<DnsConfig> {
+        if let LoadSource::Pod(namespace, name) = &spec.stand
+            && let Some((_, sandbox)) = nodes.running_sandbox(namespace, name)
         {
-            let request = Some(request);
-            let cause = CauseId::NONE;
-            self.schedule_after(
-                delay,
-                Signal::Hop(Box::new(Hop::Arrive { origin, node_index, to, request, cause })),
-            );
+            return Arc::clone(&sandbox.config.dns);
         }
+        stub::default_config(&spec.namespace, &self.cluster_domain).into()
     }
 
-    /// Records an attempt's outcome (`None` for a timeout). A retry is sent immediately.
-    pub(crate) fn on_attempt_finished(
+    pub(super) fn on_resolved(
         &mut self,
         index: usize,
         number: u64,
-        outcome: Option<Outcome>,
+        ip: IpAddr,
+        traffic: &mut Traffic<'_>,
     ) {
-        let now = self.now;
-        let Some(load) = self.networking.loads.get_mut(index) else { return };
-        let next = match outcome {
-            Some(outcome) => load.finish(number, outcome, now),
-            None => load.time_out(number, now),
+        self.loads[index].cache_address(ip, traffic.now());
+        self.connect(index, number, ip, traffic);
+    }
+
+    fn connect(&mut self, index: usize, number: u64, ip: IpAddr, traffic: &mut Traffic<'_>) {
+        let load = &mut self.loads[index];
+        let Some(sender) = sender_of(&load.spec, traffic.router()) else { return };
+        let dial = Dial {
+            origin: Origin::Load(index, number),
+            to: SocketAddr::new(ip, load.spec.port),
+            request: Some(build_request(&load.spec, &sender)),
+            sender,
+            cause: CauseId::NONE,
         };
-        if let NextAction::Retry(number) = next {
-            self.attempt_request(index, number);
+
+        match traffic.connect(dial) {
+            Dialled::Underway(connection) => load.connected(number, connection),
+            Dialled::Denied => load.set_timeout_outcome(number, Outcome::Denied),
+            Dialled::Other => {}
         }
     }
 
-    /// The source of a load client's requests; `None` while its Pod is not running.
-    pub(crate) fn load_sender(&self, spec: &LoadSpec) -> Option<Sender> {
-        match &spec.stand {
-            LoadSource::Node(node) => Some(self.router().sender_on(node)),
-            LoadSource::Outside => Some(Sender::external()),
-            LoadSource::Pod(namespace, name) => {
-                let (node, sandbox) = self.nodes.running_sandbox(namespace, name)?;
-                Some(Sender {
-                    node: Some(Arc::clone(&node.name)),
-                    ip: sandbox.config.ip,
-                    port: None,
-                })
-            }
-        }
-    }
-
-    /// The node from which a load client sends, if any.
-    #[must_use]
-    pub fn node_of(&self, load: &LoadSpec) -> Option<Arc<str>> {
-        self.load_sender(load)?.node
-    }
-
-    /// Resolves the target host; returns the address and the lookup time. External clients can
-    /// resolve cluster names too.
-    fn resolve_load_host(
+    pub(super) fn on_result(
         &mut self,
-        sender: &Sender,
-        spec: &LoadSpec,
-    ) -> (Option<IpAddr>, SimDuration) {
-        let pod_dns = match &spec.stand {
-            LoadSource::Pod(namespace, name) => self
-                .nodes
-                .running_sandbox(namespace, name)
-                .map(|(_, sandbox)| Arc::clone(&sandbox.config.dns)),
-            _ => None,
-        };
-        let dns = pod_dns
-            .unwrap_or_else(|| stub::default_config(&spec.namespace, &self.spec.dns.domain).into());
-        self.resolve(sender, &dns, &spec.host)
+        index: usize,
+        number: u64,
+        result: &OutgoingResult,
+        traffic: &mut Traffic<'_>,
+    ) {
+        let now = traffic.now();
+        let load = &mut self.loads[index];
+        if closes_connection(result) {
+            load.close(number);
+        }
+
+        let is_trusted = !load.spec.is_secure || is_tls_valid(&load.spec.host, result, now);
+        let outcome = if is_trusted { outcome_of(result) } else { Outcome::Untrusted };
+        if let NextAction::Retry(number) = load.finish(number, outcome, now) {
+            self.attempt(index, number, traffic);
+        }
+    }
+
+    pub(super) fn on_timeout(&mut self, index: usize, number: u64, traffic: &mut Traffic<'_>) {
+        if let NextAction::Retry(number) = self.loads[index].time_out(number, traffic.now()) {
+            self.attempt(index, number, traffic);
+        }
+    }
+}
+
+/// The source of a load client's requests; `None` while its Pod is not running.
+pub(super) fn sender_of(spec: &LoadSpec, router: Router<'_>) -> Option<Sender> {
+    match &spec.stand {
+        LoadSource::Node(node) => Some(router.sender_on(node)),
+        LoadSource::Outside => Some(Sender::external()),
+        LoadSource::Pod(namespace, name) => {
+            let (node, sandbox) = router.nodes.running_sandbox(namespace, name)?;
+            Some(Sender::in_pod(node, sandbox))
+        }
+    }
+}
+
+/// Whether the peer has closed the connection and its node can notify the client.
+fn is_closed(connection: Connection, sender: &Sender, router: Router<'_>) -> bool {
+    let index = NodeIndex(connection.node_index);
+    let target = &router.nodes[index];
+    let is_reachable =
+        target.is_on && router.networking.fabric.can_reach(sender.host(), &target.name);
+    let sandbox = router.nodes.find_sandbox(index, connection.to);
+    let listens = sandbox.is_some_and(|sandbox| {
+        target.machine.listening_ports(sandbox).contains(&connection.to.port())
+    });
+    is_reachable && !listens
+}
+
+/// Sends a request on an established connection, bypassing the kube-proxy rules.
+fn send_on(
+    connection: Connection,
+    origin: Origin,
+    sender: &Sender,
+    spec: &LoadSpec,
+    traffic: &mut Traffic<'_>,
+) {
+    let node_index = NodeIndex(connection.node_index);
+    let target = Arc::clone(&traffic.machines.nodes[node_index].name);
+    if traffic.networking.fabric.can_reach(sender.host(), &target)
+        && let Some(delay) = traffic.networking.transit_time(sender.host(), &target, 0)
+    {
+        let to = connection.to;
+        let request = Some(HttpRequest { port: to.port(), ..build_request(spec, sender) });
+        traffic
+            .schedule(delay, Hop::Arrive { origin, node_index, to, request, cause: CauseId::NONE });
     }
 }
 
@@ -212,5 +205,45 @@ fn build_request(spec: &LoadSpec, sender: &Sender) -> HttpRequest {
         weight: spec.weight(),
         tls,
         ..HttpRequest::get(spec.port, &spec.path)
+    }
+}
+
+/// Whether the client accepts the server's certificate. True if the connection failed before
+/// the handshake.
+fn is_tls_valid(host: &str, result: &OutgoingResult, now: SimTime) -> bool {
+    match result {
+        OutgoingResult::Http(response) => {
+            response.certificate.as_ref().is_some_and(|certificate| {
+                // A load client trusts any issuer; it checks the name and the dates.
+                let trusted = [Certificate::clone(certificate)];
+                certificate.verify_error(host, &trusted, now).is_none()
+            })
+        }
+        // The peer accepted the connection but does not speak TLS.
+        OutgoingResult::Connected => false,
+        _ => true,
+    }
+}
+
+/// Whether the response has `Connection: close`.
+fn closes_connection(result: &OutgoingResult) -> bool {
+    let OutgoingResult::Http(response) = result else { return false };
+    response
+        .headers
+        .iter()
+        .any(|(name, value)| name.eq_ignore_ascii_case("connection") && value == "close")
+}
+
+fn outcome_of(result: &OutgoingResult) -> Outcome {
+    match result {
+        OutgoingResult::Http(response) if response.status < 400 => Outcome::Ok,
+        OutgoingResult::Http(_) => Outcome::Wrong,
+        OutgoingResult::Connected | OutgoingResult::Echo { .. } => Outcome::Ok,
+        OutgoingResult::Dns(_) => Outcome::NoName,
+        // Load clients never query conntrack.
+        OutgoingResult::Conntrack(_) => Outcome::Ok,
+        OutgoingResult::Refused => Outcome::Refused,
+        OutgoingResult::Reset => Outcome::Reset,
+        OutgoingResult::NoRoute => Outcome::TimedOut,
     }
 }

@@ -1,16 +1,23 @@
 //! The cluster network: Service routing, links, partitions, DNS, add-ons and the traffic between
 //! machines.
 //!
-//! Reading order: `connection_path`, `fabric`, `plugins`, `traffic`, `ping`, `dns`, `addons`,
-//! `reverse_proxy`, `load_clients`.
+//! Reading order: `fabric` and `connection_path` say where a packet goes, and `traffic` sends it
+//! there, one `hop` at a time. The senders are `outgoing` (with `ping` and `dns`), `load_clients`
+//! and `reverse_proxy`; `dispatch` brings them their results. `addons`, `plugins` and `kube_proxy`
+//! run in Pods. `handoff` and `link` connect all that to the cluster.
 
 pub(crate) mod addons;
 pub(crate) mod connection_path;
+mod dispatch;
 pub(crate) mod dns;
 pub(crate) mod fabric;
+mod handoff;
+pub(crate) mod hop;
 pub(crate) mod kube_proxy;
+mod link;
 pub(crate) mod load_clients;
-pub(crate) mod ping;
+pub(crate) mod outgoing;
+mod ping;
 pub(crate) mod plugins;
 pub(crate) mod reverse_proxy;
 pub(crate) mod traffic;
@@ -19,36 +26,27 @@ use std::sync::Arc;
 
 use podlab_engine::{Seed, SimDuration, SimTime, SortedMap, SortedSet, Stream};
 use podlab_kubelet::KubeletConfig;
-use podlab_network::{Load, Network};
+use podlab_network::Network;
 
 use crate::networking::addons::NetworkAddons;
 use crate::networking::dns::BuiltInDns;
-use crate::networking::fabric::Fabric;
+use crate::networking::fabric::{Fabric, Isolation};
 use crate::nodes::hardware::worker_address;
 use crate::spec::ClusterSpec;
-
-/// Whom a machine still reaches after a failure in the hall.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Isolation {
-    Alone,
-    WithinHall,
-}
 
 #[derive(Clone)]
 pub(crate) struct Networking {
     /// The Service table and the kube-proxy state of every node.
     pub(crate) services: Network,
     pub(crate) fabric: Fabric,
-    /// The machines on one side of a partition. Empty if there is none.
-    pub(crate) partitioned: SortedSet<Arc<str>>,
-    pub(crate) isolated: SortedMap<Arc<str>, Isolation>,
+
     /// Isolated machines whose kube-proxy runs, but keeps its last rules.
-    pub(crate) stale_proxies: SortedSet<Arc<str>>,
+    stale_proxies: SortedSet<Arc<str>>,
     dns: BuiltInDns,
     pub(crate) addons: NetworkAddons,
-    pub(crate) loads: Vec<Load>,
+
     /// Decides endpoint choices and packet loss.
-    pub(crate) random: Stream,
+    random: Stream,
 }
 
 impl Networking {
@@ -59,23 +57,13 @@ impl Networking {
                 spec.kube_proxy.clone(),
             ),
             fabric: Fabric::new(spec),
-            partitioned: SortedSet::new(),
-            isolated: SortedMap::new(),
+
             stale_proxies: SortedSet::new(),
             dns: BuiltInDns::new(spec, &KubeletConfig::new("", worker_address(0)).host_dns),
             addons: NetworkAddons::default(),
-            loads: Vec::new(),
+
             random: seed.stream("traffic"),
         }
-    }
-
-    /// Whether two machines are on the same side of any partition. The empty name means outside the
-    /// cluster, including the load balancer.
-    pub(crate) fn can_reach(&self, from: &str, to: &str) -> bool {
-        let isolation = self.isolated.get(from);
-        let is_linked = isolation == self.isolated.get(to)
-            && (isolation != Some(&Isolation::Alone) || from == to);
-        is_linked && self.partitioned.contains(from) == self.partitioned.contains(to)
     }
 
     /// Replaces the set of isolated machines; returns whether it has changed.
@@ -84,15 +72,17 @@ impl Networking {
         isolated: SortedMap<Arc<str>, Isolation>,
         now: SimTime,
     ) -> bool {
-        if isolated == self.isolated {
+        if isolated == *self.fabric.isolated() {
             return false;
         }
 
+        // The kube-proxy of a machine that is back catches up.
         for name in self.stale_proxies.iter().filter(|name| !isolated.contains_key(*name)) {
             self.services.start_proxy(name);
         }
         self.stale_proxies.retain(|name| isolated.contains_key(name));
 
+        // One that is cut off sees no changes, just like one that has stopped.
         for name in isolated.keys() {
             if self.services.proxy_stopped_at(name).is_none() {
                 self.services.stop_proxy(name, now);
@@ -100,7 +90,21 @@ impl Networking {
             }
         }
 
-        self.isolated = isolated;
+        self.fabric.set_isolated(isolated);
         true
+    }
+
+    /// Whether the node's kube-proxy runs, even if it cannot reach the API.
+    pub(crate) fn is_proxy_running(&self, node: &str) -> bool {
+        self.services.proxy_stopped_at(node).is_none() || self.stale_proxies.contains(node)
+    }
+
+    /// The time to carry `payload` bytes between two machines; `None` if they are dropped.
+    fn transit_time(&mut self, source: &str, target: &str, payload: u64) -> Option<SimDuration> {
+        if !self.fabric.fits_mtu(source, target, payload) {
+            return None;
+        }
+        let retransmissions = self.fabric.retransmission_delay(source, target, &mut self.random)?;
+        Some(self.fabric.latency(source, target) + retransmissions)
     }
 }

@@ -3,16 +3,14 @@
 
 use std::sync::Arc;
 
-use podlab_engine::CauseId;
+use podlab_engine::SimTime;
 use podlab_kubelet::NodeNetwork;
-use podlab_machine::ContainerId;
+use podlab_machine::{ContainerId, Machine};
 use podlab_model::Object;
 use podlab_network::Plugin;
 
 use crate::addon::parse_manifest;
 use crate::fault::Fault;
-use crate::index::NodeIndex;
-use crate::state::Cluster;
 
 /// The agents' component names in the image catalogue.
 pub(crate) const COMPONENTS: [&str; 4] = ["flannel", "calico-node", "weave", "openvswitch"];
@@ -42,58 +40,42 @@ pub(crate) fn objects(plugin: Plugin) -> Vec<Object> {
     parse_manifest(&manifest(plugin))
 }
 
-impl Cluster {
-    /// Reads the agent's configuration and installs the matching plugin.
-    pub(crate) fn on_plugin_started(
-        &mut self,
-        node_index: NodeIndex,
-        container: ContainerId,
-        cause: CauseId,
-    ) {
-        let now = self.now;
-        let machine = &mut self.nodes[node_index].machine;
-        let component = machine.component_of(container).map(str::to_owned);
-        let plugin = match component.as_deref() {
-            Some("flannel") => {
-                let file = machine.read_file(now, container, FLANNEL_FILE).unwrap_or_default();
-                let config: serde_json::Value = serde_json::from_slice(&file).unwrap_or_default();
-                let is_routed = config["Backend"]["Type"] == "host-gw";
-                if is_routed { Plugin::FlannelHostGw } else { Plugin::Flannel }
+/// The plugin that an agent installs, by its image and its configuration.
+pub(super) fn configured_in(machine: &mut Machine, container: ContainerId, now: SimTime) -> Plugin {
+    match machine.component_of(container) {
+        Some("flannel") => {
+            // Anything but a readable file that asks for `host-gw` gives VXLAN.
+            let file = machine.read_file(now, container, FLANNEL_FILE).unwrap_or_default();
+            let config: serde_json::Value = serde_json::from_slice(&file).unwrap_or_default();
+            let is_routed = config["Backend"]["Type"] == "host-gw";
+            if is_routed { Plugin::FlannelHostGw } else { Plugin::Flannel }
+        }
+        Some("calico-node") => {
+            let ipip = machine.container(container).and_then(|agent| agent.env.get(CALICO_IPIP));
+            if ipip.is_some_and(|mode| mode == "Never") {
+                Plugin::CalicoBgp
+            } else {
+                Plugin::Calico
             }
-            Some("calico-node") => {
-                let uses_ipip = machine
-                    .container(container)
-                    .and_then(|one| one.env.get(CALICO_IPIP).map(|config| config != "Never"));
-                if uses_ipip == Some(false) { Plugin::CalicoBgp } else { Plugin::Calico }
-            }
-            Some("weave") => Plugin::Weave,
-            _ => Plugin::OpenVSwitch,
-        };
-        self.install_plugin(node_index, container, plugin, cause);
+        }
+        Some("weave") => Plugin::Weave,
+        _ => Plugin::OpenVSwitch,
     }
+}
 
-    /// Removes, breaks or restores the plugin on a node.
-    pub(crate) fn apply_plugin_fault(
-        &mut self,
-        fault: &Fault,
-        node_index: NodeIndex,
-        cause: CauseId,
-    ) {
-        let plugin = self
-            .networking
-            .fabric
-            .plugin(&self.nodes[node_index].name)
-            .unwrap_or(Plugin::Flannel)
-            .model();
-        let healthy = NodeNetwork { plugin: plugin.name, ..NodeNetwork::default() };
-        let network = match fault {
-            Fault::LoseNetworkPlugin { .. } => NodeNetwork { is_missing: true, ..healthy },
-            Fault::BreakNetworkPlugin { .. } => {
-                NodeNetwork { error: Some(Arc::from(plugin.setup_error)), ..healthy }
-            }
-            _ => healthy,
-        };
-        self.set_node_network(node_index, network, cause);
+/// What a kubelet sees of a plugin that works.
+pub(super) fn healthy(plugin: Plugin) -> NodeNetwork {
+    NodeNetwork { plugin: plugin.model().name, ..NodeNetwork::default() }
+}
+
+/// What a kubelet sees of a plugin that a fault has removed, broken or restored.
+pub(super) fn after_fault(plugin: Plugin, fault: &Fault) -> NodeNetwork {
+    match fault {
+        Fault::LoseNetworkPlugin { .. } => NodeNetwork { is_missing: true, ..healthy(plugin) },
+        Fault::BreakNetworkPlugin { .. } => {
+            NodeNetwork { error: Some(Arc::from(plugin.model().setup_error)), ..healthy(plugin) }
+        }
+        _ => healthy(plugin),
     }
 }
 

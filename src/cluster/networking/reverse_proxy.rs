@@ -8,25 +8,40 @@ use podlab_engine::{CauseId, SortedMap};
 use podlab_machine::cri::{HttpRequest, HttpResponse, OutgoingResult, SocketOutcome};
 use podlab_network::{AccessLogEntry, RoutingDecision, Upstream, UpstreamError};
 
-use crate::index::AddonIndex;
-use crate::networking::traffic::{Hop, Origin};
-use crate::signal::Signal;
-use crate::state::Cluster;
+use super::connection_path::Router;
+use super::hop::{Hop, Origin};
+use super::traffic::{Dial, Traffic};
+use crate::index::{AddonIndex, NodeIndex};
 
+/// The requests that are between an ingress controller and an endpoint.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct InFlightRequests {
+pub(crate) struct ReverseProxy {
     requests: SortedMap<u64, ProxiedRequest>,
     next_id: u64,
+}
+
+/// What an ingress controller on `node` sends back to its client.
+pub(super) struct Answer {
+    pub(super) node: NodeIndex,
+    pub(super) origin: Origin,
+    pub(super) outcome: SocketOutcome,
+}
+
+/// The client's side of a request.
+#[derive(Clone, Debug)]
+struct Downstream {
+    addon: AddonIndex,
+    origin: Origin,
+    /// The original request, before any rewriting.
+    request: HttpRequest,
 }
 
 /// A request that a balancer has forwarded upstream.
 #[derive(Clone, Debug)]
 struct ProxiedRequest {
-    addon_index: AddonIndex,
-    origin: Origin,
-    /// The original request, before any rewriting.
-    request: HttpRequest,
+    downstream: Downstream,
     upstream: Box<Upstream>,
+    /// The endpoints that have not been tried.
     remaining: Vec<SocketAddr>,
     attempt: u32,
     /// Whether the endpoint has accepted the connection. Cleared when the connect timer fires.
@@ -37,51 +52,37 @@ struct ProxiedRequest {
     cause: CauseId,
 }
 
-impl InFlightRequests {
-    pub(crate) fn mark_connected(&mut self, id: u64, attempt: u32) {
-        if let Some(proxied) = self.in_attempt(id, attempt) {
-            proxied.is_connected = true;
-        }
-    }
-
-    /// The request, unless it has been answered or has moved on to another endpoint.
-    fn in_attempt(&mut self, id: u64, attempt: u32) -> Option<&mut ProxiedRequest> {
-        self.requests.get_mut(&id).filter(|proxied| proxied.attempt == attempt)
-    }
-}
-
-impl Cluster {
-    /// Routes a request that has reached a balancer.
-    pub(crate) fn accept_proxied(
+impl ReverseProxy {
+    /// Routes a request that has reached a balancer. Like the other handlers, it returns `None`
+    /// while the client has to wait.
+    pub(super) fn accept(
         &mut self,
-        addon_index: AddonIndex,
+        addon: AddonIndex,
         origin: Origin,
         request: HttpRequest,
         cause: CauseId,
-    ) {
-        let request_number = self.networking.addons.next_request_number(addon_index);
-        let Some(balancer) = self.networking.addons.balancer(addon_index) else { return };
+        traffic: &mut Traffic<'_>,
+    ) -> Option<Answer> {
+        let addons = &mut traffic.networking.addons;
+        let request_number = addons.next_request_number(addon);
+        let balancer = addons.balancer(addon)?;
         if request.tls.is_some() && !balancer.accepts_tls(request.port) {
             // A TLS handshake on a plaintext port.
-            return self.on_socket_done(
-                self.networking.addons.location(addon_index).0,
-                origin,
-                SocketOutcome::Connected,
-            );
+            let node = addons.placement(addon).node;
+            return Some(Answer { node, origin, outcome: SocketOutcome::Connected });
         }
 
-        match balancer.route(&request, request_number) {
+        let decision = balancer.route(&request, request_number);
+        let downstream = Downstream { addon, origin, request };
+        match decision {
             RoutingDecision::Respond { response, upstream, .. } => {
-                self.respond_downstream(addon_index, origin, &request, &upstream, None, response);
+                downstream.respond(response, &upstream, None, traffic)
             }
             RoutingDecision::Forward(upstream) => {
-                let in_flight = &mut self.networking.addons.in_flight;
-                let id = in_flight.next_id;
-                in_flight.next_id += 1;
+                let id = self.next_id;
+                self.next_id += 1;
                 let proxied = ProxiedRequest {
-                    addon_index,
-                    origin,
-                    request,
+                    downstream,
                     remaining: upstream.endpoints.clone(),
                     upstream,
                     attempt: 0,
@@ -90,77 +91,32 @@ impl Cluster {
                     last_endpoint: None,
                     cause,
                 };
-                in_flight.requests.insert(id, proxied);
-                self.try_next_endpoint(id, UpstreamError::Refused);
+                self.requests.insert(id, proxied);
+                self.try_next_endpoint(id, UpstreamError::Refused, traffic)
             }
         }
     }
 
-    /// Forwards the request to the next endpoint, or responds with the last failure if no attempt
-    /// is left.
-    fn try_next_endpoint(&mut self, id: u64, failure: UpstreamError) {
-        let Some(proxied) = self.networking.addons.in_flight.requests.get_mut(&id) else { return };
-        if proxied.remaining.is_empty() || proxied.attempt == proxied.upstream.tries {
-            let Some(ProxiedRequest {
-                addon_index, origin, request, upstream, last_endpoint, ..
-            }) = self.networking.addons.in_flight.requests.remove(&id)
-            else {
-                return;
-            };
-            let Some(response) = self
-                .networking
-                .addons
-                .balancer(addon_index)
-                .map(|balancer| balancer.error_response(failure))
-            else {
-                return;
-            };
-            return self.respond_downstream(
-                addon_index,
-                origin,
-                &request,
-                &upstream.name,
-                last_endpoint,
-                response,
-            );
+    pub(super) fn mark_connected(&mut self, id: u64, attempt: u32) {
+        if let Some(proxied) = self.in_attempt(id, attempt) {
+            proxied.is_connected = true;
         }
-
-        let to = proxied.remaining.remove(0);
-        proxied.attempt += 1;
-        proxied.last_endpoint = Some(to);
-        proxied.is_connected = false;
-        proxied.awaits_response = false;
-
-        let cause = proxied.cause;
-        let attempt = proxied.attempt;
-        let addon_index = proxied.addon_index;
-        let timeouts = [proxied.upstream.connect_timeout, proxied.upstream.read_timeout];
-
-        let path =
-            proxied.upstream.path.clone().unwrap_or_else(|| Arc::clone(&proxied.request.path));
-        // The balancer terminates TLS.
-        let mut request = HttpRequest { path, tls: None, ..proxied.request.clone() };
-        proxied.upstream.request_headers.apply(&mut request.headers);
-        let sender = self.router().addon_sender(addon_index);
-        request.from = sender.ip;
-
-        let origin = Origin::Proxied(id, attempt);
-        for timeout in timeouts {
-            self.schedule_after(timeout, Signal::Hop(Box::new(Hop::Timeout { origin })));
-        }
-        self.open_connection(origin, &sender, to, Some(request), cause);
     }
 
     /// Called twice per attempt: for the connect timeout, then for the read timeout.
-    pub(crate) fn on_upstream_timeout(&mut self, id: u64, attempt: u32) {
-        let Some(proxied) = self.networking.addons.in_flight.in_attempt(id, attempt) else {
-            return;
-        };
+    pub(super) fn on_timeout(
+        &mut self,
+        id: u64,
+        attempt: u32,
+        traffic: &mut Traffic<'_>,
+    ) -> Option<Answer> {
+        let proxied = self.in_attempt(id, attempt)?;
 
         // A connection that was made in time survives the connect timeout.
-        if std::mem::replace(&mut proxied.is_connected, false) {
+        if proxied.is_connected {
+            proxied.is_connected = false;
             proxied.awaits_response = true;
-            return;
+            return None;
         }
 
         let failure = if proxied.awaits_response {
@@ -168,80 +124,123 @@ impl Cluster {
         } else {
             UpstreamError::ConnectTimeout
         };
-        self.try_next_endpoint(id, failure);
+        self.try_next_endpoint(id, failure, traffic)
     }
 
-    pub(crate) fn on_upstream_response(&mut self, id: u64, attempt: u32, result: OutgoingResult) {
+    pub(super) fn on_response(
+        &mut self,
+        id: u64,
+        attempt: u32,
+        result: OutgoingResult,
+        traffic: &mut Traffic<'_>,
+    ) -> Option<Answer> {
         // The answer to an earlier attempt comes too late.
-        if self.networking.addons.in_flight.in_attempt(id, attempt).is_none() {
-            return;
+        self.in_attempt(id, attempt)?;
+
+        match result {
+            OutgoingResult::Http(mut response) => {
+                let proxied = self.requests.remove(&id)?;
+                proxied.upstream.response_headers.apply(&mut response.headers);
+                proxied.respond(response, traffic)
+            }
+            OutgoingResult::Reset => self.try_next_endpoint(id, UpstreamError::Reset, traffic),
+            _ => self.try_next_endpoint(id, UpstreamError::Refused, traffic),
+        }
+    }
+
+    /// The name of the node whose balancer forwarded the request, while it waits for the response.
+    pub(super) fn host_of(&self, id: u64, router: Router<'_>) -> Option<Arc<str>> {
+        let placement =
+            router.networking.addons.placement(self.requests.get(&id)?.downstream.addon);
+        Some(Arc::clone(&router.nodes[placement.node].name))
+    }
+
+    /// The request, unless it has been answered or has moved on to another endpoint.
+    fn in_attempt(&mut self, id: u64, attempt: u32) -> Option<&mut ProxiedRequest> {
+        self.requests.get_mut(&id).filter(|proxied| proxied.attempt == attempt)
+    }
+
+    /// Forwards the request to the next endpoint, or responds with the last failure if no attempt
+    /// is left.
+    fn try_next_endpoint(
+        &mut self,
+        id: u64,
+        failure: UpstreamError,
+        traffic: &mut Traffic<'_>,
+    ) -> Option<Answer> {
+        let proxied = self.requests.get_mut(&id)?;
+        if !proxied.remaining.is_empty() && proxied.attempt != proxied.upstream.tries {
+            proxied.forward(id, traffic);
+            return None;
         }
 
-        let mut response = match result {
-            OutgoingResult::Http(response) => response,
-            OutgoingResult::Reset => return self.try_next_endpoint(id, UpstreamError::Reset),
-            _ => return self.try_next_endpoint(id, UpstreamError::Refused),
-        };
+        let proxied = self.requests.remove(&id)?;
+        let balancer = traffic.networking.addons.balancer(proxied.downstream.addon)?;
+        proxied.respond(balancer.error_response(failure), traffic)
+    }
+}
 
-        let Some(ProxiedRequest { addon_index, origin, request, upstream, last_endpoint, .. }) =
-            self.networking.addons.in_flight.requests.remove(&id)
-        else {
-            return;
-        };
-        upstream.response_headers.apply(&mut response.headers);
-        self.respond_downstream(
-            addon_index,
-            origin,
-            &request,
-            &upstream.name,
-            last_endpoint,
-            response,
-        );
+impl ProxiedRequest {
+    /// Begins the next attempt.
+    fn forward(&mut self, id: u64, traffic: &mut Traffic<'_>) {
+        let to = self.remaining.remove(0);
+        self.attempt += 1;
+        self.last_endpoint = Some(to);
+        self.is_connected = false;
+        self.awaits_response = false;
+
+        // The balancer terminates TLS, and the endpoint sees it as the client.
+        let sender = traffic.router().addon_sender(self.downstream.addon);
+        let mut request =
+            HttpRequest { tls: None, from: sender.ip, ..self.downstream.request.clone() };
+        if let Some(path) = &self.upstream.path {
+            request.path = Arc::clone(path);
+        }
+        self.upstream.request_headers.apply(&mut request.headers);
+
+        let origin = Origin::Proxied(id, self.attempt);
+        traffic.schedule(self.upstream.connect_timeout, Hop::Timeout { origin });
+        traffic.schedule(self.upstream.read_timeout, Hop::Timeout { origin });
+        traffic.connect(Dial { origin, sender, to, request: Some(request), cause: self.cause });
     }
 
-    /// Responds to the client and writes the access log.
-    fn respond_downstream(
-        &mut self,
-        addon_index: AddonIndex,
-        origin: Origin,
-        request: &HttpRequest,
+    fn respond(self, response: HttpResponse, traffic: &mut Traffic<'_>) -> Option<Answer> {
+        self.downstream.respond(response, &self.upstream.name, self.last_endpoint, traffic)
+    }
+}
+
+impl Downstream {
+    /// Writes the access log, and returns what the client gets.
+    fn respond(
+        self,
+        response: HttpResponse,
         upstream: &str,
         endpoint: Option<SocketAddr>,
-        response: HttpResponse,
-    ) {
-        let now = self.now;
-        let is_up = self.networking.addons.is_up(addon_index, &self.nodes);
-        let (node_index, container) = self.networking.addons.location(addon_index);
-        let Some(balancer) = self.networking.addons.balancer(addon_index) else { return };
-        if !is_up {
-            return self.on_socket_done(node_index, origin, SocketOutcome::Reset);
+        traffic: &mut Traffic<'_>,
+    ) -> Option<Answer> {
+        let Self { addon, origin, request } = self;
+        let machines = &mut traffic.machines;
+        let balancer = traffic.networking.addons.balancer(addon)?;
+        let placement = traffic.networking.addons.placement(addon);
+        let node = placement.node;
+        if !machines.nodes.is_running(placement) {
+            return Some(Answer { node, origin, outcome: SocketOutcome::Reset });
         }
 
         let certificate = request.tls.as_deref().map(|host| balancer.certificate(host));
         let response = HttpResponse { certificate, ..response };
-        if let Some(line) = balancer.access_log_line(&AccessLogEntry {
-            at: now,
-            request,
+        let entry = AccessLogEntry {
+            at: machines.now(),
+            request: &request,
             response: &response,
             upstream,
             endpoint,
-        }) {
-            self.nodes[node_index].machine.write_component_log(now, container, &line);
-            self.schedule_machine_wake(node_index);
+        };
+        if let Some(line) = balancer.access_log_line(&entry) {
+            machines.log(placement, &line);
+            machines.wake(node);
         }
 
-        self.on_socket_done(node_index, origin, SocketOutcome::Answered(response));
-    }
-
-    /// The name of the node whose balancer forwarded the request.
-    pub(crate) fn proxy_host(&self, id: u64) -> Arc<str> {
-        let host_index = self
-            .networking
-            .addons
-            .in_flight
-            .requests
-            .get(&id)
-            .map(|proxied| self.networking.addons.location(proxied.addon_index).0);
-        host_index.map(|node_index| Arc::clone(&self.nodes[node_index].name)).unwrap_or_default()
+        Some(Answer { node, origin, outcome: SocketOutcome::Answered(response) })
     }
 }

@@ -5,12 +5,16 @@ use std::sync::Arc;
 
 use podlab_engine::SimTime;
 use podlab_kubelet::{Kubelet, KubeletConfig, StreamId};
-use podlab_machine::Machine;
 use podlab_machine::cri::SocketId;
 use podlab_machine::fs::{File, Node, path};
+use podlab_machine::{ContainerId, Machine};
+use podlab_network::Plugin;
 
 use crate::actor::ActorId;
-use crate::networking::traffic::Origin;
+use crate::control_plane::static_pods::COMPONENTS;
+use crate::fault::ComponentName;
+use crate::networking::hop::Origin;
+use crate::nodes::stream_link::StreamClient;
 
 #[derive(Clone, Debug)]
 pub struct ClusterNode {
@@ -27,10 +31,27 @@ pub struct ClusterNode {
     /// The sender of each inbound connection.
     pub sockets: BTreeMap<SocketId, Origin>,
     /// The client of each open kubelet stream.
-    pub streams: BTreeMap<StreamId, crate::nodes::kubelet_link::StreamClient>,
+    pub streams: BTreeMap<StreamId, StreamClient>,
 }
 
 impl ClusterNode {
+    /// The control plane component that a container runs, unless its manifest has changed since.
+    pub(crate) fn component_in(&self, container: ContainerId) -> Option<ComponentName> {
+        let container = self.machine.container(container)?;
+        let component = COMPONENTS
+            .into_iter()
+            .find(|component| component.as_str() == &*container.config.name)?;
+        let sandbox = self.machine.sandbox(container.sandbox)?;
+        self.kubelet.wants_static_pod(&sandbox.config.uid).then_some(component)
+    }
+
+    /// Names the devices that the machine's network plugin creates.
+    pub(crate) fn install_network_devices(&mut self, plugin: Plugin) {
+        let system = self.machine.host_system_mut();
+        system.veth_prefix = plugin.model().host_side;
+        system.bridge = plugin.model().bridge;
+    }
+
     pub(crate) fn read_file(&self, file: &str) -> Option<String> {
         match self.machine.host_files().get(&path::parts("/", file))? {
             Node::File(file) => Some(String::from_utf8_lossy(&file.bytes()).into_owned()),

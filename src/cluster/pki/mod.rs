@@ -4,13 +4,15 @@
 //! An API server rereads its serving certificate when the file changes. Clients read their
 //! kubeconfig only when they start.
 //!
-//! [`Pki`] is given the machines whose files it reads; `link` connects it to requests and faults.
+//! [`Pki`] is given the machines whose files it reads; `tls` checks requests against it, and `link`
+//! ages it as a fault.
 //!
 //! **Not modelled.** Keys and signatures; the expiry of the authorities and of the certificates
 //! used towards etcd, kubelets and aggregated APIs; the CertificateSigningRequest of a rotation.
 
 pub(crate) mod files;
 mod link;
+pub(crate) mod tls;
 pub(crate) mod x509;
 
 use std::sync::Arc;
@@ -127,13 +129,16 @@ impl Pki {
 
     /// What a client says about an API server whose certificate has expired.
     pub(crate) fn serving_error(&self, server: ControlPlaneIndex, now: SimTime) -> Option<String> {
-        self.has_expired(Holder::Server(server), now).then(|| {
-let now = time::time(now).0;
-let expiry = x509::timestamp(self.serving_expiry(server));
-format!(
-    "tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time {now} is after {expiry}"
-)
-})
+        if !self.has_expired(Holder::Server(server), now) {
+            return None;
+        }
+
+        let now = time::time(now).0;
+        let expiry = x509::timestamp(self.serving_expiry(server));
+        Some(format!(
+            "tls: failed to verify certificate: x509: certificate has expired or is not yet valid: \
+             current time {now} is after {expiry}"
+        ))
     }
 
     /// Checks both ends of a connection.
@@ -258,8 +263,9 @@ fn certificate_on_disk(
 
 /// The common name is the user, and the organizations are its groups.
 fn user_of(subject: &str) -> User {
-    let values =
-        |key: &'static str| subject.split(", ").filter_map(move |part| part.strip_prefix(key));
-    let groups: Vec<&str> = values("O=").chain([User::AUTHENTICATED]).collect();
-    User::new(values("CN=").next().unwrap_or_default(), &groups)
+    let parts = subject.split(", ");
+    let organizations = parts.clone().filter_map(|part| part.strip_prefix("O="));
+    let groups: Vec<&str> = organizations.chain([User::AUTHENTICATED]).collect();
+    let name = parts.clone().find_map(|part| part.strip_prefix("CN="));
+    User::new(name.unwrap_or_default(), &groups)
 }

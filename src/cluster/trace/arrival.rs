@@ -13,10 +13,9 @@ use super::Tracer;
 use super::report::Trace;
 use super::request::TraceClient;
 use crate::index::{AddonIndex, NodeIndex};
-use crate::networking::Networking;
 use crate::view::all_in;
 
-impl Networking {
+impl Tracer<'_> {
     /// Traces the interfaces, tunnel and MTU between two machines.
     fn trace_links(
         &self,
@@ -25,6 +24,7 @@ impl Networking {
         target: &Arc<str>,
         trace: &mut Trace,
     ) {
+        let fabric = &self.router.networking.fabric;
         let source = client.node();
         let is_pod = client.sandbox.is_some_and(|sandbox| !sandbox.config.host_network);
         if source == &**target {
@@ -37,7 +37,7 @@ impl Networking {
         } else {
             format!(" over {last_hop}")
         };
-        let Some(plugin) = self.fabric.plugin(source).filter(|_| !source.is_empty()) else {
+        let Some(plugin) = fabric.plugin(source).filter(|_| !source.is_empty()) else {
             return trace.add_hop("link", target, format!("from {from} to {target}{over}"));
         };
 
@@ -55,8 +55,9 @@ impl Networking {
             format!("from {from} to {target}{over}{interfaces}{wrapped}, {}", model.title),
         );
 
-        let largest = model.wire_size(u64::from(u32::MAX), self.fabric.pod_mtu(plugin));
-        let path_mtu = self.fabric.path_mtu(source, target);
+        // A large payload fills its packets up to the MTU of the Pod.
+        let largest = model.wire_size(u64::from(u32::MAX), fabric.pod_mtu(plugin));
+        let path_mtu = fabric.path_mtu(source, target);
         if largest > path_mtu {
             let message = format!(
                 "packets of {largest} bytes will be sent, the wire carries {path_mtu}: whatever is large vanishes, whatever is small passes"
@@ -64,9 +65,7 @@ impl Networking {
             trace.add_hop("mtu", target, message);
         }
     }
-}
 
-impl Tracer<'_> {
     pub(super) fn trace_arrival(
         &self,
         client: &TraceClient<'_>,
@@ -76,7 +75,7 @@ impl Tracer<'_> {
         trace: &mut Trace,
     ) {
         let target = &self.router.nodes[node_index];
-        self.router.networking.trace_links(client, last_hop, &target.name, trace);
+        self.trace_links(client, last_hop, &target.name, trace);
         self.trace_policies(to.ip(), trace);
 
         let Some(sandbox) =
@@ -135,9 +134,8 @@ impl Tracer<'_> {
     /// Traces a balancer's routing decision and the path to its upstream endpoint.
     fn trace_balancer(&self, addon_index: AddonIndex, request: HttpRequest, trace: &mut Trace) {
         let Some(balancer) = self.router.networking.addons.balancer(addon_index) else { return };
-        let (node_index, container) = self.router.networking.addons.location(addon_index);
-        let machine = &self.router.nodes[node_index].machine;
-        let sandbox = machine.container(container).and_then(|one| machine.sandbox(one.sandbox));
+        let sandbox =
+            self.router.nodes.sandbox_of(self.router.networking.addons.placement(addon_index));
         let label =
             sandbox.map_or_else(String::new, |sandbox| format!("pod/{}", sandbox.config.name));
 
@@ -191,17 +189,9 @@ impl Tracer<'_> {
         let text = ip.to_string();
         let Some(pod) = pods.iter().find(|pod| pod.status.pod_ip() == Some(&text)) else { return };
 
-        let selects = |policy: &Arc<NetworkPolicy>| {
-            let selector =
-                policy.spec.as_ref().and_then(|spec| spec.pod_selector.clone()).unwrap_or_default();
-            policy.metadata.namespace() == pod.metadata.namespace()
-                && Selector::from_typed(Some(&selector))
-                    .is_ok_and(|one| one.matches(pod.metadata.label_map()))
-        };
-
         let names: Vec<String> = policies
             .iter()
-            .filter(|policy| selects(policy))
+            .filter(|policy| selects(policy, pod))
             .map(|policy| policy.metadata.name().to_owned())
             .collect();
 
@@ -213,4 +203,13 @@ impl Tracer<'_> {
             trace.add_hop("policy", &format!("pod/{}", pod.metadata.name()), message);
         }
     }
+}
+
+fn selects(policy: &NetworkPolicy, pod: &Pod) -> bool {
+    // An absent selector is an empty one, which selects every Pod of the namespace.
+    let selector =
+        policy.spec.as_ref().and_then(|spec| spec.pod_selector.clone()).unwrap_or_default();
+    policy.metadata.namespace() == pod.metadata.namespace()
+        && Selector::from_typed(Some(&selector))
+            .is_ok_and(|selector| selector.matches(pod.metadata.label_map()))
 }

@@ -42,8 +42,8 @@ impl Cluster {
     /// # Errors
     /// When there is no such sender, or it does not run.
     pub fn trace_url(&self, source: &Source, target: &Target<'_>) -> Result<Trace, String> {
-        let tracer =
-            Tracer { router: self.router(), resolver: self.resolver(), store: self.store() };
-        tracer.trace_url(source, target)
+        let router = self.router();
+        let tracer = Tracer { router, resolver: Resolver::new(router), store: self.store() };
+        tracer.trace_url(source, target).map_err(|error| error.to_string())
     }
 }

@@ -1,9 +1,9 @@
 //! Traces a connection's path: the kube-proxy rule that matches, and where the connection ends.
 
 use std::net::SocketAddr;
-use std::sync::Arc;
 
 use podlab_network::proxy::chain;
+use podlab_network::service_table::ServiceName;
 use podlab_network::{BlockReason, Route};
 
 use super::Tracer;
@@ -19,12 +19,7 @@ impl Tracer<'_> {
         to: SocketAddr,
         trace: &mut Trace,
     ) {
-        let path = self.router.connection_path(
-            protocol,
-            &client.sender,
-            to,
-            &mut self.router.networking.random.clone(),
-        );
+        let path = self.router.preview_path(protocol, &client.sender, to);
         if let Some(route) = &path.route {
             self.trace_rule(route, &path.routing_node, to, trace);
         }
@@ -65,6 +60,8 @@ impl Tracer<'_> {
                     "Connection refused",
                 );
             }
+
+            // The rule that refuses or drops has already ended the trace.
             PathEnd::Refused | PathEnd::Dropped => {}
             PathEnd::NoRoute(ip) => {
                 let message = format!("no node has {ip} or a Pod range around it");
@@ -126,14 +123,13 @@ impl Tracer<'_> {
     }
 
     fn trace_rule(&self, route: &Route, routing_node: &str, to: SocketAddr, trace: &mut Trace) {
-        let name = |service: &(Arc<str>, Arc<str>)| format!("{}/{}", service.0, service.1);
         match route {
             Route::Direct(_) => {
                 trace.add_hop("proxy", routing_node, format!("{to} is no address of a Service"))
             }
             Route::Chosen(choice) => {
                 let summary = self.endpoint_summary(&choice.service, routing_node);
-                let service = name(&choice.service);
+                let service = qualified(&choice.service);
                 let chosen = choice.to;
                 let pod = &choice.pod;
                 trace.add_hop(
@@ -147,13 +143,13 @@ impl Tracer<'_> {
                     chain::path(self.router.networking.services.proxy().mode, choice),
                 );
             }
-            Route::Blocked { service, reason: why, is_refused } => {
-                let service_name = service.as_ref().map(name).unwrap_or_default();
+            Route::Blocked { service, reason, is_refused } => {
+                let service_name = service.as_ref().map(qualified).unwrap_or_default();
                 let summary = service
                     .as_ref()
                     .map(|service| self.endpoint_summary(service, routing_node))
                     .unwrap_or_default();
-                let message = match why {
+                let message = match reason {
                     BlockReason::NoEndpoints => format!("{to} is Service {service_name}{summary}"),
                     BlockReason::NoLocalEndpoints => {
                         format!(
@@ -185,7 +181,7 @@ impl Tracer<'_> {
     }
 
     /// For example `, 2 of 3 endpoints ready`, with a note if the node's rules are stale.
-    fn endpoint_summary(&self, service: &(Arc<str>, Arc<str>), node: &str) -> String {
+    fn endpoint_summary(&self, service: &ServiceName, node: &str) -> String {
         let network = &self.router.networking.services;
         let Some(rules) = network.programmed(service, node, self.router.now) else {
             return String::new();
@@ -202,4 +198,8 @@ impl Tracer<'_> {
             all => format!(", {ready} of {all} endpoints ready{stale_note}"),
         }
     }
+}
+
+fn qualified((namespace, name): &ServiceName) -> String {
+    format!("{namespace}/{name}")
 }

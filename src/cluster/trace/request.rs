@@ -13,6 +13,20 @@ use super::Tracer;
 use super::report::{Source, Target, Trace};
 use crate::networking::connection_path::Sender;
 
+/// Why a source cannot send.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum SourceError {
+    #[error("node \"{0}\" is switched off and sends nothing")]
+    PoweredOff(Arc<str>),
+    #[error("no node \"{0}\" with a kubelet; `kubectl get nodes` lists them")]
+    UnknownNode(Arc<str>),
+    #[error(
+        "no running Pod \"{name}\" in namespace \"{namespace}\"; `kubectl get pods -A` lists them"
+    )]
+    NoPod { namespace: Arc<str>, name: Arc<str> },
+}
+
+/// The sender of the traced request, or of a balancer's request to its endpoint.
 pub(super) struct TraceClient<'a> {
     pub(super) label: String,
     pub(super) sender: Sender,
@@ -24,7 +38,7 @@ pub(super) struct TraceClient<'a> {
 impl TraceClient<'_> {
     /// The machine; empty outside the cluster.
     pub(super) fn node(&self) -> &str {
-        self.sender.node.as_deref().unwrap_or_default()
+        self.sender.host()
     }
 
     /// The node name, or the label of an external client.
@@ -38,7 +52,11 @@ impl Tracer<'_> {
     ///
     /// # Errors
     /// When there is no such sender, or it does not run.
-    pub(super) fn trace_url(&self, source: &Source, target: &Target<'_>) -> Result<Trace, String> {
+    pub(super) fn trace_url(
+        &self,
+        source: &Source,
+        target: &Target<'_>,
+    ) -> Result<Trace, SourceError> {
         let Target { host, port, path, is_secure } = *target;
         let headers = vec![("Host".to_owned(), host.to_owned())];
         let tls = is_secure.then(|| host.into());
@@ -55,45 +73,29 @@ impl Tracer<'_> {
         Ok(trace)
     }
 
-    fn trace_client(&self, source: &Source) -> Result<TraceClient<'_>, String> {
-        match source {
+    fn trace_client(&self, source: &Source) -> Result<TraceClient<'_>, SourceError> {
+        let nodes = self.router.nodes;
+        let (label, sender, sandbox) = match source {
             Source::Node(name) => {
-                match self.router.nodes.find(name).map(|node| &self.router.nodes[node]) {
-                    Some(node) if node.is_on => Ok(TraceClient {
-                        label: format!("node/{name}"),
-                        sender: self.router.sender_on(name),
-                        sandbox: None,
-                        request: None,
-                    }),
-                    Some(_) => Err(format!("node \"{name}\" is switched off and sends nothing")),
-                    None => Err(format!(
-                        "no node \"{name}\" with a kubelet; `kubectl get nodes` lists them"
-                    )),
+                let node =
+                    nodes.find(name).ok_or_else(|| SourceError::UnknownNode(Arc::clone(name)))?;
+                if !nodes[node].is_on {
+                    return Err(SourceError::PoweredOff(Arc::clone(name)));
                 }
+                (format!("node/{name}"), self.router.sender_on(name), None)
             }
-            Source::Outside => Ok(TraceClient {
-                label: "outside".into(),
-                sender: Sender::external(),
-                sandbox: None,
-                request: None,
-            }),
+            Source::Outside => ("outside".into(), Sender::external(), None),
             Source::Pod(namespace, name) => {
-                let (node, sandbox) = self.router.nodes.running_sandbox(namespace, name).ok_or_else(|| {
-                    format!("no running Pod \"{name}\" in namespace \"{namespace}\"; `kubectl get pods -A` lists them")
-                })?;
-                let sender = Sender {
-                    node: Some(Arc::clone(&node.name)),
-                    ip: sandbox.config.ip,
-                    port: None,
+                let Some((node, sandbox)) = nodes.running_sandbox(namespace, name) else {
+                    return Err(SourceError::NoPod {
+                        namespace: Arc::clone(namespace),
+                        name: Arc::clone(name),
+                    });
                 };
-                Ok(TraceClient {
-                    label: format!("pod/{name}"),
-                    sender,
-                    sandbox: Some(sandbox),
-                    request: None,
-                })
+                (format!("pod/{name}"), Sender::in_pod(node, sandbox), Some(sandbox))
             }
-        }
+        };
+        Ok(TraceClient { label, sender, sandbox, request: None })
     }
 
     /// Traces every name of the search list until one resolves.
@@ -152,11 +154,11 @@ impl Tracer<'_> {
                 DnsOutcome::NoSuchName(_) => "NXDOMAIN".to_owned(),
                 DnsOutcome::ServerFailure => "SERVFAIL".to_owned(),
             };
-            let responder =
-                self.resolver.responding_pod(&lookup).map_or_else(String::new, |(node, pod)| {
-                    trace.add_waypoint(&node, &pod, true);
-                    format!(" ({pod})")
-                });
+            let mut responder = String::new();
+            if let Some((node, pod)) = self.resolver.responding_pod(&lookup) {
+                trace.add_waypoint(&node, &pod, true);
+                responder = format!(" ({pod})");
+            }
             trace.add_hop("resolver", &client.label, format!("{name} -> {text}{responder}"));
 
             if let DnsOutcome::Records(records) = outcome

@@ -82,7 +82,7 @@ impl Kubeadm<'_> {
                     "{}\t{}\t{}\t{target}\n",
                     component.as_str(),
                     host.name,
-                    host.static_pods.versions[component]
+                    host.static_pods.version(*component)
                 );
             }
         }
@@ -192,7 +192,7 @@ impl Kubeadm<'_> {
     }
 
     fn runs_version(&self, component: ComponentName, version: Version) -> bool {
-        let started = self.control_plane().map(|host| host.static_pods.versions[&component]);
+        let started = self.control_plane().map(|host| host.static_pods.version(component));
         started == Some(version) && self.health.running.contains(&component)
     }
 }

@@ -48,8 +48,9 @@ impl BuiltInDns {
             .kubernetes
             .as_ref()
             .and_then(|plugin| plugin.resolve(&query.name, query.record, table, |_, _| true));
-        let external = || self.external_answer(upstream?, &query.name, query.record);
-        internal.or_else(external).unwrap_or(DnsOutcome::ServerFailure)
+        internal
+            .or_else(|| self.external_answer(upstream?, &query.name, query.record))
+            .unwrap_or(DnsOutcome::ServerFailure)
     }
 
     /// `None` if there is no external server at this address.
@@ -78,4 +79,18 @@ impl Networking {
             && self.dns.kubernetes.is_some()
             && self.services.table().by_ip(server).is_none()
     }
+}
+
+/// Every Service's DNS name in `domain`, with the result of an A query.
+pub(crate) fn service_names(services: &Network, domain: &str) -> Vec<(String, DnsOutcome)> {
+    let table = services.table();
+    let plugin = Kubernetes::for_domain(domain);
+    let mut names = Vec::new();
+    for ((namespace, service), _) in table.iter().filter(|(_, version)| version.service.is_some()) {
+        let name = format!("{service}.{namespace}.svc.{domain}");
+        if let Some(outcome) = plugin.resolve(&name, RecordType::A, table, |_, _| true) {
+            names.push((name, outcome));
+        }
+    }
+    names
 }

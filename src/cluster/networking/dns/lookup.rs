@@ -65,6 +65,7 @@ pub(super) enum Destination {
 
 impl NameServers for Lookup<'_> {
     fn send_query(&mut self, server: IpAddr, query: &Query) -> QueryResult {
+        // Servers that forward to each other would never stop.
         let destination = if self.depth < MAX_FORWARD_DEPTH {
             self.route(server, query)
         } else {
@@ -116,6 +117,8 @@ impl<'a> Lookup<'a> {
                     return QueryResult::NoResponse;
                 };
                 self.elapsed += name_server.core.usage.queue_delay(resolver.router.now);
+
+                // While the server resolves, the queries that it forwards are its own.
                 let query = Query { from: self.sender.ip, ..query.clone() };
                 let previous_sender =
                     std::mem::replace(&mut self.sender, resolver.router.addon_sender(index));
@@ -143,9 +146,7 @@ impl<'a> Lookup<'a> {
 
     fn route(&mut self, server: IpAddr, query: &Query) -> Destination {
         let resolver = self.resolver;
-        if let Some(destination) =
-            resolver.node_local_cache(self.sender.node.as_deref().unwrap_or_default(), server)
-        {
+        if let Some(destination) = resolver.node_local_cache(self.sender.host(), server) {
             return destination;
         }
 

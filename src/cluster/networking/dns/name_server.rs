@@ -54,18 +54,15 @@ pub(super) struct Charge {
 
 impl NameServer {
     pub(crate) fn new(component: &str, arguments: &[String]) -> Self {
-        let binds = arguments
-            .iter()
-            .position(|arg| arg == "-localip")
-            .and_then(|index| arguments.get(index + 1));
-        let binds = binds.map(|list| list.split(',').filter_map(|ip| ip.parse().ok()).collect());
+        let addresses = flag_value(arguments, "-localip").unwrap_or_default();
+        let binds = addresses.split(',').filter_map(|ip| ip.parse().ok()).collect();
         let kind = match component {
             "kube2sky" => ServerKind::Kube2Sky,
             "skydns" => ServerKind::SkyDns,
             _ => ServerKind::CoreDns,
         };
         let core = CoreDns::default();
-        let binds = binds.unwrap_or_default();
+
         Self { core, kind, binds, accounted_at: SimTime::ZERO, memory_bytes: 0 }
     }
 
@@ -90,7 +87,7 @@ impl NameServer {
     ///
     /// # Errors
     /// What the server logs before it exits.
-    pub(super) fn load(
+    pub(crate) fn load(
         &mut self,
         machine: &mut Machine,
         container: ContainerId,
@@ -117,10 +114,10 @@ impl NameServer {
         let cluster_dns =
             running.env.get("KUBE_DNS_UPSTREAM_SERVICE_HOST").map(ToString::to_string);
         let sandbox = machine.sandbox(running.sandbox);
-        let upstream = sandbox.map(|it| it.config.dns.nameservers.clone()).unwrap_or_default();
+        let upstream =
+            sandbox.map(|sandbox| sandbox.config.dns.nameservers.clone()).unwrap_or_default();
 
-        let file = argv.iter().position(|arg| arg == "-conf").and_then(|index| argv.get(index + 1));
-        let file = file.map_or("Corefile", String::as_str);
+        let file = flag_value(&argv, "-conf").unwrap_or("Corefile");
         // The node-local cache generates its Corefile from a template.
         let bytes = machine
             .read_file(now, container, file)
@@ -157,6 +154,12 @@ impl NameServer {
         self.accounted_at = now;
         Some(Charge { memory_bytes, cpu_time: self.core.usage.take_cpu_time() })
     }
+}
+
+/// The argument after `flag`.
+fn flag_value<'a>(arguments: &'a [String], flag: &str) -> Option<&'a str> {
+    let position = arguments.iter().position(|argument| argument == flag)?;
+    Some(arguments.get(position + 1)?)
 }
 
 /// A read-only view of a name server in a Pod.

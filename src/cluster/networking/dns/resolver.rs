@@ -5,7 +5,6 @@ use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
 use podlab_engine::SimDuration;
-use podlab_machine::ContainerId;
 use podlab_machine::cri::{DnsOutcome, RecordType, resolved_address};
 use podlab_model::{Kind, ObjectKey};
 use podlab_network::{CoreDns, NameServers as _, Query};
@@ -13,7 +12,9 @@ use podlab_network::{CoreDns, NameServers as _, Query};
 use super::lookup::{Destination, Lookup, LookupReport};
 use super::name_server::{NameServer, NameServerState, ServerKind};
 use crate::index::{AddonIndex, NodeIndex};
+use crate::networking::addons::NetworkAddons;
 use crate::networking::connection_path::{Router, Sender};
+use crate::nodes::Placement;
 
 /// The name servers of a cluster, as they are at one moment.
 #[derive(Clone, Copy)]
@@ -23,26 +24,32 @@ pub(crate) struct Resolver<'a> {
     pub(super) round_trip: SimDuration,
 }
 
-impl Resolver<'_> {
+impl<'a> Resolver<'a> {
+    pub(crate) fn new(router: Router<'a>) -> Self {
+        Self { router, round_trip: router.networking.fabric.base_latency() * 2 }
+    }
+
+    fn addons(&self) -> &'a NetworkAddons {
+        &self.router.networking.addons
+    }
+
     /// The latest name server instance of each Pod.
-    pub(super) fn states(&self) -> Vec<NameServerState> {
+    pub(crate) fn states(&self) -> Vec<NameServerState> {
+        let nodes = self.router.nodes;
         let mut states: Vec<NameServerState> = Vec::new();
-        let answering = self
-            .router
-            .networking
-            .addons
-            .name_servers()
-            .filter(|(_, _, server)| server.kind != ServerKind::Kube2Sky);
-        for (index, (node_index, container), server) in answering {
-            let machine = &self.router.nodes[node_index].machine;
-            let sandbox = machine.container(container).and_then(|one| machine.sandbox(one.sandbox));
-            let Some(config) = sandbox.map(|sandbox| &sandbox.config) else { continue };
-            let pod = ObjectKey::new(Kind::Pod, &*config.namespace, &*config.name);
+        for (_, placement, server) in self.addons().name_servers() {
+            if server.kind == ServerKind::Kube2Sky {
+                continue;
+            }
+            let Some(sandbox) = nodes.sandbox_of(placement) else { continue };
+            let pod = ObjectKey::new(Kind::Pod, &*sandbox.config.namespace, &*sandbox.config.name);
+
+            // A restarted container replaces its predecessor.
             states.retain(|state| state.pod != pod);
-            let is_up = self.router.networking.addons.is_up(index, self.router.nodes);
+            let is_up = nodes.is_running(placement);
             states.push(NameServerState {
                 pod,
-                node: Arc::clone(&self.router.nodes[node_index].name),
+                node: Arc::clone(&nodes[placement.node].name),
                 is_up,
                 is_ready: is_up && server.core.is_ready(),
                 effort: server.core.usage.clone(),
@@ -84,11 +91,10 @@ impl Resolver<'_> {
 
     /// The node and name of the Pod that responded, if a Pod did.
     pub(crate) fn responding_pod(&self, lookup: &LookupReport) -> Option<(Arc<str>, String)> {
-        let (node_index, container) = self.router.networking.addons.location(lookup.responder()?);
-        let machine = &self.router.nodes[node_index].machine;
-        let sandbox = machine.container(container).and_then(|one| machine.sandbox(one.sandbox))?;
+        let placement = self.addons().placement(lookup.responder()?);
+        let sandbox = self.router.nodes.sandbox_of(placement)?;
         Some((
-            Arc::clone(&self.router.nodes[node_index].name),
+            Arc::clone(&self.router.nodes[placement.node].name),
             format!("pod/{}", sandbox.config.name),
         ))
     }
@@ -97,16 +103,15 @@ impl Resolver<'_> {
     /// rules behind, so queries are refused until it restarts.
     pub(super) fn node_local_cache(&self, node: &str, server: IpAddr) -> Option<Destination> {
         let node_index = self.router.nodes.find(node)?;
-        let binds =
-            |(_, location, name_server): &(AddonIndex, (NodeIndex, ContainerId), &NameServer)| {
-                location.0 == node_index && name_server.binds.contains(&server)
-            };
-        let (index, (_, container), _) =
-            self.router.networking.addons.name_servers().filter(binds).last()?;
+        let caches = self.addons().name_servers().filter(|(_, placement, cache)| {
+            placement.node == node_index && cache.binds.contains(&server)
+        });
+        let (index, placement, _) = caches.last()?;
         if self.name_server(index).is_some() {
             return Some(Destination::Addon(index));
         }
-        let exit = self.router.nodes[node_index].machine.container(container)?.exit.clone()?;
+
+        let exit = self.router.nodes.container(placement)?.exit.as_ref()?;
         // 137 is SIGKILL.
         (exit.code == 137).then_some(Destination::Refused)
     }
@@ -117,66 +122,51 @@ impl Resolver<'_> {
 
     /// The name server, if it is running and serving queries.
     pub(super) fn name_server(&self, index: AddonIndex) -> Option<&NameServer> {
-        let answers =
-            |server: &&NameServer| server.kind != ServerKind::Kube2Sky && server.core.is_serving();
-        self.router
-            .networking
-            .addons
-            .name_server(index)
-            .filter(answers)
-            .filter(|_| self.router.networking.addons.is_up(index, self.router.nodes))
+        let server = self.addons().name_server(index)?;
+        let answers = server.kind != ServerKind::Kube2Sky && server.core.is_serving();
+        (answers && self.addons().is_up(index, self.router.nodes)).then_some(server)
     }
 
     /// The server that holds the records for `name`: the queried one or, for SkyDNS, the kube2sky
     /// in its Pod.
-    pub(super) fn record_source<'a>(
-        &'a self,
+    pub(super) fn record_source<'s>(
+        &'s self,
         index: AddonIndex,
-        queried: &'a NameServer,
+        queried: &'s NameServer,
         name: &str,
-    ) -> &'a CoreDns {
+    ) -> &'s CoreDns {
         if queried.kind != ServerKind::SkyDns {
             return &queried.core;
         }
 
-        let (node_index, container) = self.router.networking.addons.location(index);
-        let machine = &self.router.nodes[node_index].machine;
-        let sandbox = |container| machine.container(container).map(|one| one.sandbox);
-        let is_sibling =
-            |(_, location, other): &(AddonIndex, (NodeIndex, ContainerId), &NameServer)| {
-                other.kind == ServerKind::Kube2Sky
-                    && location.0 == node_index
-                    && sandbox(location.1) == sandbox(container)
-            };
-
-        let writer = self
-            .router
-            .networking
-            .addons
-            .name_servers()
-            .filter(is_sibling)
-            .last()
-            .map(|(.., server)| &server.core);
-        writer.filter(|writer| writer.is_cluster_name(name)).unwrap_or(&queried.core)
+        let own = self.addons().placement(index);
+        let writers = self.addons().name_servers().filter(|(_, placement, other)| {
+            other.kind == ServerKind::Kube2Sky && self.share_pod(own, *placement)
+        });
+        match writers.last() {
+            Some((.., writer)) if writer.core.is_cluster_name(name) => &writer.core,
+            _ => &queried.core,
+        }
     }
 
-    pub(super) fn name_server_at(
-        &self,
-        node_index: NodeIndex,
-        to: SocketAddr,
-    ) -> Option<AddonIndex> {
-        let machine = &self.router.nodes[node_index].machine;
-        let has_address = |container: ContainerId| {
-            let sandbox = machine.container(container).and_then(|one| machine.sandbox(one.sandbox));
-            sandbox.is_some_and(|sandbox| sandbox.config.ip == Some(to.ip()) && sandbox.is_ready)
-        };
-        let candidates = self
-            .router
-            .networking
-            .addons
-            .name_servers()
-            .filter(|(_, location, _)| location.0 == node_index && has_address(location.1));
-        candidates.map(|(index, ..)| index).find(|index| self.name_server(*index).is_some())
+    fn share_pod(&self, one: Placement, other: Placement) -> bool {
+        let [first, second] = [one, other].map(|placement| {
+            self.router.nodes.container(placement).map(|container| container.sandbox)
+        });
+        one.node == other.node && first == second
+    }
+
+    /// The server that answers at a Pod's address.
+    pub(super) fn name_server_at(&self, node: NodeIndex, to: SocketAddr) -> Option<AddonIndex> {
+        let (index, ..) =
+            self.addons().name_servers().find(|(index, placement, _)| {
+                placement.node == node
+                    && self.router.nodes.sandbox_of(*placement).is_some_and(|sandbox| {
+                        sandbox.config.ip == Some(to.ip()) && sandbox.is_ready
+                    })
+                    && self.name_server(*index).is_some()
+            })?;
+        Some(index)
     }
 
     /// Resolves a name as a machine does, without the cluster's DNS.

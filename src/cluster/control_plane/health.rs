@@ -1,0 +1,54 @@
+//! The health endpoints of the API server.
+
+use podlab_apiserver::endpoints::query::Query;
+
+use crate::state::Cluster;
+
+impl Cluster {
+    /// The status code and the body of `/healthz`, `/livez` or `/readyz`, from the first running
+    /// API server.
+    #[must_use]
+    pub fn health(&self, path: &str, query: &Query) -> (u16, String) {
+        let mut parts = path.trim_matches('/').splitn(2, '/');
+        let endpoint = parts.next().unwrap_or_default().to_owned();
+        let single = parts.next();
+
+        let has_leader = self
+            .control_plane_nodes()
+            .iter()
+            .any(|node| node.is_etcd_running() && node.etcd.is_leader());
+        let Some(node) = self.control_plane_nodes().iter().find(|node| node.is_server_running())
+        else {
+            return (503, "no API server runs\n".to_owned());
+        };
+        let health = if endpoint == "readyz" {
+            node.server.readyz(has_leader)
+        } else {
+            node.server.livez(has_leader)
+        };
+
+        let excluded: Vec<&str> = query.all("exclude").collect();
+        let checks = health.checks.iter().filter(|check| !excluded.contains(&check.name));
+        let mut checks =
+            checks.filter(|check| single.is_none_or(|name| name == check.name)).peekable();
+        if single.is_some() && checks.peek().is_none() {
+            return (404, "404 page not found\n".to_owned());
+        }
+
+        let mut text = String::new();
+        let mut passed = true;
+        for check in checks {
+            passed &= check.passed;
+            let (mark, verdict) =
+                if check.passed { ('+', "ok") } else { ('-', "failed: reason withheld") };
+            text.push_str(&format!("[{mark}]{} {verdict}\n", check.name));
+        }
+
+        // A failed check is always reported verbosely.
+        if !passed {
+            return (500, format!("{text}{endpoint} check failed\n"));
+        }
+        let is_verbose = query.get("verbose").is_some_and(|value| value != "false");
+        (200, if is_verbose { format!("{text}{endpoint} check passed\n") } else { "ok".to_owned() })
+    }
+}

@@ -1,0 +1,89 @@
+//! Connects the monitoring add-ons to the cluster: starts them with their containers, and carries
+//! their signals and requests.
+
+use podlab_engine::CauseId;
+use podlab_guest_program::prometheus::{AlertInstance, Monitor};
+use podlab_monitoring::MetricsServer;
+use podlab_network::service_table::ServiceName;
+
+use super::{Monitoring, Targets, metrics_server};
+use crate::actor::Role;
+use crate::control_plane::transport::OpenCall;
+use crate::index::{HeapsterIndex, MetricsServerIndex, PrometheusIndex};
+use crate::nodes::Placement;
+use crate::nodes::machines::Machines;
+use crate::state::Cluster;
+use crate::timeline::Timeline;
+
+impl Cluster {
+    /// The alerts that paged someone, oldest first.
+    #[must_use]
+    pub fn pages(&self) -> &[AlertInstance] {
+        self.monitoring.prometheus.pages()
+    }
+
+    /// The state of every running Prometheus.
+    pub fn monitors(&self) -> impl Iterator<Item = &Monitor> {
+        self.monitoring.prometheus.monitors(&self.nodes)
+    }
+
+    fn monitoring(&mut self) -> (&mut Monitoring, Targets<'_>) {
+        let timeline = Timeline::new(self.now, &mut self.agenda, &mut self.trace);
+        let targets = Targets {
+            machines: Machines::new(&mut self.nodes, &mut self.limits, timeline),
+            fabric: &self.networking.fabric,
+            actors: &self.actors,
+            control_plane: &self.control_plane,
+            loads: self.loads.all(),
+        };
+        (&mut self.monitoring, targets)
+    }
+
+    pub(crate) fn start_heapster(&mut self, placement: Placement) {
+        let (monitoring, mut targets) = self.monitoring();
+        monitoring.heapsters.start(placement, &mut targets.machines);
+    }
+
+    pub(crate) fn on_heapster(&mut self, index: HeapsterIndex) {
+        let (monitoring, mut targets) = self.monitoring();
+        monitoring.heapsters.scrape(index, &mut targets);
+    }
+
+    pub(crate) fn start_prometheus(&mut self, placement: Placement) {
+        let (monitoring, mut targets) = self.monitoring();
+        monitoring.prometheus.start(placement, &mut targets.machines);
+    }
+
+    pub(crate) fn on_prometheus(&mut self, index: PrometheusIndex) {
+        let (monitoring, mut targets) = self.monitoring();
+        monitoring.prometheus.scrape(index, &mut targets);
+    }
+
+    pub(crate) fn start_metrics_server(&mut self, placement: Placement, cause: CauseId) {
+        let Some(container) = self.nodes.container(placement) else { return };
+        let server = MetricsServer::new(container.argv.iter().map(String::as_str));
+
+        let role = Role::MetricsServer(self.monitoring.metrics_servers.next_index());
+        let Some((actor, _)) = self.add_pod_actor(placement, role, metrics_server::COMPONENT)
+        else {
+            return;
+        };
+        self.monitoring.metrics_servers.add(placement, actor, server);
+        self.call_actor(actor, cause, None);
+    }
+
+    pub(crate) fn scrape_if_due(&mut self, index: MetricsServerIndex) {
+        let (monitoring, mut targets) = self.monitoring();
+        monitoring.metrics_servers.scrape_if_due(index, &mut targets);
+    }
+
+    /// Proxies a request for an aggregated API to the add-on's Service.
+    pub(crate) fn proxy_to_service(&mut self, call: OpenCall, service: &ServiceName) {
+        let open = self.control_plane.open_requests.remove(call.actor, call.id);
+        let Some(request) = open.and_then(|open| open.request) else { return };
+
+        let (outcome, round_trip) =
+            self.monitoring.metrics_servers.serve(service, &request, self.router());
+        self.transport().respond(call.actor, call.id, call.cause, outcome, call.delay + round_trip);
+    }
+}

@@ -1,0 +1,189 @@
+//! Connects the network to the cluster: lends it the machines, passes on its [`Handoff`]s, and
+//! starts the add-ons and plugins that run in Pods.
+
+use std::sync::Arc;
+
+use podlab_engine::CauseId;
+use podlab_kubelet::NodeNetwork;
+use podlab_machine::cri::{DnsOutcome, Outgoing, SocketOutcome};
+use podlab_model::Meta;
+use podlab_network::{CLUSTER_DNS, Load, LoadSpec, Plugin};
+
+use super::dispatch::Dispatcher;
+use super::dns::{self, NameServerState, Resolver};
+use super::fabric::MachineNetwork;
+use super::handoff::Handoff;
+use super::hop::{Hop, Origin};
+use super::outgoing::Requester;
+use super::traffic::{Dial, Traffic};
+use super::{load_clients, plugins};
+use crate::actor::Role;
+use crate::fault::Fault;
+use crate::index::NodeIndex;
+use crate::nodes::Placement;
+use crate::nodes::machines::Machines;
+use crate::state::Cluster;
+use crate::timeline::Timeline;
+
+impl Cluster {
+    #[must_use]
+    pub fn network_of(&self, machine: &str) -> MachineNetwork {
+        self.networking.fabric.view(machine, self.router().plugin_on(machine))
+    }
+
+    /// The machines whose link is slow, lossy or narrow.
+    #[must_use]
+    pub fn degraded_links(&self) -> Vec<String> {
+        self.networking.fabric.degraded_links()
+    }
+
+    /// Whether the built-in resolver serves cluster DNS, instead of Pods.
+    #[must_use]
+    pub fn uses_built_in_dns(&self) -> bool {
+        self.networking.has_built_in_dns(CLUSTER_DNS)
+    }
+
+    /// The latest name server instance of each Pod.
+    #[must_use]
+    pub fn name_servers(&self) -> Vec<NameServerState> {
+        Resolver::new(self.router()).states()
+    }
+
+    /// Every Service's DNS name with the result of an A query.
+    #[must_use]
+    pub fn service_names(&self) -> Vec<(String, DnsOutcome)> {
+        dns::service_names(&self.networking.services, &self.spec.dns.domain)
+    }
+
+    /// Adds a load client, which sends nothing until it is started.
+    pub fn add_load(&mut self, spec: LoadSpec) -> usize {
+        self.loads.add(spec)
+    }
+
+    #[must_use]
+    pub fn loads(&self) -> &[Load] {
+        self.loads.all()
+    }
+
+    /// The node from which a load client sends, if any.
+    #[must_use]
+    pub fn node_of(&self, load: &LoadSpec) -> Option<Arc<str>> {
+        load_clients::sender_of(load, self.router())?.node
+    }
+
+    pub(crate) fn on_hop(&mut self, hop: Hop) {
+        self.with_network(|network| network.on_hop(hop));
+    }
+
+    pub(crate) fn on_load(&mut self, index: usize) {
+        self.with_network(|network| network.loads.send_next(index, &mut network.traffic));
+    }
+
+    pub(crate) fn on_outgoing(&mut self, requester: Requester, outgoing: Outgoing) {
+        self.with_network(|network| requester.send(outgoing, &mut network.traffic));
+    }
+
+    pub(crate) fn on_socket_done(
+        &mut self,
+        node: NodeIndex,
+        origin: Origin,
+        outcome: SocketOutcome,
+    ) {
+        self.with_network(|network| network.on_socket_done(node, origin, outcome));
+    }
+
+    pub(crate) fn open_connection(&mut self, dial: Dial) {
+        self.with_network(|network| {
+            network.traffic.connect(dial);
+        });
+    }
+
+    fn with_network(&mut self, call: impl FnOnce(&mut Dispatcher<'_>)) {
+        let timeline = Timeline::new(self.now, &mut self.agenda, &mut self.trace);
+        let machines = Machines::new(&mut self.nodes, &mut self.limits, timeline);
+        let mut network = Dispatcher {
+            traffic: Traffic::new(&mut self.networking, &self.control_plane, machines),
+            loads: &mut self.loads,
+            reverse_proxy: &mut self.reverse_proxy,
+        };
+        call(&mut network);
+
+        for handoff in network.traffic.into_handoffs() {
+            self.on_handoff(handoff);
+        }
+    }
+
+    fn on_handoff(&mut self, handoff: Handoff) {
+        match handoff {
+            Handoff::Https { connection, request, cause } => {
+                self.serve_https(connection, &request, cause)
+            }
+            Handoff::Etcd { origin, host, body } => self.on_etcd_call(origin, host, &body),
+            Handoff::HostCall { origin, node, call, cause } => {
+                self.on_host_call(origin, node, &call, cause)
+            }
+            Handoff::WebhookResult { server, request, number, result } => {
+                self.on_webhook_result(server, request, number, &result)
+            }
+            Handoff::PortForwardResult { call, connection, port, outcome } => {
+                self.external.on_forwarded(call, connection, port, outcome, self.now);
+            }
+        }
+    }
+
+    pub(crate) fn start_network_addon(
+        &mut self,
+        placement: Placement,
+        component: &str,
+        cause: CauseId,
+    ) {
+        let role = Role::NetworkAddon(self.networking.addons.next_index());
+        let Some((actor, pod)) = self.add_pod_actor(placement, role, component) else { return };
+
+        let timeline = Timeline::new(self.now, &mut self.agenda, &mut self.trace);
+        let mut machines = Machines::new(&mut self.nodes, &mut self.limits, timeline);
+        self.networking.addons.start(placement, component, pod.metadata.namespace(), &mut machines);
+        self.call_actor(actor, cause, None);
+    }
+
+    /// Sets up the network of a node on which the agent of a plugin has started.
+    pub(crate) fn install_plugin(&mut self, agent: Placement, cause: CauseId) {
+        let node = &mut self.nodes[agent.node];
+        let name = Arc::clone(&node.name);
+        let plugin = plugins::configured_in(&mut node.machine, agent.container, self.now);
+        self.networking.fabric.install_plugin(&name, plugin);
+        node.machine.set_pod_mtu(self.networking.fabric.pod_mtu(plugin));
+        node.install_network_devices(plugin);
+
+        self.set_node_network(agent.node, plugins::healthy(plugin), cause);
+        let text = "the network plugin of the machine is set up";
+        self.record(cause, plugin.model().title, "install", &name, text);
+
+        // The first agent watches the policies for all nodes.
+        if plugin.model().enforces_policies
+            && self.networking.fabric.policies().is_none()
+            && let Some((actor, _)) =
+                self.add_pod_actor(agent, Role::PolicyAgent, "network-policy-agent")
+        {
+            self.networking.fabric.start_enforcing_policies();
+            self.call_actor(actor, cause, None);
+        }
+    }
+
+    /// Removes, breaks or restores the plugin on a node.
+    pub(crate) fn apply_plugin_fault(&mut self, fault: &Fault, node: NodeIndex, cause: CauseId) {
+        let plugin =
+            self.networking.fabric.plugin(&self.nodes[node].name).unwrap_or(Plugin::Flannel);
+        self.set_node_network(node, plugins::after_fault(plugin, fault), cause);
+    }
+
+    /// Updates a kubelet's network state. The state survives kubelet restarts.
+    fn set_node_network(&mut self, node: NodeIndex, network: NodeNetwork, cause: CauseId) {
+        Arc::make_mut(&mut self.nodes[node].config).network = network.clone();
+        if self.actors[self.nodes[node].actor].is_up {
+            self.with_kubelet(node, cause, |kubelet, host, ctx| {
+                kubelet.set_network(network, host, ctx)
+            });
+        }
+    }
+}

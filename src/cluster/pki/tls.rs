@@ -1,0 +1,78 @@
+//! Checks the certificates of every request to an API server, and logs what goes wrong.
+
+use podlab_apiserver::Status;
+use podlab_engine::SimTime;
+use podlab_model::time;
+
+use super::{Pki, Rotation};
+use crate::actor::{Actor, Role};
+use crate::fault::ComponentName;
+use crate::host::Hosts;
+use crate::index::{ControlPlaneIndex, NodeIndex};
+use crate::nodes::Nodes;
+
+const ROTATED: &str = "\"Certificate rotation detected, shutting down client connections to start using new credentials\"";
+
+/// The certificates, with the machines that hold their files and the logs of their users.
+pub(crate) struct Tls<'a> {
+    pki: &'a mut Pki,
+    hosts: &'a mut Hosts,
+    nodes: &'a mut Nodes,
+    now: SimTime,
+}
+
+impl<'a> Tls<'a> {
+    pub(crate) fn new(
+        pki: &'a mut Pki,
+        hosts: &'a mut Hosts,
+        nodes: &'a mut Nodes,
+        now: SimTime,
+    ) -> Self {
+        Self { pki, hosts, nodes, now }
+    }
+
+    /// Fails if the server or the client has no valid certificate.
+    pub(crate) fn handshake(
+        &mut self,
+        client: &Actor,
+        server: ControlPlaneIndex,
+    ) -> Result<(), Box<Status>> {
+        // Kubelets make requests all the time, so rotation needs no timer.
+        if let Role::Kubelet(node) = client.role {
+            self.rotate_if_due(node, Rotation::Now);
+        }
+
+        let Err(rejection) = self.pki.handshake(client, server, self.now) else { return Ok(()) };
+        if rejection.is_new {
+            self.log_rejection(client, &rejection.status.message);
+        }
+        Err(Box::new(rejection.status))
+    }
+
+    fn log_rejection(&mut self, client: &Actor, error: &str) {
+        let component = match client.role {
+            Role::Kubelet(node) => {
+                let line = format!("\"Failed to update lease\" err={error:?}");
+                return self.hosts.log_kubelet(&self.nodes[node], self.now, &line);
+            }
+            Role::Scheduler(_) => ComponentName::KubeScheduler,
+            Role::ControllerManager(_) => ComponentName::KubeControllerManager,
+            _ => return,
+        };
+
+        let time = time::timestamp(self.now).strftime("%m%d %H:%M:%S");
+        let name = component.as_str();
+        let line = format!("E{time} error retrieving resource lock kube-system/{name}: {error}");
+        self.nodes.log_component(&client.identity.host, component, &line, self.now);
+    }
+
+    pub(super) fn rotate_if_due(&mut self, node: NodeIndex, rotation: Rotation) {
+        // After years have been skipped, the backdated certificate may be due again.
+        while self.pki.is_rotation_due(self.nodes[node].actor, self.now)
+            && self.hosts.rotates_certificate(&self.nodes[node])
+            && self.pki.rotate(&mut self.nodes[node], rotation, self.now)
+        {
+            self.hosts.log_kubelet(&self.nodes[node], self.now, ROTATED);
+        }
+    }
+}
