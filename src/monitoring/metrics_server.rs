@@ -20,8 +20,7 @@ use super::points::{Batch, Points};
 const SCRAPE_TIMER: u16 = 1;
 /// `--metric-resolution` when it is not given. Source: `cmd/metrics-server/app/options`.
 const DEFAULT_RESOLUTION: SimDuration = SimDuration::from_secs(60);
-/// A shorter one is raised to this, whereas the real server refuses to start. Source: `Validate` of
-/// the same options.
+/// The server does not start with a shorter one. Source: `Validate` of the same options.
 const MIN_RESOLUTION: SimDuration = SimDuration::from_secs(10);
 
 #[derive(Clone, Debug)]
@@ -42,14 +41,18 @@ impl MetricsServer {
             |one: &str| matches!(one, "--kubelet-insecure-tls" | "--kubelet-insecure-tls=true");
         Self {
             caches: Caches::of([Kind::Node, Kind::Pod]),
-            resolution: resolution
-                .and_then(SimDuration::parse)
-                .unwrap_or(DEFAULT_RESOLUTION)
-                .max(MIN_RESOLUTION),
+            resolution: resolution.and_then(SimDuration::parse).unwrap_or(DEFAULT_RESOLUTION),
             skips_tls_verify: arguments.clone().any(is_insecure_flag),
             is_due: false,
             points: Points::default(),
         }
+    }
+
+    /// The error with which the server panics at its start, if its flags are invalid.
+    #[must_use]
+    pub fn flag_error(&self) -> Option<String> {
+        let value = self.resolution;
+        (value < MIN_RESOLUTION).then(|| format!("Metric-resolution should be a time duration at least 10s, but value {value} provided"))
     }
 
     /// Whether `--kubelet-insecure-tls` is set.
@@ -181,19 +184,20 @@ impl Component for MetricsServer {
 
     fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {
         let was_synced = self.caches.have_synced();
+        let mut is_due = false;
         if let Some(informer) =
             self.caches.informers_mut().find(|informer| informer.expects(&incoming))
         {
             informer.handle(incoming, ctx);
         } else if matches!(incoming, Incoming::Timer(timer) if timer.purpose == SCRAPE_TIMER) {
-            self.is_due = true;
-            ctx.timer(self.resolution, Timer::new(SCRAPE_TIMER, 0));
+            is_due = true;
         }
 
         // Scrape as soon as the informers have synced.
-        if !was_synced && self.caches.have_synced() {
+        if is_due || (!was_synced && self.caches.have_synced()) {
             self.is_due = true;
-            ctx.timer(self.resolution, Timer::new(SCRAPE_TIMER, 0));
+            // Even a server that is started despite its `flag_error` must let time pass.
+            ctx.timer(self.resolution.max(MIN_RESOLUTION), Timer::new(SCRAPE_TIMER, 0));
         }
     }
 }
@@ -203,9 +207,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn scrapes_are_at_least_ten_seconds_apart() {
-        let resolution = |flag| MetricsServer::new([flag].into_iter()).resolution.as_secs();
-        assert_eq!(resolution("--metric-resolution=15s"), 15);
-        assert_eq!(resolution("--metric-resolution=0s"), 10);
+    fn a_resolution_below_ten_seconds_is_refused() {
+        let server = |flag| MetricsServer::new([flag].into_iter());
+        assert_eq!(server("--metric-resolution=15s").resolution.as_secs(), 15);
+        assert_eq!(server("--metric-resolution=10s").flag_error(), None);
+        assert!(server("--metric-resolution=0s").flag_error().is_some());
+        assert_eq!(
+            server("--metric-resolution=5s").flag_error().unwrap(),
+            "Metric-resolution should be a time duration at least 10s, but value 5s provided"
+        );
     }
 }

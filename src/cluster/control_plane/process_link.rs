@@ -145,7 +145,7 @@ impl Cluster {
         let error = error.to_string();
         let name = Arc::clone(&self.control_plane[host].name);
         if let Some(placement) = self.nodes.find_component(&name, component) {
-            self.machines().fail(placement, &error);
+            self.machines().fail(placement, &error, 1);
         }
 
         // Every retry fails again, but the trace gets each error only once.

@@ -15,6 +15,9 @@ use crate::nodes::machines::Machines;
 use crate::state::Cluster;
 use crate::timeline::Timeline;
 
+/// The exit code of a Go program that panics.
+const GO_PANIC: i32 = 2;
+
 impl Cluster {
     /// The alerts that paged someone, oldest first.
     #[must_use]
@@ -62,6 +65,10 @@ impl Cluster {
     pub(crate) fn start_metrics_server(&mut self, placement: Placement, cause: CauseId) {
         let Some(container) = self.nodes.container(placement) else { return };
         let server = MetricsServer::new(container.argv.iter().map(String::as_str));
+
+        if let Some(error) = server.flag_error() {
+            return self.machines().fail(placement, &format!("panic: {error}"), GO_PANIC);
+        }
 
         let role = Role::MetricsServer(self.monitoring.metrics_servers.next_index());
         let Some((actor, _)) = self.add_pod_actor(placement, role, metrics_server::COMPONENT)

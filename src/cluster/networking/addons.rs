@@ -163,7 +163,7 @@ impl NetworkAddons {
             let now = machines.now();
             let machine = &mut machines.nodes[placement.node].machine;
             if let Err(error) = server.load(machine, placement.container, now) {
-                machines.fail(placement, &error);
+                machines.fail(placement, &error, 1);
             }
         }
 

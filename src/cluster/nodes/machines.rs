@@ -64,11 +64,11 @@ impl<'a> Machines<'a> {
         self.nodes[placement.node].machine.write_component_log(now, placement.container, line);
     }
 
-    /// Lets a component's container log an error and exit with status 1.
-    pub(crate) fn fail(&mut self, placement: Placement, error: &str) {
+    /// Lets a component's container log an error and exit.
+    pub(crate) fn fail(&mut self, placement: Placement, error: &str, exit_code: i32) {
         let now = self.now();
         self.log(placement, error);
-        self.nodes[placement.node].machine.exit_component(now, placement.container, 1);
+        self.nodes[placement.node].machine.exit_component(now, placement.container, exit_code);
         self.wake(placement.node);
     }
 }
