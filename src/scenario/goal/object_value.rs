@@ -4,9 +4,10 @@
 use std::collections::BTreeMap;
 
 use podlab_engine::SortedMap;
-use podlab_model::core::{Event, Node, PersistentVolumeClaim, ResourceQuota, Service};
+use podlab_model::core::{Event, Node, PersistentVolumeClaim, PodSpec, ResourceQuota, Service};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::node::NodeExt;
+use podlab_model::resources::pod_requests;
 use podlab_model::{Kind, Meta, Object, Pod, Quantity, apps};
 use podlab_printers::pod_status::PodSummary;
 
@@ -149,22 +150,20 @@ fn other_entries(object: &Object) -> Vec<(String, Any)> {
 }
 
 fn add_pod(pod: &Pod, add: &mut impl FnMut(&str, Any)) {
-    let requests = pod
-        .spec
-        .containers
-        .iter()
-        .filter_map(|container| container.resources.as_ref()?.requests.as_ref());
-    let mut sums = SortedMap::<String, i64>::new();
-    for (name, amount) in requests.flatten() {
-        *sums.entry(name.clone()).or_default() += milli(amount);
-    }
+    let entries = requests(&pod.spec).into_iter().map(|(name, amount)| (name, number(amount)));
+    add("requests", Box::new(Map::new(entries)));
+}
 
+/// What the scheduler counts for a Pod, in thousandths.
+fn requests(spec: &PodSpec) -> SortedMap<String, i64> {
     // `cpu` and `memory` always exist, also in Pods without requests.
-    for name in ["cpu", "memory"] {
-        sums.entry(name.to_owned()).or_default();
+    let mut amounts = SortedMap::from([("cpu".to_owned(), 0), ("memory".to_owned(), 0)]);
+    for (name, amount) in pod_requests(spec).iter() {
+        // The model counts only CPU in thousandths.
+        let scale = if name == "cpu" { 1 } else { 1_000 };
+        amounts.insert(name.to_owned(), amount.saturating_mul(scale));
     }
-
-    add("requests", Box::new(Map::new(sums.into_iter().map(|(name, sum)| (name, number(sum))))));
+    amounts
 }
 
 fn add_node(node: &Node, add: &mut impl FnMut(&str, Any)) {
@@ -243,4 +242,36 @@ fn amounts(amounts: Option<&BTreeMap<String, WireQuantity>>) -> Any {
 
 fn milli(amount: &WireQuantity) -> i64 {
     amount.0.parse::<Quantity>().map_or(0, Quantity::milli_value)
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::*;
+
+    fn requests_of(spec: Value) -> (i64, i64) {
+        let requests = requests(&serde_json::from_value(spec).unwrap());
+        (requests["cpu"], requests["memory"])
+    }
+
+    #[test]
+    fn requests_count_init_containers_and_sidecars() {
+        let app =
+            json!({"name": "app", "resources": {"requests": {"cpu": "100m", "memory": "1Ki"}}});
+        let init = json!({"name": "init", "resources": {"requests": {"cpu": "2"}}});
+        let mut sidecar = init.clone();
+        sidecar["restartPolicy"] = "Always".into();
+
+        assert_eq!(requests_of(json!({"containers": [{"name": "app"}]})), (0, 0));
+        assert_eq!(requests_of(json!({"containers": [app]})), (100, 1_024_000));
+        assert_eq!(
+            requests_of(json!({"containers": [app], "initContainers": [init]})),
+            (2_000, 1_024_000)
+        );
+        assert_eq!(
+            requests_of(json!({"containers": [app], "initContainers": [sidecar]})),
+            (2_100, 1_024_000)
+        );
+    }
 }
