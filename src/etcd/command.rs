@@ -66,14 +66,17 @@ impl<V> Command<V> {
 }
 
 fn op_summary<V>(op: &Op<V>) -> String {
-    let keys = |range: &KeyRange| match range {
-        KeyRange::Key(key) => key.to_string(),
-        KeyRange::Prefix { prefix, .. } => format!("{prefix}*"),
-    };
     match op {
         Op::Put { key, .. } => format!("put {key}"),
-        Op::Delete(range) => format!("delete {}", keys(range)),
-        Op::Range { range, .. } => format!("range {}", keys(range)),
+        Op::Delete(range) => format!("delete {}", range_summary(range)),
+        Op::Range { range, .. } => format!("range {}", range_summary(range)),
+    }
+}
+
+fn range_summary(range: &KeyRange) -> String {
+    match range {
+        KeyRange::Key(key) => key.to_string(),
+        KeyRange::Prefix { prefix, .. } => format!("{prefix}*"),
     }
 }
 
@@ -106,6 +109,7 @@ impl<V: Value> StateMachine for Store<V> {
                 Ok(ApplyResponse::Alarms)
             }
         };
+
         Outcome { proposal: command.proposal, result, events }
     }
 }

@@ -80,6 +80,7 @@ impl<T: Clone> SharedList<T> {
 
     pub(super) fn drop_before(&mut self, position: u64) {
         self.start = position.clamp(self.start, self.end);
+        // Only whole chunks are freed, so that none has to be copied.
         while self.start - self.base >= CHUNK_LEN as u64 && self.chunks.pop_front().is_some() {
             self.base += CHUNK_LEN as u64;
         }

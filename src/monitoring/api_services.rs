@@ -23,15 +23,37 @@ const DEFAULT_PORT: i32 = 443;
 pub struct ApiServices {
     services: Informer,
     /// Services and slices of the namespaces to which APIServices point.
-    namespace_informers: SortedMap<Arc<str>, (Informer, Informer)>,
+    namespace_informers: SortedMap<Arc<str>, Backends>,
     next_number: u16,
     is_resync_scheduled: bool,
+}
+
+#[derive(Clone, Debug)]
+struct Backends {
+    services: Informer,
+    slices: Informer,
 }
 
 struct Availability {
     is_available: bool,
     reason: &'static str,
     message: String,
+}
+
+impl Availability {
+    fn unavailable(reason: &'static str, message: String) -> Self {
+        Self { is_available: false, reason, message }
+    }
+
+    fn is_stated_by(&self, condition: &APIServiceCondition) -> bool {
+        condition.status == self.status()
+            && condition.reason.as_deref() == Some(self.reason)
+            && condition.message.as_deref() == Some(&self.message)
+    }
+
+    fn status(&self) -> &'static str {
+        if self.is_available { "True" } else { "False" }
+    }
 }
 
 impl Default for ApiServices {
@@ -51,7 +73,8 @@ impl ApiServices {
         let all: Vec<Arc<APIService>> =
             self.services.store().iter().filter_map(APIService::of).cloned().collect();
         for service in &all {
-            let Some(namespace) = service_reference(service).and_then(|it| it.namespace.as_deref())
+            let Some(namespace) =
+                service_reference(service).and_then(|target| target.namespace.as_deref())
             else {
                 continue;
             };
@@ -73,8 +96,10 @@ impl ApiServices {
     }
 
     fn informers_mut(&mut self) -> impl Iterator<Item = &mut Informer> {
-        let namespace_informers =
-            self.namespace_informers.values_mut().flat_map(|(services, slices)| [services, slices]);
+        let namespace_informers = self
+            .namespace_informers
+            .values_mut()
+            .flat_map(|Backends { services, slices }| [services, slices]);
         std::iter::once(&mut self.services).chain(namespace_informers)
     }
 
@@ -85,13 +110,11 @@ impl ApiServices {
         let mut slices = Informer::new(number + 1, Kind::EndpointSlice).in_namespace(namespace);
         services.start(ctx);
         slices.start(ctx);
-        self.namespace_informers.insert(namespace.into(), (services, slices));
+        self.namespace_informers.insert(namespace.into(), Backends { services, slices });
     }
 
     /// `None` until the namespace's informers have synced.
     fn check_availability(&self, service: &APIService) -> Option<Availability> {
-        let unavailable =
-            |reason, message| Some(Availability { is_available: false, reason, message });
         let Some(target) = service_reference(service) else {
             let message = "Local APIServices are always available".to_owned();
             return Some(Availability { is_available: true, reason: "Local", message });
@@ -99,58 +122,46 @@ impl ApiServices {
 
         let namespace = target.namespace.as_deref()?;
         let name = target.name.as_deref()?;
-        let (services, slices) = self
-            .namespace_informers
-            .get(namespace)
-            .filter(|(one, two)| one.has_synced() && two.has_synced())?;
+        let Backends { services, slices } = self.namespace_informers.get(namespace)?;
+        if !services.has_synced() || !slices.has_synced() {
+            return None;
+        }
+
         let service_text = format!("service/{name} in \"{namespace}\"");
         let Some(found) = services.store().get(namespace, name).and_then(Service::of) else {
-            return unavailable("ServiceNotFound", format!("{service_text} is not present"));
+            return Some(Availability::unavailable(
+                "ServiceNotFound",
+                format!("{service_text} is not present"),
+            ));
         };
 
         let wanted = target.port.unwrap_or(DEFAULT_PORT);
         let ports = found.spec.as_ref().and_then(|spec| spec.ports.as_deref()).unwrap_or_default();
         let Some(port) = ports.iter().find(|port| port.port == wanted) else {
-            return unavailable(
+            return Some(Availability::unavailable(
                 "ServicePortError",
                 format!("{service_text} is not listening on port {wanted}"),
-            );
+            ));
         };
 
-        let of_service = |slice: &&Arc<EndpointSlice>| {
-            slice
-                .metadata
-                .label_map()
-                .get("kubernetes.io/service-name")
-                .is_some_and(|label| label == name)
-        };
-        let slices: Vec<_> =
-            slices.store().iter().filter_map(EndpointSlice::of).filter(of_service).collect();
+        let slices = slices.store().iter().filter_map(EndpointSlice::of);
+        let slices: Vec<_> = slices
+            .filter(|slice| slice.metadata.label("kubernetes.io/service-name") == Some(name))
+            .collect();
         if slices.is_empty() {
-            return unavailable(
+            return Some(Availability::unavailable(
                 "EndpointsNotFound",
                 format!("cannot find endpointslices for {service_text}"),
-            );
+            ));
         }
 
         // Slices have the target port, so they are matched by the port's name.
         let port_name = port.name.as_deref().unwrap_or_default();
-        let serves = |slice: &&Arc<EndpointSlice>| {
-            let named = slice
-                .ports
-                .iter()
-                .flatten()
-                .any(|port| port.name.as_deref().unwrap_or_default() == port_name);
-            let ready = |one: &podlab_model::discovery::Endpoint| {
-                one.conditions.as_ref().is_none_or(|conditions| conditions.ready != Some(false))
-            };
-            named && slice.endpoints.iter().flatten().any(ready)
-        };
-        if !slices.iter().any(serves) {
+        if !slices.iter().any(|slice| serves(slice, port_name)) {
             let message = format!(
                 "endpoints for {service_text} have no addresses with port name {port_name:?}"
             );
-            return unavailable("MissingEndpoints", message);
+            return Some(Availability::unavailable("MissingEndpoints", message));
         }
 
         Some(Availability {
@@ -161,29 +172,38 @@ impl ApiServices {
     }
 }
 
+/// Whether a slice has a ready endpoint for the port of this name.
+fn serves(slice: &EndpointSlice, port_name: &str) -> bool {
+    let has_port = slice
+        .ports
+        .iter()
+        .flatten()
+        .any(|port| port.name.as_deref().unwrap_or_default() == port_name);
+    has_port
+        && slice.endpoints.iter().flatten().any(|endpoint| {
+            endpoint.conditions.as_ref().is_none_or(|conditions| conditions.ready != Some(false))
+        })
+}
+
 fn service_reference(service: &APIService) -> Option<&ServiceReference> {
     service.spec.as_ref()?.service.as_ref()
 }
 
 /// Writes the condition if it has changed.
 fn update_condition(service: &Arc<APIService>, availability: &Availability, ctx: &mut Ctx<'_>) {
-    let value = if availability.is_available { "True" } else { "False" };
+    let value = availability.status();
     let mut changed = (**service).clone();
     let conditions = changed.status.get_or_insert_default().conditions.get_or_insert_default();
-    let before = conditions.iter().find(|one| one.type_ == "Available").cloned();
-    let same = |one: &APIServiceCondition| {
-        one.status == value
-            && one.reason.as_deref() == Some(availability.reason)
-            && one.message.as_deref() == Some(&availability.message)
-    };
-    if before.as_ref().is_some_and(same) {
+    let before = conditions.iter().find(|condition| condition.type_ == "Available").cloned();
+    if before.as_ref().is_some_and(|before| availability.is_stated_by(before)) {
         return;
     }
 
+    // The transition time changes with the status, not with the reason or the message.
     let since = before
         .filter(|before| before.status == value)
         .and_then(|before| before.last_transition_time);
-    conditions.retain(|one| one.type_ != "Available");
+    conditions.retain(|condition| condition.type_ != "Available");
     conditions.push(APIServiceCondition {
         type_: "Available".into(),
         status: value.into(),

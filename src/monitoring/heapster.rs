@@ -33,24 +33,13 @@ pub struct Heapster {
 impl Heapster {
     #[must_use]
     pub fn new<'a>(arguments: impl Iterator<Item = &'a str> + Clone) -> Self {
-        let value = |name: &str| {
-            let mut all = arguments.clone();
-            all.find_map(|one| {
-                one.trim_start_matches('-').strip_prefix(name)?.strip_prefix('=').map(str::to_owned)
-            })
-        };
-        let duration = |name: &str| {
-            value(name).as_deref().and_then(|text| {
-                if text == "0" { Some(SimDuration::ZERO) } else { SimDuration::parse(text) }
-            })
-        };
-
+        let resolution =
+            flag_value(arguments.clone(), "metric_resolution").and_then(parse_duration);
+        let retention = flag_value(arguments.clone(), "cache_duration").and_then(parse_duration);
         Self {
-            resolution: duration("metric_resolution")
-                .unwrap_or(DEFAULT_RESOLUTION)
-                .max(RESOLUTION_MIN),
-            retention: duration("cache_duration").unwrap_or(DEFAULT_RETENTION),
-            has_sink: value("sink").is_some(),
+            resolution: resolution.unwrap_or(DEFAULT_RESOLUTION).max(RESOLUTION_MIN),
+            retention: retention.unwrap_or(DEFAULT_RETENTION),
+            has_sink: flag_value(arguments, "sink").is_some(),
             scrapes: VecDeque::new(),
         }
     }
@@ -76,6 +65,17 @@ impl Heapster {
         let batches = if self.has_sink { 2 * count } else { 0 };
         BASE_BYTES + (points + batches) * POINT_BYTES
     }
+}
+
+/// The value of `-name=value` or `--name=value`.
+fn flag_value<'a>(mut arguments: impl Iterator<Item = &'a str>, name: &str) -> Option<&'a str> {
+    arguments
+        .find_map(|argument| argument.trim_start_matches('-').strip_prefix(name)?.strip_prefix('='))
+}
+
+/// Go takes zero, and only zero, without a unit.
+fn parse_duration(text: &str) -> Option<SimDuration> {
+    if text == "0" { Some(SimDuration::ZERO) } else { SimDuration::parse(text) }
 }
 
 #[cfg(test)]

@@ -37,12 +37,13 @@ impl MetricsServer {
     #[must_use]
     pub fn new<'a>(arguments: impl Iterator<Item = &'a str> + Clone) -> Self {
         let resolution = arguments.clone().find_map(|one| one.strip_prefix("--metric-resolution="));
-        let is_insecure_flag =
-            |one: &str| matches!(one, "--kubelet-insecure-tls" | "--kubelet-insecure-tls=true");
+
         Self {
             caches: Caches::of([Kind::Node, Kind::Pod]),
             resolution: resolution.and_then(SimDuration::parse).unwrap_or(DEFAULT_RESOLUTION),
-            skips_tls_verify: arguments.clone().any(is_insecure_flag),
+            skips_tls_verify: arguments.clone().any(|argument| {
+                matches!(argument, "--kubelet-insecure-tls" | "--kubelet-insecure-tls=true")
+            }),
             is_due: false,
             points: Points::default(),
         }
@@ -52,7 +53,12 @@ impl MetricsServer {
     #[must_use]
     pub fn flag_error(&self) -> Option<String> {
         let value = self.resolution;
-        (value < MIN_RESOLUTION).then(|| format!("Metric-resolution should be a time duration at least 10s, but value {value} provided"))
+        (value < MIN_RESOLUTION).then(|| {
+            format!(
+                "Metric-resolution should be a time duration at least 10s, but value {value} \
+                 provided"
+            )
+        })
     }
 
     /// Whether `--kubelet-insecure-tls` is set.
@@ -146,14 +152,14 @@ fn metrics_not_found(resource: &str, name: &str) -> Status {
 }
 
 fn apply_selectors(mut items: Vec<Object>, request: &Request) -> Result<Vec<Object>, Box<Status>> {
-    let bad_request = |error: String| Box::new(Status::bad_request(error));
     if let Some(text) = request.options.label_selector.as_deref().filter(|text| !text.is_empty()) {
-        let selector = Selector::parse(text).map_err(|error| bad_request(error.to_string()))?;
+        let selector =
+            Selector::parse(text).map_err(|error| Status::bad_request(error.to_string()))?;
         items.retain(|item| selector.matches(item.label_map()));
     }
     if let Some(text) = request.options.field_selector.as_deref().filter(|text| !text.is_empty()) {
         let selector =
-            FieldSelector::parse(text).map_err(|error| bad_request(error.to_string()))?;
+            FieldSelector::parse(text).map_err(|error| Status::bad_request(error.to_string()))?;
         items.retain(|item| {
             selector.matches(|field| match field {
                 "metadata.name" => Some(item.name().to_owned().into()),

@@ -58,16 +58,19 @@ impl Points {
 
         for (pod, containers) in &new.pods {
             let last = self.last.pods.get(pod);
-            let with_baseline = |(name, point): (&Arc<str>, &Point)| {
-                let last = last.and_then(|last| last.get(name));
-                Some((Arc::clone(name), baseline(point, last, resolution)?))
-            };
             let mut found = BTreeMap::new();
-            found.extend(containers.iter().filter_map(with_baseline));
+            for (name, point) in containers {
+                if let Some(baseline) =
+                    baseline(point, last.and_then(|last| last.get(name)), resolution)
+                {
+                    found.insert(Arc::clone(name), baseline);
+                }
+            }
             if !found.is_empty() {
                 previous.pods.insert(pod.clone(), found);
             }
         }
+
         self.last = new;
         self.previous = previous;
     }
@@ -94,6 +97,7 @@ impl Points {
         for (name, point) in last {
             let (measured, usage) = usage(point, previous.get(name)?)?;
             containers.insert(name.to_string(), usage);
+            // The Pod's window is that of the container that was measured first.
             earliest = Some(
                 earliest.filter(|first| first.timestamp <= measured.timestamp).unwrap_or(measured),
             );

@@ -74,6 +74,7 @@ impl<V: Value> Member<V> {
         if size > REQUEST_BYTES_MAX {
             return Err(EtcdError::RequestTooLarge);
         }
+        // The request that would cross the quota raises the alarm for the whole group.
         if txn.has_put() && !self.store().backend().fits_quota(size) {
             self.raise_no_space(now);
             return Err(EtcdError::NoSpace);

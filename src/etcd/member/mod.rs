@@ -59,6 +59,7 @@ impl<V: Value> Member<V> {
     ) -> Self {
         let configuration = Configuration::from_voters(members.iter().copied());
         let random = seed.stream(&format!("etcd {id}"));
+        // Only a store from a snapshot has a past.
         let is_restored = store.revision() > Store::<V>::new().revision();
         let mut raft = Raft::bootstrap(id, configuration, store, settings, random);
         if is_restored {
@@ -96,6 +97,7 @@ impl<V: Value> Member<V> {
     /// Starts the member, for the first time or again after [`Member::crash`]. A group of one leads
     /// at once.
     pub fn start(&mut self, now: SimTime, out: &mut Vec<Effect<V>>) {
+        // Until a leader is known, watches that require one are on notice.
         self.raft.start(now, &mut self.outputs);
         self.cancel_watches_at =
             Some(now + self.raft.settings().election_timeout * raft_output::NO_LEADER_MAX);
@@ -182,6 +184,7 @@ impl<V: Value> Member<V> {
 
         self.raft.wake(now, &mut self.outputs);
         self.process_outputs(now, out);
+        // Revocations and retries are new input for Raft, so its outputs are handled twice.
         self.revoke_expired(now);
         self.retry_reads(now);
         self.process_outputs(now, out);

@@ -112,6 +112,8 @@ impl<V: Value> Member<V> {
         let role = self.raft.role();
         let leader = self.raft.leader();
         out.push(Effect::RoleChanged { role, term: self.raft.term(), leader });
+
+        // Only the leader expires leases.
         if role != self.role {
             self.role = role;
             self.reset_lease_timers(now);

@@ -18,6 +18,7 @@ impl<V: Value> Member<V> {
 
         let stayed_connected = |id| self.peers.is_connected_since(now, start, id);
         let connected = match self.raft.leader() {
+            // Without a leader there is no connection to blame.
             None => true,
             Some(leader) if leader == self.id() => {
                 self.raft.configuration().has_quorum(|id| id == self.id() || stayed_connected(id))

@@ -16,6 +16,7 @@ pub(super) struct SeenProposals {
 impl SeenProposals {
     /// Returns false for a duplicate.
     pub(super) fn insert(&mut self, number: u64) -> bool {
+        // The usual case: proposals arrive in order.
         if number == self.below && self.above.is_empty() {
             self.below += 1;
             return true;

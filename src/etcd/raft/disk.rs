@@ -45,6 +45,7 @@ impl Disk {
 
     /// Whether the log up to `last_index`, or the state, is not on the disk yet.
     pub(super) fn needs_write(&self, last_index: Index, hard_state: HardState) -> bool {
+        // A new commit index alone needs no write: a leader tells it again after a restart.
         let known = (self.stable.term, self.stable.vote);
         last_index > self.stable_index || known != (hard_state.term, hard_state.vote)
     }

@@ -32,6 +32,7 @@ impl<M: StateMachine> Raft<M> {
             }
         } else if message.term < self.term {
             match &message.body {
+                // The reply carries our term, which makes the old leader step down.
                 Body::Append { .. } | Body::Heartbeat { .. } | Body::Snapshot(_) => {
                     self.send(from, Body::StaleTerm)
                 }
@@ -67,6 +68,7 @@ impl<M: StateMachine> Raft<M> {
         let can_vote = match vote_kind {
             VoteKind::PreVote => term > self.term,
             VoteKind::Vote => {
+                // One vote in a term, though the same candidate may ask again.
                 self.vote == Some(from) || (self.vote.is_none() && self.leader.is_none())
             }
         };
@@ -143,6 +145,7 @@ impl<M: StateMachine> Raft<M> {
     }
 
     fn request_votes(&mut self, now: SimTime, vote_kind: VoteKind, reason: CampaignReason) {
+        // A candidate votes for itself, which in a group of one is already the quorum.
         self.votes = [(self.id, true)].into();
         let term = if vote_kind == VoteKind::PreVote { self.term.next() } else { self.term };
 

@@ -60,6 +60,7 @@ impl<M: StateMachine> Raft<M> {
             self.become_follower(now, self.term, None);
             out.push(Output::Removed);
         } else if self.role == Role::Leader {
+            // With fewer voters, a round that has been waiting may now have its quorum.
             self.confirm_reads();
         }
     }

@@ -158,6 +158,7 @@ impl<M: StateMachine> Raft<M> {
     pub fn crash(&mut self) {
         self.running = false;
         self.disk.crash();
+        // Entries that had not reached the disk are gone.
         self.log.truncate(self.disk.stable_index + 1);
         self.term = self.disk.stable.term;
         self.vote = self.disk.stable.vote;

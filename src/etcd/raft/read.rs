@@ -6,7 +6,6 @@ use std::collections::VecDeque;
 use super::entry::Index;
 use super::message::Body;
 use super::node::Raft;
-use super::progress::Progress;
 use super::state_machine::StateMachine;
 use crate::member_id::MemberId;
 
@@ -77,6 +76,8 @@ impl<M: StateMachine> Raft<M> {
         if self.leadership.is_none() {
             return;
         }
+
+        // A new leader does not know what is committed until an entry of its own term is.
         if self.log.term_at(self.commit) == Some(self.term) {
             self.start_reads(vec![(origin, numbers)]);
         } else {
@@ -99,8 +100,9 @@ impl<M: StateMachine> Raft<M> {
         leadership.read_round += 1;
         let round = leadership.read_round;
         let index = self.commit;
-        let unconfirmed = |(origin, numbers)| Unconfirmed { round, index, origin, numbers };
-        self.reads.unconfirmed.extend(reads.into_iter().map(unconfirmed));
+        for (origin, numbers) in reads {
+            self.reads.unconfirmed.push_back(Unconfirmed { round, index, origin, numbers });
+        }
 
         // Another member may lead by now, so a quorum has to confirm this round first.
         self.send_heartbeats();
@@ -111,11 +113,13 @@ impl<M: StateMachine> Raft<M> {
     pub(super) fn confirm_reads(&mut self) {
         let Some(leadership) = &self.leadership else { return };
         let own_id = self.id;
-        let latest = leadership.read_round;
-        let confirmed =
-            |id| leadership.progress.get(&id).map_or(0, |progress: &Progress| progress.read_round);
-        let quorum_round =
-            self.configuration.quorum_index(|id| if id == own_id { latest } else { confirmed(id) });
+        let quorum_round = self.configuration.quorum_index(|id| {
+            if id == own_id {
+                leadership.read_round
+            } else {
+                leadership.progress.get(&id).map_or(0, |progress| progress.read_round)
+            }
+        });
 
         while let Some(read) =
             self.reads.unconfirmed.pop_front_if(|read| read.round <= quorum_round)

@@ -39,6 +39,7 @@ impl<M: StateMachine> Raft<M> {
             }
             Body::Heartbeat { commit, round } => {
                 self.follow(now, from);
+                // A heartbeat brings no entries, so it commits at most those that are here.
                 self.commit = self.commit.max(commit.min(self.log.last_index()));
                 self.send(from, Body::HeartbeatReply { round });
             }
@@ -72,6 +73,7 @@ impl<M: StateMachine> Raft<M> {
                 self.disk.start_write(now, self.log.last_index(), self.hard_state());
                 // A vote or an acknowledgement must not leave before what it promises is on disk.
                 self.awaiting_fsync.append(&mut self.outbox);
+                // With an fsync time of zero the write is already done.
                 if let Some(elapsed) = self.disk.finish_write(now) {
                     self.after_write(elapsed, out);
                 }

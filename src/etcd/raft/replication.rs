@@ -175,11 +175,13 @@ impl<M: StateMachine> Raft<M> {
     /// entries could commit what a later leader overwrites (section 5.4.2 of the Raft paper).
     pub(super) fn advance_commit(&mut self) {
         let Some(leadership) = &self.leadership else { return };
-        let stable = self.disk.stable_index;
-        let matched =
-            |id| leadership.progress.get(&id).map_or(0, |progress: &Progress| progress.matched);
-        let agreed =
-            self.configuration.quorum_index(|id| if id == self.id { stable } else { matched(id) });
+        let agreed = self.configuration.quorum_index(|id| {
+            if id == self.id {
+                self.disk.stable_index
+            } else {
+                leadership.progress.get(&id).map_or(0, |progress| progress.matched)
+            }
+        });
 
         if agreed > self.commit && self.log.term_at(agreed) == Some(self.term) {
             self.commit = agreed;

@@ -35,7 +35,7 @@ impl KeyRange {
     #[must_use]
     pub fn contains(&self, key: &str) -> bool {
         match self {
-            Self::Key(one) => **one == *key,
+            Self::Key(own) => **own == *key,
             Self::Prefix { prefix, from } => key.starts_with(&**prefix) && key >= &**from,
         }
     }
@@ -43,7 +43,7 @@ impl KeyRange {
     /// Whether `key` sorts after every key in the range.
     pub(super) fn ends_before(&self, key: &str) -> bool {
         match self {
-            Self::Key(one) => key > &**one,
+            Self::Key(own) => key > &**own,
             Self::Prefix { prefix, .. } => key > &**prefix && !key.starts_with(&**prefix),
         }
     }

@@ -185,6 +185,7 @@ impl<V: Value> Store<V> {
     pub(super) fn range_latest(&self, range: &KeyRange, limit: Option<usize>) -> RangeResponse<V> {
         let kvs: Vec<_> =
             self.keys.range(range).take(limit.unwrap_or(usize::MAX)).cloned().collect();
+        // Only a full page can have left keys out.
         let count = if limit.is_some_and(|limit| kvs.len() == limit) {
             self.keys.count(range)
         } else {
@@ -196,9 +197,10 @@ impl<V: Value> Store<V> {
     /// The present keys with every later change undone.
     fn range_at(&self, range: &KeyRange, limit: Option<usize>, at: Revision) -> RangeResponse<V> {
         let past_values = self.history.values_at(range, at);
-        let existed = past_values.values().flatten().count();
-        let exist = past_values.keys().filter(|key| self.keys.get(key).is_some()).count();
+        let count_then = past_values.values().flatten().count();
+        let count_now = past_values.keys().filter(|key| self.keys.get(key).is_some()).count();
 
+        // Both sequences are in key order and share no key, so they are merged.
         let mut current =
             self.keys.range(range).filter(|entry| !past_values.contains_key(&entry.key)).peekable();
         let mut past = past_values.values().flatten().peekable();
@@ -210,7 +212,7 @@ impl<V: Value> Store<V> {
         let kvs = merged.take(limit.unwrap_or(usize::MAX)).cloned().collect();
         RangeResponse {
             kvs,
-            count: self.keys.count(range) + existed - exist,
+            count: self.keys.count(range) + count_then - count_now,
             revision: self.revision,
         }
     }

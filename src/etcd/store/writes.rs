@@ -84,6 +84,7 @@ impl<V: Value> Store<V> {
 
         let first = events.len();
         let mut keys: Vec<_> = lease.keys.iter().collect();
+        // The set's order depends on earlier removals; the events must not.
         keys.stable_sort();
         for key in keys {
             self.delete(key, events);
