@@ -147,13 +147,12 @@ impl Endpoint {
 }
 
 fn ports_of(slice: &EndpointSlice) -> BTreeMap<Arc<str>, u16> {
-    let ports = slice.ports.as_deref().unwrap_or_default();
-    let port = |port: &podlab_model::discovery::EndpointPort| {
-        let number = u16::try_from(port.port?).ok()?;
-        Some((Arc::from(port.name.as_deref().unwrap_or_default()), number))
-    };
     let mut by_name = BTreeMap::new();
-    by_name.extend(ports.iter().filter_map(port));
+    for port in slice.ports.iter().flatten() {
+        if let Some(Ok(number)) = port.port.map(u16::try_from) {
+            by_name.insert(Arc::from(port.name.as_deref().unwrap_or_default()), number);
+        }
+    }
     by_name
 }
 

@@ -2,7 +2,7 @@
 //!
 //! Models <https://github.com/metallb/metallb>, `controller/service.go` and `internal/allocator`:
 //! uses the first pool with `autoAssign` that has a free address; `metallb.io/loadBalancerIPs` and
-//! `spec.loadBalancerIP` request a specific one. Announcing the address is the speakers' job
+//! `spec.loadBalancerIP` request a specific definition. Announcing the address is the speakers' job
 //! (`announcing from node`).
 
 use std::net::Ipv4Addr;
@@ -15,6 +15,8 @@ use podlab_engine::SortedMap;
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::core::{LoadBalancerIngress, Service};
 use podlab_model::{Kind, Meta, Object, Resource, custom_kind};
+
+use crate::service_table::{ServiceName, load_balancer_ips, name_of};
 
 const POOL_CRD: &str = "ipaddresspools.metallb.io";
 /// The current and the legacy annotation.
@@ -30,9 +32,9 @@ pub struct MetalLb {
     pools: Option<Informer>,
     recorder: Recorder,
     /// Prevents assigning an address twice before the watch reports the first assignment.
-    assigned: SortedMap<(Arc<str>, Arc<str>), Ipv4Addr>,
+    assigned: SortedMap<ServiceName, Ipv4Addr>,
     /// The last allocation error per Service, to avoid repeating its Event.
-    last_failures: SortedMap<(Arc<str>, Arc<str>), String>,
+    last_failures: SortedMap<ServiceName, String>,
 }
 
 impl Default for MetalLb {
@@ -55,8 +57,8 @@ impl MetalLb {
         }
         let definitions = self.definitions.store().iter().filter_map(CustomResourceDefinition::of);
         let kinds = definitions
-            .filter(|one| one.metadata.name() == POOL_CRD)
-            .flat_map(|one| custom_kind::kinds_of(one));
+            .filter(|definition| definition.metadata.name() == POOL_CRD)
+            .flat_map(|definition| custom_kind::kinds_of(definition));
         if let Some(kind) = kinds.last() {
             let mut informer = Informer::new(2, kind);
             informer.start(ctx);
@@ -86,18 +88,14 @@ impl MetalLb {
 
         let services: Vec<Arc<Service>> =
             self.services.store().iter().filter_map(Service::of).cloned().collect();
-        let present = |key: &(Arc<str>, Arc<str>)| {
-            services.iter().any(|one| {
-                *one.metadata.namespace() == *key.0
-                    && *one.metadata.name() == *key.1
-                    && needs_address(one)
-            })
-        };
-        self.assigned.retain(|key, _| present(key));
+        self.assigned.retain(|(namespace, name), _| {
+            let service = self.services.store().get(namespace, name).and_then(Service::of);
+            service.is_some_and(|service| needs_address(service))
+        });
         // The statuses are the only record of what was assigned, as after a restart.
         for service in &services {
             if let Some(ip) = address_of(service).filter(|_| needs_address(service)) {
-                self.assigned.insert(key_of(service), ip);
+                self.assigned.insert(name_of(service), ip);
             }
         }
 
@@ -113,7 +111,7 @@ impl MetalLb {
         ranges: &[AddressRange],
         ctx: &mut Ctx<'_>,
     ) {
-        let key = key_of(service);
+        let key = name_of(service);
         let current_ip = address_of(service);
         if !needs_address(service) {
             if current_ip.is_some() && self.last_failures.remove(&key).is_none() {
@@ -152,6 +150,7 @@ impl MetalLb {
                 };
                 let message =
                     format!("Failed to allocate IP for \"{}/{}\": {reason}", key.0, key.1);
+                // Every change reconciles all Services, so the same failure is reported only once.
                 if self.last_failures.insert(key, message.clone()).as_ref() != Some(&message) {
                     self.recorder.event(
                         ctx,
@@ -182,10 +181,6 @@ impl MetalLb {
     }
 }
 
-fn key_of(service: &Service) -> (Arc<str>, Arc<str>) {
-    (service.metadata.namespace().into(), service.metadata.name().into())
-}
-
 /// Whether this is a live LoadBalancer Service without a `loadBalancerClass`.
 fn needs_address(service: &Service) -> bool {
     let spec = service.spec.as_ref();
@@ -196,8 +191,7 @@ fn needs_address(service: &Service) -> bool {
 }
 
 fn address_of(service: &Service) -> Option<Ipv4Addr> {
-    let ingresses = service.status.as_ref()?.load_balancer.as_ref()?.ingress.as_ref()?;
-    ingresses.iter().find_map(|ingress| ingress.ip.as_ref()?.parse().ok())
+    load_balancer_ips(service).find_map(|ip| ip.parse().ok())
 }
 
 fn requested_ip(service: &Service) -> Option<String> {
@@ -208,8 +202,8 @@ fn requested_ip(service: &Service) -> Option<String> {
     annotated.or_else(|| service.spec.as_ref().and_then(|spec| spec.load_balancer_ip.clone()))
 }
 
-/// The requested address, or else the first free one. A pool can have millions of addresses, so
-/// they are never listed.
+/// The requested address, or else the first free definition. A pool can have millions of addresses,
+/// so they are never listed.
 fn find_address(
     ranges: &[AddressRange],
     requested: Option<&str>,

@@ -106,6 +106,7 @@ impl Network {
     pub fn start_proxy_in_mode(&mut self, node: &Arc<str>, mode: Mode) {
         self.start_proxy(node);
         self.started_modes.insert(Arc::clone(node), mode);
+        // A node that was deleted must not hold the change up.
         self.started_modes.retain(|node, _| self.nodes.store().get("", node).is_some());
         if self.started_modes.values().all(|other| *other == mode) {
             self.proxy.mode = mode;

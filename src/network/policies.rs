@@ -47,13 +47,13 @@ impl Peer {
     #[must_use]
     pub(super) fn dns() -> Self {
         let labels = [("k8s-app".to_owned(), "kube-dns".to_owned())];
-        let port = |name: &str, protocol: &str| (name.to_owned(), protocol.to_owned(), 53);
+
         Self {
             namespace: "kube-system".into(),
             name: "coredns".into(),
             labels: labels.into(),
             uid: Arc::default(),
-            ports: vec![port("dns", "UDP"), port("dns-tcp", "TCP")],
+            ports: vec![("dns".into(), "UDP".into(), 53), ("dns-tcp".into(), "TCP".into(), 53)],
         }
     }
 

@@ -35,19 +35,13 @@ impl RemovedEndpoints {
         (at, sync): (SimTime, SimDuration),
     ) {
         let ready = change.after.iter().filter(|endpoint| endpoint.is_ready);
-        let ready: SortedSet<IpAddr> = ready.map(|one| one.ip).collect();
+        let ready: SortedSet<IpAddr> = ready.map(|endpoint| endpoint.ip).collect();
         let removed = change
             .before
             .iter()
             .filter(|endpoint| endpoint.is_ready && !ready.contains(&endpoint.ip));
-        // An unlisted endpoint may have moved to another slice; search the others only in that
-        // case.
-        let has_moved = |ip: IpAddr| {
-            let is_listed = change.after.iter().any(|one| one.ip == ip);
-            !is_listed && all.iter().any(|one| one.is_ready && one.ip == ip)
-        };
 
-        for removed in removed.filter(|removed| !has_moved(removed.ip)) {
+        for removed in removed.filter(|removed| !has_moved(removed.ip, change, all)) {
             let history = Arc::make_mut(&mut self.0);
             if history.len() == HISTORY_MAX {
                 history.pop_front();
@@ -65,4 +59,11 @@ impl RemovedEndpoints {
     pub(super) fn iter(&self) -> impl Iterator<Item = &RemovedEndpoint> {
         self.0.iter()
     }
+}
+
+/// Whether an endpoint has left the changed slice for another one.
+fn has_moved(ip: IpAddr, change: &SliceChange, all: &Endpoints) -> bool {
+    // The other slices are searched only if this one no longer lists it.
+    let is_listed = change.after.iter().any(|endpoint| endpoint.ip == ip);
+    !is_listed && all.iter().any(|endpoint| endpoint.is_ready && endpoint.ip == ip)
 }

@@ -81,11 +81,10 @@ impl ServiceTable {
             self.entries.remove(&name);
         }
 
+        // Most changes concern only endpoints, and leave the addresses as they are.
         let before = before.and_then(|before| before.service);
-        let is_same = before
-            .as_ref()
-            .zip(after.as_ref())
-            .is_some_and(|(before, after)| Arc::ptr_eq(before, after));
+        let is_same =
+            matches!((&before, &after), (Some(before), Some(after)) if Arc::ptr_eq(before, after));
         if !is_same {
             self.reindex(&name, before.as_deref(), after.as_deref());
         }
@@ -134,6 +133,7 @@ impl ServiceTable {
 
     fn reindex(&mut self, name: &ServiceName, before: Option<&Service>, after: Option<&Service>) {
         for ip in before.into_iter().flat_map(addresses) {
+            // Another Service may have taken the address over in the meantime.
             if self.by_ip.get(&ip) == Some(name) {
                 self.by_ip.remove(&ip);
             }
@@ -167,15 +167,15 @@ pub fn name_of(service: &Service) -> ServiceName {
 
 fn addresses(service: &Service) -> Vec<IpAddr> {
     let Some(spec) = &service.spec else { return Vec::new() };
-    let external = spec.external_ips.iter().flatten();
-    let cluster = spec.cluster_ip.iter();
-    let ingress = service
-        .status
-        .iter()
-        .filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref())
-        .flatten();
-    let balancers = ingress.filter_map(|ingress| ingress.ip.as_ref());
-    cluster.chain(external).chain(balancers).filter_map(|ip| ip.parse().ok()).collect()
+    let own = spec.cluster_ip.iter().chain(spec.external_ips.iter().flatten()).map(String::as_str);
+    own.chain(load_balancer_ips(service)).filter_map(|ip| ip.parse().ok()).collect()
+}
+
+/// The addresses in `status.loadBalancer.ingress`.
+pub(crate) fn load_balancer_ips(service: &Service) -> impl Iterator<Item = &str> {
+    let ingresses =
+        service.status.as_ref().and_then(|status| status.load_balancer.as_ref()?.ingress.as_ref());
+    ingresses.into_iter().flatten().filter_map(|ingress| ingress.ip.as_deref())
 }
 
 fn node_ports(service: &Service) -> Vec<u16> {

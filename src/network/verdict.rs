@@ -13,6 +13,7 @@ use ipnet::IpNet;
 
 use podlab_model::Meta;
 use podlab_model::metav1::IntOrString;
+use podlab_model::metav1::LabelSelector;
 use podlab_model::networking::{IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort};
 use podlab_model::selector::{Labels, Selector};
 
@@ -144,7 +145,7 @@ impl Policies {
         let allowed = isolating.iter().any(|policy| {
             rules(policy, direction).any(|(ports, peers)| {
                 // A rule needs one of its ports and one of its peers. An empty list stands for all.
-                ports_match(ports, flow, receiver)
+                (ports.is_empty() || ports.iter().any(|port| port_matches(port, flow, receiver)))
                     && (peers.is_empty()
                         || peers.iter().any(|peer| {
                             self.peer_matches(peer, &subject.namespace, other_ip, other)
@@ -184,10 +185,6 @@ impl Policies {
         }
         let Some(pod) = pod else { return false };
 
-        let selects = |selector, labels: &Labels| {
-            Selector::from_typed(Some(selector)).is_ok_and(|selector| selector.matches(labels))
-        };
-
         // Both selectors in one peer must match. Without a namespace selector, only the policy's
         // own namespace does.
         let in_namespace = match &peer.namespace_selector {
@@ -204,9 +201,14 @@ fn isolates(policy: &NetworkPolicy, direction: Direction, labels: &Labels) -> bo
     let Some(spec) = &policy.spec else { return false };
     let selector = spec.pod_selector.clone().unwrap_or_default();
     spec.policy_types.iter().flatten().any(|one| one == direction.as_str())
-        && Selector::from_typed(Some(&selector)).is_ok_and(|selector| selector.matches(labels))
+        && selects(&selector, labels)
 }
 
+fn selects(selector: &LabelSelector, labels: &Labels) -> bool {
+    Selector::from_typed(Some(selector)).is_ok_and(|selector| selector.matches(labels))
+}
+
+/// The ports and the peers of an ingress or egress rule.
 type Rule<'p> = (&'p [NetworkPolicyPort], &'p [NetworkPolicyPeer]);
 
 fn rules(policy: &NetworkPolicy, direction: Direction) -> impl Iterator<Item = Rule<'_>> {
@@ -225,23 +227,20 @@ fn rules(policy: &NetworkPolicy, direction: Direction) -> impl Iterator<Item = R
     }))
 }
 
-fn ports_match(ports: &[NetworkPolicyPort], flow: &Flow, receiver: Option<&Peer>) -> bool {
-    let number = i32::from(flow.to.port());
-    let is_match = |port: &NetworkPolicyPort| {
-        if port.protocol.as_deref().unwrap_or("TCP") != flow.protocol {
-            return false;
+fn port_matches(port: &NetworkPolicyPort, flow: &Flow, receiver: Option<&Peer>) -> bool {
+    if port.protocol.as_deref().unwrap_or("TCP") != flow.protocol {
+        return false;
+    }
+    match &port.port {
+        None => true,
+        Some(IntOrString::Int(first)) => {
+            (*first..=port.end_port.unwrap_or(*first)).contains(&i32::from(flow.to.port()))
         }
-        match &port.port {
-            None => true,
-            Some(IntOrString::Int(first)) => {
-                (*first..=port.end_port.unwrap_or(*first)).contains(&number)
-            }
-            Some(IntOrString::String(name)) => {
-                receiver.is_some_and(|pod| pod.has_port(name, flow.protocol, flow.to.port()))
-            }
+        // A name means whatever number the receiving Pod gives it.
+        Some(IntOrString::String(name)) => {
+            receiver.is_some_and(|pod| pod.has_port(name, flow.protocol, flow.to.port()))
         }
-    };
-    ports.is_empty() || ports.iter().any(is_match)
+    }
 }
 
 fn block_contains(block: &IPBlock, ip: IpAddr) -> bool {

@@ -3,6 +3,7 @@
 use std::net::SocketAddr;
 
 use crate::endpoint::{Endpoint, SERVICE_NAME};
+use crate::service_table::load_balancer_ips;
 use podlab_client::Informer;
 use podlab_model::core::{Service, ServicePort};
 use podlab_model::discovery::EndpointSlice;
@@ -29,6 +30,15 @@ pub(super) enum Port<'a> {
     Name(&'a str),
 }
 
+impl Port<'_> {
+    fn selects(self, port: &ServicePort) -> bool {
+        match self {
+            Self::Name(name) => port.name.as_deref() == Some(name),
+            Self::Number(number) => port.port == number,
+        }
+    }
+}
+
 impl Backends {
     /// The arguments are the informer numbers.
     pub(super) fn new(services: u16, slices: u16) -> Self {
@@ -51,11 +61,8 @@ impl Backends {
     ) -> Result<Vec<SocketAddr>, Missing> {
         let service = self.service(namespace, name).ok_or(Missing::Service)?;
         let ports = service.spec.iter().flat_map(|spec| spec.ports.iter().flatten());
-        let is_match = |one: &&ServicePort| match port {
-            Port::Name(name) => one.name.as_deref() == Some(name),
-            Port::Number(number) => one.port == number,
-        };
-        let found = ports.into_iter().find(is_match).ok_or(Missing::Port)?;
+        let found =
+            ports.into_iter().find(|candidate| port.selects(candidate)).ok_or(Missing::Port)?;
 
         let port_name = found.name.as_deref().unwrap_or_default();
         let numeric_target = match &found.target_port {
@@ -67,12 +74,16 @@ impl Backends {
         let slices = self.slices.store().in_namespace(namespace).filter_map(EndpointSlice::of);
         let service_slices =
             slices.filter(|slice| slice.metadata.label(SERVICE_NAME) == Some(name));
-        let ready =
-            service_slices.flat_map(|slice| Endpoint::from_slice(slice)).filter(|one| one.is_ready);
-        let address = |one: Endpoint| {
-            Some(SocketAddr::new(one.ip, one.ports.get(port_name).copied().or(numeric_target)?))
-        };
-        Ok(ready.filter_map(address).collect())
+        let mut addresses = Vec::new();
+        for endpoint in service_slices.flat_map(|slice| Endpoint::from_slice(slice)) {
+            let target = endpoint.ports.get(port_name).copied().or(numeric_target);
+            if endpoint.is_ready
+                && let Some(target) = target
+            {
+                addresses.push(SocketAddr::new(endpoint.ip, target));
+            }
+        }
+        Ok(addresses)
     }
 
     /// The load balancer IPs of a LoadBalancer Service, or the cluster IP of any other type.
@@ -80,12 +91,7 @@ impl Backends {
         let Some(service) = self.service(namespace, name) else { return Vec::new() };
         let spec = service.spec.as_ref();
         if spec.and_then(|spec| spec.type_.as_deref()) == Some("LoadBalancer") {
-            let ingresses = service
-                .status
-                .iter()
-                .filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref())
-                .flatten();
-            return ingresses.filter_map(|ingress| ingress.ip.clone()).collect();
+            return load_balancer_ips(service).map(str::to_owned).collect();
         }
         let cluster_ip = spec.and_then(|spec| spec.cluster_ip.clone());
         cluster_ip.filter(|ip| ip != "None").into_iter().collect()

@@ -11,7 +11,7 @@ use podlab_engine::SimDuration;
 use podlab_machine::cri::{Certificate, HttpRequest, HttpResponse};
 use podlab_model::Meta;
 
-use super::ingresses::{Ingresses, has_tls_for, match_path_elements, port_of};
+use super::ingresses::{Ingresses, has_tls_for, match_path_elements, port_of, tls_of};
 use super::routing::{
     AccessLogEntry, HttpBalancer, RoutingDecision, Upstream, UpstreamError, header, https_url,
     round_robin,
@@ -66,8 +66,7 @@ impl HttpBalancer for HaProxy {
     fn certificate(&self, host: &str) -> Arc<Certificate> {
         let ingresses = self.watched.managed();
         let secrets = ingresses.iter().flat_map(|ingress| {
-            let tls = ingress.spec.iter().flat_map(|spec| spec.tls.iter().flatten());
-            tls.filter_map(move |tls| {
+            tls_of(ingress).filter_map(move |tls| {
                 Some((ingress.metadata.namespace(), tls.secret_name.as_deref()?))
             })
         });
@@ -76,18 +75,13 @@ impl HttpBalancer for HaProxy {
         let all = secrets
             .filter_map(|(namespace, secret)| self.watched.certificate(namespace, secret).ok());
         all.into_iter()
-            .find(|one| one.matches_host(host))
+            .find(|certificate| certificate.matches_host(host))
             .map_or_else(|| Arc::clone(&self.default_certificate), Arc::new)
     }
 
     fn route(&self, request: &HttpRequest, request_number: usize) -> RoutingDecision {
-        let respond = |response, upstream: &str, reason: String| RoutingDecision::Respond {
-            response,
-            upstream: upstream.to_owned(),
-            reason,
-        };
         if request.port == HTTPS_PORT && request.tls.is_none() {
-            return respond(
+            return RoutingDecision::respond(
                 error_page(400, "400 Bad request", "Your browser sent an invalid request."),
                 "<NOSRV>",
                 "a plain request to the port for TLS".into(),
@@ -102,7 +96,7 @@ impl HttpBalancer for HaProxy {
         }) else {
             let response =
                 HttpResponse::plain(404, Vec::new(), b"default backend - 404".as_slice().into());
-            return respond(
+            return RoutingDecision::respond(
                 response,
                 "default_local_service",
                 format!("no Ingress has a rule for host {host} and path {path}"),
@@ -111,14 +105,20 @@ impl HttpBalancer for HaProxy {
 
         let namespace = found.ingress.metadata.namespace();
         let name = found.ingress.metadata.name();
+
+        // An Ingress with a certificate for the host is served over TLS only.
         if request.tls.is_none() && has_tls_for(&found.ingress, host) {
             let headers = vec![("location".to_owned(), https_url(request))];
             let reason = format!("Ingress {namespace}/{name} sends plain requests to https");
-            return respond(HttpResponse::plain(302, headers, Arc::default()), "<NOSRV>", reason);
+            return RoutingDecision::respond(
+                HttpResponse::plain(302, headers, Arc::default()),
+                "<NOSRV>",
+                reason,
+            );
         }
 
         let Some(service) = &found.backend.service else {
-            return respond(
+            return RoutingDecision::respond(
                 self.error_response(UpstreamError::Refused),
                 "<NOSRV>",
                 format!("Ingress {namespace}/{name} names no Service"),
@@ -128,10 +128,11 @@ impl HttpBalancer for HaProxy {
         let port = port_of(service.port.as_ref());
         let reason = format!("Ingress {namespace}/{name}, {path}: Service {}", service.name);
         let upstream = format!("{namespace}_svc_{}", service.name);
+        // A missing Service or port looks the same to the client as one without endpoints.
         let endpoints =
             self.watched.backends.endpoints(namespace, &service.name, port).unwrap_or_default();
         if endpoints.is_empty() {
-            return respond(
+            return RoutingDecision::respond(
                 self.error_response(UpstreamError::Refused),
                 &upstream,
                 format!("{reason} has no ready endpoint"),
@@ -170,7 +171,8 @@ impl HttpBalancer for HaProxy {
     /// Source: HAProxy, `option httplog`, without the times.
     fn access_log_line(&self, entry: &AccessLogEntry<'_>) -> Option<String> {
         let at = podlab_model::time::time(entry.at).0.strftime("%d/%b/%Y:%H:%M:%S.%3f").to_string();
-        let server = entry.endpoint.map_or_else(|| "<NOSRV>".to_owned(), |one| one.to_string());
+        let server =
+            entry.endpoint.map_or_else(|| "<NOSRV>".to_owned(), |endpoint| endpoint.to_string());
         let frontend = if entry.request.tls.is_some() { "https" } else { "http" };
         Some(format!(
             "{} [{at}] {frontend} {}/{server} {} {} - - ---- \"{} {} HTTP/1.1\"",

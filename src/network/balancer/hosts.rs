@@ -6,6 +6,7 @@
 /// Ingress.
 #[must_use]
 pub(super) fn rank(rule: Option<&str>, host: &str, multi_label: bool) -> Option<u8> {
+    // The `Host` header may carry a port, which rules ignore.
     let host = host.split(':').next().unwrap_or(host);
     match rule.filter(|rule| !rule.is_empty() && *rule != "*") {
         None => Some(1),
@@ -41,18 +42,19 @@ pub(super) fn intersection(listener: Option<&str>, route: &[String]) -> Option<V
         return Some(vec![listener.to_owned()]);
     }
 
-    let narrower = |name: &String| {
-        if name == listener || name.starts_with("*.") && rank(Some(name), listener, true).is_some()
-        {
-            return Some(listener.to_owned());
-        }
-        let is_below =
-            listener.starts_with("*.") && name.trim_start_matches("*.").ends_with(&listener[1..]);
-        is_below.then(|| name.clone())
-    };
-
-    let found: Vec<String> = route.iter().filter_map(narrower).collect();
+    let found: Vec<String> =
+        route.iter().filter_map(|name| narrower(listener, name)).map(str::to_owned).collect();
     (!found.is_empty()).then_some(found)
+}
+
+/// The more specific of two names, if one covers the other.
+fn narrower<'a>(listener: &'a str, name: &'a str) -> Option<&'a str> {
+    if name == listener || name.starts_with("*.") && rank(Some(name), listener, true).is_some() {
+        return Some(listener);
+    }
+    let is_below =
+        listener.starts_with("*.") && name.trim_start_matches("*.").ends_with(&listener[1..]);
+    is_below.then_some(name)
 }
 
 #[cfg(test)]

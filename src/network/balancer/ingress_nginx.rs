@@ -5,6 +5,7 @@
 //! Status codes: 404 no rule, 503 no endpoint, 502 connection refused or reset, 504 timeout, 308
 //! plain HTTP to a host with a certificate.
 
+use std::net::SocketAddr;
 use std::sync::Arc;
 
 use podlab_engine::SortedMap;
@@ -12,13 +13,14 @@ use regex::RegexBuilder;
 
 use podlab_client::{Component, Ctx, EventType, Incoming, Recorder};
 use podlab_machine::cri::{Certificate, HttpRequest, HttpResponse};
-use podlab_model::networking::{HTTPIngressPath, Ingress, IngressBackend};
+use podlab_model::networking::{HTTPIngressPath, Ingress, IngressBackend, IngressRule};
 use podlab_model::{Meta, Object};
 
 use super::backends::Port;
 use super::hosts;
 use super::ingresses::{
     CertificateError, Ingresses, MatchedRule, PathRank, has_tls_for, match_path_elements, port_of,
+    rules_of, tls_of,
 };
 use super::nginx_annotations::Annotations;
 use super::routing::{
@@ -35,6 +37,7 @@ const HTTPS_PORT: u16 = 443;
 pub struct IngressNginx {
     watched: Ingresses,
     recorder: Recorder,
+    /// The generation of each Ingress for which the Event `Sync` was last recorded.
     scheduled: SortedMap<(String, String), i64>,
     log_lines: Vec<String>,
     default_certificate: Arc<Certificate>,
@@ -78,7 +81,7 @@ impl IngressNginx {
     /// Source: ingress-nginx, `internal/ingress/controller/controller.go`, in `createServers`.
     fn check_certificates(&mut self, ingress: &Ingress) {
         let namespace = ingress.metadata.namespace();
-        for tls in ingress.spec.iter().flat_map(|spec| spec.tls.iter().flatten()) {
+        for tls in tls_of(ingress) {
             // Problems with a certificate show only in this log: the Ingress gets no Event or
             // condition.
             let secret = tls.secret_name.as_deref().unwrap_or_default();
@@ -117,15 +120,10 @@ impl IngressNginx {
 
     /// The matching rule among the non-canary Ingresses.
     fn find_rule(&self, ingresses: &[Arc<Ingress>], host: &str, path: &str) -> Option<MatchedRule> {
-        let matches_host = |ingress: &Ingress| {
-            let rules = ingress.spec.iter().flat_map(|spec| spec.rules.iter().flatten());
-            rules.into_iter().any(|rule| hosts::rank(rule.host.as_deref(), host, false).is_some())
-        };
-
         // One Ingress with regular expressions enables them for every path of the host.
-        let by_regex = ingresses
-            .iter()
-            .any(|ingress| Annotations(ingress).uses_regex() && matches_host(ingress));
+        let by_regex = ingresses.iter().any(|ingress| {
+            Annotations(ingress).uses_regex() && rules_for_host(ingress, host).next().is_some()
+        });
         Ingresses::rule_for(ingresses, host, path, |_, rule, path| {
             if by_regex { match_regex(rule, path) } else { match_literal(rule, path) }
         })
@@ -143,15 +141,18 @@ impl IngressNginx {
         let path = found.rule.as_ref()?.path.as_deref();
         canaries
             .iter()
-            .filter(|one| Annotations(one).selects_canary(request, request_number))
+            .filter(|canary| Annotations(canary).selects_canary(request, request_number))
             .find_map(|ingress| {
-                let rules = ingress.spec.iter().flat_map(|spec| spec.rules.iter().flatten());
-                let host_rules =
-                    rules.filter(|rule| hosts::rank(rule.host.as_deref(), host, false).is_some());
-                let mut paths =
-                    host_rules.flat_map(|rule| rule.http.iter().flat_map(|http| &http.paths));
-                paths.find(|one| one.path.as_deref() == path).map(|one| one.backend.clone())
+                let mut paths = rules_for_host(ingress, host)
+                    .flat_map(|rule| rule.http.iter().flat_map(|http| &http.paths));
+                Some(paths.find(|candidate| candidate.path.as_deref() == path)?.backend.clone())
             })
+    }
+
+    fn first_port_endpoints(&self, namespace: &str, service: &str) -> Option<Vec<SocketAddr>> {
+        let backends = &self.watched.backends;
+        let port = backends.service(namespace, service)?.spec.as_ref()?.ports.as_ref()?.first()?;
+        backends.endpoints(namespace, service, Port::Number(port.port)).ok()
     }
 
     fn route_to_backend(
@@ -184,6 +185,7 @@ impl IngressNginx {
             service.name
         );
 
+        // A missing Service or port gives the same 503 as one without endpoints.
         let mut endpoints =
             self.watched.backends.endpoints(namespace, &service.name, port).unwrap_or_default();
         // The annotation `default-backend` names a Service that stands in for one without
@@ -191,24 +193,16 @@ impl IngressNginx {
         if endpoints.is_empty()
             && let Some(other) = annotations.default_backend()
         {
-            let first = self
-                .watched
-                .backends
-                .service(namespace, other)
-                .and_then(|one| one.spec.as_ref()?.ports.as_ref()?.first().cloned());
-            let first = first.map(|port| Port::Number(port.port));
-            endpoints = first
-                .and_then(|port| self.watched.backends.endpoints(namespace, other, port).ok())
-                .unwrap_or_default();
+            endpoints = self.first_port_endpoints(namespace, other).unwrap_or_default();
         }
 
         if endpoints.is_empty() {
             let response = status_page(503, "503 Service Temporarily Unavailable");
-            return RoutingDecision::Respond {
+            return RoutingDecision::respond(
                 response,
-                upstream: name,
-                reason: format!("{reason} has no ready endpoint"),
-            };
+                &name,
+                format!("{reason} has no ready endpoint"),
+            );
         }
 
         RoutingDecision::Forward(Box::new(Upstream {
@@ -242,8 +236,7 @@ impl HttpBalancer for IngressNginx {
     fn certificate(&self, host: &str) -> Arc<Certificate> {
         let ingresses = self.watched.managed();
         let tls = ingresses.iter().flat_map(|ingress| {
-            let tls = ingress.spec.iter().flat_map(|spec| spec.tls.iter().flatten());
-            tls.map(move |tls| (ingress.metadata.namespace(), tls))
+            tls_of(ingress).map(move |tls| (ingress.metadata.namespace(), tls))
         });
         // A certificate that is missing or for another host is no error to the client: it gets the
         // fake one.
@@ -263,11 +256,11 @@ impl HttpBalancer for IngressNginx {
                 "400 Bad Request",
                 "400 The plain HTTP request was sent to HTTPS port",
             );
-            return RoutingDecision::Respond {
+            return RoutingDecision::respond(
                 response,
-                upstream: String::new(),
-                reason: "a plain request to the port for TLS".into(),
-            };
+                "",
+                "a plain request to the port for TLS".into(),
+            );
         }
 
         let host = header(request, "host").unwrap_or_default();
@@ -291,10 +284,8 @@ impl HttpBalancer for IngressNginx {
             found.ingress.metadata.name()
         );
 
-        let respond = |response, reason: &str| RoutingDecision::Respond {
-            response,
-            upstream: String::new(),
-            reason: format!("{name} {reason}"),
+        let respond = |response, reason: &str| {
+            RoutingDecision::respond(response, "", format!("{name} {reason}"))
         };
 
         // The checks of the matched Ingress apply even if a canary gets the request.
@@ -341,7 +332,8 @@ impl HttpBalancer for IngressNginx {
 
     /// Source: ingress-nginx, "Log format", without the times and the id at its end.
     fn access_log_line(&self, entry: &AccessLogEntry<'_>) -> Option<String> {
-        let endpoint = entry.endpoint.map_or_else(|| "-".to_owned(), |one| one.to_string());
+        let endpoint =
+            entry.endpoint.map_or_else(|| "-".to_owned(), |endpoint| endpoint.to_string());
         Some(format!("{} [{}] [] {endpoint}", entry.combined_log_line(), entry.upstream))
     }
 
@@ -360,6 +352,10 @@ impl Component for IngressNginx {
             self.reconcile(ctx);
         }
     }
+}
+
+fn rules_for_host<'a>(ingress: &'a Ingress, host: &str) -> impl Iterator<Item = &'a IngressRule> {
+    rules_of(ingress).filter(move |rule| hosts::rank(rule.host.as_deref(), host, false).is_some())
 }
 
 /// `Exact` and `Prefix` as Kubernetes defines them; `ImplementationSpecific` as a plain string

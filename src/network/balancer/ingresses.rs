@@ -8,7 +8,7 @@ use podlab_machine::cri::Certificate;
 use podlab_model::core::Secret;
 use podlab_model::networking::{
     HTTPIngressPath, Ingress, IngressBackend, IngressClass, IngressLoadBalancerIngress,
-    ServiceBackendPort,
+    IngressRule, IngressTLS, ServiceBackendPort,
 };
 use podlab_model::{Kind, Meta, Object, Resource};
 
@@ -89,36 +89,24 @@ impl Ingresses {
 
     /// The Ingresses whose class belongs to this controller, oldest first.
     pub(super) fn managed(&self) -> Vec<Arc<Ingress>> {
-        let is_own_class = |class: &str| {
-            let class = self.classes.store().get("", class).and_then(IngressClass::of);
-            let controller = class.and_then(|class| class.spec.as_ref()?.controller.as_deref());
-            controller == Some(self.controller)
-        };
-        let is_managed = |ingress: &&Arc<Ingress>| {
-            // An Ingress without a class is nobody's. Admission fills in the default class, if
-            // there is one.
-            let named = ingress.spec.as_ref().and_then(|spec| spec.ingress_class_name.as_deref());
-            named
-                .or_else(|| ingress.metadata.annotation(LEGACY_CLASS_ANNOTATION))
-                .is_some_and(is_own_class)
+        let all = self.ingresses.store().iter().filter_map(Ingress::of);
+        let mut managed: Vec<Arc<Ingress>> =
+            all.filter(|ingress| self.manages(ingress)).cloned().collect();
+        managed.stable_sort_by(|one, other| age_order(one).cmp(&age_order(other)));
+        managed
+    }
+
+    fn manages(&self, ingress: &Ingress) -> bool {
+        // An Ingress without a class is nobody's. Admission fills in the default class, if there is
+        // one.
+        let named = ingress.spec.as_ref().and_then(|spec| spec.ingress_class_name.as_deref());
+        let Some(name) = named.or_else(|| ingress.metadata.annotation(LEGACY_CLASS_ANNOTATION))
+        else {
+            return false;
         };
 
-        let mut managed: Vec<Arc<Ingress>> = self
-            .ingresses
-            .store()
-            .iter()
-            .filter_map(Ingress::of)
-            .filter(is_managed)
-            .cloned()
-            .collect();
-        managed.stable_sort_by(|one, other| {
-            let key = |ingress: &Ingress| ingress.metadata.created_at();
-            key(one).cmp(&key(other)).then_with(|| {
-                (one.metadata.namespace(), one.metadata.name())
-                    .cmp(&(other.metadata.namespace(), other.metadata.name()))
-            })
-        });
-        managed
+        let class = self.classes.store().get("", name).and_then(IngressClass::of);
+        class.and_then(|class| class.spec.as_ref()?.controller.as_deref()) == Some(self.controller)
     }
 
     /// Matches the host first, then the path among that host's rules. Falls back to the default
@@ -130,47 +118,47 @@ impl Ingresses {
         path: &str,
         match_path: impl Fn(&Ingress, &HTTPIngressPath, &str) -> Option<PathRank>,
     ) -> Option<MatchedRule> {
-        let rules = || {
-            managed.iter().flat_map(|ingress| {
-                let rules = ingress.spec.iter().flat_map(|spec| spec.rules.iter().flatten());
-                rules.filter_map(move |rule| {
-                    Some((hosts::rank(rule.host.as_deref(), host, false)?, ingress, rule))
-                })
-            })
-        };
-
-        // As with virtual hosts, only the most specific host counts. Its misses do not fall back to
-        // a wildcard.
-        let best = rules().map(|(rank, ..)| rank).max();
-        let host_rules = || rules().filter(|(rank, ..)| Some(*rank) == best);
-
-        let mut found: Option<(PathRank, MatchedRule)> = None;
-        for (_, ingress, rule) in host_rules() {
-            for one in rule.http.iter().flat_map(|http| &http.paths) {
-                let Some(rank) = match_path(ingress, one, path) else { continue };
-                // Among equal paths the older Ingress keeps its place.
-                if found.as_ref().is_none_or(|(known, _)| rank > *known) {
-                    let ingress = Arc::clone(ingress);
-                    let backend = one.backend.clone();
-                    found = Some((rank, MatchedRule { ingress, rule: Some(one.clone()), backend }));
+        let mut rules = Vec::new();
+        for ingress in managed {
+            for rule in rules_of(ingress) {
+                if let Some(rank) = hosts::rank(rule.host.as_deref(), host, false) {
+                    rules.push((rank, ingress, rule));
                 }
             }
         }
 
-        let default = |ingress: &Arc<Ingress>| {
+        // As with virtual hosts, only the most specific host counts. Its misses do not fall back to
+        // a wildcard.
+        let best = rules.iter().map(|(rank, ..)| *rank).max();
+        rules.retain(|(rank, ..)| Some(*rank) == best);
+
+        let mut found: Option<(PathRank, MatchedRule)> = None;
+        for &(_, ingress, rule) in &rules {
+            for candidate in rule.http.iter().flat_map(|http| &http.paths) {
+                let Some(rank) = match_path(ingress, candidate, path) else { continue };
+                // Among equal paths the older Ingress keeps its place.
+                if found.as_ref().is_none_or(|(known, _)| rank > *known) {
+                    let ingress = Arc::clone(ingress);
+                    let backend = candidate.backend.clone();
+                    found = Some((
+                        rank,
+                        MatchedRule { ingress, rule: Some(candidate.clone()), backend },
+                    ));
+                }
+            }
+        }
+
+        if let Some((_, found)) = found {
+            return Some(found);
+        }
+
+        let is_named = best >= Some(2);
+        let catch_all =
+            managed.iter().filter(|ingress| !is_named && rules_of(ingress).next().is_none());
+        rules.iter().map(|(_, ingress, _)| *ingress).chain(catch_all).find_map(|ingress| {
             let backend = ingress.spec.as_ref()?.default_backend.clone()?;
             Some(MatchedRule { ingress: Arc::clone(ingress), rule: None, backend })
-        };
-        let has_rules = |ingress: &Ingress| {
-            ingress.spec.iter().any(|spec| spec.rules.iter().flatten().next().is_some())
-        };
-
-        found
-            .map(|(_, found)| found)
-            .or_else(|| host_rules().find_map(|(_, ingress, _)| default(ingress)))
-            .or_else(|| {
-                managed.iter().filter(|one| best < Some(2) && !has_rules(one)).find_map(default)
-            })
+        })
     }
 
     /// The certificate in a Secret, if it holds one.
@@ -184,15 +172,10 @@ impl Ingresses {
 
     /// Writes the publish Service's addresses to each Ingress's `status.loadBalancer`.
     pub(super) fn publish_addresses(&self, ctx: &mut Ctx<'_>) {
-        let of_ip = |ip: String| IngressLoadBalancerIngress {
-            ip: Some(ip),
-            ..IngressLoadBalancerIngress::default()
-        };
-        let addresses: Vec<_> = self
-            .backends
-            .published_addresses(&self.publish_service.0, &self.publish_service.1)
-            .into_iter()
-            .map(of_ip)
+        let (namespace, name) = &self.publish_service;
+        let ips = self.backends.published_addresses(namespace, name).into_iter();
+        let addresses: Vec<_> = ips
+            .map(|ip| IngressLoadBalancerIngress { ip: Some(ip), ..Default::default() })
             .collect();
 
         for ingress in self.managed() {
@@ -221,22 +204,35 @@ impl Ingresses {
         &self,
         known: &mut SortedMap<(String, String), i64>,
     ) -> Vec<Arc<Ingress>> {
-        let key =
-            |one: &Ingress| (one.metadata.namespace().to_owned(), one.metadata.name().to_owned());
         known.retain(|(namespace, name), _| self.ingresses.store().get(namespace, name).is_some());
         let mut managed = self.managed();
-        managed.retain(|one| {
-            let generation = one.metadata.generation.unwrap_or_default();
-            known.insert(key(one), generation) != Some(generation)
+        managed.retain(|ingress| {
+            let meta = &ingress.metadata;
+            let key = (meta.namespace().to_owned(), meta.name().to_owned());
+            let generation = meta.generation.unwrap_or_default();
+            known.insert(key, generation) != Some(generation)
         });
         managed
     }
 }
 
+/// Oldest first, then by name.
+fn age_order(ingress: &Ingress) -> impl Ord {
+    let meta = &ingress.metadata;
+    (meta.created_at(), meta.namespace(), meta.name())
+}
+
+pub(super) fn rules_of(ingress: &Ingress) -> impl Iterator<Item = &IngressRule> {
+    ingress.spec.iter().flat_map(|spec| spec.rules.iter().flatten())
+}
+
+pub(super) fn tls_of(ingress: &Ingress) -> impl Iterator<Item = &IngressTLS> {
+    ingress.spec.iter().flat_map(|spec| spec.tls.iter().flatten())
+}
+
 /// Whether an Ingress names a certificate for a host.
 pub(super) fn has_tls_for(ingress: &Ingress, host: &str) -> bool {
-    let tls = ingress.spec.iter().flat_map(|spec| spec.tls.iter().flatten());
-    hosts::any_matches(tls.flat_map(|tls| tls.hosts.iter().flatten()), host)
+    hosts::any_matches(tls_of(ingress).flat_map(|tls| tls.hosts.iter().flatten()), host)
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

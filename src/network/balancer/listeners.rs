@@ -33,6 +33,10 @@ impl Condition {
         Self { type_, status, reason, message: message.into() }
     }
 
+    pub(super) fn unresolved(reason: &'static str, message: impl Into<String>) -> Self {
+        Self::new("ResolvedRefs", false, reason, message)
+    }
+
     /// The entry for `status.conditions`.
     pub(super) fn to_value(&self, generation: i64, now: SimTime) -> Value {
         json!({
@@ -70,22 +74,13 @@ impl GatewayContext<'_> {
     /// Whether an object may refer to one in another namespace.
     pub(super) fn permits(&self, kind: &str, from: &str, to: (&str, &str, &str)) -> bool {
         let (kind_to, namespace, name) = to;
-        let is_from = |one: &Reference| {
-            one.group.as_deref() == Some(GROUP)
-                && one.kind.as_deref() == Some(kind)
-                && one.namespace.as_deref() == Some(from)
-        };
-        let is_to = |one: &Reference| {
-            one.kind.as_deref() == Some(kind_to) && (one.name.is_empty() || one.name == name)
-        };
-
         // The grant lives in the namespace that is referred to, so only its owner can allow the
         // reference.
         from == namespace
-            || self.grants.iter().any(|(own_namespace, grant)| {
-                own_namespace == namespace
-                    && grant.from.iter().any(is_from)
-                    && grant.to.iter().any(is_to)
+            || self.grants.iter().any(|(owner, grant)| {
+                owner == namespace
+                    && grant.from.iter().any(|source| is_source(source, kind, from))
+                    && grant.to.iter().any(|target| is_target(target, kind_to, name))
             })
     }
 
@@ -93,10 +88,9 @@ impl GatewayContext<'_> {
     pub(super) fn check(&self, listeners: Vec<Listener>, namespace: &str) -> Vec<CheckedListener> {
         let mut checked: Vec<CheckedListener> = Vec::with_capacity(listeners.len());
         for listener in listeners {
-            let key = |one: &Listener| (one.port, one.protocol.clone(), one.hostname.clone());
-            let has_conflict = checked
-                .iter()
-                .any(|one| one.errors.is_empty() && key(&one.listener) == key(&listener));
+            let has_conflict = checked.iter().any(|earlier| {
+                earlier.errors.is_empty() && conflicts(&earlier.listener, &listener)
+            });
             checked.push(self.check_one(listener, namespace, has_conflict));
         }
         checked
@@ -123,11 +117,12 @@ impl GatewayContext<'_> {
             "TCP" => &["TCPRoute"],
             _ => &[],
         };
-        let is_allowed = |kind: &&&'static str| {
-            allowed.kinds.is_empty()
-                || allowed.kinds.iter().any(|one| one.kind.as_deref() == Some(**kind))
-        };
-        let kinds = supported.iter().filter(is_allowed).copied().collect();
+        let mut kinds = supported.to_vec();
+        if !allowed.kinds.is_empty() {
+            kinds.retain(|kind| {
+                allowed.kinds.iter().any(|named| named.kind.as_deref() == Some(*kind))
+            });
+        }
 
         let (errors, certificates) =
             match self.validate(&listener, namespace, supported, has_conflict) {
@@ -158,8 +153,6 @@ impl GatewayContext<'_> {
     ) -> Result<Vec<Certificate>, Vec<Condition>> {
         let port = listener.port;
         let protocol = &listener.protocol;
-        let rejected =
-            |reason, message: String| Err(vec![Condition::new("Accepted", false, reason, message)]);
 
         if supported.is_empty() {
             return rejected(
@@ -190,7 +183,7 @@ impl GatewayContext<'_> {
                 let message = format!(
                     "Listener protocol {protocol:?} does not support RouteGroupKind {group}/{kind}"
                 );
-                Condition::new("ResolvedRefs", false, "InvalidRouteKinds", message)
+                Condition::unresolved("InvalidRouteKinds", message)
             })
             .collect();
         if !unknown.is_empty() {
@@ -214,14 +207,10 @@ impl GatewayContext<'_> {
         };
         if tls.certificate_refs.is_empty() {
             let message = "One TLS CertificateRef is required in Terminate mode";
-            return Err(vec![Condition::new(
-                "ResolvedRefs",
-                false,
-                "InvalidCertificateRef",
-                message,
-            )]);
+            return Err(vec![Condition::unresolved("InvalidCertificateRef", message)]);
         }
 
+        // One unusable certificate invalidates the listener, and each gets a condition.
         let found =
             tls.certificate_refs.iter().map(|reference| self.certificate(reference, namespace));
         let (found, invalid): (Vec<_>, Vec<_>) = found.partition(Result::is_ok);
@@ -240,12 +229,12 @@ impl GatewayContext<'_> {
     ) -> Result<Certificate, Condition> {
         let namespace = reference.namespace.as_deref().unwrap_or(own_namespace);
         let name = &reference.name;
-        let invalid = |reason, message| Condition::new("ResolvedRefs", false, reason, message);
+
         if !self.permits("Gateway", own_namespace, ("Secret", namespace, name)) {
             let message = format!(
                 "Cannot reference CertificateRef {namespace}/{name}: missing ReferenceGrant"
             );
-            return Err(invalid("RefNotPermitted", message));
+            return Err(Condition::unresolved("RefNotPermitted", message));
         }
 
         certificate_in(self.secrets, namespace, name).map_err(|detail| {
@@ -258,7 +247,7 @@ impl GatewayContext<'_> {
                     "validating certificate: tls: failed to find any PEM data in certificate input".to_owned()
                 }
             };
-            invalid("InvalidCertificateRef", format!("Cannot load CertificateRef {namespace}/{name}: {detail}"))
+            Condition::unresolved("InvalidCertificateRef", format!("Cannot load CertificateRef {namespace}/{name}: {detail}"))
         })
     }
 }
@@ -266,13 +255,8 @@ impl GatewayContext<'_> {
 impl CheckedListener {
     /// The entry for the Gateway's `status.listeners`.
     pub(super) fn to_value(&self, generation: i64, now: SimTime) -> Value {
-        let healthy = [
-            ("Accepted", "Accepted"),
-            ("ResolvedRefs", "ResolvedRefs"),
-            ("Programmed", "Programmed"),
-        ];
-        let healthy =
-            healthy.map(|(type_, reason)| Condition::new(type_, true, reason, NO_ERROR_MESSAGE));
+        let healthy = ["Accepted", "ResolvedRefs", "Programmed"]
+            .map(|type_| Condition::new(type_, true, type_, NO_ERROR_MESSAGE));
         let conditions: &[Condition] = if self.errors.is_empty() { &healthy } else { &self.errors };
         json!({
             "name": self.listener.name, "attachedRoutes": self.attached_routes,
@@ -286,4 +270,23 @@ impl CheckedListener {
         self.kinds.contains(&"HTTPRoute")
             && self.namespaces.as_ref().is_none_or(|all| all.iter().any(|one| one == namespace))
     }
+}
+
+fn is_source(source: &Reference, kind: &str, namespace: &str) -> bool {
+    source.group.as_deref() == Some(GROUP)
+        && source.kind.as_deref() == Some(kind)
+        && source.namespace.as_deref() == Some(namespace)
+}
+
+/// A target without a name stands for all objects of its kind.
+fn is_target(target: &Reference, kind: &str, name: &str) -> bool {
+    target.kind.as_deref() == Some(kind) && (target.name.is_empty() || target.name == name)
+}
+
+fn conflicts(one: &Listener, other: &Listener) -> bool {
+    one.port == other.port && one.protocol == other.protocol && one.hostname == other.hostname
+}
+
+fn rejected(reason: &'static str, message: String) -> Result<Vec<Certificate>, Vec<Condition>> {
+    Err(vec![Condition::new("Accepted", false, reason, message)])
 }

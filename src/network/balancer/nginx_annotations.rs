@@ -2,6 +2,7 @@
 //! `docs/user-guide/nginx-configuration/annotations.md`.
 
 use std::net::IpAddr;
+use std::str::FromStr;
 
 use crate::verdict::in_range;
 use podlab_engine::SimDuration;
@@ -52,14 +53,13 @@ impl<'a> Annotations<'a> {
         self.0.metadata.annotation(&format!("{PREFIX}{name}")).filter(|text| !text.is_empty())
     }
 
-    fn flag(self, name: &str) -> Option<bool> {
+    /// An invalid value counts as absent.
+    fn parsed<T: FromStr>(self, name: &str) -> Option<T> {
         self.text(name)?.parse().ok()
     }
 
     fn seconds(self, name: &str, default: u64) -> SimDuration {
-        SimDuration::from_secs(
-            self.text(name).and_then(|text| text.parse().ok()).unwrap_or(default),
-        )
+        SimDuration::from_secs(self.parsed(name).unwrap_or(default))
     }
 
     /// The annotations that are set but not supported.
@@ -78,45 +78,43 @@ impl<'a> Annotations<'a> {
 
     /// Whether paths are regular expressions, which `rewrite-target` implies.
     pub(super) fn uses_regex(self) -> bool {
-        self.flag("use-regex") == Some(true) || self.rewrite_target().is_some()
+        self.parsed("use-regex") == Some(true) || self.rewrite_target().is_some()
     }
 
     pub(super) fn redirects_to_https(self, has_certificate: bool) -> bool {
-        self.flag("force-ssl-redirect") == Some(true)
-            || has_certificate && self.flag("ssl-redirect") != Some(false)
+        self.parsed("force-ssl-redirect") == Some(true)
+            || has_certificate && self.parsed("ssl-redirect") != Some(false)
     }
 
     /// The status code and location of a configured redirect.
     pub(super) fn redirect(self, path: &str) -> Option<(u16, String)> {
-        let code = |name: &str, default: u16| {
-            let configured = self.text(name).and_then(|text| text.parse().ok());
-            configured.filter(|code| (300..=308).contains(code)).unwrap_or(default)
-        };
-        let root = self.text("app-root").filter(|_| path == "/").map(|root| (302, root.to_owned()));
-        root.or_else(|| {
-            Some((code("temporal-redirect-code", 302), self.text("temporal-redirect")?.to_owned()))
-        })
-        .or_else(|| {
-            Some((
-                code("permanent-redirect-code", 301),
-                self.text("permanent-redirect")?.to_owned(),
-            ))
-        })
+        if let Some(root) = self.text("app-root")
+            && path == "/"
+        {
+            return Some((302, root.to_owned()));
+        }
+        if let Some(to) = self.text("temporal-redirect") {
+            return Some((
+                self.redirect_code("temporal-redirect-code").unwrap_or(302),
+                to.to_owned(),
+            ));
+        }
+        let to = self.text("permanent-redirect")?;
+        Some((self.redirect_code("permanent-redirect-code").unwrap_or(301), to.to_owned()))
+    }
+
+    fn redirect_code(self, name: &str) -> Option<u16> {
+        self.parsed(name).filter(|code| (300..=308).contains(code))
     }
 
     /// Checks the client IP against the allowlist and denylist.
     pub(super) fn allows_source(self, from: Option<IpAddr>) -> bool {
-        let contains_source = |list: &str| {
-            list.split(',').map(str::trim).any(|range| {
-                from.is_some_and(|ip| {
-                    in_range(range, ip) || range.parse().is_ok_and(|one: IpAddr| one == ip)
-                })
-            })
-        };
         let allowlist =
             self.text("whitelist-source-range").or_else(|| self.text("allowlist-source-range"));
-        !self.text("denylist-source-range").is_some_and(contains_source)
-            && allowlist.is_none_or(contains_source)
+        !self
+            .text("denylist-source-range")
+            .is_some_and(|list| from.is_some_and(|ip| is_listed(ip, list)))
+            && allowlist.is_none_or(|list| from.is_some_and(|ip| is_listed(ip, list)))
     }
 
     /// In bytes; 0 means unlimited.
@@ -143,7 +141,7 @@ impl<'a> Annotations<'a> {
 
     /// How many endpoints are tried.
     pub(super) fn tries(self) -> u32 {
-        self.text("proxy-next-upstream-tries").and_then(|text| text.parse().ok()).unwrap_or(TRIES)
+        self.parsed("proxy-next-upstream-tries").unwrap_or(TRIES)
     }
 
     /// The fallback Service for a rule whose Service has no endpoints.
@@ -153,7 +151,7 @@ impl<'a> Annotations<'a> {
 
     /// Whether this Ingress receives a share of another's traffic for the same host and path.
     pub(super) fn is_canary(self) -> bool {
-        self.flag("canary") == Some(true)
+        self.parsed("canary") == Some(true)
     }
 
     /// Whether the request goes to the canary: decided by header first, then by weight.
@@ -166,10 +164,14 @@ impl<'a> Annotations<'a> {
             _ => {}
         }
 
-        let number = |name: &str| self.text(name).and_then(|text| text.parse::<usize>().ok());
-        weight_bucket(request_number, number("canary-weight-total").unwrap_or(100))
-            < number("canary-weight").unwrap_or(0)
+        weight_bucket(request_number, self.parsed("canary-weight-total").unwrap_or(100))
+            < self.parsed("canary-weight").unwrap_or(0)
     }
+}
+
+/// `list` has addresses and ranges, separated by commas.
+fn is_listed(ip: IpAddr, list: &str) -> bool {
+    list.split(',').map(str::trim).any(|entry| in_range(entry, ip) || entry.parse() == Ok(ip))
 }
 
 #[cfg(test)]

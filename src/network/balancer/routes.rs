@@ -95,15 +95,13 @@ impl Router {
         let (path_kind, path_length) = path_rank(self.matcher.path.as_ref(), path)?;
 
         let method = self.matcher.method.as_deref();
-        let parameter = |name: &str| {
-            query.split('&').find_map(|pair| pair.split_once('=').filter(|(key, _)| *key == name))
-        };
+
         let is_match = method.is_none_or(|method| *method == *request.method)
             && self.matcher.headers.iter().all(|one| {
                 header(request, &one.name).is_some_and(|value| pattern_matches(one, value))
             })
             && self.matcher.query_params.iter().all(|one| {
-                parameter(&one.name).is_some_and(|(_, value)| pattern_matches(one, value))
+                query_parameter(query, &one.name).is_some_and(|value| pattern_matches(one, value))
             });
 
         is_match.then_some(Rank {
@@ -123,6 +121,7 @@ impl Router {
         let total = all.iter().map(|one| one.weight).fold(0, u32::saturating_add);
         let mut bucket =
             u32::try_from(weight_bucket(request_number, total as usize)).unwrap_or_default();
+        // Each backend owns as many consecutive buckets as its weight.
         let index = all.iter().position(|one| {
             let is_selected = bucket < one.weight;
             bucket = bucket.saturating_sub(one.weight);
@@ -171,27 +170,28 @@ impl Router {
 
     /// The filters' changes to the request headers and to the response headers.
     pub(super) fn header_changes(&self) -> (HeaderChange, HeaderChange) {
-        let merge = |pick: fn(&HttpRouteFilter) -> Option<&HeaderModifier>| {
-            let mut change = HeaderChange::default();
-            let pairs = |all: &[Pattern]| {
-                all.iter().map(|one| (one.name.clone(), one.value.clone())).collect::<Vec<_>>()
-            };
-            for one in self.rule.filters.iter().filter_map(pick) {
-                change.set.extend(pairs(&one.set));
-                change.add.extend(pairs(&one.add));
-                change.remove.extend(one.remove.iter().cloned());
-            }
-            change
-        };
-
-        let mut request_change = merge(|filter| filter.request_header_modifier.as_ref());
+        let mut request_change =
+            self.merged_headers(|filter| filter.request_header_modifier.as_ref());
         let host = self
             .rule
             .filters
             .iter()
             .find_map(|filter| filter.url_rewrite.as_ref()?.hostname.clone());
         request_change.set.extend(host.map(|host| ("Host".to_owned(), host)));
-        (request_change, merge(|filter| filter.response_header_modifier.as_ref()))
+        (request_change, self.merged_headers(|filter| filter.response_header_modifier.as_ref()))
+    }
+
+    fn merged_headers(
+        &self,
+        pick: fn(&HttpRouteFilter) -> Option<&HeaderModifier>,
+    ) -> HeaderChange {
+        let mut change = HeaderChange::default();
+        for modifier in self.rule.filters.iter().filter_map(pick) {
+            change.set.extend(modifier.set.iter().map(to_header));
+            change.add.extend(modifier.add.iter().map(to_header));
+            change.remove.extend(modifier.remove.iter().cloned());
+        }
+        change
     }
 
     /// The shortest non-zero timeout of the rule.
@@ -205,6 +205,19 @@ impl Router {
     }
 }
 
+fn to_header(header: &Pattern) -> (String, String) {
+    (header.name.clone(), header.value.clone())
+}
+
+/// The first value of a parameter.
+fn query_parameter<'q>(query: &'q str, name: &str) -> Option<&'q str> {
+    query
+        .split('&')
+        .find_map(|pair| pair.split_once('=').filter(|(key, _)| *key == name))
+        .map(|(_, value)| value)
+}
+
+/// How specific the kind of match is, and the length of what has matched.
 fn path_rank(matcher: Option<&Pattern>, path: &str) -> Option<(u8, usize)> {
     let Some(matcher) = matcher else { return Some((1, 0)) };
     let value = if matcher.value.is_empty() { "/" } else { &matcher.value };
@@ -242,6 +255,7 @@ fn apply_path_modifier(change: &PathModifier, prefix: &str, path: &str) -> Strin
         new.trim_end_matches('/'),
         if rest.is_empty() || rest.starts_with(['/', '?']) { "" } else { "/" }
     );
+    // A path never loses its leading slash.
     if new_path.is_empty() || new_path.starts_with('?') { format!("/{new_path}") } else { new_path }
 }
 

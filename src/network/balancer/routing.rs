@@ -38,6 +38,12 @@ pub enum RoutingDecision {
     Forward(Box<Upstream>),
 }
 
+impl RoutingDecision {
+    pub(super) fn respond(response: HttpResponse, upstream: &str, reason: String) -> Self {
+        Self::Respond { response, upstream: upstream.to_owned(), reason }
+    }
+}
+
 /// The endpoints, rewrites and timeouts for a forwarded request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Upstream {

@@ -120,23 +120,22 @@ impl Traefik {
             return;
         }
 
-        let kind_of = |plural: &str| {
-            let definition = self
-                .definitions
-                .store()
-                .get("", &format!("{plural}.{GROUP}"))
-                .and_then(CustomResourceDefinition::of)?;
-            custom_kind::is_established(definition)
-                .then(|| custom_kind::kinds_of(definition).first().copied())?
-        };
-
-        let found: Option<Vec<Kind>> = KINDS.iter().map(|plural| kind_of(plural)).collect();
+        // All kinds or none: the informers are looked up by position.
+        let found: Option<Vec<Kind>> =
+            KINDS.iter().map(|plural| self.established_kind(plural)).collect();
         let informers =
             found.into_iter().flatten().zip(5..).map(|(kind, number)| Informer::new(number, kind));
         self.gateway_informers = informers.collect();
         for informer in &mut self.gateway_informers {
             informer.start(ctx);
         }
+    }
+
+    fn established_kind(&self, plural: &str) -> Option<Kind> {
+        let object = self.definitions.store().get("", &format!("{plural}.{GROUP}"))?;
+        let definition = CustomResourceDefinition::of(object)?;
+        custom_kind::is_established(definition)
+            .then(|| custom_kind::kinds_of(definition).first().copied())?
     }
 
     /// The objects of a kind, oldest first, which is how the Gateway API settles conflicts.
@@ -290,34 +289,28 @@ impl Traefik {
         let namespace = namespace.as_deref().unwrap_or(route_namespace);
         let group = group.as_deref().filter(|group| !group.is_empty()).unwrap_or("core");
 
-        let unresolved = |reason, detail: String| {
-            let message =
-                format!("Cannot load HTTPBackendRef {group}/{kind}/{namespace}/{name}: {detail}");
-            Some(Condition::new("ResolvedRefs", false, reason, message))
-        };
-
         // The grant is checked first, so the status does not tell what exists in another namespace.
-        if !context.permits("HTTPRoute", route_namespace, (kind, namespace, name)) {
-            return unresolved("RefNotPermitted", "missing ReferenceGrant".to_owned());
-        }
-        if group != "core" || kind != "Service" {
-            return unresolved(
-                "InvalidKind",
-                format!("unsupported HTTPBackendRef {group}/{kind}/{name}"),
-            );
-        }
+        let (reason, detail) =
+            if !context.permits("HTTPRoute", route_namespace, (kind, namespace, name)) {
+                ("RefNotPermitted", "missing ReferenceGrant".to_owned())
+            } else if group != "core" || kind != "Service" {
+                ("InvalidKind", format!("unsupported HTTPBackendRef {group}/{kind}/{name}"))
+            } else {
+                let port = port.unwrap_or_default();
+                let detail = match self
+                    .backends
+                    .endpoints(namespace, name, Port::Number(port.into()))
+                    .err()?
+                {
+                    Missing::Service => format!("getting service: service {name:?} not found"),
+                    Missing::Port => format!("service port {port} not found"),
+                };
+                ("BackendNotFound", detail)
+            };
 
-        let port = port.unwrap_or_default();
-        match self.backends.endpoints(namespace, name, Port::Number(port.into())) {
-            Err(Missing::Service) => unresolved(
-                "BackendNotFound",
-                format!("getting service: service {name:?} not found"),
-            ),
-            Err(Missing::Port) => {
-                unresolved("BackendNotFound", format!("service port {port} not found"))
-            }
-            Ok(_) => None,
-        }
+        let message =
+            format!("Cannot load HTTPBackendRef {group}/{kind}/{namespace}/{name}: {detail}");
+        Some(Condition::unresolved(reason, message))
     }
 }
 
@@ -355,6 +348,8 @@ impl ManagedGateway {
             if !accepted.status {
                 accepted = Condition::new("Accepted", reason == "Accepted" && is_valid, reason, "");
             }
+
+            // A route counts as attached even to an invalid listener, but is not served there.
             let Some(shared) = shared.filter(|_| reason == "Accepted") else { continue };
             one.attached_routes += 1;
             if is_valid {
@@ -366,15 +361,11 @@ impl ManagedGateway {
 
     fn status(&self, addresses: &[String], now: SimTime) -> Value {
         let generation = self.object.metadata.generation.unwrap_or_default();
-        let is_invalid = |one: &CheckedListener| !one.errors.is_empty();
-        let has_unresolved = |one: &CheckedListener| {
-            one.errors.iter().any(|error| error.type_ == "ResolvedRefs" && !error.status)
-        };
+        let invalid = self.listeners.iter().filter(|listener| !listener.errors.is_empty()).count();
+        let mut errors = self.listeners.iter().flat_map(|listener| &listener.errors);
 
-        let resolved_refs = if self.listeners.iter().any(has_unresolved) {
-            Condition::new(
-                "ResolvedRefs",
-                false,
+        let resolved_refs = if errors.any(|error| error.type_ == "ResolvedRefs" && !error.status) {
+            Condition::unresolved(
                 "ListenersNotResolved",
                 "At least one Listener has unresolved references",
             )
@@ -383,7 +374,7 @@ impl ManagedGateway {
         };
 
         // One valid listener is enough for the Gateway to be accepted.
-        let conditions = if self.listeners.iter().all(is_invalid) {
+        let conditions = if invalid == self.listeners.len() {
             [
                 resolved_refs,
                 Condition::new(
@@ -395,7 +386,7 @@ impl ManagedGateway {
                 Condition::new("Programmed", false, "Invalid", "No Listener is valid"),
             ]
         } else {
-            let any_invalid = self.listeners.iter().any(is_invalid);
+            let any_invalid = invalid > 0;
             let suffix = if any_invalid { ", but some Listeners are not valid" } else { "" };
             let reason = if any_invalid { "ListenersNotValid" } else { "Accepted" };
             [

@@ -32,17 +32,11 @@ impl HttpBalancer for Traefik {
     }
 
     fn certificate(&self, host: &str) -> Arc<Certificate> {
-        let found = self.certificates.iter().find(|one| one.matches_host(host));
+        let found = self.certificates.iter().find(|certificate| certificate.matches_host(host));
         Arc::clone(found.unwrap_or(&self.default_certificate))
     }
 
     fn route(&self, request: &HttpRequest, request_number: usize) -> RoutingDecision {
-        let respond = |response, reason: String| RoutingDecision::Respond {
-            response,
-            upstream: "-".to_owned(),
-            reason,
-        };
-
         // The routers are in the order of the routes' age, so the older one wins a tie.
         let mut best: Option<(_, &Router)> = None;
         for router in self.routers.iter() {
@@ -72,6 +66,8 @@ impl HttpBalancer for Traefik {
         let Some((backend, is_usable)) = router.backend(request_number) else {
             return respond(text_response(500, ""), format!("{name} leads nowhere"));
         };
+
+        // A backend without a namespace is in that of its route.
         let namespace = backend
             .to
             .namespace
@@ -125,7 +121,8 @@ impl HttpBalancer for Traefik {
 
     /// Source: the common log format of its access log, without the count and the time at its end.
     fn access_log_line(&self, entry: &AccessLogEntry<'_>) -> Option<String> {
-        let endpoint = entry.endpoint.map_or_else(|| "-".to_owned(), |one| format!("http://{one}"));
+        let endpoint =
+            entry.endpoint.map_or_else(|| "-".to_owned(), |endpoint| format!("http://{endpoint}"));
         self.has_access_log
             .then(|| format!("{} \"{}\" \"{endpoint}\"", entry.combined_log_line(), entry.upstream))
     }
@@ -138,4 +135,9 @@ impl HttpBalancer for Traefik {
 fn text_response(status: u16, body: &str) -> HttpResponse {
     let headers = vec![("Content-Type".to_owned(), "text/plain; charset=utf-8".to_owned())];
     HttpResponse::plain(status, headers, body.as_bytes().into())
+}
+
+/// A response of Traefik's own, which the access log lists without a router.
+fn respond(response: HttpResponse, reason: String) -> RoutingDecision {
+    RoutingDecision::respond(response, "-", reason)
 }

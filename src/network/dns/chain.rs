@@ -115,10 +115,10 @@ impl Chain {
 
     /// The first `forward` rule that matches the name.
     pub(super) fn forward_for(&self, name: &str) -> Option<&Forward> {
-        let is_match = |one: &&Forward| {
-            is_in_zone(name, &one.zone) && !one.except.iter().any(|zone| is_in_zone(name, zone))
-        };
-        self.forwards.iter().find(is_match)
+        self.forwards.iter().find(|forward| {
+            is_in_zone(name, &forward.zone)
+                && !forward.except.iter().any(|zone| is_in_zone(name, zone))
+        })
     }
 }
 
@@ -132,16 +132,15 @@ impl CacheRules {
             denial_disabled_zones: Vec::new(),
         };
 
-        let zones = |names: &[&str]| -> Vec<String> {
-            let all = names.iter().map(|zone| zone.trim_end_matches('.').to_owned());
-            if names.is_empty() { vec![String::new()] } else { all.collect() }
-        };
-
         for line in &directive.lines {
             let args: Vec<&str> = line.iter().map(String::as_str).collect();
             match args.as_slice() {
-                ["disable", "success", names @ ..] => rules.success_disabled_zones = zones(names),
-                ["disable", "denial", names @ ..] => rules.denial_disabled_zones = zones(names),
+                ["disable", "success", names @ ..] => {
+                    rules.success_disabled_zones = zones_or_root(names)
+                }
+                ["disable", "denial", names @ ..] => {
+                    rules.denial_disabled_zones = zones_or_root(names)
+                }
                 ["success", _, ttl, ..] => {
                     rules.success = parse_seconds(ttl).map_or(rules.success, SimDuration::from_secs)
                 }
@@ -206,10 +205,11 @@ impl Forward {
 
             let address = arg.split_once("://").map_or(arg.as_str(), |(_, rest)| rest);
             let address = address.parse().ok().or_else(|| address.split_once(':')?.0.parse().ok());
-            let bad = || {
-                CorefileError::at(directive.line, format!("not an IP address or file: \"{arg}\""))
+            let Some(address) = address else {
+                let message = format!("not an IP address or file: \"{arg}\"");
+                return Err(CorefileError::at(directive.line, message));
             };
-            forward.servers.push(address.ok_or_else(bad)?);
+            forward.servers.push(address);
         }
 
         let except =
@@ -219,6 +219,14 @@ impl Forward {
             .collect();
         Ok(forward)
     }
+}
+
+/// No zone stands for all names.
+fn zones_or_root(names: &[&str]) -> Vec<String> {
+    if names.is_empty() {
+        return vec![String::new()];
+    }
+    names.iter().map(|zone| zone.trim_end_matches('.').to_owned()).collect()
 }
 
 fn reload_interval(directive: &Directive) -> Result<SimDuration, CorefileError> {

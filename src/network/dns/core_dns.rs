@@ -97,6 +97,7 @@ impl CoreDns {
             return;
         }
 
+        // Remembered even if it is invalid, so that each change is reported once.
         text.clone_into(&mut self.text);
         self.log_lines.push("[INFO] Reloading".to_owned());
         match parse_chains(text, resolv) {
@@ -196,6 +197,8 @@ impl CoreDns {
             let is_success = matches!(reply.outcome, DnsOutcome::Records(_));
             let ttl = rules.ttl(&query.name, is_success).min(reply.ttl);
             if ttl > SimDuration::ZERO && reply.outcome != DnsOutcome::ServerFailure {
+                // A full cache drops what has expired; if it is still full, the reply is not
+                // cached.
                 if self.cache.len() >= CACHE_MAX {
                     self.cache.retain(|_, (_, expires_at)| *expires_at > now);
                 }
@@ -229,6 +232,7 @@ impl CoreDns {
         let endpoints = self.index.endpoints(&name);
         let service = (!is_deleted).then(|| Arc::clone(service));
         let version = Version { at: now, service, endpoints, sync: SimDuration::ZERO };
+        // CoreDNS answers from the newest version at once, so the table keeps no older one.
         self.table.push(name, version, SimDuration::ZERO, None);
     }
 
@@ -272,6 +276,7 @@ impl Component for CoreDns {
         let plugins: Vec<_> =
             self.chains.iter().filter_map(|chain| chain.kubernetes.as_ref()).collect();
         if plugins.is_empty() {
+            // Without the `kubernetes` plugin there is nothing to wait for.
             self.start_serving();
         } else {
             let wants_pods =

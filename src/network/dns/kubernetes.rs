@@ -116,6 +116,7 @@ impl Kubernetes {
         table: &ServiceTable,
         is_pod: impl Fn(IpAddr, &str) -> bool,
     ) -> Option<DnsOutcome> {
+        // The most specific zone answers.
         let zone = self
             .zones
             .iter()
@@ -130,7 +131,7 @@ impl Kubernetes {
         {
             _ if is_reverse => lookup.ptr_records(),
             None | Some("" | "svc" | "pod") => Some(Vec::new()),
-            Some(relative_name) => lookup.resolve_in_zone(relative_name, is_pod),
+            Some(relative_name) => lookup.resolve_in_zone(relative_name, &is_pod),
         };
 
         match found {
@@ -155,7 +156,7 @@ impl<'a> Lookup<'a> {
     fn resolve_in_zone(
         &self,
         relative_name: &str,
-        is_pod: impl Fn(IpAddr, &str) -> bool,
+        is_pod: &dyn Fn(IpAddr, &str) -> bool,
     ) -> Option<Vec<DnsRecord>> {
         let labels: Vec<&str> = relative_name.split('.').collect();
         let namespace = labels.len().checked_sub(2).map(|index| labels[index])?;
@@ -233,15 +234,12 @@ impl<'a> Lookup<'a> {
     ) -> Option<Vec<DnsRecord>> {
         let (version, object) = self.version(namespace, service)?;
         let spec = object.spec.as_ref()?;
-        let matches = |one: &&ServicePort| {
-            one.name.as_deref() == port.strip_prefix('_')
-                && one
-                    .protocol
-                    .as_deref()
-                    .unwrap_or("TCP")
-                    .eq_ignore_ascii_case(protocol.trim_start_matches('_'))
-        };
-        let found = spec.ports.iter().flatten().find(matches)?;
+        let protocol = protocol.trim_start_matches('_');
+        let found = spec.ports.iter().flatten().find(|candidate| {
+            candidate.name.as_deref() == port.strip_prefix('_')
+                && candidate.protocol.as_deref().unwrap_or("TCP").eq_ignore_ascii_case(protocol)
+        })?;
+
         // The name exists but has no record of this type, which is NOERROR and not NXDOMAIN.
         if self.record != RecordType::Srv {
             return Some(Vec::new());
@@ -263,9 +261,10 @@ impl<'a> Lookup<'a> {
             .collect();
         // Source: `plugin/backend_lookup.go`, `SRV`: the weight is shared out.
         let weight = 100 / u16::try_from(targets.len().max(1)).unwrap_or(100);
-        let srv =
-            |(target, number)| self.new_record(DnsData::Service(0, weight.max(1), number, target));
-        Some(targets.into_iter().map(srv).collect())
+        let records = targets
+            .into_iter()
+            .map(|(target, number)| DnsData::Service(0, weight.max(1), number, target));
+        Some(records.map(|data| self.new_record(data)).collect())
     }
 
     /// Reverse lookup of a Service or endpoint address.
@@ -296,13 +295,12 @@ impl<'a> Lookup<'a> {
     }
 
     fn host_of(&self, endpoint: &Endpoint) -> String {
-        let dashed = || endpoint.ip.to_string().replace(['.', ':'], "-");
         let by_pod =
             self.plugin.names_by_pod && !endpoint.pod.is_empty() && endpoint.pod.len() <= LABEL_MAX;
         match &endpoint.hostname {
             Some(host) => host.to_string(),
             None if by_pod => endpoint.pod.to_string(),
-            None => dashed(),
+            None => endpoint.ip.to_string().replace(['.', ':'], "-"),
         }
     }
 
@@ -312,13 +310,13 @@ impl<'a> Lookup<'a> {
 
     /// Records for those addresses that are of the queried family.
     fn addresses(&self, ips: impl IntoIterator<Item = IpAddr>) -> Vec<DnsRecord> {
-        let is_queried_family = |ip: &IpAddr| match self.record {
-            RecordType::A => ip.is_ipv4(),
-            RecordType::Aaaa => ip.is_ipv6(),
-            _ => false,
-        };
         ips.into_iter()
-            .filter(is_queried_family)
+            .filter(|ip| {
+                matches!(
+                    (self.record, ip),
+                    (RecordType::A, IpAddr::V4(_)) | (RecordType::Aaaa, IpAddr::V6(_))
+                )
+            })
             .map(|ip| self.new_record(DnsData::Address(ip)))
             .collect()
     }

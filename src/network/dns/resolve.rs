@@ -8,7 +8,7 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::cri::{DnsData, DnsOutcome, DnsRecord, RecordType};
 use podlab_model::{Meta, Pod, Resource};
 
-use super::chain::{Chain, Forward};
+use super::chain::{Chain, Forward, Hosts};
 use super::core_dns::CoreDns;
 use super::corefile::is_in_zone;
 use super::query::{NameServers, Query, QueryResult, Reply, cname_target};
@@ -22,11 +22,27 @@ const DEPTH_MAX: usize = 8;
 
 /// The first of the server blocks with the longest zone that contains the name.
 pub(super) fn chain_for<'a>(chains: &'a [Chain], name: &str) -> Option<&'a Chain> {
-    let longest_zone = |chain: &Chain| {
-        chain.zones.iter().filter(|zone| is_in_zone(name, zone)).map(String::len).max()
-    };
-    let matching = chains.iter().filter_map(|chain| Some((longest_zone(chain)?, chain)));
+    let matching = chains.iter().filter_map(|chain| Some((longest_zone(chain, name)?, chain)));
     matching.min_by_key(|(length, _)| Reverse(*length)).map(|(_, chain)| chain)
+}
+
+fn longest_zone(chain: &Chain, name: &str) -> Option<usize> {
+    chain.zones.iter().filter(|zone| is_in_zone(name, zone)).map(String::len).max()
+}
+
+/// The `hosts` plugin; `None` passes the query on.
+fn answer_from_hosts(hosts: &Hosts, query: &Query) -> Option<DnsOutcome> {
+    let lines = hosts.lines.iter().filter(|(_, names)| names.contains(&query.name));
+    let addresses: Vec<IpAddr> = lines.map(|(ip, _)| *ip).collect();
+    if addresses.is_empty() {
+        return (!hosts.falls_through).then(|| DnsOutcome::NoSuchName(Vec::new()));
+    }
+
+    let of_family =
+        addresses.into_iter().filter(|ip| ip.is_ipv4() == (query.record == RecordType::A));
+    let records =
+        of_family.map(|ip| DnsRecord { name: query.name.clone(), data: DnsData::Address(ip) });
+    Some(DnsOutcome::Records(records.collect()))
 }
 
 impl CoreDns {
@@ -91,26 +107,10 @@ impl CoreDns {
             return reply;
         }
 
-        if let Some(hosts) = &chain.hosts {
-            let named = hosts
-                .lines
-                .iter()
-                .filter(|(_, names)| names.contains(&query.name))
-                .map(|(ip, _)| *ip);
-            let is_queried_family = |ip: &IpAddr| ip.is_ipv4() == (query.record == RecordType::A);
-            let named: Vec<IpAddr> = named.collect();
-            if !named.is_empty() || !hosts.falls_through {
-                let to_record =
-                    |ip| DnsRecord { name: query.name.clone(), data: DnsData::Address(ip) };
-                let records =
-                    named.iter().copied().filter(is_queried_family).map(to_record).collect();
-                let outcome = if named.is_empty() {
-                    DnsOutcome::NoSuchName(Vec::new())
-                } else {
-                    DnsOutcome::Records(records)
-                };
-                return Reply::new(outcome, SimDuration::from_secs(3_600));
-            }
+        if let Some(outcome) =
+            chain.hosts.as_ref().and_then(|hosts| answer_from_hosts(hosts, query))
+        {
+            return Reply::new(outcome, SimDuration::from_secs(3_600));
         }
 
         if let Some(plugin) = &chain.kubernetes {
@@ -118,9 +118,7 @@ impl CoreDns {
             if plugin.zones.iter().any(|zone| is_in_zone(&query.name, zone)) && !self.has_synced() {
                 return Reply::new(DnsOutcome::ServerFailure, SimDuration::ZERO);
             }
-            let is_pod = |ip, namespace: &str| {
-                self.namespace_of(ip).is_some_and(|pod_namespace| pod_namespace == namespace)
-            };
+            let is_pod = |ip, namespace: &str| self.namespace_of(ip).as_deref() == Some(namespace);
             if let Some(outcome) = plugin.resolve(&query.name, query.record, &self.table, is_pod) {
                 return match cname_target(&outcome) {
                     // An ExternalName Service: the server follows the CNAME itself.
@@ -163,6 +161,7 @@ impl CoreDns {
         for name in &tried {
             let reply = self.resolve_at_depth(&query.with_name(name), now, upstream, depth + 1);
             if matches!(&reply.outcome, DnsOutcome::Records(_)) {
+                // The client asked for the first name, so another one needs a CNAME to it.
                 if *name == query.name {
                     return Some(reply);
                 }

@@ -62,7 +62,6 @@ impl Rewrite {
             _ => return None,
         };
 
-        let normalize = |name: &str| name.trim_end_matches('.').to_ascii_lowercase();
         let answers = match answers {
             [] if match_type == "exact" => AnswerRewrite::Auto,
             [] => AnswerRewrite::Unchanged,
@@ -112,24 +111,35 @@ impl Rewrite {
         let (DnsOutcome::Records(records) | DnsOutcome::NoSuchName(records)) = outcome else {
             return;
         };
-        let renamed = |name: &str| match &self.answers {
-            AnswerRewrite::Unchanged => None,
-            AnswerRewrite::Auto if name == rewritten => Some(original.to_owned()),
-            AnswerRewrite::Auto => {
-                name.strip_suffix(&format!(".{rewritten}")).map(|rest| format!("{rest}.{original}"))
-            }
-            AnswerRewrite::Regex(from, to) => substitute(from, to, name),
-        };
-
         for DnsRecord { name, data } in records {
-            *name = renamed(name).unwrap_or_else(|| std::mem::take(name));
+            self.answers.apply(name, original, rewritten);
             if let (DnsData::Alias(target) | DnsData::Pointer(target), AnswerRewrite::Auto) =
                 (data, &self.answers)
             {
-                *target = renamed(target).unwrap_or_else(|| std::mem::take(target));
+                self.answers.apply(target, original, rewritten);
             }
         }
     }
+}
+
+impl AnswerRewrite {
+    fn apply(&self, name: &mut String, original: &str, rewritten: &str) {
+        let renamed = match self {
+            Self::Unchanged => None,
+            Self::Auto if name == rewritten => Some(original.to_owned()),
+            Self::Auto => {
+                name.strip_suffix(&format!(".{rewritten}")).map(|rest| format!("{rest}.{original}"))
+            }
+            Self::Regex(from, to) => substitute(from, to, name),
+        };
+        if let Some(renamed) = renamed {
+            *name = renamed;
+        }
+    }
+}
+
+fn normalize(name: &str) -> String {
+    name.trim_end_matches('.').to_ascii_lowercase()
 }
 
 /// Replaces `{1}`, `{2}`, … with the capture groups. CoreDNS matches names with their trailing dot.

@@ -84,8 +84,7 @@ impl Load {
     fn start_attempt(&mut self, first_sent_at: SimTime, retries: u32) -> u64 {
         self.next += 1;
         let count = self.connections.len() as u64;
-        let connection =
-            (count > 0).then(|| usize::try_from(self.next % count).unwrap_or_default());
+        let connection = (count > 0).then(|| (self.next % count) as usize);
         self.in_flight.insert(
             self.next,
             Attempt { first_sent_at, timeout_outcome: Outcome::TimedOut, retries, connection },
@@ -122,6 +121,7 @@ impl Load {
             }
         }
 
+        // An HTTP error is an answer, and is not retried.
         if !outcome.is_response() && attempt.retries > 0 {
             self.retried += u64::from(self.spec.weight());
             return NextAction::Retry(
@@ -129,6 +129,7 @@ impl Load {
             );
         }
 
+        // A request counts once, in the second of its first attempt.
         let weight = self.spec.weight();
         self.total.count(outcome, weight);
         self.seconds.entry(attempt.first_sent_at.as_secs()).or_default().count(outcome, weight);
@@ -149,18 +150,21 @@ impl Load {
 
     /// Stores a new connection, if the client has a pool.
     pub fn connected(&mut self, number: u64, connection: Connection) {
-        let index = self.in_flight.get(&number).and_then(|attempt| attempt.connection);
-        if let Some(slot) = index.and_then(|index| self.connections.get_mut(index)) {
+        if let Some(slot) = self.slot_of(number) {
             *slot = Some(connection);
         }
     }
 
     /// Drops the attempt's connection after `Connection: close`.
     pub fn close(&mut self, number: u64) {
-        let index = self.in_flight.get(&number).and_then(|attempt| attempt.connection);
-        if let Some(slot) = index.and_then(|index| self.connections.get_mut(index)) {
+        if let Some(slot) = self.slot_of(number) {
             *slot = None;
         }
+    }
+
+    /// The attempt's place in the pool.
+    fn slot_of(&mut self, number: u64) -> Option<&mut Option<Connection>> {
+        self.connections.get_mut(self.in_flight.get(&number)?.connection?)
     }
 
     /// The established connections of the pool.

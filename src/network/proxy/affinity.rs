@@ -54,14 +54,17 @@ impl AffinityTable {
         (client, port): (Option<IpAddr>, Option<u16>),
         now: SimTime,
     ) {
-        let node = || Arc::clone(&choice.node);
+        // Only UDP reuses a source port as a flow; each TCP connection is chosen anew.
         let port = port.filter(|_| choice.protocol == "UDP");
         if let Some(client) = client.filter(|_| choice.is_sticky || port.is_some()) {
-            Arc::make_mut(&mut self.clients)
-                .insert((node(), choice.service.clone(), client, port), (choice.to, now));
+            Arc::make_mut(&mut self.clients).insert(
+                (Arc::clone(&choice.node), choice.service.clone(), client, port),
+                (choice.to, now),
+            );
         }
         if choice.pick == Pick::RoundRobin {
-            let server = (node(), choice.service.clone(), Arc::clone(&choice.port));
+            let server =
+                (Arc::clone(&choice.node), choice.service.clone(), Arc::clone(&choice.port));
             *Arc::make_mut(&mut self.round_robin).entry(server).or_default() += 1;
         }
     }

@@ -19,7 +19,7 @@ const NFTABLES_HASH_LEN: usize = 8;
 #[must_use]
 pub fn path(mode: Mode, choice: &Choice) -> String {
     let port = port_name(&choice.service, &choice.port);
-    let mut text = match mode {
+    let text = match mode {
         Mode::Iptables => iptables(choice, &port),
         Mode::Ipvs => {
             format!(
@@ -35,8 +35,7 @@ pub fn path(mode: Mode, choice: &Choice) -> String {
         Pick::SessionAffinity => "the same as before (sessionAffinity: ClientIP)",
         Pick::UdpFlow => "the same as before (the kernel remembers the socket)",
     };
-    write!(text, "; 1 of {}, {selection}", choice.candidate_count).unwrap_or_default();
-    text
+    format!("{text}; 1 of {}, {selection}", choice.candidate_count)
 }
 
 /// `namespace/name:port`, without the port when it has no name. Source: `pkg/proxy/types.go`,
@@ -68,23 +67,38 @@ fn iptables(choice: &Choice, port: &str) -> String {
 fn nftables(choice: &Choice) -> String {
     let (namespace, name) = &choice.service;
     let base = format!("{namespace}/{name}/{}/{}", choice.protocol.to_lowercase(), choice.port);
-    let named = |base: &str| format!("{}-{base}", hash(base, NFTABLES_HASH_LEN));
+
     let first = if choice.is_node_port { "@service-nodeports" } else { "@service-ips" };
-    let external =
-        if choice.is_external { format!(" > external-{}", named(&base)) } else { String::new() };
+    let external = if choice.is_external {
+        format!(" > external-{}", nftables_name(&base))
+    } else {
+        String::new()
+    };
     let kind = if choice.is_local { "local" } else { "service" };
     let endpoint = format!("{base}__{}/{}", choice.to.ip(), choice.to.port());
-    format!("{first}{external} > {kind}-{} > endpoint-{}", named(&base), named(&endpoint))
+    format!(
+        "{first}{external} > {kind}-{} > endpoint-{}",
+        nftables_name(&base),
+        nftables_name(&endpoint)
+    )
+}
+
+fn nftables_name(base: &str) -> String {
+    format!("{}-{base}", hash(base, NFTABLES_HASH_LEN))
 }
 
 /// The first letters of a SHA-256 in base 32 (RFC 4648).
 fn hash(text: &str, length: usize) -> String {
     const ALPHABET: &[u8; 32] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
     let digest = Sha256::digest(text.as_bytes());
-    let bit = |index: usize| usize::from(digest[index / 8] >> (7 - index % 8) & 1);
-    let letter =
-        |number: usize| (0..5).fold(0, |value, place| value << 1 | bit(number * 5 + place));
-    (0..length).map(|number| char::from(ALPHABET[letter(number)])).collect()
+    let mut text = String::new();
+    for letter in 0..length {
+        // Five bits make a letter, the highest first.
+        let bits = (letter * 5..letter * 5 + 5).map(|bit| digest[bit / 8] >> (7 - bit % 8) & 1);
+        let value = bits.fold(0, |value, bit| value << 1 | usize::from(bit));
+        text.push(char::from(ALPHABET[value]));
+    }
+    text
 }
 
 #[cfg(test)]

@@ -80,6 +80,7 @@ impl Conntrack {
         }
 
         table.count += entries;
+        // Rounded up, so that no entry expires early.
         *table.expiring.entry((now + timeout).as_secs() + 1).or_default() += entries;
         true
     }

@@ -48,9 +48,8 @@ impl RuleSetSize {
 
         let ports = spec.ports.iter().flatten();
         let external = spec.external_ips.as_ref().map_or(0, Vec::len) as u64;
-        let (count, node_ports) = ports.fold((0, 0), |(all, open), port| {
-            (all + 1, open + u64::from(port.node_port.is_some()))
-        });
+        let count = ports.clone().count() as u64;
+        let node_ports = ports.filter(|port| port.node_port.is_some()).count() as u64;
         Self {
             ports: count,
             frontends: count * (1 + external) + node_ports,

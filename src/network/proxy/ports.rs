@@ -10,7 +10,7 @@ use podlab_model::core::ServicePort;
 use super::chain::port_name;
 use super::route::{affinity_timeout, usable_endpoints};
 use crate::network::Network;
-use crate::service_table::{ServiceName, Version};
+use crate::service_table::{ServiceName, Version, load_balancer_ips};
 
 #[derive(Clone, Debug)]
 pub struct ProgrammedPort {
@@ -73,20 +73,7 @@ impl Network {
     ) -> Option<ProgrammedPort> {
         let service = version.service.as_deref()?;
         let spec = service.spec.as_ref()?;
-        let endpoints = |is_local| {
-            let candidates = self.candidates(usable_endpoints(version, port), node, is_local);
-            let mut all: Vec<_> =
-                candidates.iter().map(|(one, port)| SocketAddr::new(one.ip, *port)).collect();
-            // kube-proxy sorts them as text.
-            all.stable_sort_by_key(ToString::to_string);
-            all.dedup();
-            all
-        };
 
-        let ingresses = service
-            .status
-            .iter()
-            .filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref());
         Some(ProgrammedPort {
             name: port_name(name, port.name.as_deref().unwrap_or_default()),
             protocol: port.protocol.as_deref().unwrap_or("TCP").to_owned(),
@@ -95,8 +82,8 @@ impl Network {
                 port.port.try_into().ok()?,
             ),
             changed_at: version.at,
-            endpoints: endpoints(false),
-            local_endpoints: endpoints(true),
+            endpoints: self.sorted_endpoints(version, port, node, false),
+            local_endpoints: self.sorted_endpoints(version, port, node, true),
             node_port: port
                 .node_port
                 .and_then(|port| port.try_into().ok())
@@ -107,14 +94,29 @@ impl Network {
                 .flatten()
                 .filter_map(|ip| ip.parse().ok())
                 .collect(),
-            load_balancer_ips: ingresses
-                .flatten()
-                .filter_map(|ingress| ingress.ip.as_ref()?.parse().ok())
+            load_balancer_ips: load_balancer_ips(service)
+                .filter_map(|ip| ip.parse().ok())
                 .collect(),
             source_ranges: spec.load_balancer_source_ranges.clone().unwrap_or_default(),
             is_internal_local: spec.internal_traffic_policy.as_deref() == Some("Local"),
             is_external_local: spec.external_traffic_policy.as_deref() == Some("Local"),
             affinity: affinity_timeout(service),
         })
+    }
+
+    fn sorted_endpoints(
+        &self,
+        version: &Version,
+        port: &ServicePort,
+        node: &str,
+        is_local: bool,
+    ) -> Vec<SocketAddr> {
+        let candidates = self.candidates(usable_endpoints(version, port), node, is_local);
+        let mut addresses: Vec<_> =
+            candidates.iter().map(|(endpoint, port)| SocketAddr::new(endpoint.ip, *port)).collect();
+        // kube-proxy sorts them as text.
+        addresses.stable_sort_by_key(ToString::to_string);
+        addresses.dedup();
+        addresses
     }
 }

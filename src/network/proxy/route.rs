@@ -15,9 +15,9 @@ use podlab_model::metav1::IntOrString;
 
 use super::conntrack::UDP_STREAM_TIMEOUT;
 use super::mode::Mode;
-use crate::endpoint::Endpoint;
+use crate::endpoint::{Endpoint, Hints};
 use crate::network::Network;
-use crate::service_table::{ServiceName, Version};
+use crate::service_table::{ServiceName, Version, load_balancer_ips};
 use crate::verdict::in_range;
 
 /// Source: kubeadm's default `networking.serviceSubnet`.
@@ -127,6 +127,7 @@ impl Network {
         let by_node_port = addressed_node.and_then(|_| self.table().by_node_port(to.port()));
         let Some(name) = by_address.or(by_node_port) else { return self.without_service(to) };
 
+        // The node may not have programmed the newest version of the Service yet.
         let routing_node = addressed_node.unwrap_or(source.node);
         let known = self.programmed(name, routing_node, now);
         let Some((version, service)) =
@@ -214,8 +215,8 @@ impl Network {
         is_local: bool,
     ) -> Vec<EndpointWithPort<'a>> {
         let all: Vec<_> =
-            all.into_iter().filter(|(one, _)| !is_local || *one.node == *node).collect();
-        let ready: Vec<_> = all.iter().filter(|(one, _)| one.is_ready).copied().collect();
+            all.into_iter().filter(|(endpoint, _)| !is_local || *endpoint.node == *node).collect();
+        let ready: Vec<_> = all.iter().filter(|(endpoint, _)| endpoint.is_ready).copied().collect();
         match (ready.is_empty(), is_local) {
             // Terminating endpoints that still serve are the last resort.
             (true, _) => all,
@@ -231,19 +232,14 @@ impl Network {
         ready: Vec<EndpointWithPort<'a>>,
         node: &str,
     ) -> Vec<EndpointWithPort<'a>> {
-        if ready.iter().any(|(one, _)| one.hints.is_none()) {
+        if ready.iter().any(|(endpoint, _)| endpoint.hints.is_none()) {
             return ready;
         }
 
         let zone = self.zone_of(node);
-        let by_node =
-            |one: &Endpoint| one.hints.as_ref().is_some_and(|hints| hints.is_for_node(node));
-        let by_zone = |one: &Endpoint| {
-            one.hints.as_ref().is_some_and(|hints| zone.is_some_and(|zone| hints.is_for_zone(zone)))
-        };
-        let same_node: Vec<_> = ready.iter().filter(|(one, _)| by_node(one)).copied().collect();
-        let same_zone: Vec<_> = ready.iter().filter(|(one, _)| by_zone(one)).copied().collect();
-        [same_node, same_zone].into_iter().find(|some| !some.is_empty()).unwrap_or(ready)
+        let same_node = hinted(&ready, |hints| hints.is_for_node(node));
+        let same_zone = hinted(&ready, |hints| zone.is_some_and(|zone| hints.is_for_zone(zone)));
+        [same_node, same_zone].into_iter().find(|near| !near.is_empty()).unwrap_or(ready)
     }
 
     fn pick<'a>(
@@ -266,32 +262,26 @@ impl Network {
             self.affinity().last_endpoint(from.node, name, (ip, from.udp_port), timeout, from.now)
         });
 
-        let is_match = |(one, number): &&EndpointWithPort<'a>| {
-            previous == Some(SocketAddr::new(one.ip, *number))
-        };
-        if let Some(sticky) = candidates.iter().find(is_match) {
-            return Some((
-                *sticky,
-                if from.udp_port.is_some() { Pick::UdpFlow } else { Pick::SessionAffinity },
-            ));
+        let sticky = candidates
+            .iter()
+            .find(|(endpoint, number)| previous == Some(SocketAddr::new(endpoint.ip, *number)));
+        if let Some(sticky) = sticky {
+            let pick = if from.udp_port.is_some() { Pick::UdpFlow } else { Pick::SessionAffinity };
+            return Some((*sticky, pick));
         }
 
         if candidates.is_empty() {
             return None;
         }
-        let (index, pick) = if self.proxy().mode == Mode::Ipvs {
+
+        // IPVS takes the endpoints in turn; iptables and nftables pick one at random.
+        if self.proxy().mode == Mode::Ipvs {
             let port = port.name.as_deref().unwrap_or_default().into();
-            (
-                self.affinity().round_robin_index(from.node, name, &port) % candidates.len(),
-                Pick::RoundRobin,
-            )
-        } else {
-            (
-                usize::try_from(random.below(candidates.len() as u64)).expect("below a length"),
-                Pick::Random,
-            )
-        };
-        candidates.get(index).map(|chosen| (*chosen, pick))
+            let turn = self.affinity().round_robin_index(from.node, name, &port);
+            return Some((candidates[turn % candidates.len()], Pick::RoundRobin));
+        }
+        let index = usize::try_from(random.below(candidates.len() as u64)).expect("below a length");
+        Some((candidates[index], Pick::Random))
     }
 }
 
@@ -334,18 +324,24 @@ impl Frontend {
     }
 }
 
+fn hinted<'a>(
+    endpoints: &[EndpointWithPort<'a>],
+    is_near: impl Fn(&Hints) -> bool,
+) -> Vec<EndpointWithPort<'a>> {
+    endpoints
+        .iter()
+        .filter(|(endpoint, _)| endpoint.hints.as_deref().is_some_and(&is_near))
+        .copied()
+        .collect()
+}
+
 fn is_cluster_ip(service: &Service, ip: IpAddr) -> bool {
     service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_ref()?.parse().ok()) == Some(ip)
 }
 
 fn is_load_balancer_ip(service: &Service, ip: IpAddr) -> bool {
     let ip = ip.to_string();
-    let ingresses = service
-        .status
-        .iter()
-        .filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref())
-        .flatten();
-    ingresses.filter_map(|ingress| ingress.ip.as_ref()).any(|known| *known == ip)
+    load_balancer_ips(service).any(|known| known == ip)
 }
 
 /// `spec.loadBalancerSourceRanges`.
@@ -382,10 +378,10 @@ fn port_of<'a>(
 ) -> Option<&'a ServicePort> {
     let ports = service.spec.as_ref()?.ports.as_deref()?;
     let number = i32::from(number);
-    let is_match = |port: &&ServicePort| {
-        if by_node_port { port.node_port == Some(number) } else { port.port == number }
-    };
-    ports.iter().filter(|port| port.protocol.as_deref().unwrap_or("TCP") == protocol).find(is_match)
+    ports.iter().find(|port| {
+        let own = if by_node_port { port.node_port } else { Some(port.port) };
+        own == Some(number) && port.protocol.as_deref().unwrap_or("TCP") == protocol
+    })
 }
 
 /// The endpoints that are ready, or terminating but still serving, each with its target port.
@@ -394,11 +390,11 @@ pub(super) fn usable_endpoints<'a>(
     port: &ServicePort,
 ) -> Vec<EndpointWithPort<'a>> {
     let name = port.name.as_deref().unwrap_or_default();
-    let with_port = |endpoint: &'a Endpoint| Some((endpoint, target_port(endpoint, port, name)?));
-    let is_usable = |endpoint: &&Endpoint| {
-        endpoint.is_ready || (endpoint.is_serving && endpoint.is_terminating)
-    };
-    version.endpoints.iter().filter(is_usable).filter_map(with_port).collect()
+    let usable = version
+        .endpoints
+        .iter()
+        .filter(|endpoint| endpoint.is_ready || (endpoint.is_serving && endpoint.is_terminating));
+    usable.filter_map(|endpoint| Some((endpoint, target_port(endpoint, port, name)?))).collect()
 }
 
 fn target_port(endpoint: &Endpoint, port: &ServicePort, name: &str) -> Option<u16> {

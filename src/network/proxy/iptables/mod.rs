@@ -115,7 +115,23 @@ impl RuleSet {
             ("DROP", "has no local endpoints")
         };
 
-        let mut add = |chain, mut rule: Rule| {
+        let mut refusals = Vec::new();
+
+        if port.endpoints_for(port.is_internal_local).is_empty() {
+            refusals.push((SERVICES, address_rule(port, port.address.ip(), reason, target)));
+        }
+        if port.endpoints_for(port.is_external_local).is_empty() {
+            for ip in port.external_ips.iter().chain(&port.load_balancer_ips) {
+                refusals.push((EXTERNAL_SERVICES, address_rule(port, *ip, reason, target)));
+            }
+            if port.node_port.is_some() {
+                let rule =
+                    Rule::jump(target).comment(&format!("{} {reason}", port.name)).local("dst");
+                refusals.push((EXTERNAL_SERVICES, rule.protocol(&port.protocol, port.node_port)));
+            }
+        }
+
+        for (chain, mut rule) in refusals {
             if is_rejected {
                 rule = rule.option(
                     "--reject-with icmp-port-unreachable",
@@ -123,20 +139,6 @@ impl RuleSet {
                 );
             }
             self.filter.append(chain, rule);
-        };
-
-        if port.endpoints_for(port.is_internal_local).is_empty() {
-            add(SERVICES, address_rule(port, port.address.ip(), reason, target));
-        }
-        if port.endpoints_for(port.is_external_local).is_empty() {
-            for ip in port.external_ips.iter().chain(&port.load_balancer_ips) {
-                add(EXTERNAL_SERVICES, address_rule(port, *ip, reason, target));
-            }
-            if port.node_port.is_some() {
-                let rule =
-                    Rule::jump(target).comment(&format!("{} {reason}", port.name)).local("dst");
-                add(EXTERNAL_SERVICES, rule.protocol(&port.protocol, port.node_port));
-            }
         }
     }
 
@@ -189,20 +191,18 @@ impl RuleSet {
     fn add_external_chain(&mut self, port: &ProgrammedPort, pod_range: Option<&str>) {
         let chain = chain_name("EXT", port, None);
         let cluster = policy_chain(port, false);
-        let rule = |target, what: &str| {
-            Rule::jump(target)
-                .comment(&format!("{what} traffic for {} external destinations", port.name))
-        };
+
         // The policy Local is meant for outside clients: the node's Pods and processes still reach
         // all endpoints.
         if port.is_external_local {
             if let Some(range) = pod_range {
-                self.nat.append(&chain, rule(&cluster, "pod").source(range));
+                self.nat.append(&chain, external_rule(port, &cluster, "pod").source(range));
             }
-            self.nat.append(&chain, rule(MARK_MASQ, "masquerade LOCAL").local("src"));
-            self.nat.append(&chain, rule(&cluster, "route LOCAL").local("src"));
+            self.nat
+                .append(&chain, external_rule(port, MARK_MASQ, "masquerade LOCAL").local("src"));
+            self.nat.append(&chain, external_rule(port, &cluster, "route LOCAL").local("src"));
         } else {
-            self.nat.append(&chain, rule(MARK_MASQ, "masquerade"));
+            self.nat.append(&chain, external_rule(port, MARK_MASQ, "masquerade"));
         }
 
         if !port.endpoints_for(port.is_external_local).is_empty() {
@@ -241,23 +241,26 @@ impl RuleSet {
     }
 
     fn add_choice(&mut self, chain: &str, port: &ProgrammedPort, endpoints: &[SocketAddr]) {
-        let target = |endpoint: &SocketAddr| chain_name("SEP", port, Some(*endpoint));
-        let jump = |endpoint| {
-            Rule::jump(&target(endpoint)).comment(&format!("{} -> {endpoint}", port.name))
-        };
-
         if let Some(seconds) = port.affinity.map(|timeout| timeout.as_secs()) {
             let saved = format!("--rcheck --seconds {seconds} --reap");
             let listed = format!("CHECK seconds: {seconds} reap");
             for endpoint in endpoints {
-                self.nat.append(chain, recent(jump(endpoint), &saved, &listed, &target(endpoint)));
+                self.nat.append(
+                    chain,
+                    recent(
+                        endpoint_rule(port, *endpoint),
+                        &saved,
+                        &listed,
+                        &chain_name("SEP", port, Some(*endpoint)),
+                    ),
+                );
             }
         }
 
         // The rules are tried in order, with probabilities 1/n, 1/(n-1) and so on. That makes all
         // endpoints equally likely.
         for (endpoint, remaining) in endpoints.iter().zip((1..=endpoints.len()).rev()) {
-            let mut rule = jump(endpoint);
+            let mut rule = endpoint_rule(port, *endpoint);
             if remaining > 1 {
                 let share = (PROBABILITY_SCALE / remaining as f64).round() / PROBABILITY_SCALE;
                 let saved = format!("statistic --mode random --probability {share:.11}");
@@ -271,6 +274,15 @@ impl RuleSet {
 fn address_rule(port: &ProgrammedPort, ip: IpAddr, comment: &str, target: &str) -> Rule {
     let rule = Rule::jump(target).destination(ip).comment(&format!("{} {comment}", port.name));
     rule.protocol(&port.protocol, Some(port.address.port()))
+}
+
+fn external_rule(port: &ProgrammedPort, target: &str, what: &str) -> Rule {
+    Rule::jump(target).comment(&format!("{what} traffic for {} external destinations", port.name))
+}
+
+fn endpoint_rule(port: &ProgrammedPort, endpoint: SocketAddr) -> Rule {
+    Rule::jump(&chain_name("SEP", port, Some(endpoint)))
+        .comment(&format!("{} -> {endpoint}", port.name))
 }
 
 /// Session affinity: each endpoint has a list of its recent clients.

@@ -145,20 +145,23 @@ impl Table {
     /// `iptables-save`
     #[must_use]
     pub fn save(&self) -> String {
-        let declare = |(name, is_built_in)| {
-            format!(":{name} {} [0:0]\n", if is_built_in { "ACCEPT" } else { "-" })
-        };
-        let chains: String = self.chains(None).map(declare).collect();
+        let mut chains = String::new();
+        for (name, is_built_in) in self.chains(None) {
+            let policy = if is_built_in { "ACCEPT" } else { "-" };
+            chains += &format!(":{name} {policy} [0:0]\n");
+        }
         format!("*{}\n{chains}{}COMMIT\n", self.name, self.saved_rules(None))
     }
 
     /// `iptables -S [CHAIN]`
     #[must_use]
     pub fn list_rules(&self, only: Option<&str>) -> String {
-        let declare = |(name, is_built_in)| {
-            if is_built_in { format!("-P {name} ACCEPT\n") } else { format!("-N {name}\n") }
-        };
-        self.chains(only).map(declare).chain([self.saved_rules(only)]).collect()
+        let mut text = String::new();
+        for (name, is_built_in) in self.chains(only) {
+            text +=
+                &if is_built_in { format!("-P {name} ACCEPT\n") } else { format!("-N {name}\n") };
+        }
+        text + &self.saved_rules(only)
     }
 
     /// `iptables -nL [CHAIN]`
