@@ -124,14 +124,13 @@ impl Addon {
 /// Parses a bundled manifest, skipping invalid documents.
 pub(crate) fn parse_manifest(manifest: &str) -> Vec<Object> {
     let documents = yaml::read("addon.yaml", manifest).unwrap_or_default();
-    let object = |document: yaml::Document| {
-        let text = |field: &str| {
-            document.value.get(field).and_then(serde_json::Value::as_str).unwrap_or_default()
-        };
-        let kind = Kind::from_gvk(text("apiVersion"), text("kind"))?;
-        Object::from_value(kind, document.value, &mut Vec::new()).ok()
-    };
-    documents.into_iter().filter_map(object).collect()
+    documents
+        .into_iter()
+        .filter_map(|yaml::Document { value, .. }| {
+            let kind = Kind::from_gvk(value["apiVersion"].as_str()?, value["kind"].as_str()?)?;
+            Object::from_value(kind, value, &mut Vec::new()).ok()
+        })
+        .collect()
 }
 
 #[cfg(test)]

@@ -67,11 +67,10 @@ impl Cluster {
                     AttemptOutcome::Preempting { room: preemption, .. } => Some(preemption),
                     _ => None,
                 });
-                let involves_pod = |preemption: &&Arc<PreemptionInfo>| {
-                    preemptor == name
-                        || preemption.victims.iter().any(|(victim, _)| *victim == name)
-                };
-                if let Some(preemption) = latest.filter(involves_pod) {
+                if let Some(preemption) = latest
+                    && (preemptor == name
+                        || preemption.victims.iter().any(|(victim, _)| *victim == name))
+                {
                     return Some((preemptor, Arc::clone(preemption)));
                 }
             }
@@ -108,9 +107,9 @@ impl Cluster {
             (Kind::Deployment, _) => {
                 // With several ReplicaSets, as during a rollout, use the largest.
                 let sets = caches.controlled_by::<ReplicaSet>(object.uid());
-                let size =
-                    |rs: &&Arc<ReplicaSet>| rs.status.as_ref().map_or(0, |status| status.replicas);
-                let Some(largest) = sets.max_by_key(size) else { return Vec::new() };
+                let largest =
+                    sets.max_by_key(|set| set.status.as_ref().map_or(0, |status| status.replicas));
+                let Some(largest) = largest else { return Vec::new() };
                 (Flavor::ReplicaSet, largest.metadata.name().to_owned())
             }
             _ => return Vec::new(),

@@ -100,9 +100,9 @@ mod tests {
     #[test]
     fn pick_returns_none_without_a_healthy_server() {
         let mut balancer = Balancer::new(1);
-        (0..3).for_each(|_| {
+        for _ in 0..3 {
             balancer.record_check(ControlPlaneIndex(0), false);
-        });
+        }
         assert_eq!(balancer.pick(), None);
     }
 }

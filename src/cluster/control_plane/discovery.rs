@@ -83,13 +83,17 @@ fn aggregated_kinds(cluster: &Cluster) -> impl Iterator<Item = Kind> {
 
 #[must_use]
 pub fn resolve_kind(cluster: &Cluster, path: &ResourcePath) -> Option<Kind> {
-    let is_named = |kind: &Kind| kind.plural() == path.resource;
-    let built_in = Kind::all()
-        .chain(Kind::virtual_kinds())
-        .filter(is_named)
-        .find(|kind| kind.info().is_served_as(&path.group, &path.version));
+    let mut built_in = Kind::all().chain(Kind::virtual_kinds());
+    let built_in = built_in.find(|kind| {
+        kind.plural() == path.resource && kind.info().is_served_as(&path.group, &path.version)
+    });
 
-    let has_group_version =
-        |kind: &Kind| (kind.info().group, kind.info().version) == (&*path.group, &*path.version);
-    built_in.or_else(|| custom_kinds(cluster).into_iter().filter(is_named).find(has_group_version))
+    // Listing the custom kinds reads every CRD, so it comes last.
+    built_in.or_else(|| {
+        custom_kinds(cluster).into_iter().find(|kind| {
+            kind.plural() == path.resource
+                && kind.info().group == path.group
+                && kind.info().version == path.version
+        })
+    })
 }

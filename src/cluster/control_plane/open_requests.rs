@@ -34,7 +34,7 @@ impl OpenRequests {
         let requests = (actor < self.0.next_index()).then(|| &mut self.0[actor])?;
         let removed = requests.remove(&call_id);
         if requests.is_empty() {
-            // An empty tree keeps its root, and every run of kubectl is an actor.
+            // An empty map keeps its allocation, and every run of kubectl is an actor.
             requests.clear();
         }
         removed

@@ -298,6 +298,7 @@ impl Cluster {
     }
 
     pub(crate) fn power_off(&mut self, node: &str, cause: CauseId) {
+        // A control plane machine may also be a Node, so both parts can apply.
         if let Ok(control_plane) = self.find_control_plane_node(node) {
             for component in [ComponentName::KubeScheduler, ComponentName::KubeControllerManager] {
                 self.stop_component(component, node, cause);

@@ -178,6 +178,7 @@ impl Hall {
             return Ok(format!("switched off: {}\n", names.join(", ")));
         }
 
+        // All units are checked first, so that a refusal changes nothing.
         for unit in &units {
             if self.failed.contains(unit) {
                 return Err(format!("{unit} has failed and cannot be switched on"));

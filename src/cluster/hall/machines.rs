@@ -113,8 +113,10 @@ impl Hall {
 
             rack.load =
                 servers.iter().map(|server| server.load).sum::<u32>() / self.spec.servers_per_rack;
-            rack.air
-                .advance(is_cooled, servers.iter().map(|it| it.state.is_on().then_some(it.load)));
+            rack.air.advance(
+                is_cooled,
+                servers.iter().map(|server| server.state.is_on().then_some(server.load)),
+            );
             rack.thermal = rack.air.effect(rack.thermal);
         }
     }

@@ -10,7 +10,7 @@ fn runs_container_of(machine: &Machine, namespace: &str) -> bool {
     let sandboxes = machine.sandboxes().filter(|sandbox| *sandbox.config.namespace == *namespace);
     sandboxes
         .flat_map(|sandbox| sandbox.containers.values())
-        .any(|it| it.state == ContainerState::Running)
+        .any(|container| container.state == ContainerState::Running)
 }
 
 impl Hall {

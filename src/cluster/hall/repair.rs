@@ -41,6 +41,12 @@ pub struct Ticket {
     pub state: TicketState,
 }
 
+impl Ticket {
+    fn is_done(&self, now: SimTime) -> bool {
+        matches!(self.state, TicketState::InRepair { until } if until <= now)
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TicketState {
     Unreported,
@@ -83,8 +89,7 @@ impl RepairQueue {
             self.spares.insert(part, self.spares[&part].saturating_add(count));
         }
 
-        let is_done = |ticket: &mut Ticket| matches!(ticket.state, TicketState::InRepair { until } if until <= now);
-        let done: Vec<Ticket> = self.tickets.extract_if(.., is_done).collect();
+        let done: Vec<Ticket> = self.tickets.extract_if(.., |ticket| ticket.is_done(now)).collect();
         self.repaired += done.len() as u32;
 
         self.assign_technicians(spec, now);
@@ -95,12 +100,14 @@ impl RepairQueue {
         let mut busy = self
             .tickets
             .iter()
-            .filter(|it| matches!(it.state, TicketState::InRepair { .. }))
+            .filter(|ticket| matches!(ticket.state, TicketState::InRepair { .. }))
             .count();
         for ticket in &mut self.tickets {
             if self.is_automatic && ticket.state == TicketState::Unreported {
                 ticket.state = TicketState::Queued;
             }
+
+            // A ticket whose part is out of stock does not hold up those behind ticket.
             let spares = self.spares[&ticket.part];
             if ticket.state == TicketState::Queued && spares > 0 && busy < spec.technicians as usize
             {

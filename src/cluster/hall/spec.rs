@@ -160,7 +160,8 @@ impl HallSpec {
             // A pool of one would keep its bare name.
             let slot = if self.servers_per_rack == 1 { "-1" } else { "" };
             let name = format!("r{}{slot}", rack.number);
-            let labels = self.labels.clone().into_iter().chain(rack.labels()).collect();
+            let mut labels = self.labels.clone();
+            labels.extend(rack.labels());
             let mut pool =
                 NodePool { name, count: self.servers_per_rack, labels, ..NodePool::default() };
             pool.allocatable.extend(self.allocatable.clone());

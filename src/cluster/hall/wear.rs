@@ -35,6 +35,7 @@ impl Wear {
         let mut elapsed = seconds * running.len() as u64;
         let mut failures = Vec::new();
         while elapsed >= self.seconds_left && !running.is_empty() {
+            // What is left of the time counts towards the next failure.
             elapsed -= std::mem::replace(&mut self.seconds_left, interval(&mut self.random));
             let server = running.swap_remove(self.random.below(running.len() as u64) as usize);
             let is_disk = self.random.below(BOARD_FAILURES + DISK_FAILURES) < DISK_FAILURES;

@@ -19,40 +19,52 @@ pub(super) struct Packages {
     held: SortedSet<&'static str>,
 }
 
+/// What apt prints after `E: `.
+#[derive(Debug, thiserror::Error)]
+enum AptError {
+    #[error("Unable to locate package {0}\npodlab has only the packages {names}", names = NAMES.join(", "))]
+    UnknownPackage(String),
+    #[error("Version '{pattern}' for '{name}' was not found")]
+    UnknownVersion { name: &'static str, pattern: String },
+    #[error("Packages were downgraded and -y was used without --allow-downgrades.")]
+    Downgrade,
+    #[error("Held packages were changed and -y was used without --allow-change-held-packages.")]
+    Held,
+}
+
 fn package_version(release: Version) -> String {
     format!("{}-1.1", release.number())
 }
 
-fn locate(name: &str) -> Result<&'static str, String> {
+fn locate(name: &str) -> Result<&'static str, AptError> {
     let found = NAMES.into_iter().find(|known| *known == name);
-    found.ok_or_else(|| {
-        format!(
-            "Unable to locate package {name}\npodlab has only the packages {}",
-            NAMES.join(", ")
-        )
-    })
+    found.ok_or_else(|| AptError::UnknownPackage(name.to_owned()))
 }
 
 /// `kubeadm`, `kubeadm=1.36.2-1.1` or `kubeadm=1.36.*`.
-fn resolve(request: &str) -> Result<(&'static str, Version), String> {
+fn resolve(request: &str) -> Result<(&'static str, Version), AptError> {
     let (name, pattern) = request.split_once('=').unwrap_or((request, "*"));
     let name = locate(name)?;
+    // Of the releases that match, the newest.
     let release = Version::releases().rfind(|release| match pattern.strip_suffix('*') {
         Some(start) => package_version(*release).starts_with(start),
         None => package_version(*release) == pattern,
     });
-    Ok((name, release.ok_or_else(|| format!("Version '{pattern}' for '{name}' was not found"))?))
+    Ok((
+        name,
+        release.ok_or_else(|| AptError::UnknownVersion { name, pattern: pattern.to_owned() })?,
+    ))
 }
 
 fn madison(name: &str) -> String {
-    let line = |release: Version| {
+    let lines = Version::releases().rev().map(|release| {
         format!(
             "{name:>10} | {} | https://pkgs.k8s.io/core:/stable:/v1.{}/deb  Packages\n",
             package_version(release),
             release.minor
         )
-    };
-    Version::releases().rev().map(line).collect()
+    });
+    lines.collect()
 }
 
 impl Packages {
@@ -100,7 +112,7 @@ impl Packages {
         }
     }
 
-    fn install(&mut self, requests: &[&str], options: &[&str]) -> Result<String, String> {
+    fn install(&mut self, requests: &[&str], options: &[&str]) -> Result<String, AptError> {
         let wanted =
             requests.iter().map(|request| resolve(request)).collect::<Result<Vec<_>, _>>()?;
 
@@ -109,15 +121,13 @@ impl Packages {
             let old = self.installed[name];
             let number = package_version(new);
             if new < old && !options.contains(&"--allow-downgrades") {
-                return Err(
-                    "Packages were downgraded and -y was used without --allow-downgrades.".into()
-                );
+                return Err(AptError::Downgrade);
             }
             if new != old
                 && self.held.contains(name)
                 && !options.contains(&"--allow-change-held-packages")
             {
-                return Err("Held packages were changed and -y was used without --allow-change-held-packages.".into());
+                return Err(AptError::Held);
             }
 
             text += &match new == old {
@@ -129,6 +139,7 @@ impl Packages {
             };
         }
 
+        // Only now, so that a refused package leaves the others as they are.
         if !options.iter().any(|option| ["-s", "--dry-run", "--simulate"].contains(option)) {
             self.installed.extend(wanted);
         }

@@ -50,13 +50,17 @@ impl Sessions {
     }
 
     pub(super) fn clients_on(&self, node: NodeIndex) -> Vec<ActorId> {
-        self.open.iter().filter(|(_, it)| it.node == node).map(|(client, _)| *client).collect()
+        self.open
+            .iter()
+            .filter(|(_, session)| session.node == node)
+            .map(|(client, _)| *client)
+            .collect()
     }
 
     pub(super) fn client_of(&self, node: NodeIndex, exec: ExecId) -> Option<ActorId> {
         self.open
             .iter()
-            .find(|(_, it)| it.node == node && it.exec == exec)
+            .find(|(_, session)| session.node == node && session.exec == exec)
             .map(|(client, _)| *client)
     }
 

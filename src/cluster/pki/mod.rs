@@ -96,7 +96,7 @@ impl Pki {
 
     /// A missing certificate is refused like an expired one.
     fn load(&mut self, holder: Holder, certificate: Option<&Certificate>) {
-        self.reloaded.insert(holder, certificate.map_or(0, |it| it.valid.1));
+        self.reloaded.insert(holder, certificate.map_or(0, |certificate| certificate.valid.1));
     }
 
     /// Replaces the learner's `~/.kube/config`.
@@ -162,7 +162,9 @@ impl Pki {
         // The client verifies the server before it presents its own certificate.
         let status = match self.serving_error(server, now) {
             Some(error) => Status::no_connection(error),
-            None if client.is_some_and(|it| self.has_expired(it, now)) => Status::unauthorized(),
+            None if client.is_some_and(|holder| self.has_expired(holder, now)) => {
+                Status::unauthorized()
+            }
             None => return Ok(()),
         };
 
@@ -236,7 +238,8 @@ impl Pki {
             problems.push(ControlPlaneProblem::ExpiredCertificate {
                 component,
                 node: Arc::clone(&actor.identity.host),
-                is_renewed: on_disk.is_some_and(|it| it.valid.1 >= unix_seconds(now)),
+                is_renewed: on_disk
+                    .is_some_and(|certificate| certificate.valid.1 >= unix_seconds(now)),
             });
         }
         problems

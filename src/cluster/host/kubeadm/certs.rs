@@ -9,27 +9,14 @@ use crate::pki::files::{self, AUTHORITIES, Authority, CA, LEAVES};
 use crate::pki::{unix_seconds, x509};
 
 pub(super) fn check_expiration(node: &ClusterNode, now: SimTime) -> String {
-    let row = |name: &str, file: &str, rest: &str| {
-        let Some(certificate) = node.read_certificate(file) else {
-            return format!("!MISSING! {name}\t\t\t\n");
-        };
-        let left = u64::try_from(certificate.valid.1 - unix_seconds(now) - 1);
-        let left = left.map_or_else(
-            |_| "<invalid>".to_owned(),
-            |left| short_human_duration(SimDuration::from_secs(left)),
-        );
-        format!(
-            "{name}\t{}\t{left}\t{rest}\n",
-            x509::timestamp(certificate.valid.1).strftime("%b %d, %Y %H:%M UTC")
-        )
-    };
-
     let leaves: String = LEAVES
         .iter()
-        .map(|leaf| row(leaf.name, leaf.file, &format!("{}\tno", leaf.authority.name)))
+        .map(|leaf| row(node, now, leaf.name, leaf.file, &format!("{}\tno", leaf.authority.name)))
         .collect();
-    let authorities: String =
-        AUTHORITIES.iter().map(|authority| row(authority.name, authority.file, "no")).collect();
+    let authorities: String = AUTHORITIES
+        .iter()
+        .map(|authority| row(node, now, authority.name, authority.file, "no"))
+        .collect();
 
     table(&format!(
         "CERTIFICATE\tEXPIRES\tRESIDUAL TIME\tCERTIFICATE AUTHORITY\tEXTERNALLY MANAGED\n{leaves}\n\
@@ -37,9 +24,27 @@ pub(super) fn check_expiration(node: &ClusterNode, now: SimTime) -> String {
     ))
 }
 
+/// A line of the table; `rest` has the cells after the time that is left.
+fn row(node: &ClusterNode, now: SimTime, name: &str, file: &str, rest: &str) -> String {
+    let Some(certificate) = node.read_certificate(file) else {
+        return format!("!MISSING! {name}\t\t\t\n");
+    };
+    let left = u64::try_from(certificate.valid.1 - unix_seconds(now) - 1);
+    let left = left.map_or_else(
+        |_| "<invalid>".to_owned(),
+        |left| short_human_duration(SimDuration::from_secs(left)),
+    );
+    format!(
+        "{name}\t{}\t{left}\t{rest}\n",
+        x509::timestamp(certificate.valid.1).strftime("%b %d, %Y %H:%M UTC")
+    )
+}
+
 fn check_authority(node: &ClusterNode, authority: &Authority) -> Result<(), String> {
-    let missing = || format!("couldn't load the certificate file {}", authority.file);
-    node.read_certificate(authority.file).map(drop).ok_or_else(missing)
+    match node.read_certificate(authority.file) {
+        Some(_) => Ok(()),
+        None => Err(format!("couldn't load the certificate file {}", authority.file)),
+    }
 }
 
 pub(super) fn renew(node: &mut ClusterNode, name: &str, now: SimTime) -> Result<String, String> {
