@@ -110,8 +110,10 @@ impl Run {
         lines: impl IntoIterator<Item = &'l String>,
     ) -> Result<(), RunError> {
         for line in lines {
-            let failed = |message| RunError::Command { command: line.trim().to_owned(), message };
-            let command = Command::parse(line).map_err(failed)?;
+            let command = Command::parse(line).map_err(|message| RunError::Command {
+                command: line.trim().to_owned(),
+                message,
+            })?;
             self.run(&command);
         }
         Ok(())
@@ -166,13 +168,14 @@ impl Run {
     }
 
     fn kubectl(&mut self, line: &str) -> (i32, String) {
-        let find =
-            |reference: &str| self.cluster.find_pod(reference).map_err(|error| error.to_string());
-        let line =
-            match expand_pods(line, |reference| Ok(find(reference)?.metadata.name().to_owned())) {
-                Ok(line) => line,
-                Err(message) => return (1, message + "\n"),
-            };
+        let expanded = expand_pods(line, |reference| {
+            let pod = self.cluster.find_pod(reference).map_err(|error| error.to_string())?;
+            Ok(pod.metadata.name().to_owned())
+        });
+        let line = match expanded {
+            Ok(line) => line,
+            Err(message) => return (1, message + "\n"),
+        };
 
         let invocation = self.next_invocation;
         self.next_invocation += 1;
@@ -181,11 +184,9 @@ impl Run {
 
         // The command runs until it exits or opens an editor.
         let runs = |run: &Self| run.cluster.outcome_of(invocation).is_none();
-        let waits = |run: &Self| {
-            run.cluster.invocation(invocation).is_some_and(|running| running.editing().is_some())
-        };
-        self.run_while(COMMAND_TIME_MAX, |run| runs(run) && !waits(run));
-        if waits(self) {
+
+        self.run_while(COMMAND_TIME_MAX, |run| runs(run) && !run.is_editing(invocation));
+        if self.is_editing(invocation) {
             // A script has no editor, so the edit is cancelled.
             self.cluster.submit(Input::Edited { invocation, text: None });
             self.run_while(COMMAND_TIME_MAX, runs);
@@ -202,6 +203,10 @@ impl Run {
         self.cluster
             .outcome_of(invocation)
             .map_or((1, String::new()), |(code, output)| (code, output.to_owned()))
+    }
+
+    fn is_editing(&self, invocation: u64) -> bool {
+        self.cluster.invocation(invocation).is_some_and(|running| running.editing().is_some())
     }
 
     pub fn perform(&mut self, action: LessonAction) -> bool {
@@ -246,10 +251,10 @@ impl Run {
             .iter()
             .take(self.lesson.current() + 1)
             .skip(self.held_at_start.len());
-        let holds = |goal: &GoalState| {
-            matches!(goal, GoalState::Holding { .. } | GoalState::Reached { .. })
-        };
-        self.held_at_start.extend(begun.map(|step| holds(&step.goal)));
+        for step in begun {
+            let holds = matches!(step.goal, GoalState::Holding { .. } | GoalState::Reached { .. });
+            self.held_at_start.push(holds);
+        }
     }
 
     fn run_while(&mut self, time_limit: SimDuration, condition: impl Fn(&Self) -> bool) {
@@ -263,6 +268,7 @@ impl Run {
 
     /// Evaluates the lesson. Steps without a goal count as read at once.
     fn observe(&mut self) {
+        // Finishing a step begins the next, whose goal may hold already.
         loop {
             for input in self.lesson.observe(&self.cluster) {
                 if let Input::Fault(fault) = &input

@@ -151,6 +151,7 @@ fn apply(cluster: &mut Cluster, invocation: u64, object: &Value) -> Option<Strin
         cluster.step();
     }
 
+    // Whatever else is due at this instant happens before the next object is applied.
     cluster.run_until(cluster.now());
     let (code, output) = cluster.outcome_of(invocation)?;
     (code != 0).then(|| output.trim().to_owned())
@@ -185,10 +186,11 @@ fn load_spec(load: &Load, cluster: &Cluster) -> Result<LoadSpec, SpecError> {
 }
 
 fn load_source(load: &Load, cluster: &Cluster) -> Result<LoadSource, SpecError> {
-    let first_worker = || cluster.spec().worker_names().next().unwrap_or_default();
-
     match load.from.as_deref() {
-        None => Ok(LoadSource::Node(load.node.clone().unwrap_or_else(first_worker).into())),
+        None => {
+            let node = load.node.clone().or_else(|| cluster.spec().worker_names().next());
+            Ok(LoadSource::Node(node.unwrap_or_default().into()))
+        }
         Some("outside") => Ok(LoadSource::Outside),
         Some(from) => match from.strip_prefix("pod/") {
             Some(pod) => Ok(LoadSource::Pod(load.namespace.as_str().into(), pod.into())),

@@ -28,6 +28,8 @@ impl<'s> SharedRuns<'s> {
         for length in done.len() + 1..=script.len() {
             let prefix = &script[..length];
             run.run_all(prefix.last())?;
+
+            // Saved only where another script goes a different way from here.
             if self
                 .scripts
                 .iter()

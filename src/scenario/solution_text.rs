@@ -76,10 +76,15 @@ fn block_below(lines: &[String], first: usize, key_indent: usize) -> (usize, usi
 /// The plainest spelling that is read back as `text`.
 fn scalar(text: &str) -> String {
     let block = text.trim_end().replace('\n', "\n    ");
-    let reads_back = |spelling: &String| {
-        let documents = yaml::read("", &format!("  - {spelling}\n")).unwrap_or_default();
-        matches!(&documents[..], [document] if document.value == json!([text]))
-    };
+
     let spellings = [text.to_owned(), format!("|\n    {block}"), format!("|-\n    {block}")];
-    spellings.into_iter().find(reads_back).unwrap_or_else(|| json!(text).to_string())
+    spellings
+        .into_iter()
+        .find(|spelling| reads_as(spelling, text))
+        .unwrap_or_else(|| json!(text).to_string())
+}
+
+fn reads_as(spelling: &str, text: &str) -> bool {
+    let documents = yaml::read("", &format!("  - {spelling}\n"));
+    matches!(documents.as_deref(), Ok([document]) if document.value == json!([text]))
 }

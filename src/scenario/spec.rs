@@ -292,12 +292,12 @@ impl Serialize for Duration {
 impl<'de> Deserialize<'de> for Duration {
     fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let value = Value::deserialize(deserializer)?;
-        let refused = || {
+        let span = value.as_str().and_then(podlab_engine::SimDuration::parse);
+        span.map(Self).ok_or_else(|| {
             serde::de::Error::custom(format!(
                 "{value} is no duration; write it like 500ms, 30s or 1m30s"
             ))
-        };
-        value.as_str().and_then(podlab_engine::SimDuration::parse).map(Self).ok_or_else(refused)
+        })
     }
 }
 

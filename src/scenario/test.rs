@@ -3,7 +3,6 @@
 
 use std::sync::Arc;
 
-use podlab_cluster::ExceededLimit;
 use podlab_engine::SimDuration;
 
 use super::goal::{Breakdown, Part};
@@ -167,6 +166,8 @@ fn progress_text(run: &Run) -> String {
     let lesson = run.lesson();
     let mut text = format!("step {} of {}", lesson.current() + 1, lesson.steps().len());
     let missed = lesson.goals().find(|(_, _, state)| matches!(state, GoalState::Missed { .. }));
+
+    // A goal that is lost says more than the one at which the run stands.
     if let Some((index, goal, state)) =
         missed.or_else(|| lesson.goals().find(|(index, ..)| *index == lesson.current()))
     {
@@ -192,15 +193,16 @@ fn progress_text(run: &Run) -> String {
 }
 
 fn parts_text(breakdown: &Breakdown, run: &Run) -> String {
-    let line = |part: Part<'_>| {
-        format!("\n  {:<7}  {}{}", part.value, "  ".repeat(part.depth), part.source)
-    };
-    breakdown.evaluate(run.cluster(), run.lesson()).into_iter().map(line).collect()
+    let mut text = String::new();
+    for Part { value, depth, source, .. } in breakdown.evaluate(run.cluster(), run.lesson()) {
+        text += &format!("\n  {value:<7}  {}{source}", "  ".repeat(depth));
+    }
+    text
 }
 
 fn exceeded_limits(run: &Run) -> String {
-    let line = |exceeded: &ExceededLimit| format!("\n  {} {exceeded}", exceeded.at);
-    run.cluster().exceeded_limits().iter().map(line).collect()
+    let limits = run.cluster().exceeded_limits().iter();
+    limits.map(|exceeded| format!("\n  {} {exceeded}", exceeded.at)).collect()
 }
 
 fn failed_commands(run: &Run) -> String {

@@ -45,19 +45,14 @@ impl Timeline {
 fn inputs_of(entry: &TimelineEntry, number: u64, scenario: &Scenario) -> Vec<Input> {
     // Each entry has its own thousand invocation numbers.
     let first = TIMELINE_INVOCATIONS + number * 1_000;
-    let kubectl = |offset: usize, line: &str, stdin: Option<String>| {
-        let files = Arc::new(scenario.files().clone());
-        Input::Kubectl { invocation: first + offset as u64, line: line.to_owned(), files, stdin }
-    };
-
-    let fault = entry.fault.clone().map(Input::Fault);
-    let applied = entry.apply.iter().enumerate();
     let applied =
-        applied.map(|(offset, object)| kubectl(offset, "apply -f -", Some(yaml::write(object))));
-    let run = entry
-        .run
-        .iter()
-        .enumerate()
-        .map(|(offset, line)| kubectl(entry.apply.len() + offset, line, None));
-    fault.into_iter().chain(applied).chain(run).collect()
+        entry.apply.iter().map(|object| ("apply -f -".to_owned(), Some(yaml::write(object))));
+    let commands = applied.chain(entry.run.iter().map(|line| (line.clone(), None)));
+
+    let mut inputs: Vec<Input> = entry.fault.iter().cloned().map(Input::Fault).collect();
+    for (invocation, (line, stdin)) in (first..).zip(commands) {
+        let files = Arc::new(scenario.files().clone());
+        inputs.push(Input::Kubectl { invocation, line, files, stdin });
+    }
+    inputs
 }

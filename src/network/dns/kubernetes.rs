@@ -13,7 +13,7 @@ use crate::endpoint::Endpoint;
 use crate::service_table::{ServiceTable, Version};
 use podlab_engine::SimDuration;
 use podlab_machine::cri::{DnsData, DnsOutcome, DnsRecord, RecordType};
-use podlab_model::core::{Service, ServicePort};
+use podlab_model::core::Service;
 
 use super::corefile::{Directive, is_in_zone};
 

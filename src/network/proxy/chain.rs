@@ -1,7 +1,6 @@
 //! The names of the rules that a connection goes through, as `iptables-save`, `ipvsadm -ln` and
 //! `nft list table ip kube-proxy` show them on a node.
 
-use std::fmt::Write;
 use std::net::SocketAddr;
 
 use sha2::{Digest, Sha256};

@@ -110,6 +110,8 @@ impl Attachment {
         let status = object
             .filter(|object| !object.metadata.is_terminating())
             .and_then(|object| object.status.as_ref());
+
+        // A volume that needs no driver, or that its driver has attached, is done.
         let Some(csi) = desired
             .volume
             .spec
@@ -129,6 +131,7 @@ impl Attachment {
             return self.attach(desired, caches, recorder, ctx);
         };
 
+        // The attacher retries by itself, so each error is only reported, once.
         if let Some(error) = status.and_then(|status| status.attach_error.as_ref()) {
             if reported.replace(error.clone()).as_ref() != Some(error) {
                 desired.report(Err(error.message.as_deref().unwrap_or_default()), recorder, ctx);

@@ -51,14 +51,15 @@ impl DesiredVolume<'_> {
 
 /// A cheap test that rules out most Pods.
 pub(super) fn may_need_disks(pod: &Pod) -> bool {
-    let is_attachable = |volume: &Volume| {
-        volume.persistent_volume_claim.is_some()
-            || volume.ephemeral.is_some()
-            || volume.gce_persistent_disk.is_some()
-            || volume.aws_elastic_block_store.is_some()
-            || volume.iscsi.is_some()
-    };
     !pod.node_name().is_empty() && pod.spec.volumes.iter().flatten().any(is_attachable)
+}
+
+fn is_attachable(volume: &Volume) -> bool {
+    volume.persistent_volume_claim.is_some()
+        || volume.ephemeral.is_some()
+        || volume.gce_persistent_disk.is_some()
+        || volume.aws_elastic_block_store.is_some()
+        || volume.iscsi.is_some()
 }
 
 /// By device name.

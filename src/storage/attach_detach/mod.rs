@@ -93,6 +93,7 @@ impl Controller for AttachDetach {
 
         let node = caches.get::<Node>("", &key.name);
         let desired = node.map(|_| desired::volumes_of(&key.name, caches)).unwrap_or_default();
+        // Taken out of the map, so that `grant` sees only the other nodes.
         let mut own = self.actual.remove(&key.name).unwrap_or_default();
         own.retain(|_, attachment| !attachment.is_gone(caches));
         let new: Vec<_> = desired.iter().filter(|(device, _)| !own.contains_key(*device)).collect();
@@ -100,7 +101,9 @@ impl Controller for AttachDetach {
 
         let next: Vec<_> = own
             .iter_mut()
-            .map(|(device, one)| one.advance(desired.get(device), caches, recorder, ctx))
+            .map(|(device, attachment)| {
+                attachment.advance(desired.get(device), caches, recorder, ctx)
+            })
             .collect();
         let attached = own.iter().filter(|(_, attachment)| attachment.state == State::Attached);
         let attached: Vec<_> = attached
@@ -135,26 +138,25 @@ impl Controller for AttachDetach {
 impl AttachDetach {
     /// Recovers what the previous leader has attached, or begun to attach.
     fn populate(&mut self, caches: &Caches, ctx: &Ctx<'_>) {
-        let mut add = |node: &str, device: &str, state| {
-            self.actual
-                .entry(node.into())
-                .or_default()
-                .insert(device.into(), Attachment::new(node, device, state));
-        };
         for object in caches.all::<VolumeAttachment>() {
             if let Some(device) =
                 VolumeSpec::of_attachment(object, caches).and_then(|volume| volume.device())
                 && attachment_name(&device, &object.spec.node_name) == object.metadata.name
             {
-                add(&object.spec.node_name, &device, State::attaching(ctx.now));
+                self.adopt(&object.spec.node_name, &device, State::attaching(ctx.now));
             }
         }
 
         for node in caches.all::<Node>() {
             for volume in listed_volumes(node) {
-                add(node.metadata.name(), &volume.name, State::Attached);
+                self.adopt(node.metadata.name(), &volume.name, State::Attached);
             }
         }
+    }
+
+    fn adopt(&mut self, node: &str, device: &str, state: State) {
+        let attachment = Attachment::new(node, device, state);
+        self.actual.entry(node.into()).or_default().insert(device.into(), attachment);
     }
 
     /// Begins to attach the volumes that no other node holds. For the others, records a
@@ -172,10 +174,9 @@ impl AttachDetach {
         for (device, desired) in new {
             // ReadWriteOnce is a limit on nodes, not on Pods. It holds until the detach is
             // complete.
-            let holder = self
-                .actual
-                .iter()
-                .find(|(_, all)| all.get(device).is_some_and(|one| !one.is_gone(caches)));
+            let holder = self.actual.iter().find(|(_, all)| {
+                all.get(device).is_some_and(|attachment| !attachment.is_gone(caches))
+            });
             let Some((holder, _)) = holder.filter(|_| !desired.volume.allows_multi_attach()) else {
                 ctx.record("attach disk", node.path(), device.as_str());
                 granted.push((
