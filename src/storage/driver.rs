@@ -152,18 +152,13 @@ impl Driver {
 
     /// Why `CreateVolume` refuses an access mode.
     pub(crate) fn access_mode_error(self, mode: &str) -> Option<String> {
-        let aws = |name| {
-            format!(
-                "Volume capabilities {name} not supported. Only AccessModes[ReadWriteOnce] supported."
-            )
-        };
         let text = match (self, mode) {
             (Self::GcePd, "ReadWriteMany") => {
                 "VolumeCapabilities is invalid: specified multi writer with mount access type"
                     .to_owned()
             }
-            (Self::AwsEbs, "ReadWriteMany") => aws("MULTI_NODE_MULTI_WRITER"),
-            (Self::AwsEbs, "ReadOnlyMany") => aws("MULTI_NODE_READER_ONLY"),
+            (Self::AwsEbs, "ReadWriteMany") => aws_capability_error("MULTI_NODE_MULTI_WRITER"),
+            (Self::AwsEbs, "ReadOnlyMany") => aws_capability_error("MULTI_NODE_READER_ONLY"),
             _ => return None,
         };
         Some(rpc_error("InvalidArgument", &text))
@@ -246,4 +241,10 @@ fn aws_id(prefix: &str, name: &str) -> String {
 
 pub(crate) fn sha256(text: &str) -> String {
     hex::encode(&Sha256::digest(text))
+}
+
+fn aws_capability_error(capability: &str) -> String {
+    format!(
+        "Volume capabilities {capability} not supported. Only AccessModes[ReadWriteOnce] supported."
+    )
 }

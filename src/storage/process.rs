@@ -109,13 +109,8 @@ impl ControllerProcess {
             }
         }
 
-        let snapshot_kind = |object: &Option<podlab_model::Object>| {
-            let definition = object.as_ref()?.get::<CustomResourceDefinition>()?;
-            let is_served = definition.spec.group == snapshot::GROUP && is_established(definition);
-            is_served.then(|| kinds_of(definition).into_iter().next())?
-        };
-        let old = snapshot_kind(&delta.old);
-        let new = snapshot_kind(&delta.new);
+        let old = delta.old.as_ref().and_then(served_snapshot_kind);
+        let new = delta.new.as_ref().and_then(served_snapshot_kind);
         if let Some(mut informer) =
             old.filter(|_| old != new).and_then(|kind| self.caches.take(kind))
         {
@@ -134,4 +129,13 @@ impl ControllerProcess {
             self.caches.add(informer);
         }
     }
+}
+
+/// The kind that `object` defines, if it is an established definition of the snapshot group.
+fn served_snapshot_kind(object: &podlab_model::Object) -> Option<Kind> {
+    let definition = object.get::<CustomResourceDefinition>()?;
+    if definition.spec.group != snapshot::GROUP || !is_established(definition) {
+        return None;
+    }
+    kinds_of(definition).into_iter().next()
 }

@@ -287,13 +287,17 @@ pub(super) fn decode(key: &str) -> Option<Call> {
     let mut parts = key.strip_suffix(SEPARATOR)?.split(SEPARATOR);
     let name = parts.next()?;
 
-    let argument = |part: &str| match part.split_at_checked(1)? {
+    let arguments: Vec<Argument> = parts.map(decode_argument).collect::<Option<_>>()?;
+    Call::new(name, &arguments).ok()
+}
+
+/// The first letter tells a text from a number.
+fn decode_argument(part: &str) -> Option<Argument> {
+    match part.split_at_checked(1)? {
         ("t", text) => Some(Argument::Text(text.to_owned())),
         ("n", number) => number.parse().ok().map(Argument::Number),
         _ => None,
-    };
-    let arguments: Vec<Argument> = parts.map(argument).collect::<Option<_>>()?;
-    Call::new(name, &arguments).ok()
+    }
 }
 
 impl Call {

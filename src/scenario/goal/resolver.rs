@@ -3,9 +3,13 @@
 use cel::common::value::CowVal;
 use cel::context::VariableResolver;
 
+use podlab_cluster::ControlPlaneNode;
+use podlab_cluster::ControlPlaneProblem;
 use podlab_cluster::access::Permission;
+use podlab_cluster::view::ComponentState;
 use podlab_cluster::{Cluster, ComponentName};
 use podlab_engine::SimTime;
+use podlab_guest_program::prometheus::AlertInstance;
 use podlab_machine::Machine;
 use podlab_machine::cri::{ContainerId, ContainerState};
 use podlab_model::{Meta, Object};
@@ -119,46 +123,22 @@ impl Resolver<'_> {
         let states = self.cluster.components().into_iter();
         let states =
             states.filter(|state| name.is_none_or(|name| name == state.component.as_str()));
-        let value = |state: podlab_cluster::view::ComponentState| -> Any {
-            map([
-                ("component", text(state.component.as_str())),
-                ("node", text(&*state.node)),
-                ("up", flag(state.is_up)),
-                ("leads", flag(state.is_leader)),
-            ])
-        };
-        Box::new(List::new(states.map(value)))
+        Box::new(List::new(states.map(|state| component_value(&state))))
     }
 
     fn alerts(&self, name: Option<&str>) -> Any {
-        let at = |at: Option<SimTime>| {
-            number(at.and_then(|at| i64::try_from(at.as_secs()).ok()).unwrap_or(-1))
-        };
-        let value = |alert: &podlab_guest_program::prometheus::AlertInstance| -> Any {
-            map([
-                ("name", text(&*alert.name)),
-                ("summary", text(&*alert.summary)),
-                ("firing", flag(alert.is_firing())),
-                ("since", at(Some(alert.since))),
-                ("fired", at(alert.fired_at)),
-                ("ended", at(alert.ended_at)),
-            ])
-        };
-
         let pages = self
             .cluster
             .pages()
             .iter()
             .filter(|alert| name.is_none_or(|name| *alert.name == *name));
-        Box::new(List::new(pages.map(value)))
+        Box::new(List::new(pages.map(alert_value)))
     }
 
     fn leader(&self, component: &str) -> String {
-        let leads = |state: &podlab_cluster::view::ComponentState| {
-            state.is_leader && state.component.as_str() == component
-        };
-        let node =
-            self.cluster.components().into_iter().find(leads).map(|state| state.node.to_string());
+        let mut states = self.cluster.components().into_iter();
+        let leader = states.find(|state| state.is_leader && state.component.as_str() == component);
+        let node = leader.map(|state| state.node.to_string());
 
         // A leader of etcd without a majority still reports itself as leader until its next
         // heartbeat.
@@ -170,23 +150,12 @@ impl Resolver<'_> {
     fn etcd(&self) -> Any {
         let summary = self.cluster.etcd_summary();
         let control_planes = self.cluster.control_plane_nodes();
-        let member = |control_plane: &podlab_cluster::ControlPlaneNode| -> Any {
-            let podlab_etcd::Status { raft, db_size, db_in_use, quota, .. } =
-                control_plane.etcd.status();
-            map([
-                ("name", text(&*control_plane.name)),
-                ("up", flag(control_plane.is_etcd_running())),
-                ("role", text(format!("{:?}", raft.role).to_lowercase())),
-                ("term", count(raft.term.0)),
-                ("voter", flag(summary.configuration.is_voter(raft.id))),
-                ("dbSize", count(db_size)),
-                ("inUse", count(db_in_use)),
-                ("quota", count(quota)),
-            ])
-        };
+        let members = control_planes.iter().map(|node| {
+            member_value(node, summary.configuration.is_voter(node.etcd.status().raft.id))
+        });
 
         map([
-            ("members", Box::new(List::new(control_planes.iter().map(member))) as Any),
+            ("members", Box::new(List::new(members)) as Any),
             ("up", count(self.running_members() as u64)),
             ("size", count(summary.configuration.voters.len() as u64)),
             ("snapshots", count(summary.snapshots as u64)),
@@ -204,11 +173,7 @@ impl Resolver<'_> {
     }
 
     fn problems(&self) -> Any {
-        let value = |problem: podlab_cluster::ControlPlaneProblem| {
-            let (kind, component, node) = problem.subject();
-            map([("kind", text(kind)), ("component", text(component)), ("node", text(node))])
-        };
-        Box::new(List::new(self.cluster.control_plane_problems().into_iter().map(value)))
+        Box::new(List::new(self.cluster.control_plane_problems().iter().map(problem_value)))
     }
 
     fn logs(&self, namespace: &str, pod: &str, container: Option<&str>) -> Option<String> {
@@ -257,12 +222,12 @@ impl Resolver<'_> {
     ) -> Option<(&Machine, ContainerId)> {
         let node = self.node_of(namespace, pod)?;
         let sandbox = sandbox_of(&node.machine, namespace, pod)?;
-        let is_wanted = |c: &&podlab_machine::kernel::Container| {
-            c.sandbox == sandbox
-                && *c.config.name == *container
-                && c.state == ContainerState::Running
-        };
-        Some((&node.machine, node.machine.containers().find(is_wanted)?.id))
+        let found = node.machine.containers().find(|candidate| {
+            candidate.sandbox == sandbox
+                && *candidate.config.name == *container
+                && candidate.state == ContainerState::Running
+        })?;
+        Some((&node.machine, found.id))
     }
 }
 
@@ -272,10 +237,55 @@ fn sandbox_of(
     namespace: &str,
     pod: &str,
 ) -> Option<podlab_machine::cri::SandboxId> {
-    let is_wanted = |sandbox: &&podlab_machine::kernel::Sandbox| {
-        *sandbox.config.namespace == *namespace && *sandbox.config.name == *pod
-    };
-    machine.sandboxes().filter(is_wanted).map(|sandbox| sandbox.id).last()
+    machine
+        .sandboxes()
+        .filter(|sandbox| *sandbox.config.namespace == *namespace && *sandbox.config.name == *pod)
+        .map(|sandbox| sandbox.id)
+        .last()
+}
+
+fn component_value(state: &ComponentState) -> Any {
+    map([
+        ("component", text(state.component.as_str())),
+        ("node", text(&*state.node)),
+        ("up", flag(state.is_up)),
+        ("leads", flag(state.is_leader)),
+    ])
+}
+
+fn alert_value(alert: &AlertInstance) -> Any {
+    map([
+        ("name", text(&*alert.name)),
+        ("summary", text(&*alert.summary)),
+        ("firing", flag(alert.is_firing())),
+        ("since", seconds_or_never(Some(alert.since))),
+        ("fired", seconds_or_never(alert.fired_at)),
+        ("ended", seconds_or_never(alert.ended_at)),
+    ])
+}
+
+/// Goals see -1 for what has not happened.
+fn seconds_or_never(at: Option<SimTime>) -> Any {
+    number(at.and_then(|at| i64::try_from(at.as_secs()).ok()).unwrap_or(-1))
+}
+
+fn member_value(node: &ControlPlaneNode, is_voter: bool) -> Any {
+    let podlab_etcd::Status { raft, db_size, db_in_use, quota, .. } = node.etcd.status();
+    map([
+        ("name", text(&*node.name)),
+        ("up", flag(node.is_etcd_running())),
+        ("role", text(format!("{:?}", raft.role).to_lowercase())),
+        ("term", count(raft.term.0)),
+        ("voter", flag(is_voter)),
+        ("dbSize", count(db_size)),
+        ("inUse", count(db_in_use)),
+        ("quota", count(quota)),
+    ])
+}
+
+fn problem_value(problem: &ControlPlaneProblem) -> Any {
+    let (kind, component, node) = problem.subject();
+    map([("kind", text(kind)), ("component", text(component)), ("node", text(node))])
 }
 
 fn load_value(load: &Load) -> Any {

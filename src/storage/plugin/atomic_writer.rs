@@ -110,29 +110,31 @@ pub fn copy_sub_path(root: &Directory, path: &str) -> Option<Directory> {
 /// Whether two volumes have the same files, ignoring timestamps.
 #[must_use]
 pub fn is_same(one: &Directory, two: &Directory) -> bool {
-    fn flatten(prefix: &str, directory: &Directory, into: &mut SortedMap<String, (Vec<u8>, u16)>) {
-        for (name, node) in directory.iter() {
-            match node {
-                Node::File(file) => {
-                    into.insert(
-                        format!("{prefix}/{name}"),
-                        (file.bytes().to_vec(), file.meta.mode),
-                    );
-                }
-                Node::Directory(inner) => flatten(&format!("{prefix}/{name}"), inner, into),
-                Node::Link(_) => {}
+    current_files(one) == current_files(two)
+}
+
+/// The content and mode of each file, by path.
+type Files = SortedMap<String, (Vec<u8>, u16)>;
+
+fn current_files(root: &Directory) -> Files {
+    let mut files = Files::new();
+    if let Some(version) = current_version(root) {
+        collect_files("", version, &mut files);
+    }
+    files
+}
+
+fn collect_files(prefix: &str, directory: &Directory, files: &mut Files) {
+    for (name, node) in directory.iter() {
+        let path = format!("{prefix}/{name}");
+        match node {
+            Node::File(file) => {
+                files.insert(path, (file.bytes().to_vec(), file.meta.mode));
             }
+            Node::Directory(inner) => collect_files(&path, inner, files),
+            Node::Link(_) => {}
         }
     }
-
-    let all = |root| {
-        let mut files = SortedMap::new();
-        if let Some(version) = current_version(root) {
-            flatten("", version, &mut files);
-        }
-        files
-    };
-    all(one) == all(two)
 }
 
 #[cfg(test)]

@@ -127,21 +127,24 @@ fn choose_zone<'a>(
         .all::<Node>()
         .filter(|node| scope.is_registered_on(node.metadata.name()) && allows(class, node));
     let zones: SortedSet<_> = nodes.map(|node| node.metadata.label(ZONE_LABEL)).collect();
+
+    // The name of the volume picks the zone, which spreads volumes without a random draw.
     let index = volume.bytes().map(usize::from).sum::<usize>();
     zones.iter().copied().cycle().nth(index).ok_or_else(|| error("no available topology found"))
 }
 
 fn allows(class: &StorageClass, node: &Node) -> bool {
-    let matches = |term: &TopologySelectorTerm| {
-        let mut expressions = term.match_label_expressions.iter().flatten();
-        expressions.all(|one| {
-            node.metadata.label_map().get(&one.key).is_some_and(|value| one.values.contains(value))
-        })
-    };
-    class
-        .allowed_topologies
-        .as_ref()
-        .is_none_or(|terms| terms.is_empty() || terms.iter().any(matches))
+    let terms = class.allowed_topologies.as_deref().unwrap_or(&[]);
+    terms.is_empty() || terms.iter().any(|term| term_matches(term, node))
+}
+
+fn term_matches(term: &TopologySelectorTerm, node: &Node) -> bool {
+    term.match_label_expressions.iter().flatten().all(|expression| {
+        node.metadata
+            .label_map()
+            .get(&expression.key)
+            .is_some_and(|value| expression.values.contains(value))
+    })
 }
 
 /// Creates the disk, and returns the PersistentVolume that describes it.

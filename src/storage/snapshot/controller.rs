@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 use podlab_client::{
     Caches, Controller, Ctx, Delta, Enqueue, EventType, Plan, Recorder, Verb, reference,
 };
+use podlab_model::core::CSIPersistentVolumeSource;
 use podlab_model::core::{PersistentVolume, PersistentVolumeClaim};
 use podlab_model::{CustomObject, Kind, Meta, Object, ObjectKey, Quantity, time};
 
@@ -21,8 +22,17 @@ use crate::requests::{add_finalizer, patch_status, remove_finalizer};
 const FINALIZER: &str = "snapshot.storage.kubernetes.io/volumesnapshot-bound-protection";
 const DEFAULT_CLASS: &str = "snapshot.storage.kubernetes.io/is-default-class";
 
-/// The reason and message of a warning.
-type Failure = (&'static str, String);
+/// Why a snapshot cannot be taken, as its status and a warning Event report it.
+struct Failure {
+    reason: &'static str,
+    message: String,
+}
+
+impl Failure {
+    fn new(reason: &'static str, message: impl Into<String>) -> Self {
+        Self { reason, message: message.into() }
+    }
+}
 
 #[derive(Clone, Debug)]
 pub(crate) struct SnapshotController;
@@ -45,6 +55,8 @@ impl Controller for SnapshotController {
         if changed.kind().name() == SNAPSHOT {
             return enqueue.add(changed.key());
         }
+
+        // Something else changed, which a pending snapshot may be waiting for.
         for snapshot in all(SNAPSHOT, caches)
             .filter(|one| !is_ready(one) || content_name(one) == changed.name())
         {
@@ -114,16 +126,16 @@ fn create_content(
     let was_bound = text(snapshot, ".status.boundVolumeSnapshotContentName").is_some();
     let claim = text(snapshot, ".spec.source.persistentVolumeClaimName").filter(|_| !was_bound);
     let (Some(claim), Some(Kind::Custom(kind))) = (claim, kind_named(CONTENT, caches)) else {
-        return Err(("SnapshotContentMissing", "VolumeSnapshotContent is missing".to_owned()));
+        return Err(Failure::new("SnapshotContentMissing", "VolumeSnapshotContent is missing"));
     };
 
-    let (driver, handle) = source_volume(snapshot, claim, caches).map_err(|error| {
-        (
+    let source = source_volume(snapshot, claim, caches).map_err(|error| {
+        Failure::new(
             "SnapshotContentCreationFailed",
             format!("Failed to create snapshot content with error {error}"),
         )
     })?;
-    let class = class_of(snapshot, &driver, caches)?;
+    let class = class_of(snapshot, &source.driver, caches)?;
     let object = Object::from(Arc::clone(snapshot));
 
     // The default class is written into the snapshot, so a later change of the default has no
@@ -138,8 +150,11 @@ fn create_content(
     let mut content = CustomObject::empty(kind);
     content.metadata.name = Some(content_name(snapshot));
     let spec = json!({
-        "deletionPolicy": text(class, ".deletionPolicy"), "driver": text(class, ".driver"), "source": {"volumeHandle": handle},
-        "volumeSnapshotClassName": class.metadata.name(), "volumeSnapshotRef": reference(&object),
+        "deletionPolicy": text(class, ".deletionPolicy"),
+        "driver": text(class, ".driver"),
+        "source": {"volumeHandle": source.volume_handle},
+        "volumeSnapshotClassName": class.metadata.name(),
+        "volumeSnapshotRef": reference(&object),
     });
     content.fields.insert("spec".into(), spec);
 
@@ -151,12 +166,12 @@ fn create_content(
     Ok(Plan::call(ctx.request_with(Verb::Create, content)))
 }
 
-/// The driver and handle. As upstream, a migrated in-tree volume does not count.
+/// The CSI volume behind the claim `name`. As upstream, a migrated in-tree volume does not count.
 fn source_volume(
     snapshot: &CustomObject,
     name: &str,
     caches: &Caches,
-) -> Result<(String, String), String> {
+) -> Result<CSIPersistentVolumeSource, String> {
     let claim = caches.get::<PersistentVolumeClaim>(snapshot.metadata.namespace(), name).ok_or_else(|| {
         format!(
             "snapshot controller failed to update {} on API server: cannot get claim from snapshot",
@@ -171,7 +186,7 @@ fn source_volume(
         format!("the PVC {name} is not yet bound to a PV, will not attempt to take a snapshot")
     })?;
     let source = volume.spec.as_ref().and_then(|spec| spec.csi.clone());
-    let source = source.map(|source| (source.driver, source.volume_handle));
+
     source.ok_or_else(|| {
         format!("cannot find CSI PersistentVolumeSource for volume {}", volume.metadata.name())
     })
@@ -186,7 +201,8 @@ fn class_of<'a>(
         let message = format!(
             "Failed to get snapshot class with error volumesnapshotclass.{GROUP} \"{name}\" not found"
         );
-        return get(CLASS, "", name, caches).ok_or(("GetSnapshotClassFailed", message));
+        return get(CLASS, "", name, caches)
+            .ok_or_else(|| Failure::new("GetSnapshotClassFailed", message));
     }
 
     let own = all(CLASS, caches).filter(|class| text(class, ".driver") == Some(driver));
@@ -197,7 +213,7 @@ fn class_of<'a>(
         [] => "cannot find default snapshot class".to_owned(),
         _ => format!("{} default snapshot classes were found", defaults.len()),
     };
-    Err((
+    Err(Failure::new(
         "SetDefaultSnapshotClassFailed",
         format!("Failed to set default snapshot class with error {error}"),
     ))
@@ -211,7 +227,7 @@ fn report(
     ctx: &mut Ctx<'_>,
 ) -> Result<Plan, Failure> {
     if let Some(error) = text(content, ".status.error.message") {
-        return Err(("SnapshotContentCheckandUpdateFailed", error.to_owned()));
+        return Err(Failure::new("SnapshotContentCheckandUpdateFailed", error));
     }
     if text(snapshot, ".status.boundVolumeSnapshotContentName").is_some()
         && is_ready(snapshot) == is_ready(content)
@@ -246,7 +262,7 @@ fn report_failure(
     recorder: &mut Recorder,
     ctx: &mut Ctx<'_>,
 ) -> Plan {
-    let (reason, message) = failure;
+    let Failure { reason, message } = failure;
     if text(snapshot, ".status.error.message") == Some(&message) {
         return Plan::none();
     }
