@@ -76,14 +76,7 @@ impl NodePool {
     }
 
     pub(crate) fn check(&self) -> Result<(), SpecError> {
-        let is_name = |byte: u8| {
-            byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-' || byte == b'.'
-        };
-        if self.name.is_empty()
-            || self.name.len() > 200
-            || !self.name.bytes().all(is_name)
-            || self.name.starts_with('-')
-        {
+        if !is_valid_name(&self.name) {
             return Err(SpecError::Name(self.name.clone()));
         }
 
@@ -105,6 +98,12 @@ impl NodePool {
             Err(SpecError::Taint { pool: self.name.clone(), taint: taint.clone() })
         })
     }
+}
+
+fn is_valid_name(name: &str) -> bool {
+    (1..=200).contains(&name.len())
+        && !name.starts_with('-')
+        && name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.'))
 }
 
 /// Parses `key=value:Effect` or `key:Effect`.

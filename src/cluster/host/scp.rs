@@ -28,20 +28,22 @@ pub(super) fn upload(
     name: &str,
     file: File,
 ) -> Result<(), String> {
-    let is_directory =
-        |parts: &[String]| parts.is_empty() || matches!(files.get(parts), Some(Node::Directory(_)));
     let mut parts = remote_parts(target);
-    if is_directory(&parts) || target.ends_with('/') {
+    if is_directory(files, &parts) || target.ends_with('/') {
         parts.push(name.to_owned());
     }
 
-    if is_directory(&parts) {
+    if is_directory(files, &parts) {
         return Err(format!("scp: /{}: Is a directory", parts.join("/")));
     }
-    if !is_directory(&parts[..parts.len() - 1]) {
+    if !is_directory(files, &parts[..parts.len() - 1]) {
         return Err(not_found(target));
     }
 
     files.put(&parts, Node::File(file)).expect("its parent is a directory");
     Ok(())
+}
+
+fn is_directory(files: &Directory, parts: &[String]) -> bool {
+    parts.is_empty() || matches!(files.get(parts), Some(Node::Directory(_)))
 }

@@ -48,6 +48,8 @@ pub(super) fn to_pem(certificate: &Certificate) -> String {
 }
 
 fn element(tag: u8, content: &[u8]) -> Vec<u8> {
+    // DER writes a length below 128 as one byte, and a larger one as the number of its bytes,
+    // with the top bit set, followed by those bytes.
     let length = (content.len() as u64).to_be_bytes();
     let length = &length[length.iter().position(|byte| *byte != 0).unwrap_or(7)..];
     let head: &[u8] = if content.len() < 0x80 { &[tag] } else { &[tag, 0x80 | length.len() as u8] };
@@ -59,17 +61,14 @@ fn sequence(elements: &[Vec<u8>]) -> Vec<u8> {
 }
 
 fn name(text: &str) -> Vec<u8> {
-    let attribute = |(key, value): (&str, &str)| {
-        let oid = if key == "CN" { COMMON_NAME } else { ORGANIZATION };
-        element(SET, &sequence(&[element(OID, &oid), element(UTF8_STRING, value.as_bytes())]))
-    };
-    sequence(
-        &text
-            .split(", ")
-            .filter_map(|part| part.split_once('='))
-            .map(attribute)
-            .collect::<Vec<_>>(),
-    )
+    let pairs = text.split(", ").filter_map(|part| part.split_once('='));
+    let attributes: Vec<_> = pairs.map(|(key, value)| name_attribute(key, value)).collect();
+    sequence(&attributes)
+}
+
+fn name_attribute(key: &str, value: &str) -> Vec<u8> {
+    let oid = if key == "CN" { COMMON_NAME } else { ORGANIZATION };
+    element(SET, &sequence(&[element(OID, &oid), element(UTF8_STRING, value.as_bytes())]))
 }
 
 pub(crate) fn timestamp(seconds: i64) -> Timestamp {
@@ -84,10 +83,14 @@ fn alternative_names(names: &[String]) -> Vec<u8> {
     if names.is_empty() {
         return Vec::new();
     }
-    let one = |name: &String| match name.parse::<Ipv4Addr>() {
+    let entries: Vec<_> = names.iter().map(|name| general_name(name)).collect();
+    let names = element(OCTET_STRING, &sequence(&entries));
+    element(EXTENSIONS, &sequence(&[sequence(&[element(OID, &SUBJECT_ALT_NAME), names])]))
+}
+
+fn general_name(name: &str) -> Vec<u8> {
+    match name.parse::<Ipv4Addr>() {
         Ok(address) => element(IP_ADDRESS, &address.octets()),
         Err(_) => element(DNS_NAME, name.as_bytes()),
-    };
-    let names = element(OCTET_STRING, &sequence(&names.iter().map(one).collect::<Vec<_>>()));
-    element(EXTENSIONS, &sequence(&[sequence(&[element(OID, &SUBJECT_ALT_NAME), names])]))
+    }
 }
