@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use podlab_model::Meta;
 use podlab_model::discovery::EndpointSlice;
 
@@ -81,7 +82,7 @@ impl FromIterator<Arc<[Endpoint]>> for Endpoints {
 
 /// The slices of each Service.
 #[derive(Clone, Debug, Default)]
-pub struct SliceIndex(BTreeMap<ServiceName, BTreeMap<Arc<str>, Arc<[Endpoint]>>>);
+pub struct SliceIndex(SortedMap<ServiceName, SortedMap<Arc<str>, Arc<[Endpoint]>>>);
 
 /// A slice's endpoints before and after a change.
 #[derive(Clone, Debug)]
@@ -113,7 +114,7 @@ impl SliceIndex {
 
     #[must_use]
     pub fn endpoints(&self, service: &ServiceName) -> Endpoints {
-        self.0.get(service).into_iter().flat_map(BTreeMap::values).cloned().collect()
+        self.0.get(service).into_iter().flat_map(SortedMap::values).cloned().collect()
     }
 }
 
@@ -146,12 +147,13 @@ impl Endpoint {
 }
 
 fn ports_of(slice: &EndpointSlice) -> BTreeMap<Arc<str>, u16> {
-    let ports = slice.ports.as_deref().unwrap_or_default();
-    let port = |port: &podlab_model::discovery::EndpointPort| {
-        let number = u16::try_from(port.port?).ok()?;
-        Some((Arc::from(port.name.as_deref().unwrap_or_default()), number))
-    };
-    ports.iter().filter_map(port).collect()
+    let mut by_name = BTreeMap::new();
+    for port in slice.ports.iter().flatten() {
+        if let Some(Ok(number)) = port.port.map(u16::try_from) {
+            by_name.insert(Arc::from(port.name.as_deref().unwrap_or_default()), number);
+        }
+    }
+    by_name
 }
 
 fn hints_of(endpoint: &podlab_model::discovery::Endpoint) -> Option<Arc<Hints>> {

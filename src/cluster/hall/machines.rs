@@ -1,13 +1,12 @@
 //! What the state of the hall means for each machine, and how the hall moves on in time.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap};
 use podlab_machine::{ContainerState, Machine};
 
 use super::{Hall, Part, ServerState, TICK, Ticket, TicketState, Unit};
-use crate::networking::Isolation;
+use crate::networking::fabric::Isolation;
 use crate::nodes::Nodes;
 
 /// A control plane node that stands in the hall.
@@ -31,7 +30,7 @@ pub(super) struct Settled {
     /// Control plane nodes first.
     pub(super) changes: Vec<StateChange>,
     /// All machines that are cut off, and not only new ones.
-    pub(super) isolated: BTreeMap<Arc<str>, Isolation>,
+    pub(super) isolated: SortedMap<Arc<str>, Isolation>,
 }
 
 impl Settled {
@@ -114,8 +113,10 @@ impl Hall {
 
             rack.load =
                 servers.iter().map(|server| server.load).sum::<u32>() / self.spec.servers_per_rack;
-            rack.air
-                .advance(is_cooled, servers.iter().map(|it| it.state.is_on().then_some(it.load)));
+            rack.air.advance(
+                is_cooled,
+                servers.iter().map(|server| server.state.is_on().then_some(server.load)),
+            );
             rack.thermal = rack.air.effect(rack.thermal);
         }
     }

@@ -4,20 +4,21 @@
 //! An API server rereads its serving certificate when the file changes. Clients read their
 //! kubeconfig only when they start.
 //!
-//! [`Pki`] is given the machines whose files it reads; `link` connects it to requests and faults.
+//! [`Pki`] is given the machines whose files it reads; `tls` checks requests against it, and `link`
+//! ages it as a fault.
 //!
 //! **Not modelled.** Keys and signatures; the expiry of the authorities and of the certificates
 //! used towards etcd, kubelets and aggregated APIs; the CertificateSigningRequest of a rotation.
 
 pub(crate) mod files;
 mod link;
+pub(crate) mod tls;
 pub(crate) mod x509;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_apiserver::{Status, User};
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, SortedMap};
 use podlab_machine::cri::Certificate;
 use podlab_model::time;
 
@@ -49,9 +50,9 @@ enum Holder {
 pub(crate) struct Pki {
     /// The expiry of every certificate that has not been reloaded since the installation.
     initial: i64,
-    reloaded: BTreeMap<Holder, i64>,
+    reloaded: SortedMap<Holder, i64>,
     /// The status code that each client logged last, so that retries do not fill its log.
-    logged: BTreeMap<ActorId, u16>,
+    logged: SortedMap<ActorId, u16>,
     /// The number of API servers.
     servers: usize,
 }
@@ -79,8 +80,8 @@ impl Pki {
     pub(crate) fn new(servers: usize, now: SimTime) -> Self {
         Self {
             initial: unix_seconds(now) + YEAR,
-            reloaded: BTreeMap::new(),
-            logged: BTreeMap::new(),
+            reloaded: SortedMap::new(),
+            logged: SortedMap::new(),
             servers,
         }
     }
@@ -95,7 +96,7 @@ impl Pki {
 
     /// A missing certificate is refused like an expired one.
     fn load(&mut self, holder: Holder, certificate: Option<&Certificate>) {
-        self.reloaded.insert(holder, certificate.map_or(0, |it| it.valid.1));
+        self.reloaded.insert(holder, certificate.map_or(0, |certificate| certificate.valid.1));
     }
 
     /// Replaces the learner's `~/.kube/config`.
@@ -128,13 +129,16 @@ impl Pki {
 
     /// What a client says about an API server whose certificate has expired.
     pub(crate) fn serving_error(&self, server: ControlPlaneIndex, now: SimTime) -> Option<String> {
-        self.has_expired(Holder::Server(server), now).then(|| {
-let now = time::time(now).0;
-let expiry = x509::timestamp(self.serving_expiry(server));
-format!(
-    "tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time {now} is after {expiry}"
-)
-})
+        if !self.has_expired(Holder::Server(server), now) {
+            return None;
+        }
+
+        let now = time::time(now).0;
+        let expiry = x509::timestamp(self.serving_expiry(server));
+        Some(format!(
+            "tls: failed to verify certificate: x509: certificate has expired or is not yet valid: \
+             current time {now} is after {expiry}"
+        ))
     }
 
     /// Checks both ends of a connection.
@@ -158,7 +162,9 @@ format!(
         // The client verifies the server before it presents its own certificate.
         let status = match self.serving_error(server, now) {
             Some(error) => Status::no_connection(error),
-            None if client.is_some_and(|it| self.has_expired(it, now)) => Status::unauthorized(),
+            None if client.is_some_and(|holder| self.has_expired(holder, now)) => {
+                Status::unauthorized()
+            }
             None => return Ok(()),
         };
 
@@ -232,7 +238,8 @@ format!(
             problems.push(ControlPlaneProblem::ExpiredCertificate {
                 component,
                 node: Arc::clone(&actor.identity.host),
-                is_renewed: on_disk.is_some_and(|it| it.valid.1 >= unix_seconds(now)),
+                is_renewed: on_disk
+                    .is_some_and(|certificate| certificate.valid.1 >= unix_seconds(now)),
             });
         }
         problems
@@ -259,8 +266,9 @@ fn certificate_on_disk(
 
 /// The common name is the user, and the organizations are its groups.
 fn user_of(subject: &str) -> User {
-    let values =
-        |key: &'static str| subject.split(", ").filter_map(move |part| part.strip_prefix(key));
-    let groups: Vec<&str> = values("O=").chain([User::AUTHENTICATED]).collect();
-    User::new(values("CN=").next().unwrap_or_default(), &groups)
+    let parts = subject.split(", ");
+    let organizations = parts.clone().filter_map(|part| part.strip_prefix("O="));
+    let groups: Vec<&str> = organizations.chain([User::AUTHENTICATED]).collect();
+    let name = parts.clone().find_map(|part| part.strip_prefix("CN="));
+    User::new(name.unwrap_or_default(), &groups)
 }

@@ -1,6 +1,7 @@
 //! A Raft node without I/O: it takes inputs with the current time and produces [`Output`]s.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
+use std::collections::VecDeque;
 
 use super::configuration::Configuration;
 use super::disk::{Disk, HardState};
@@ -157,6 +158,7 @@ impl<M: StateMachine> Raft<M> {
     pub fn crash(&mut self) {
         self.running = false;
         self.disk.crash();
+        // Entries that had not reached the disk are gone.
         self.log.truncate(self.disk.stable_index + 1);
         self.term = self.disk.stable.term;
         self.vote = self.disk.stable.vote;

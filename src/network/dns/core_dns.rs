@@ -3,7 +3,6 @@
 //! Models <https://github.com/coredns/coredns> v1.14. If the API is unreachable at startup, it
 //! starts serving after five seconds and returns SERVFAIL for cluster names.
 
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::sync::Arc;
 
@@ -14,7 +13,7 @@ use super::resolve::chain_for;
 use crate::endpoint::SliceIndex;
 use crate::service_table::{ServiceTable, Version, name_of};
 use podlab_client::{Component, Ctx, Incoming, Informer, Timer};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SimDuration, SimTime, SortedMap};
 use podlab_machine::cri::{DnsOutcome, RecordType};
 use podlab_model::core::Service;
 use podlab_model::discovery::EndpointSlice;
@@ -54,7 +53,7 @@ pub struct CoreDns {
     pub(super) pods: Option<Informer>,
     pub(super) table: ServiceTable,
     index: SliceIndex,
-    pub(super) cache: BTreeMap<(String, RecordType), (DnsOutcome, SimTime)>,
+    pub(super) cache: SortedMap<(String, RecordType), (DnsOutcome, SimTime)>,
     pub usage: ServerUsage,
     log_lines: Vec<String>,
     is_reload_due: bool,
@@ -71,7 +70,7 @@ impl Default for CoreDns {
             pods: None,
             table: ServiceTable::default(),
             index: SliceIndex::default(),
-            cache: BTreeMap::new(),
+            cache: SortedMap::new(),
             usage: ServerUsage::default(),
             log_lines: Vec::new(),
             is_reload_due: false,
@@ -98,6 +97,7 @@ impl CoreDns {
             return;
         }
 
+        // Remembered even if it is invalid, so that each change is reported once.
         text.clone_into(&mut self.text);
         self.log_lines.push("[INFO] Reloading".to_owned());
         match parse_chains(text, resolv) {
@@ -197,6 +197,8 @@ impl CoreDns {
             let is_success = matches!(reply.outcome, DnsOutcome::Records(_));
             let ttl = rules.ttl(&query.name, is_success).min(reply.ttl);
             if ttl > SimDuration::ZERO && reply.outcome != DnsOutcome::ServerFailure {
+                // A full cache drops what has expired; if it is still full, the reply is not
+                // cached.
                 if self.cache.len() >= CACHE_MAX {
                     self.cache.retain(|_, (_, expires_at)| *expires_at > now);
                 }
@@ -230,6 +232,7 @@ impl CoreDns {
         let endpoints = self.index.endpoints(&name);
         let service = (!is_deleted).then(|| Arc::clone(service));
         let version = Version { at: now, service, endpoints, sync: SimDuration::ZERO };
+        // CoreDNS answers from the newest version at once, so the table keeps no older one.
         self.table.push(name, version, SimDuration::ZERO, None);
     }
 
@@ -273,6 +276,7 @@ impl Component for CoreDns {
         let plugins: Vec<_> =
             self.chains.iter().filter_map(|chain| chain.kubernetes.as_ref()).collect();
         if plugins.is_empty() {
+            // Without the `kubernetes` plugin there is nothing to wait for.
             self.start_serving();
         } else {
             let wants_pods =
