@@ -126,10 +126,11 @@ impl State {
         // A scalar that becomes an array is its element 0.
         let Some(variable) = self.writable(name) else { return false };
         let old = variable.value.take().map(|value| (Subscript::Index(0), value));
-        let mut elements: BTreeMap<Subscript, Arc<str>> = match variable.elements.take() {
-            Some(elements) => Arc::unwrap_or_clone(elements),
-            None => old.into_iter().collect(),
-        };
+        let mut elements = BTreeMap::new();
+        match variable.elements.take() {
+            Some(held) => elements = Arc::unwrap_or_clone(held),
+            None => elements.extend(old),
+        }
 
         match (value, subscript) {
             (Value::Text(text), Some(subscript)) => {

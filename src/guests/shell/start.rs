@@ -81,8 +81,10 @@ impl Shell {
             is_exported: true,
             ..Variable::default()
         };
-        let mut variables: BTreeMap<String, Variable> =
-            env.iter().map(|(name, value)| (name.to_owned(), exported(value))).collect();
+        let mut variables = BTreeMap::new();
+        for (name, value) in env.iter() {
+            variables.insert(name.to_owned(), exported(value));
+        }
         let unexported =
             |value: &str| Variable { value: Some(value.into()), ..Variable::default() };
         variables.insert("IFS".into(), unexported(" \t\n"));

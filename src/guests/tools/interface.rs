@@ -4,6 +4,7 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 
+use podlab_engine::Sort;
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::Kernel;
@@ -99,7 +100,7 @@ pub(super) fn ifconfig(context: &mut Context<'_, '_>) -> i32 {
         interfaces(context.kernel).iter().map(|one| (one.name.clone(), describe(one))).collect();
     all.push(("lo".to_owned(), loopback.to_owned()));
     all.retain(|(name, _)| operands.first().is_none_or(|wanted| wanted == name));
-    all.sort();
+    all.stable_sort();
 
     if let ([], [name]) = (&all[..], &operands[..]) {
         let prefix = if is_gnu { "" } else { "ifconfig: " };

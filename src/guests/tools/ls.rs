@@ -6,6 +6,7 @@
 use std::cmp::Reverse;
 
 use super::memory::human_size;
+use podlab_engine::Sort;
 use podlab_guest_common::users::{NamesById, group_names, user_names};
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Errno, Meta, View, path};
@@ -91,7 +92,7 @@ pub fn ls(context: &mut Context<'_, '_>) -> i32 {
     context.print(&listing.format_rows(&files));
 
     // A stack, so the order is reversed; with `-R` what lies below is listed next.
-    directories.sort_by(|one, other| other.1.cmp(&one.1));
+    directories.stable_sort_by(|one, other| other.1.cmp(&one.1));
     while let Some((full, name)) = directories.pop() {
         let title = if has_title {
             format!("{}{name}:\n", if is_first { "" } else { "\n" })
@@ -174,17 +175,17 @@ impl Listing {
         match () {
             () if self.has('U') => {}
             () if self.has('t') => {
-                rows.sort_by(|one, other| {
+                rows.stable_sort_by(|one, other| {
                     (Reverse(one.meta.modified), &one.name)
                         .cmp(&(Reverse(other.meta.modified), &other.name))
                 });
             }
             () if self.has('S') => {
-                rows.sort_by(|one, other| {
+                rows.stable_sort_by(|one, other| {
                     (Reverse(one.size), &one.name).cmp(&(Reverse(other.size), &other.name))
                 });
             }
-            () => rows.sort_by(|one, other| one.name.cmp(&other.name)),
+            () => rows.stable_sort_by(|one, other| one.name.cmp(&other.name)),
         }
         if self.has('r') {
             rows.reverse();

@@ -1,5 +1,6 @@
 //! `ps`, `pidof`, `pgrep` and `pkill`: the processes of the namespace.
 
+use podlab_engine::Sort;
 use podlab_guest_common::users::user_names;
 use podlab_machine::cri::SignalSender;
 use podlab_machine::guest::Context;
@@ -84,7 +85,7 @@ pub(super) fn process_rows(host: HostPid, kernel: &mut Kernel<'_>) -> Vec<Proces
     }
 
     rows.extend(kernel.daemons().into_iter().map(daemon_row));
-    rows.sort_by_key(|row| row.pid);
+    rows.stable_sort_by_key(|row| row.pid);
     rows
 }
 

@@ -1,5 +1,6 @@
 //! System information: `hostname`, `id`, `whoami`, `uname`, `nproc`, `printenv`.
 
+use podlab_engine::Sort;
 use podlab_guest_common::users::{NamesById, group_names, user_names};
 use podlab_machine::guest::Context;
 use podlab_machine::image::executable::Flavour;
@@ -67,7 +68,7 @@ pub fn id(context: &mut Context<'_, '_>) -> i32 {
         return 1;
     };
     groups.push(group);
-    groups.sort_unstable();
+    groups.stable_sort();
     groups.dedup();
     if context.flavour == Flavour::Gnu {
         // GNU lists the primary group first.

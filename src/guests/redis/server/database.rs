@@ -1,7 +1,8 @@
 //! One numbered Redis database: keys, values and expiry times.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use podlab_engine::SortedMap;
 
 use super::error::{RedisError, WRONG_TYPE};
 use super::resp::Text;
@@ -23,7 +24,7 @@ pub(crate) struct Entry {
 /// Clones are copy-on-write.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Database {
-    entries: Arc<BTreeMap<Text, Entry>>,
+    entries: Arc<SortedMap<Text, Entry>>,
     /// Memory used by all entries.
     pub(crate) bytes: u64,
     /// Number of changes so far.

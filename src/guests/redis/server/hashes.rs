@@ -1,7 +1,8 @@
 //! Redis hash commands.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
+
+use podlab_engine::SortedSet;
 
 use super::call::{Call, CommandResult, add_floats, glob_matches, parse_float};
 use super::error::{OVERFLOW, RedisError};
@@ -72,7 +73,7 @@ pub(super) fn scan(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn del(call: &mut Call<'_>) -> CommandResult {
-    let names: BTreeSet<&Text> = call.args_from(2).iter().collect();
+    let names: SortedSet<&Text> = call.args_from(2).iter().collect();
     call.db.modify(call.key(), |hash: &mut Hash| {
         let before = hash.len();
         hash.retain(|name, _| !names.contains(name));

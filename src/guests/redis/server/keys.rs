@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use podlab_engine::Sort;
+
 use super::call::{Call, CommandResult, check_pattern, glob_matches, key_hash};
 use super::error::{NO_SUCH_KEY, RedisError, SYNTAX};
 use super::resp::{Reply, Text, parse_integer};
@@ -42,7 +44,7 @@ pub(super) fn scan(call: &mut Call<'_>) -> CommandResult {
         .map(|(key, entry)| (key_hash(key), key, entry.value.type_name()))
         .filter(|(position, ..)| *position >= cursor)
         .collect();
-    ahead.sort_unstable();
+    ahead.stable_sort();
 
     let mut end = count.min(ahead.len());
     // Keys with the same hash stay on the same page.

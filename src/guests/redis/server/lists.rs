@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use podlab_engine::Sort;
+
 use super::call::{Call, CommandResult, resolve_index, resolve_range};
 use super::error::{NO_SUCH_KEY, RedisError, SYNTAX};
 use super::keys::optional_count;
@@ -125,7 +127,7 @@ pub(super) fn rem(call: &mut Call<'_>) -> CommandResult {
             positions.reverse();
         }
         positions.truncate(limit);
-        positions.sort_unstable();
+        positions.stable_sort();
 
         let mut at = 0;
         let mut ahead = positions.iter().peekable();

@@ -31,8 +31,6 @@ mod strings;
 mod table;
 mod value;
 
-use std::collections::BTreeMap;
-
 use self::aof::AofState;
 use self::connection::Connection;
 use self::database::Database;
@@ -40,6 +38,7 @@ use self::lifecycle::Stage;
 use self::resp::{Reader, Reply, RespError, Text};
 use self::saving::SaveState;
 use self::settings::Settings;
+use podlab_engine::SortedMap;
 use podlab_guest_common::clients::Clients;
 use podlab_machine::cri::HttpRequest;
 use podlab_machine::guest::GuestContext;
@@ -66,7 +65,7 @@ pub(crate) struct Redis {
     /// Those that have arrived since the last step.
     signals: Vec<Signal>,
     settings: Settings,
-    databases: BTreeMap<usize, Database>,
+    databases: SortedMap<usize, Database>,
     saving: SaveState,
     aof: AofState,
     replication: replication::Replication,

@@ -1,7 +1,8 @@
 //! Redis set commands.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
+
+use podlab_engine::SortedSet;
 
 use super::call::{Call, CommandResult, glob_matches, random_members};
 use super::error::RedisError;
@@ -38,7 +39,7 @@ pub(super) fn add(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn rem(call: &mut Call<'_>) -> CommandResult {
-    let members: BTreeSet<&Text> = call.args_from(2).iter().collect();
+    let members: SortedSet<&Text> = call.args_from(2).iter().collect();
     call.db.modify(call.key(), |set: &mut Set| {
         let before = set.len();
         set.retain(|member| !members.contains(member));
@@ -70,7 +71,7 @@ pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
     let count = optional_count(call, 2)?;
     let set = call.db.read::<Set>(call.key())?;
     let taken = random_members(&*set, count.unwrap_or(1), false, call.seed);
-    let removed: BTreeSet<&Text> = taken.iter().collect();
+    let removed: SortedSet<&Text> = taken.iter().collect();
 
     // With this reference gone, `modify` need not copy the set.
     drop(set);

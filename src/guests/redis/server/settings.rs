@@ -1,7 +1,8 @@
 //! Redis configuration, from the command line, the config file and `CONFIG SET`.
 
-use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
+
+use podlab_engine::SortedMap;
 
 use super::resp::parse_integer;
 use super::split::split_args;
@@ -21,14 +22,14 @@ allkeys-random, allkeys-lrm, noeviction";
 
 #[derive(Clone, Debug)]
 pub(crate) struct Settings {
-    values: Arc<BTreeMap<&'static str, String>>,
+    values: Arc<SortedMap<&'static str, String>>,
     /// The path of the config file.
     pub(super) file: Option<String>,
 }
 
 impl Default for Settings {
     fn default() -> Self {
-        static READ: OnceLock<Arc<BTreeMap<&'static str, String>>> = OnceLock::new();
+        static READ: OnceLock<Arc<SortedMap<&'static str, String>>> = OnceLock::new();
         let pairs = || DEFAULTS.lines().map(|line| line.split_once(' ').unwrap_or((line, "")));
         let read = || Arc::new(pairs().map(|(name, value)| (name, value.to_owned())).collect());
         Self { values: Arc::clone(READ.get_or_init(read)), file: None }

@@ -1,10 +1,10 @@
 //! Redis sorted set commands.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
 use indexmap::IndexMap;
+use podlab_engine::{Sort, SortedSet};
 
 use super::call::{Call, CommandResult, glob_matches, parse_float, resolve_range};
 use super::error::{RedisError, SYNTAX};
@@ -65,7 +65,7 @@ impl<'s> ScoreEditor<'s> {
     fn finish(self) {
         if let Some(table) = self.table {
             *self.set = table.into_iter().map(|(member, score)| (score, member)).collect();
-            self.set.sort_by(|(one, member), (two, other)| {
+            self.set.stable_sort_by(|(one, member), (two, other)| {
                 one.total_cmp(two).then_with(|| member.cmp(other))
             });
         }
@@ -175,7 +175,7 @@ pub(super) fn incrby(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn rem(call: &mut Call<'_>) -> CommandResult {
-    let members: BTreeSet<&Text> = call.args_from(2).iter().collect();
+    let members: SortedSet<&Text> = call.args_from(2).iter().collect();
     remove(call, |set| set.retain(|(_, member)| !members.contains(member)))
 }
 

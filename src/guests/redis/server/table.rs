@@ -198,13 +198,14 @@ zremrangebylex zrevrangebylex zunion zunionstore";
 #[cfg(test)]
 mod tests {
     use super::*;
+    use podlab_engine::Sort;
 
     #[test]
     fn no_command_is_both_modelled_and_not() {
         let mut names: Vec<&str> =
             COMMANDS.iter().map(|command| command.name).chain(NOT_MODELLED.split(' ')).collect();
         let count = names.len();
-        names.sort_unstable();
+        names.stable_sort();
         names.dedup();
         assert_eq!(names.len(), count);
     }

@@ -1,11 +1,11 @@
 //! Tests of arithmetic evaluation.
 
 use super::*;
-use std::collections::BTreeMap;
+use podlab_engine::SortedMap;
 
-impl Variables for BTreeMap<String, String> {
+impl Variables for SortedMap<String, String> {
     fn get(&self, name: &str) -> String {
-        BTreeMap::get(self, name).cloned().unwrap_or_default()
+        SortedMap::get(self, name).cloned().unwrap_or_default()
     }
 
     fn set(&mut self, name: &str, value: i64) {
@@ -15,7 +15,7 @@ impl Variables for BTreeMap<String, String> {
 
 #[test]
 fn expressions_have_the_values_they_have_in_bash() {
-    let mut variables = BTreeMap::from([("n".to_owned(), "4".to_owned())]);
+    let mut variables = SortedMap::from([("n".to_owned(), "4".to_owned())]);
     for (text, value) in [
         ("3*4+2", 14),
         ("7/2 - 1", 2),

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::Outcome;
 use crate::Shell;
 use crate::state::OPTIONS;
+use podlab_engine::Sort;
 use podlab_guest_common::escape::{quote, quote_always};
 use podlab_machine::fs::path;
 use podlab_machine::fs::view::NodeRef;
@@ -95,7 +96,7 @@ impl Shell {
             names.push("pipefail");
         }
         if self.state.dialect == Dialect::Bash {
-            names.sort_unstable();
+            names.stable_sort();
         }
 
         let mut out = if is_human_readable && self.state.dialect == Dialect::Dash {

@@ -1,7 +1,6 @@
 //! MySQL's users, with their passwords and the databases that they may use.
 
-use std::collections::{BTreeMap, BTreeSet};
-
+use podlab_engine::{SortedMap, SortedSet};
 use serde::{Deserialize, Serialize};
 
 use super::MysqlError;
@@ -11,12 +10,12 @@ use super::lexer::Token;
 const ALL: &str = "*";
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Accounts(BTreeMap<String, Account>);
+pub(crate) struct Accounts(SortedMap<String, Account>);
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 struct Account {
     password: String,
-    databases: BTreeSet<String>,
+    databases: SortedSet<String>,
 }
 
 impl Accounts {

@@ -1,6 +1,5 @@
 //! All that a MySQL server keeps, and the statements that read and change it.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::accounts::Accounts;
@@ -14,6 +13,7 @@ use crate::postgres::sql::run::run;
 use crate::postgres::sql::session::Session;
 use crate::postgres::sql::types::SqlType;
 use crate::postgres::sql::value::Value;
+use podlab_engine::SortedMap;
 use podlab_guest_common::json::to_json;
 
 /// They have no tables here.
@@ -30,7 +30,7 @@ impl Catalog {
     pub(crate) fn new(root_password: &str) -> Self {
         let databases = SYSTEM_DATABASES.map(|name| (name.to_owned(), Arc::default())).into();
         Self {
-            cluster: Cluster { databases, roles: BTreeMap::new(), change_count: 0 },
+            cluster: Cluster { databases, roles: SortedMap::new(), change_count: 0 },
             accounts: Accounts::new(root_password),
         }
     }
@@ -152,7 +152,7 @@ impl Catalog {
             seed: event.unix_millis.unsigned_abs(),
         };
         let mut session =
-            Session::new(&mut self.cluster, &request, moment, String::new(), BTreeMap::new());
+            Session::new(&mut self.cluster, &request, moment, String::new(), SortedMap::new());
         session.fills_null_serials = true;
         let outcome = match run(&sql, &mut session, &mut None) {
             (_, Some(error)) => return Err(MysqlError::from_engine(&error, database, &event.sql)),

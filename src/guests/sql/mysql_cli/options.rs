@@ -1,6 +1,6 @@
 //! The command line of `mysql`, `mysqladmin` and `mysqldump`.
 
-use std::collections::BTreeMap;
+use podlab_engine::SortedMap;
 
 /// Those that have an effect here. The first five take the next argument as their value.
 const NAMES: [(char, &str); 15] = [
@@ -23,7 +23,7 @@ const NAMES: [(char, &str); 15] = [
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Options {
-    values: BTreeMap<char, String>,
+    values: SortedMap<char, String>,
     pub(super) operands: Vec<String>,
 }
 

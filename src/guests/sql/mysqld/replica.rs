@@ -1,7 +1,7 @@
 //! A MySQL replica: it fetches the events of its source and runs them, and remembers in a file how
 //! far it has come.
 
-use std::collections::BTreeMap;
+use podlab_engine::SortedMap;
 
 use super::log;
 use super::store::{BINLOG, Store};
@@ -24,7 +24,7 @@ const EQUAL_IDS: u16 = 13117;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Replica {
     /// Those of `CHANGE REPLICATION SOURCE`, without their prefix.
-    options: BTreeMap<String, String>,
+    options: SortedMap<String, String>,
     /// `None` while replication is stopped.
     poll: Option<LongPoll>,
     is_connected: bool,

@@ -1,8 +1,7 @@
 //! The system variables of MySQL: defaults, option files and the command line. Unknown options are
 //! accepted.
 
-use std::collections::BTreeMap;
-
+use podlab_engine::SortedMap;
 use podlab_guest_common::glob::expand_path;
 use podlab_machine::guest::GuestContext;
 
@@ -15,11 +14,11 @@ const DEFAULTS: &str = "autocommit=ON bind_address=* character_set_server=utf8mb
     super_read_only=OFF time_zone=SYSTEM wait_timeout=28800";
 
 #[derive(Clone, Debug)]
-pub(super) struct Settings(pub(super) BTreeMap<String, String>);
+pub(super) struct Settings(pub(super) SortedMap<String, String>);
 
 impl Settings {
     pub(super) fn read(ctx: &mut GuestContext<'_, '_>) -> Result<Self, String> {
-        let mut settings = Self(BTreeMap::new());
+        let mut settings = Self(SortedMap::new());
         let env = ctx.env();
         DEFAULTS.split(' ').for_each(|option| settings.set(option));
         let version = env

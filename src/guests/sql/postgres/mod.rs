@@ -18,7 +18,6 @@ pub(crate) mod script;
 pub(crate) mod sql;
 mod store;
 
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 use self::lifecycle::Stage;
@@ -27,7 +26,7 @@ use self::sql::catalog::Cluster;
 use self::sql::run::abandon;
 use self::sql::session::Session;
 use self::store::WalRecord;
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, SortedMap};
 use podlab_guest_common::clients::Clients;
 use podlab_machine::guest::GuestContext;
 use podlab_machine::image::spec::DataServerKind;
@@ -60,7 +59,7 @@ pub(crate) struct Postgres {
     /// The major version, such as `18`.
     major: String,
     cluster: Cluster,
-    settings: BTreeMap<String, String>,
+    settings: SortedMap<String, String>,
     /// Network clients need no password.
     trusts_all: bool,
     /// WAL bytes since the last snapshot; `wal_position` counts from the creation of the directory.
@@ -81,7 +80,7 @@ impl Default for Postgres {
             data_dir: String::new(),
             major: "18".into(),
             cluster: Cluster::new("postgres", ""),
-            settings: BTreeMap::new(),
+            settings: SortedMap::new(),
             trusts_all: false,
             wal_bytes: 0,
             wal_position: 0,

@@ -4,10 +4,10 @@
 //! hash tables of the two implementations (mawk `hash.c` and `array.c`; busybox `editors/awk.c`,
 //! `hashidx`). mawk's moving of the last used element to the front of its bucket is not modelled.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::value::Value;
+use podlab_engine::{Sort, SortedMap};
 use podlab_machine::image::executable::Flavour;
 
 /// mawk's initial bucket count, and the elements per bucket at which it doubles.
@@ -19,7 +19,7 @@ const BUSYBOX_BUCKETS: [u32; 6] = [61, 251, 1_021, 4_093, 16_381, 65_521];
 #[derive(Clone, Debug, Default)]
 pub(super) struct Array {
     /// Each value with its insertion sequence number.
-    values: BTreeMap<Arc<str>, (u64, Value)>,
+    values: SortedMap<Arc<str>, (u64, Value)>,
     last_sequence: u64,
     /// Estimated memory use.
     pub(super) bytes: usize,
@@ -86,7 +86,7 @@ impl Array {
             .iter()
             .map(|(key, (number, _))| (bucket_of(key), std::cmp::Reverse(*number), key))
             .collect();
-        keys.sort_unstable();
+        keys.stable_sort();
         keys.into_iter().rev().map(|(_, _, key)| Arc::clone(key)).collect()
     }
 }

@@ -1,8 +1,8 @@
 //! Compiles and caches the regular expressions of awk.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use regex::{Regex, RegexBuilder};
 
 use crate::posix_regex::{Syntax, translate_regex};
@@ -16,7 +16,7 @@ const SIZE_MAX: usize = 1 << 20;
 /// Entries are shared, because a cloned [`Regex`] has to warm up again, which takes longer than
 /// most matches.
 #[derive(Clone, Debug, Default)]
-pub(super) struct RegexCache(BTreeMap<Arc<str>, Arc<Regex>>);
+pub(super) struct RegexCache(SortedMap<Arc<str>, Arc<Regex>>);
 
 impl RegexCache {
     /// Returns the cached regex, or compiles it.

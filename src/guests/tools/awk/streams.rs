@@ -1,8 +1,8 @@
 //! Files and commands that an awk program reads and writes, by their names.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use regex::bytes::Regex;
 
 use super::ast::Redirection;
@@ -45,8 +45,8 @@ struct Writer {
 /// The open streams of a program.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Streams {
-    readers: BTreeMap<(bool, Arc<str>), Reader>,
-    writers: BTreeMap<(Redirection, Arc<str>), Writer>,
+    readers: SortedMap<(bool, Arc<str>), Reader>,
+    writers: SortedMap<(Redirection, Arc<str>), Writer>,
 }
 
 impl Reader {

@@ -2,6 +2,7 @@
 
 use std::cmp::Ordering;
 
+use podlab_engine::Sort as _;
 use podlab_machine::options::Arguments;
 
 /// `-k 2,3n`
@@ -54,7 +55,7 @@ impl Sort {
     pub fn finish(&mut self) -> Vec<String> {
         let mut lines = std::mem::take(&mut self.lines);
         let is_unique = self.flags.contains('u');
-        lines.sort_by(|left, right| {
+        lines.stable_sort_by(|left, right| {
             let order = self.compare(left, right);
             // Lines with equal keys are compared as a whole.
             let tie_break = if is_unique || self.flags.contains('s') {

@@ -6,7 +6,7 @@
 use std::fmt::Write as _;
 
 use crate::ps::{ProcessRow, process_rows};
-use podlab_engine::SimDuration;
+use podlab_engine::{SimDuration, Sort};
 use podlab_machine::guest::{CommandError, Context, Guest, GuestContext};
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::image::spec::parse_duration;
@@ -132,7 +132,7 @@ impl Guest for Top {
             return Step::exit(0);
         }
         let mut rows = process_rows(host, kernel);
-        rows.sort_by_key(|row| (std::cmp::Reverse(row.cpu_milli), row.pid));
+        rows.stable_sort_by_key(|row| (std::cmp::Reverse(row.cpu_milli), row.pid));
         if !self.is_batch {
             out.print("\x1b[H\x1b[J");
         }

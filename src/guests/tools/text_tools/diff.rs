@@ -1,7 +1,6 @@
 //! `diff`: compares files or directories, in normal or unified format.
 
-use std::collections::BTreeSet;
-
+use podlab_engine::SortedSet;
 use similar::{Algorithm, DiffOp, capture_diff_slices, group_diff_ops};
 
 use super::{Input, Outcome, TextTool, absolute_path, lossy_string};
@@ -275,7 +274,7 @@ impl DirectoryDiff<'_> {
     /// `below` is the path relative to both roots.
     fn compare_directories(&mut self, paths: [&str; 2], below: &str) {
         let lists = paths.map(|path| self.view.list(path).unwrap_or_default());
-        let names: BTreeSet<_> = lists.iter().flatten().cloned().collect();
+        let names: SortedSet<_> = lists.iter().flatten().cloned().collect();
         for name in names {
             let inner = format!("{below}{name}");
             let exists = [0, 1].map(|side: usize| lists[side].contains(&name));

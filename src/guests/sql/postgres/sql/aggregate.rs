@@ -1,5 +1,7 @@
 //! Aggregate functions: `count`, `sum`, `avg`, `min`, `max`, `string_agg`.
 
+use podlab_engine::Sort;
+
 use super::catalog::Row;
 use super::decimal::Decimal;
 use super::error::SqlError;
@@ -69,7 +71,7 @@ impl Aggregate {
             }
         }
         if self.is_distinct {
-            values.sort_by(Value::sql_cmp);
+            values.stable_sort_by(Value::sql_cmp);
             values.dedup_by(|one, other| one.sql_cmp(other).is_eq());
         }
 

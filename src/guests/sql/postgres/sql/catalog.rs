@@ -2,9 +2,9 @@
 //!
 //! Clones share their large parts, so the snapshot for a rollback is nearly free.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::SortedMap;
 use serde::{Deserialize, Serialize};
 
 use super::types::SqlType;
@@ -15,8 +15,8 @@ pub(crate) type Row = Arc<[Value]>;
 /// All databases and roles.
 #[derive(Clone, Debug)]
 pub(crate) struct Cluster {
-    pub(crate) databases: BTreeMap<String, Arc<Database>>,
-    pub(crate) roles: BTreeMap<String, Role>,
+    pub(crate) databases: SortedMap<String, Arc<Database>>,
+    pub(crate) roles: SortedMap<String, Role>,
     pub(crate) change_count: u64,
 }
 
@@ -29,9 +29,9 @@ pub(crate) struct Role {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Database {
     pub(crate) owner: String,
-    pub(crate) tables: BTreeMap<String, Arc<Table>>,
+    pub(crate) tables: SortedMap<String, Arc<Table>>,
     /// The last value of each sequence.
-    pub(crate) sequences: BTreeMap<String, i64>,
+    pub(crate) sequences: SortedMap<String, i64>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -142,15 +142,15 @@ impl Cluster {
 /// The on-disk form of a [`Cluster`]. Values are stored as text, as `COPY` writes them.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct SavedCluster {
-    roles: BTreeMap<String, Role>,
-    databases: BTreeMap<String, SavedDatabase>,
+    roles: SortedMap<String, Role>,
+    databases: SortedMap<String, SavedDatabase>,
 }
 
 #[derive(Serialize, Deserialize)]
 struct SavedDatabase {
     owner: String,
-    sequences: BTreeMap<String, i64>,
-    tables: BTreeMap<String, SavedTable>,
+    sequences: SortedMap<String, i64>,
+    tables: SortedMap<String, SavedTable>,
 }
 
 #[derive(Serialize, Deserialize)]

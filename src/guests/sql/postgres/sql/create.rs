@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use podlab_engine::Sort;
 use sqlparser::ast::{
     ColumnDef, ColumnOption, CreateIndex, CreateRole, CreateTable, DataType, Expr, Ident,
     IndexColumn, ObjectName, Password, Spanned, TableConstraint, Value as Literal,
@@ -124,7 +125,7 @@ fn check_expressions(
 
 /// Sorts the primary key first and rejects a second one.
 pub(super) fn check_keys(name: &str, table: &mut Table) -> Result<(), SqlError> {
-    table.keys.sort_by_key(|key| key.sort);
+    table.keys.stable_sort_by_key(|key| key.sort);
     match table.keys.get(1).is_some_and(|key| key.sort == KeyKind::Primary) {
         true => Err(SqlError::new(format!(
             "multiple primary keys for table \"{name}\" are not allowed"

@@ -1,5 +1,7 @@
 //! The output of the `psql` meta-commands `\l`, `\dt`, `\d`, `\du` and `\dn`.
 
+use podlab_engine::Sort;
+
 use super::catalog::{KeyKind, Table};
 use super::relation::{Field, Relation};
 use super::session::Session;
@@ -63,7 +65,7 @@ pub(crate) fn describe(
             rows.extend(
                 database.sequences.keys().map(|name| row(name, "sequence", &database.owner)),
             );
-            rows.sort();
+            rows.stable_sort();
             if rows.is_empty() {
                 return Some(not_found("Did not find any relations.", false));
             }
@@ -149,7 +151,7 @@ fn describe_table(name: &str, table: &Table, session: &Session<'_>) -> Descripti
     };
 
     let mut keys: Vec<_> = table.keys.iter().collect();
-    keys.sort_by_key(|key| (key.sort != KeyKind::Primary, key.name.clone()));
+    keys.stable_sort_by_key(|key| (key.sort != KeyKind::Primary, key.name.clone()));
     let key = |key: &&super::catalog::Key| {
         let sort = match key.sort {
             KeyKind::Primary => " PRIMARY KEY,",

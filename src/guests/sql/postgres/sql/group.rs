@@ -1,5 +1,6 @@
 //! `GROUP BY`: detecting aggregate queries and reducing each group to one row.
 
+use podlab_engine::Sort;
 use sqlparser::ast::{Expr, SelectItem, Value as Literal};
 use sqlparser::dialect::PostgreSqlDialect;
 use sqlparser::keywords::Keyword;
@@ -94,7 +95,7 @@ pub(super) fn group_rows(
     }
 
     // Sorting puts the rows of a group next to each other.
-    keyed.sort_by(|(one, _), (other, _)| compare_rows(one, other));
+    keyed.stable_sort_by(|(one, _), (other, _)| compare_rows(one, other));
     let mut groups: Vec<(Vec<Value>, Vec<Row>)> = Vec::new();
     for (key, row) in keyed {
         match groups.last_mut().filter(|(own, _)| compare_rows(own, &key).is_eq()) {

@@ -1,8 +1,9 @@
 //! A temporary index for looking up rows by column values.
 
 use std::cmp::Ordering;
-use std::collections::BTreeSet;
 use std::sync::Arc;
+
+use podlab_engine::SortedSet;
 
 use super::catalog::Row;
 use super::value::Value;
@@ -54,7 +55,7 @@ impl Eq for Entry {}
 #[derive(Clone, Debug)]
 pub(super) struct Index {
     columns: Arc<[usize]>,
-    entries: Option<BTreeSet<Entry>>,
+    entries: Option<SortedSet<Entry>>,
 }
 
 impl Index {

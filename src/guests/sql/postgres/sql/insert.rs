@@ -1,8 +1,8 @@
 //! `INSERT`, including `ON CONFLICT`.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use podlab_engine::SortedSet;
 use sqlparser::ast::{
     ConflictTarget, DoUpdate, Expr, Ident, Insert, OnConflictAction, OnInsert, SetExpr, Spanned,
     TableObject,
@@ -157,7 +157,7 @@ fn insert_rows(
     let mut table = Table::clone(table);
     let mut touched = Vec::new();
     let mut old_rows = Vec::new();
-    let mut affected: BTreeSet<usize> = BTreeSet::new();
+    let mut affected: SortedSet<usize> = SortedSet::new();
 
     for row in rows {
         checker.check(&table, &row, session)?;

@@ -3,6 +3,7 @@
 use std::cmp::Ordering;
 use std::sync::Arc;
 
+use podlab_engine::Sort;
 use sqlparser::ast::{
     Expr, LimitClause, Offset, OrderBy, OrderByKind, OrderBySort, SelectItem, Spanned,
     Value as Literal,
@@ -89,7 +90,7 @@ pub(super) fn plan_order_by(
 
 /// Sorts (sort values, row) pairs.
 pub(super) fn sort(keyed_rows: &mut [(Vec<Value>, Row)], orders: &[SortKey]) {
-    keyed_rows.sort_by(|(one, _), (other, _)| {
+    keyed_rows.stable_sort_by(|(one, _), (other, _)| {
         let keys = one.iter().zip(other).zip(orders);
         let order = keys.map(|((one, other), order)| match (one.is_null(), other.is_null()) {
             (true, true) => Ordering::Equal,

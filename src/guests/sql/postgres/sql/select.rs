@@ -1,8 +1,8 @@
 //! `SELECT`: reads, joins, filters, groups, sorts and limits rows.
 
 use std::cmp::Ordering;
-use std::collections::BTreeMap;
 
+use podlab_engine::{Sort, SortedMap};
 use sqlparser::ast::{
     Distinct, Expr, GroupByExpr, OrderBy, Query, Select, SelectItem,
     SelectItemQualifiedWildcardKind, SetExpr, SetOperator, SetQuantifier, Spanned,
@@ -22,7 +22,7 @@ use super::types::SqlType;
 use super::value::Value;
 
 /// Common table expressions (`WITH`), by name.
-pub(crate) type Ctes = BTreeMap<String, Relation>;
+pub(crate) type Ctes = SortedMap<String, Relation>;
 
 /// How many columns a result may have. Source: `MaxTupleAttributeNumber` in `htup_details.h`.
 const COLUMNS_MAX: usize = 1_664;
@@ -186,7 +186,7 @@ pub(super) fn compare_rows(one: &[Value], other: &[Value]) -> Ordering {
 }
 
 fn distinct(mut rows: Vec<Row>) -> Vec<Row> {
-    rows.sort_by(|one, other| compare_rows(one, other));
+    rows.stable_sort_by(|one, other| compare_rows(one, other));
     rows.dedup_by(|one, other| compare_rows(one, other).is_eq());
     rows
 }
@@ -312,7 +312,7 @@ fn project_and_sort(
                 let text = "for SELECT DISTINCT, ORDER BY expressions must appear in select list";
                 return Err(SqlError::new(text).at(order.location));
             }
-            result_rows.sort_by(|(_, one), (_, other)| compare_rows(one, other));
+            result_rows.stable_sort_by(|(_, one), (_, other)| compare_rows(one, other));
             result_rows.dedup_by(|(_, one), (_, other)| compare_rows(one, other).is_eq());
         }
         Some(Distinct::On(_)) => return Err(SqlError::not_modelled("DISTINCT ON")),

@@ -1,6 +1,6 @@
 //! The session: all state that statements can read and change.
 
-use std::collections::BTreeMap;
+use podlab_engine::SortedMap;
 use std::sync::Arc;
 
 use super::catalog::{Cluster, Database, Row, Table};
@@ -23,7 +23,7 @@ pub(crate) struct Session<'c> {
     /// The result of `version()`.
     pub(crate) version: String,
     /// The settings that `SHOW` reports.
-    pub(crate) settings: BTreeMap<String, String>,
+    pub(crate) settings: SortedMap<String, String>,
     pub(crate) notices: Vec<String>,
     /// As in MySQL, inserting `NULL` into a column with a sequence takes its next value.
     pub(crate) fills_null_serials: bool,
@@ -40,7 +40,7 @@ impl<'c> Session<'c> {
         request: &PgRequest,
         moment: ReplayState,
         version: String,
-        settings: BTreeMap<String, String>,
+        settings: SortedMap<String, String>,
     ) -> Self {
         let user = request.user.clone();
         let database = request.database.clone();

@@ -3,6 +3,8 @@
 use std::cmp::Ordering;
 use std::sync::Arc;
 
+use podlab_engine::Sort;
+
 use super::decimal::Decimal;
 use super::error::SqlError;
 use super::functions::check_length;
@@ -152,7 +154,7 @@ fn format_jsonb(value: &serde_json::Value) -> String {
         serde_json::Value::Object(map) => {
             let mut pairs: Vec<_> = map.iter().collect();
             // `jsonb` orders keys by length first.
-            pairs.sort_by_key(|(name, _)| (name.len(), name.as_str()));
+            pairs.stable_sort_by_key(|(name, _)| (name.len(), name.as_str()));
             let pair = |(name, value): &(&String, &serde_json::Value)| {
                 format!("{}: {}", serde_json::Value::from(name.as_str()), format_jsonb(value))
             };

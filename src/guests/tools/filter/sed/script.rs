@@ -1,7 +1,6 @@
 //! The parser of `sed` scripts.
 
-use std::collections::BTreeMap;
-
+use podlab_engine::SortedMap;
 use regex::Regex;
 
 use super::command::{Action, Address, Command, RangeEnd};
@@ -16,7 +15,7 @@ struct Parser<'t> {
     last_regex: Option<Regex>,
     commands: Vec<Command>,
     open_groups: Vec<usize>,
-    labels: BTreeMap<String, usize>,
+    labels: SortedMap<String, usize>,
     jumps: Vec<(usize, String)>,
 }
 
@@ -36,7 +35,7 @@ pub(super) fn parse_script(
         last_regex: None,
         commands: Vec::new(),
         open_groups: Vec::new(),
-        labels: BTreeMap::new(),
+        labels: SortedMap::new(),
         jumps: Vec::new(),
     };
     while parser.skip(|c| c.is_whitespace() || c == ';') {
