@@ -25,3 +25,5 @@ grep a nope; echo $?; grep -s a nope; echo $?
 printf 'a\nb\na\nc\n' > f; grep -m1 -A1 a f; grep -m1 -A3 b f; cp f g; grep -m1 -A1 a f g
 ### braces that are no bounds (not busybox)
 echo 'x{y' | grep -E 'x{y'; echo '{' | grep -E '{'; echo 'a{1' | grep -E 'a{1'; echo aa | grep -E '^a{2}$'; echo aaa | grep -E '^a{,3}$'; echo aa | grep '^a\{,3\}$'
+### a missing file is an error under each of its names
+egrep a nope 2>/dev/null; echo $?; fgrep a nope 2>/dev/null; echo $?

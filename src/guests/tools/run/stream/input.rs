@@ -103,7 +103,8 @@ impl ToolProcess {
             stream.error_code = 2;
             return;
         }
-        stream.error_code = if &*self.tool.name == "grep" { 2 } else { 1 };
+        stream.error_code =
+            if matches!(&*self.tool.name, "grep" | "egrep" | "fgrep") { 2 } else { 1 };
         let message = format!("{}: {}\n", self.tool.name, cannot_read(&self.tool, file, error));
         self.unwritten.stderr.extend_from_slice(message.as_bytes());
     }
@@ -112,7 +113,7 @@ impl ToolProcess {
 fn cannot_read(tool: &Tool, file: &str, error: Errno) -> String {
     match (tool.flavour, error, &*tool.name) {
         (Flavour::Busybox, Errno::IsDirectory, _) => "read error: Is a directory".to_owned(),
-        (Flavour::Busybox, error, "grep" | "fold" | "nl" | "rev" | "tac") => {
+        (Flavour::Busybox, error, "grep" | "egrep" | "fgrep" | "fold" | "nl" | "rev" | "tac") => {
             format!("{file}: {error}")
         }
         (Flavour::Busybox, error, _) => format!("can't open '{file}': {error}"),
