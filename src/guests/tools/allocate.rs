@@ -68,13 +68,11 @@ pub fn fallocate(context: &mut Context<'_, '_>) -> i32 {
 /// `dd if=/dev/zero of=file bs=1M count=10`: only zeros are modelled, which is what filling a disk
 /// needs.
 pub fn dd(context: &mut Context<'_, '_>) -> i32 {
-    let value = |name: &str| {
-        context.argv[1..].iter().find_map(|arg| arg.strip_prefix(name)?.strip_prefix('='))
-    };
-    let size = value("bs").map_or(Some(512), parse_size);
-    let count = value("count").and_then(|count| count.parse::<u64>().ok());
+    let argv = context.argv;
+    let size = dd_operand(argv, "bs").map_or(Some(512), parse_size);
+    let count = dd_operand(argv, "count").and_then(|count| count.parse::<u64>().ok());
     let (Some("/dev/zero" | "/dev/urandom"), Some(target), Some(size)) =
-        (value("if"), value("of"), size)
+        (dd_operand(argv, "if"), dd_operand(argv, "of"), size)
     else {
         context.print_error("podlab models dd from /dev/zero and /dev/urandom only");
         return 1;
@@ -101,4 +99,9 @@ pub fn dd(context: &mut Context<'_, '_>) -> i32 {
     let records = format!("{read}+0 records in\n{out}+0 records out\n");
     context.err.extend_from_slice(records.as_bytes());
     i32::from(error.is_some())
+}
+
+/// The value of `name=value` on the command line of `dd`.
+pub(crate) fn dd_operand<'a>(argv: &'a [String], name: &str) -> Option<&'a str> {
+    argv[1..].iter().find_map(|arg| arg.strip_prefix(name)?.strip_prefix('='))
 }

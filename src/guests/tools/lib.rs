@@ -11,9 +11,10 @@ mod compat;
 pub mod copy_move;
 pub mod date;
 pub mod du;
+mod endless;
 pub mod expr;
 pub mod files;
-pub mod filter;
+mod filters;
 mod interface;
 pub mod ip;
 mod job;
@@ -37,6 +38,7 @@ mod text_tools;
 
 #[cfg(fuzzing)]
 pub use awk::compile_program as compile_awk;
+pub use compat::filter;
 pub use run::ToolProcess;
 
 pub use table::COMMANDS;

@@ -1,9 +1,9 @@
 //! `sed -i`: files changed in place.
 
-use super::filter::parse::sed_script;
-use super::filter::sed::Sed;
+use crate::filters::sed::{self, Sed};
 use podlab_machine::fs::Errno;
 use podlab_machine::guest::Context;
+use podlab_machine::image::executable::Flavour;
 use podlab_machine::options::Arguments;
 
 /// A script that loops for more rounds than this on one file is abandoned.
@@ -12,32 +12,11 @@ const ROUNDS_MAX: usize = 2_000;
 /// `sed -i[suffix]`; `None` when the command line has no such option.
 pub fn edit_in_place(context: &mut Context<'_, '_>) -> Option<i32> {
     let mut args = context.argv[1..].to_vec();
-    let (at, from) =
-        args.iter().enumerate().take_while(|(_, arg)| *arg != "--").find_map(|(at, arg)| {
-            let letters = arg.strip_prefix('-')?;
-            if letters.starts_with("-in-place") {
-                return Some((at, 0));
-            }
-            let from = letters.find('i').filter(|_| !letters.starts_with('-'))?;
-            (!letters[..from].contains('e')).then_some((at, from + 1))
-        })?;
-
-    let suffix = match from {
-        0 => args[at].split_once('=').map(|(_, suffix)| suffix.to_owned()).unwrap_or_default(),
-        from => args[at][from + 1..].to_owned(),
-    };
-    if from <= 1 {
-        drop(args.remove(at))
-    } else {
-        args[at].truncate(from)
-    }
+    let suffix = remove_option(&mut args)?;
 
     let arguments = Arguments::parse(&args, "e");
     let mut files = arguments.operands.clone();
-    let sed = sed_script(&arguments, &mut files).and_then(|(script, is_extended)| {
-        Sed::new(&script, is_extended, arguments.letters.contains('n'), context.flavour)
-    });
-    let sed = match sed {
+    let sed = match sed::compile(&arguments, &mut files, context.flavour) {
         Ok(sed) => sed,
         Err(message) => {
             context.print_error(&message);
@@ -47,26 +26,55 @@ pub fn edit_in_place(context: &mut Context<'_, '_>) -> Option<i32> {
 
     let mut status = 0;
     for file in files {
-        let result = edit_file(&file, &suffix, sed.clone(), context);
-        if result == Ok(Outcome::Abandoned) {
-            context.print_error(&format!(
-                "podlab gave up on the script, which loops or grows; {file} is unchanged"
-            ));
-            status = 1;
-        }
-        if let Err(error) = result {
-            context.print_error(&match error {
-                Errno::NotFound => format!("can't read {file}: {error}"),
-                error => format!("couldn't edit {file}: {error}"),
-            });
-            status = if context.flavour == podlab_machine::image::executable::Flavour::Gnu {
-                2
-            } else {
-                1
-            };
+        match edit_file(&file, &suffix, sed.clone(), context) {
+            Ok(Outcome::Edited) => {}
+            Ok(Outcome::Abandoned) => {
+                context.print_error(&format!(
+                    "podlab gave up on the script, which loops or grows; {file} is unchanged"
+                ));
+                status = 1;
+            }
+            Err(error) => {
+                context.print_error(&match error {
+                    Errno::NotFound => format!("can't read {file}: {error}"),
+                    error => format!("couldn't edit {file}: {error}"),
+                });
+                status = if context.flavour == Flavour::Gnu { 2 } else { 1 };
+            }
         }
     }
     Some(status)
+}
+
+/// Removes `-i[suffix]` or `--in-place[=suffix]` from the arguments, and returns the suffix of the
+/// backup. [`Arguments`] has no options whose value is optional.
+fn remove_option(args: &mut Vec<String>) -> Option<String> {
+    let end = args.iter().position(|arg| arg == "--").unwrap_or(args.len());
+    for at in 0..end {
+        let arg = &args[at];
+        if arg.starts_with("--in-place") {
+            let arg = args.remove(at);
+            return Some(arg.split_once('=').map_or("", |(_, suffix)| suffix).to_owned());
+        }
+
+        let Some(letters) = arg.strip_prefix('-').filter(|rest| !rest.starts_with('-')) else {
+            continue;
+        };
+        let Some((before, suffix)) = letters.split_once('i') else { continue };
+        // After `-e`, an `i` is part of the script.
+        if before.contains('e') {
+            continue;
+        }
+
+        let suffix = suffix.to_owned();
+        if before.is_empty() {
+            args.remove(at);
+        } else {
+            args[at] = format!("-{before}");
+        }
+        return Some(suffix);
+    }
+    None
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -88,26 +96,21 @@ fn edit_file(
 
     let mut out = Vec::new();
     let mut rounds = 0;
-    let mut run_pending = |sed: &mut Sed, out: &mut Vec<u8>| {
-        while sed.is_busy() && !sed.is_out_of_memory() && rounds < ROUNDS_MAX {
-            sed.resume(out);
-            rounds += 1;
-        }
-    };
-
     for line in text.lines() {
         let wants_more = sed.feed_line(line.to_owned(), &mut out);
-        run_pending(&mut sed, &mut out);
+        finish_cycle(&mut sed, &mut rounds, &mut out);
         if !wants_more || sed.is_busy() {
             break;
         }
     }
 
     sed.finish(&mut out);
-    run_pending(&mut sed, &mut out);
+    finish_cycle(&mut sed, &mut rounds, &mut out);
     if sed.is_busy() || sed.is_out_of_memory() {
         return Ok(Outcome::Abandoned);
     }
+
+    // The first call may have been suspended before it reached the end of the script.
     sed.finish(&mut out);
     if !text.ends_with('\n') && out.ends_with(b"\n") {
         // Preserve a missing final newline.
@@ -121,4 +124,12 @@ fn edit_file(
     }
     view.truncate(&path)?;
     view.write(&path, None, &out).map(|_| Outcome::Edited)
+}
+
+/// Resumes a suspended script for as long as `rounds` stays within the limit.
+fn finish_cycle(sed: &mut Sed, rounds: &mut usize, out: &mut Vec<u8>) {
+    while sed.is_busy() && !sed.is_out_of_memory() && *rounds < ROUNDS_MAX {
+        sed.resume(out);
+        *rounds += 1;
+    }
 }

@@ -19,7 +19,7 @@ use podlab_machine::kernel::run::Step;
 use podlab_machine::{http, ready};
 
 #[derive(Clone, Debug)]
-pub(super) struct Listener {
+pub(crate) struct Listener {
     /// Empty without `-e` and `-c`.
     command: Vec<String>,
     keeps_listening: bool,
@@ -63,6 +63,11 @@ impl Listener {
                 answer: None,
             })
         })
+    }
+
+    /// Queues a connection to the port that it listens on.
+    pub(crate) fn accept(&mut self, socket: SocketId, request: &HttpRequest) {
+        self.clients.push_back((socket, request.clone()));
     }
 
     /// Returns the descriptor of the answer.
@@ -134,7 +139,7 @@ impl Guest for Listener {
         request: &HttpRequest,
         _ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
-        self.clients.push_back((socket, request.clone()));
+        self.accept(socket, request);
         None
     }
 }

@@ -5,7 +5,7 @@
 
 mod conntrack;
 mod http;
-mod listener;
+pub(crate) mod listener;
 mod lookup;
 mod netcat;
 mod options;

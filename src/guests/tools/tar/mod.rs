@@ -5,8 +5,10 @@
 //! root. Programs of the image catalogue have no bytes and are left out.
 
 mod header;
+mod process;
 
 use header::Header;
+pub(crate) use process::start;
 
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::fs::{Directory, Errno, File, Node, path};
@@ -138,7 +140,7 @@ impl Tar {
         let mut status = 0;
         if self.operands.is_empty() {
             context.print_error("empty archive");
-            return if context.flavour == Flavour::Gnu { 2 } else { 1 };
+            return failure_code(context.flavour);
         }
 
         for operand in &self.operands {
@@ -161,7 +163,7 @@ impl Tar {
                         Flavour::Gnu => format!("{operand}: Cannot stat: {error}"),
                     };
                     context.print_error(&text);
-                    status = if context.flavour == Flavour::Gnu { 2 } else { 1 };
+                    status = failure_code(context.flavour);
                     continue;
                 }
             };
@@ -246,7 +248,7 @@ impl Tar {
                     Flavour::Busybox => "invalid tar magic",
                     Flavour::Gnu => "This does not look like a tar archive",
                 });
-                return if context.flavour == Flavour::Gnu { 2 } else { 1 };
+                return failure_code(context.flavour);
             };
 
             let size = header.size;
@@ -273,7 +275,7 @@ impl Tar {
                     Flavour::Gnu => format!("{}: Cannot open: {error}", header.name),
                 };
                 context.print_error(&text);
-                status = if context.flavour == Flavour::Gnu { 2 } else { 1 };
+                status = failure_code(context.flavour);
                 if context.flavour == Flavour::Busybox {
                     return status;
                 }
@@ -289,7 +291,7 @@ impl Tar {
             Flavour::Busybox => "short read",
             Flavour::Gnu => "Unexpected EOF in archive",
         });
-        if context.flavour == Flavour::Gnu { 2 } else { 1 }
+        failure_code(context.flavour)
     }
 
     fn unpack(
@@ -337,6 +339,13 @@ impl Tar {
             }
         }
         Ok(())
+    }
+}
+
+fn failure_code(flavour: Flavour) -> i32 {
+    match flavour {
+        Flavour::Gnu => 2,
+        Flavour::Busybox => 1,
     }
 }
 

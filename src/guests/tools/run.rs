@@ -1,43 +1,31 @@
-//! Runs a tool as a process: its state, pending output, CPU accounting and waits.
-//!
-//! Reading order: the main loop here; `start`, which dispatches on the tool's name; then `stream`
-//! (filters and their files), `generator` (`yes`, `seq`), `endless` (`dd`, busy tools), `archive`
-//! (`tar`), and `exec` (`env`, `nohup`, `chroot`).
+//! Runs a tool as a process: starts its code, writes its output and charges for its work.
 
-mod archive;
-mod endless;
-mod exec;
-mod generator;
-mod start;
-mod stream;
+use std::any::Any;
+use std::sync::Arc;
 
-use archive::ArchiveReader;
-use endless::DeviceCopy;
-use generator::Sequence;
-use stream::Stream;
-
-use podlab_engine::{SimDuration, SimTime};
-use podlab_machine::cri::{HttpRequest, SignalOutcome, SocketId};
+use crate::filters::Stream;
+use crate::job::Seq;
+use podlab_machine::cri::{HttpRequest, MachineEventKind, SignalOutcome, SocketId};
 use podlab_machine::fs::Errno;
-use podlab_machine::guest::{Guest, GuestContext, Output, Reply};
+use podlab_machine::fs::path::base_name;
+use podlab_machine::guest::{Context, Guest, GuestContext, Output, Reply, Run};
 use podlab_machine::image::Tool;
 use podlab_machine::image::executable::Flavour;
 use podlab_machine::kernel::Kernel;
 use podlab_machine::kernel::cpu::KIB_COST;
-use podlab_machine::kernel::descriptor::WriteOutcome;
+use podlab_machine::kernel::descriptor::{OpenId, WriteOutcome};
 use podlab_machine::kernel::process::{ExitStatus, HostPid, WaitReason};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::signal::Signal;
 
-/// A tool that buffers endless input grows by this much every `HOG_PERIOD`.
-const HOG_STEP_BYTES: u64 = 32 << 20;
-const HOG_PERIOD: SimDuration = SimDuration::from_millis(100);
+/// The memory that every tool uses, in bytes.
+const TOOL_MEMORY: u64 = 400 << 10;
 /// Each line costs this many extra bytes: a logger manages half a million lines per second.
 const LINE_WEIGHT: usize = 100;
 /// The CPU time of a read and a write, in microseconds.
 const SYSCALL_COST: u64 = 5;
 /// Bytes that are processed line by line cost this many times as much.
-const LINE_COST_FACTOR: u64 = 8;
+pub(crate) const LINE_COST_FACTOR: u64 = 8;
 
 /// A running tool.
 #[derive(Clone, Debug)]
@@ -52,15 +40,8 @@ pub struct ToolProcess {
 #[derive(Clone, Debug)]
 enum State {
     Start,
-    Sleep(Option<SimTime>),
-    Filter(Box<Stream>),
-    Hog(u64),
-    Yes(String),
-    Seq(Sequence),
-    DeviceCopy(DeviceCopy),
-    Tar(Box<ArchiveReader>),
-    /// A tool that is a guest of its own.
-    Guest(Box<dyn Guest>),
+    Running(Box<dyn Guest>),
+    /// It exits with this code once its output is written.
     Done(i32),
 }
 
@@ -73,7 +54,18 @@ impl ToolProcess {
     /// The process of a guest that a tool has forked.
     pub(super) fn forked(name: &str, guest: impl Guest) -> Self {
         let tool = Tool { name: name.into(), flavour: Flavour::Gnu };
-        Self { state: State::Guest(Box::new(guest)), ..Self::new(tool) }
+        Self { state: State::Running(Box::new(guest)), ..Self::new(tool) }
+    }
+
+    /// The tool's code, if it is running and is a `T`.
+    pub(crate) fn guest<T: Guest>(&self) -> Option<&T> {
+        let State::Running(guest) = &self.state else { return None };
+        (&**guest as &dyn Any).downcast_ref()
+    }
+
+    pub(crate) fn guest_mut<T: Guest>(&mut self) -> Option<&mut T> {
+        let State::Running(guest) = &mut self.state else { return None };
+        (&mut **guest as &mut dyn Any).downcast_mut()
     }
 
     /// Runs until the tool blocks or exits.
@@ -112,27 +104,13 @@ impl ToolProcess {
     fn advance(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
         match &mut self.state {
             State::Start => self.start(host, kernel),
-            State::Sleep(Some(until)) if *until <= kernel.now => self.finish(0, ""),
-            State::Sleep(until) => Some(Step::Wait(WaitReason::Time, *until)),
-            State::Yes(_) if endless::is_output_lost(host, kernel) => {
-                endless::burn_a_while(host, kernel)
-            }
-            State::DeviceCopy(_) => self.copy_more(host, kernel),
-            State::Yes(_) | State::Seq(_) => self.write_more(),
-            State::Hog(bytes) => {
-                *bytes += HOG_STEP_BYTES;
-                if kernel.set_memory_usage(host, *bytes) {
-                    return Some(Step::Exit(ExitStatus::OomKilled));
-                }
-                Some(Step::Wait(WaitReason::Time, Some(kernel.now + HOG_PERIOD)))
-            }
-            State::Filter(_) => self.step_filter(host, kernel),
-            State::Tar(_) => self.read_archive(host, kernel),
-            State::Guest(guest) => {
+            State::Running(guest) => {
                 let mut ctx =
                     GuestContext { host, kernel, out: std::mem::take(&mut self.unwritten) };
                 let step = guest.step(&mut ctx);
                 self.unwritten = ctx.out;
+
+                self.uncharged_bytes += self.take_work();
                 self.carry_out(step, host, kernel)
             }
             State::Done(code) if self.unwritten.is_empty() => {
@@ -142,12 +120,68 @@ impl ToolProcess {
         }
     }
 
+    /// Starts the code that the registry has for the tool.
+    fn start(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+        if kernel.set_memory_usage(host, TOOL_MEMORY) {
+            return Some(Step::Exit(ExitStatus::OomKilled));
+        }
+
+        let process = kernel.sandbox.processes.get(&host)?;
+        let cause = process.cause;
+        let container = process.container;
+        let env = Arc::clone(&process.env);
+        let argv = self.command_line(&process.argv, kernel);
+
+        let mut context = Context::new(kernel, host, &argv, self.tool.flavour, env);
+        match context.kernel.shared.guests.command(context.name()).map(|command| command.run) {
+            Some(Run::Immediate(run)) => {
+                let code = run(&mut context);
+                self.unwritten = take_output(&mut context);
+                self.finish(code, "")
+            }
+            Some(Run::Guest(start)) => match start(&mut context) {
+                Ok(guest) => {
+                    self.state = State::Running(guest);
+                    None
+                }
+                Err((code, text)) => self.finish(code, &text),
+            },
+            _ => {
+                let note = format!("podlab does not model the command `{}`.", self.tool.name);
+                kernel.emit(
+                    cause,
+                    MachineEventKind::NotModelled { container: container?, note: note.into() },
+                );
+                self.finish(127, "not modelled by podlab")
+            }
+        }
+    }
+
+    /// Tools go by `argv[0]`, so a copy or a link under an unknown name gets the tool's own.
+    fn command_line(&self, argv: &Arc<[String]>, kernel: &Kernel<'_>) -> Arc<[String]> {
+        let name = base_name(argv.first().map_or("", String::as_str));
+        if kernel.shared.guests.command(name).is_some() {
+            return Arc::clone(argv);
+        }
+        std::iter::once(self.tool.name.to_string()).chain(argv.iter().skip(1).cloned()).collect()
+    }
+
+    /// The work of the last step, in bytes read. Most tools pay only for what they write.
+    fn take_work(&mut self) -> u64 {
+        if let Some(stream) = self.guest_mut::<Stream>() {
+            return std::mem::take(&mut stream.uncharged_bytes);
+        }
+        self.guest_mut::<Seq>().map_or(0, |seq| std::mem::take(&mut seq.uncharged_bytes))
+    }
+
     /// Does what the guest has asked for, with its output written first.
     fn carry_out(&mut self, step: Step, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
         match step {
             Step::Again if kernel.sandbox.processes.contains_key(&host) => None,
             Step::Again | Step::Exec => Some(step),
             Step::Exit(ExitStatus::Code(code)) => self.finish(code, ""),
+            // A filter that waits for input writes its last lines when it is next woken.
+            Step::Wait(..) if self.guest::<Stream>().is_some() => Some(step),
             Step::Exit(_) | Step::Wait(..) => self.flush_and_wait(step, host, kernel),
         }
     }
@@ -174,7 +208,7 @@ impl ToolProcess {
             while !bytes.is_empty() {
                 match open.ok_or(Errno::BadDescriptor).and_then(|open| kernel.write(open, bytes)) {
                     Ok(WriteOutcome::Bytes(count)) => {
-                        let lines = bytes[..count].iter().filter(|byte| **byte == b'\n').count();
+                        let lines = count_lines(&bytes[..count]);
                         self.uncharged_bytes += (count + lines * LINE_WEIGHT) as u64;
                         bytes.drain(..count);
                     }
@@ -209,12 +243,12 @@ impl Guest for ToolProcess {
     }
 
     fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
-        let State::Guest(guest) = &self.state else { return None };
+        let State::Running(guest) = &self.state else { return None };
         guest.handles(signal)
     }
 
     fn on_signal(&mut self, signal: Signal) {
-        if let State::Guest(guest) = &mut self.state {
+        if let State::Running(guest) = &mut self.state {
             guest.on_signal(signal);
         }
     }
@@ -226,16 +260,49 @@ impl Guest for ToolProcess {
         ctx: &mut GuestContext<'_, '_>,
     ) -> Reply {
         ctx.kernel.sandbox.make_ready(ctx.host);
-        let State::Guest(guest) = &mut self.state else { return None };
+        let State::Running(guest) = &mut self.state else { return None };
         guest.serve(socket, request, ctx)
     }
 
     fn held_bytes(&self) -> u64 {
         let state = match &self.state {
-            State::Filter(stream) => stream.held_bytes() as u64,
-            State::Guest(guest) => guest.held_bytes(),
-            _ => 0,
+            State::Running(guest) => guest.held_bytes(),
+            State::Start | State::Done(_) => 0,
         };
         state + (self.unwritten.stdout.len() + self.unwritten.stderr.len()) as u64
     }
+}
+
+/// A tool that did all its work while it started, and has only its output left to hand over.
+#[derive(Clone, Debug)]
+pub(crate) struct Completed {
+    output: Output,
+    code: i32,
+}
+
+impl Completed {
+    /// Takes what has been printed to `context`.
+    pub(crate) fn boxed(context: &mut Context<'_, '_>, code: i32) -> Box<dyn Guest> {
+        Box::new(Self { output: take_output(context), code })
+    }
+}
+
+impl Guest for Completed {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        ctx.out = std::mem::take(&mut self.output);
+        Step::exit(self.code)
+    }
+}
+
+pub(crate) fn take_output(context: &mut Context<'_, '_>) -> Output {
+    Output { stdout: std::mem::take(&mut context.out), stderr: std::mem::take(&mut context.err) }
+}
+
+pub(crate) fn standard_input(host: HostPid, kernel: &Kernel<'_>) -> Result<OpenId, Errno> {
+    let process = kernel.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
+    process.descriptors.get(&0).copied().ok_or(Errno::BadDescriptor)
+}
+
+pub(crate) fn count_lines(bytes: &[u8]) -> usize {
+    bytes.iter().filter(|byte| **byte == b'\n').count()
 }

@@ -1,8 +1,12 @@
-//! Methods of earlier releases, which the trait [`Guest`] has replaced.
+//! Items of earlier releases, which the traits [`Guest`] and `Filter` have replaced.
+
+pub mod filter;
 
 use crate::ToolProcess;
 use crate::net::NetTool;
+use crate::net::listener::Listener;
 use podlab_machine::Signal;
+use podlab_machine::cri::{HttpRequest, SocketId};
 use podlab_machine::guest::{Guest, GuestContext, Output, Step};
 use podlab_machine::kernel::process::ExitStatus;
 use podlab_machine::kernel::{HostPid, Kernel};
@@ -17,6 +21,14 @@ impl ToolProcess {
     #[deprecated(note = "use `Guest::on_signal`")]
     pub fn on_signal(&mut self, signal: Signal) {
         Guest::on_signal(self, signal);
+    }
+
+    /// Queues a connection to the port that the tool listens on.
+    #[deprecated(note = "use `Guest::serve`")]
+    pub fn accept(&mut self, socket: SocketId, request: &HttpRequest) {
+        if let Some(listener) = self.guest_mut::<Listener>() {
+            listener.accept(socket, request);
+        }
     }
 }
 

@@ -1,5 +1,7 @@
 //! `wc`: lines, words and bytes of each file and of all together.
 
+use super::invocation::Invocation;
+use super::{Demand, Effect, Filter, Profile};
 use podlab_machine::image::executable::Flavour;
 
 /// Width of a column of BusyBox. Source: `coreutils/wc.c`, `COUNT_FMT`.
@@ -31,22 +33,6 @@ impl Wc {
         Self { flavour, flags: flags.to_owned(), counted: Vec::new(), is_in_word: false }
     }
 
-    pub fn start_file(&mut self, file: Option<&str>) {
-        self.counted.push((file.map(str::to_owned), Counts::default()));
-        self.is_in_word = false;
-    }
-
-    pub fn feed(&mut self, bytes: &[u8]) {
-        let Some((_, counts)) = self.counted.last_mut() else { return };
-        counts.bytes += bytes.len() as u64;
-        for byte in bytes {
-            counts.lines += u64::from(*byte == b'\n');
-            let is_space = byte.is_ascii_whitespace();
-            counts.words += u64::from(!is_space && !self.is_in_word);
-            self.is_in_word = !is_space;
-        }
-    }
-
     #[must_use]
     pub fn render(&self) -> String {
         let mut rows = self.counted.clone();
@@ -63,10 +49,12 @@ impl Wc {
     }
 
     fn format_row(&self, name: Option<&str>, counts: &Counts) -> String {
-        let wanted = |letter| self.flags.is_empty() || self.flags.contains(letter);
         let all = [('l', counts.lines), ('w', counts.words), ('c', counts.bytes)];
-        let shown: Vec<u64> =
-            all.into_iter().filter(|(letter, _)| wanted(*letter)).map(|(_, count)| count).collect();
+        let shown: Vec<u64> = all
+            .into_iter()
+            .filter(|(letter, _)| self.shows(*letter))
+            .map(|(_, count)| count)
+            .collect();
 
         let width = self.width(shown.len());
         let columns: Vec<String> = shown.iter().map(|count| format!("{count:>width$}")).collect();
@@ -74,21 +62,55 @@ impl Wc {
         format!("{}{name}\n", columns.join(" "))
     }
 
+    fn shows(&self, letter: char) -> bool {
+        self.flags.is_empty() || self.flags.contains(letter)
+    }
+
     fn width(&self, columns: usize) -> usize {
         match self.flavour {
             _ if columns == 1 && self.counted.len() <= 1 => 1,
-            Flavour::Busybox => {
-                if columns == 1 {
-                    1
-                } else {
-                    BUSYBOX_WIDTH
-                }
-            }
+            Flavour::Busybox if columns == 1 => 1,
+            Flavour::Busybox => BUSYBOX_WIDTH,
             Flavour::Gnu if self.counted.iter().any(|(name, _)| name.is_none()) => GNU_WIDTH,
+            // No count can exceed the size of all files together.
             Flavour::Gnu => {
-                self.counted.iter().map(|(_, counts)| counts.bytes).sum::<u64>().to_string().len()
+                let size: u64 = self.counted.iter().map(|(_, counts)| counts.bytes).sum();
+                size.to_string().len()
             }
         }
+    }
+}
+
+impl Filter for Wc {
+    fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
+        Ok(Self::new(&invocation.options("").letters, invocation.flavour))
+    }
+
+    fn profile(&self) -> Profile {
+        Profile { effect: Effect::Count, ..Profile::BYTES }
+    }
+
+    fn on_open(&mut self, file: Option<&str>, _out: &mut Vec<u8>) {
+        self.counted.push((file.map(str::to_owned), Counts::default()));
+        self.is_in_word = false;
+    }
+
+    fn on_input(&mut self, bytes: &[u8], _out: &mut Vec<u8>) -> Demand {
+        let Some((_, counts)) = self.counted.last_mut() else { return Demand::More };
+
+        counts.bytes += bytes.len() as u64;
+        for byte in bytes {
+            let is_space = byte.is_ascii_whitespace();
+            counts.lines += u64::from(*byte == b'\n');
+            counts.words += u64::from(!is_space && !self.is_in_word);
+            self.is_in_word = !is_space;
+        }
+        Demand::More
+    }
+
+    fn on_end(&mut self, out: &mut Vec<u8>) -> i32 {
+        out.extend_from_slice(self.render().as_bytes());
+        0
     }
 }
 
@@ -99,8 +121,8 @@ mod tests {
     fn wc(flags: &str, flavour: Flavour, files: &[(Option<&str>, &str)]) -> String {
         let mut wc = Wc::new(flags, flavour);
         for (name, text) in files {
-            wc.start_file(*name);
-            wc.feed(text.as_bytes());
+            wc.on_open(*name, &mut Vec::new());
+            wc.on_input(text.as_bytes(), &mut Vec::new());
         }
         wc.render()
     }

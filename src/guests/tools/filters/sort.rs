@@ -1,7 +1,9 @@
-//! `sort`.
+//! `sort`: orders lines by keys, as text or as numbers. Text compares bytewise, as in the C locale.
 
 use std::cmp::Ordering;
 
+use super::invocation::{Invocation, values_of};
+use super::{Demand, Filter, Profile, print_line};
 use podlab_engine::Sort as _;
 use podlab_machine::options::Arguments;
 
@@ -11,6 +13,27 @@ struct Key {
     first: usize,
     last: Option<usize>,
     flags: String,
+}
+
+impl Key {
+    fn parse(text: &str) -> Self {
+        let (first, last) = text.split_once(',').unwrap_or((text, ""));
+        Self {
+            first: field_number(first).unwrap_or(1),
+            last: field_number(last),
+            flags: format!("{}{}", key_flags(first), key_flags(last)),
+        }
+    }
+}
+
+/// The `2` of `2.3n`.
+fn field_number(position: &str) -> Option<usize> {
+    position[..leading_digits(position)].parse().ok()
+}
+
+/// The `n` of `2.3n`.
+fn key_flags(position: &str) -> &str {
+    position.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.')
 }
 
 #[derive(Clone, Debug)]
@@ -24,35 +47,12 @@ pub struct Sort {
 impl Sort {
     #[must_use]
     pub fn new(arguments: &Arguments) -> Self {
-        let key = |text: &str| {
-            let flags = |part: &str| {
-                part.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.').to_owned()
-            };
-            let field = |part: &str| {
-                part.split(|c: char| !c.is_ascii_digit()).next().and_then(|it| it.parse().ok())
-            };
-            let (first, last) =
-                text.split_once(',').map_or((text, None), |(first, last)| (first, Some(last)));
-            let key_flags = flags(first) + &last.map(flags).unwrap_or_default();
-            Key { first: field(first).unwrap_or(1), last: last.and_then(field), flags: key_flags }
-        };
-
-        let keys = arguments
-            .values
-            .iter()
-            .filter(|(letter, _)| *letter == 'k')
-            .map(|(_, text)| key(text))
-            .collect();
+        let keys = values_of(arguments, 'k').into_iter().map(Key::parse).collect();
         let separator = arguments.value('t').and_then(|text| text.chars().next());
         Self { lines: Vec::new(), flags: arguments.letters.clone(), separator, keys }
     }
 
-    pub fn feed_line(&mut self, line: String) {
-        self.lines.push(line);
-    }
-
-    /// Returns the sorted lines.
-    pub fn finish(&mut self) -> Vec<String> {
+    pub(crate) fn take_sorted(&mut self) -> Vec<String> {
         let mut lines = std::mem::take(&mut self.lines);
         let is_unique = self.flags.contains('u');
         lines.stable_sort_by(|left, right| {
@@ -117,10 +117,34 @@ impl Sort {
     }
 }
 
-fn compare_with_flags(left: &str, right: &str, flags: &str) -> Ordering {
-    let trimmed = |text| if flags.contains('b') { str::trim_start(text) } else { text };
-    let left = trimmed(left);
-    let right = trimmed(right);
+impl Filter for Sort {
+    fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
+        Ok(Self::new(&invocation.options("kt")))
+    }
+
+    fn profile(&self) -> Profile {
+        Profile { buffers_all_input: true, ..Profile::LINES }
+    }
+
+    fn on_input(&mut self, line: &[u8], _out: &mut Vec<u8>) -> Demand {
+        self.lines.push(String::from_utf8_lossy(line).into_owned());
+        Demand::More
+    }
+
+    fn on_end(&mut self, out: &mut Vec<u8>) -> i32 {
+        for line in self.take_sorted() {
+            print_line(line, out);
+        }
+        0
+    }
+}
+
+fn compare_with_flags(mut left: &str, mut right: &str, flags: &str) -> Ordering {
+    if flags.contains('b') {
+        left = left.trim_start();
+        right = right.trim_start();
+    }
+
     let order = if flags.contains('n') {
         leading_number(left).total_cmp(&leading_number(right))
     } else if flags.contains('h') {
@@ -147,38 +171,43 @@ fn leading_number(text: &str) -> f64 {
 
 /// `-h`: `2K` is less than `1M`.
 fn human_number(text: &str) -> f64 {
-    let unit = text.trim_start()[number_length(text)..].chars().next().map_or(0, |unit| match unit
-        .to_ascii_uppercase()
-    {
-        'K' => 1,
-        'M' => 2,
-        'G' => 3,
-        'T' => 4,
-        _ => 0,
-    });
-    leading_number(text) * [1.0, 1e3, 1e6, 1e9, 1e12][unit]
+    let suffix = text.trim_start()[number_length(text)..].chars().next();
+    let factor = match suffix.map(|c| c.to_ascii_uppercase()) {
+        Some('K') => 1e3,
+        Some('M') => 1e6,
+        Some('G') => 1e9,
+        Some('T') => 1e12,
+        _ => 1.0,
+    };
+    leading_number(text) * factor
 }
 
 /// `-V`: runs of digits compare numerically.
 fn compare_versions(mut left: &str, mut right: &str) -> Ordering {
     loop {
-        let ends = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
-        let first = ends(left);
-        let second = ends(right);
-        if first > 0 && second > 0 {
-            let value = |text: &str| text.parse::<u64>().unwrap_or(u64::MAX);
-            let order = value(&left[..first]).cmp(&value(&right[..second]));
-            if order.is_ne() {
-                return order;
+        let (left_digits, left_rest) = left.split_at(leading_digits(left));
+        let (right_digits, right_rest) = right.split_at(leading_digits(right));
+        if !left_digits.is_empty() && !right_digits.is_empty() {
+            let left_number = left_digits.parse().unwrap_or(u64::MAX);
+            let right_number = right_digits.parse().unwrap_or(u64::MAX);
+            if left_number != right_number {
+                return left_number.cmp(&right_number);
             }
-            (left, right) = (&left[first..], &right[second..]);
+            left = left_rest;
+            right = right_rest;
             continue;
         }
+
         match (left.chars().next(), right.chars().next()) {
             (Some(a), Some(b)) if a == b => {
-                (left, right) = (&left[a.len_utf8()..], &right[b.len_utf8()..])
+                left = &left[a.len_utf8()..];
+                right = &right[b.len_utf8()..];
             }
             (a, b) => return a.cmp(&b),
         }
     }
+}
+
+fn leading_digits(text: &str) -> usize {
+    text.bytes().take_while(u8::is_ascii_digit).count()
 }

@@ -2,7 +2,8 @@
 //!
 //! **Not modelled.** Formats other than `-c`, `-t x1` and the default, two-byte octal words.
 
-use std::fmt::Write as _;
+use super::invocation::Invocation;
+use super::{Demand, Effect, Filter, Profile};
 
 const BYTES_PER_ROW: usize = 16;
 
@@ -52,10 +53,6 @@ impl Od {
         Ok(Self { format, shows_offsets: true, bytes: Vec::new() })
     }
 
-    pub fn feed(&mut self, bytes: &[u8]) {
-        self.bytes.extend_from_slice(bytes);
-    }
-
     /// Repeated rows collapse into one asterisk.
     #[must_use]
     pub fn render(&self) -> String {
@@ -71,65 +68,91 @@ impl Od {
                 continue;
             }
 
-            (last, is_starred) = (Some(row), false);
-            self.write_offset(number * BYTES_PER_ROW, &mut text);
-            self.write_row(row, &mut text);
+            last = Some(row);
+            is_starred = false;
+            text += &self.format_offset(number * BYTES_PER_ROW);
+            text += &self.format_row(row);
             text.push('\n');
         }
 
+        // The last line is the length of the input.
         if self.shows_offsets {
-            self.write_offset(self.bytes.len(), &mut text);
+            text += &self.format_offset(self.bytes.len());
             text.push('\n');
         }
         text
     }
 
-    fn write_offset(&self, at: usize, text: &mut String) {
-        if self.shows_offsets {
-            match self.format {
-                Format::Canonical => write!(text, "{at:08x}"),
-                Format::HexadecimalWords => write!(text, "{at:07x}"),
-                _ => write!(text, "{at:07o}"),
-            }
-            .unwrap_or_default();
+    fn format_offset(&self, offset: usize) -> String {
+        match self.format {
+            _ if !self.shows_offsets => String::new(),
+            Format::Canonical => format!("{offset:08x}"),
+            Format::HexadecimalWords => format!("{offset:07x}"),
+            _ => format!("{offset:07o}"),
         }
     }
 
-    fn write_row(&self, row: &[u8], text: &mut String) {
+    fn format_row(&self, row: &[u8]) -> String {
         match self.format {
-            Format::Characters => row
-                .iter()
-                .for_each(|byte| write!(text, " {:>3}", escape_byte(*byte)).unwrap_or_default()),
-            Format::Hexadecimal => {
-                row.iter().for_each(|byte| write!(text, " {byte:02x}").unwrap_or_default())
+            Format::Characters => {
+                row.iter().map(|byte| format!(" {:>3}", escape_byte(*byte))).collect()
             }
+            Format::Hexadecimal => hexadecimal_bytes(row),
+            Format::Octal => words(row).map(|word| format!(" {word:06o}")).collect(),
             Format::HexadecimalWords => {
-                let words: String = row
-                    .chunks(2)
-                    .map(|pair| format!(" {:02x}{:02x}", pair.get(1).unwrap_or(&0), pair[0]))
-                    .collect();
-                write!(text, "{words:<40}").unwrap_or_default();
+                let words: String = words(row).map(|word| format!(" {word:04x}")).collect();
+                format!("{words:<40}")
             }
             Format::Canonical => {
-                let halves: Vec<String> = row
-                    .chunks(8)
-                    .map(|half| half.iter().map(|byte| format!(" {byte:02x}")).collect())
-                    .collect();
-                let shown: String = row
-                    .iter()
-                    .map(|byte| if (b' '..=b'~').contains(byte) { char::from(*byte) } else { '.' })
-                    .collect();
-                write!(text, " {:<49}  |{shown}|", halves.join(" ")).unwrap_or_default();
-            }
-            Format::Octal => {
-                for pair in row.chunks(2) {
-                    let word =
-                        u16::from(pair[0]) | u16::from(pair.get(1).copied().unwrap_or(0)) << 8;
-                    write!(text, " {word:06o}").unwrap_or_default();
-                }
+                let halves: Vec<String> =
+                    row.chunks(BYTES_PER_ROW / 2).map(hexadecimal_bytes).collect();
+                let shown: String = row.iter().copied().map(printable_or_dot).collect();
+                format!(" {:<49}  |{shown}|", halves.join(" "))
             }
         }
     }
+}
+
+impl Filter for Od {
+    fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
+        if invocation.name == "hexdump" {
+            return Self::hexdump(&invocation.options("").letters);
+        }
+
+        let arguments = invocation.options("tA");
+        Self::new(
+            &arguments.letters,
+            arguments.value('t').as_deref(),
+            arguments.value('A').as_deref(),
+        )
+    }
+
+    fn profile(&self) -> Profile {
+        Profile { buffers_all_input: true, effect: Effect::Output, ..Profile::BYTES }
+    }
+
+    fn on_input(&mut self, bytes: &[u8], _out: &mut Vec<u8>) -> Demand {
+        self.bytes.extend_from_slice(bytes);
+        Demand::More
+    }
+
+    fn on_end(&mut self, out: &mut Vec<u8>) -> i32 {
+        out.extend_from_slice(self.render().as_bytes());
+        0
+    }
+}
+
+fn hexadecimal_bytes(bytes: &[u8]) -> String {
+    bytes.iter().map(|byte| format!(" {byte:02x}")).collect()
+}
+
+/// Little-endian words of two bytes. An odd last byte is padded with zero.
+fn words(bytes: &[u8]) -> impl Iterator<Item = u16> {
+    bytes.chunks(2).map(|pair| u16::from_le_bytes([pair[0], pair.get(1).copied().unwrap_or(0)]))
+}
+
+fn printable_or_dot(byte: u8) -> char {
+    if (b' '..=b'~').contains(&byte) { char::from(byte) } else { '.' }
 }
 
 fn escape_byte(byte: u8) -> String {
@@ -153,7 +176,7 @@ mod tests {
 
     fn od(letters: &str, format: Option<&str>, base: Option<&str>, text: &str) -> String {
         let mut od = Od::new(letters, format, base).unwrap();
-        od.feed(text.as_bytes());
+        od.on_input(text.as_bytes(), &mut Vec::new());
         od.render()
     }
 

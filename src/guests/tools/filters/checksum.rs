@@ -5,6 +5,9 @@ use podlab_engine::hex;
 use sha1::{Digest as _, Sha1};
 use sha2::{Digest as _, Sha256, Sha512};
 
+use super::invocation::Invocation;
+use super::{Demand, Effect, Filter, Profile, print_line};
+
 #[derive(Clone, Debug)]
 enum Digest {
     Md5(Md5),
@@ -42,10 +45,11 @@ impl Digest {
     }
 }
 
-/// The file that is being read, and its digest so far.
+/// Prints the digest and the name of each input.
 #[derive(Clone, Debug)]
 pub struct Checksum {
     tool: String,
+    /// The name of the file that is being read, and its digest so far.
     current: Option<(String, Digest)>,
 }
 
@@ -54,23 +58,36 @@ impl Checksum {
     pub fn new(tool: &str) -> Self {
         Self { tool: tool.to_owned(), current: None }
     }
+}
 
-    /// Finishes the previous file first. `None` is stdin.
-    pub fn start_file(&mut self, file: Option<&str>, out: &mut Vec<u8>) {
-        self.finish(out);
+impl Filter for Checksum {
+    fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
+        if invocation.options("").letters.contains('c') {
+            return Err("podlab does not model --check".to_owned());
+        }
+        Ok(Self::new(invocation.name))
+    }
+
+    fn profile(&self) -> Profile {
+        Profile { effect: Effect::Checksum, ..Profile::BYTES }
+    }
+
+    fn on_open(&mut self, file: Option<&str>, out: &mut Vec<u8>) {
+        self.on_end(out);
         self.current = Some((file.unwrap_or("-").to_owned(), Digest::new(&self.tool)));
     }
 
-    pub fn feed(&mut self, bytes: &[u8]) {
+    fn on_input(&mut self, bytes: &[u8], _out: &mut Vec<u8>) -> Demand {
         if let Some((_, digest)) = &mut self.current {
             digest.update(bytes);
         }
+        Demand::More
     }
 
-    /// Writes the digest and the file name.
-    pub fn finish(&mut self, out: &mut Vec<u8>) {
-        let Some((file, digest)) = self.current.take() else { return };
-        let hex = hex::encode(&digest.finish());
-        out.extend_from_slice(format!("{hex}  {file}\n").as_bytes());
+    fn on_end(&mut self, out: &mut Vec<u8>) -> i32 {
+        if let Some((file, digest)) = self.current.take() {
+            print_line(format!("{}  {file}", hex::encode(&digest.finish())), out);
+        }
+        0
     }
 }

@@ -1,0 +1,83 @@
+//! `sed`: addresses, ranges, the pattern space and the hold space, branches.
+//!
+//! **Not modelled.** `r`, `w`, `e`, `l`, script files (`-f`), NUL-terminated lines (`-z`).
+
+mod command;
+mod replace;
+mod run;
+mod script;
+
+pub use run::Sed;
+
+use super::invocation::{Invocation, values_of};
+use super::{Demand, Filter};
+use crate::run::Completed;
+use crate::sed_in_place::edit_in_place;
+use podlab_machine::guest::{CommandError, Context, Guest};
+use podlab_machine::image::executable::Flavour;
+use podlab_machine::options::Arguments;
+
+/// Starts `sed`, which is a filter unless it has the option `-i`.
+pub(crate) fn start(context: &mut Context<'_, '_>) -> Result<Box<dyn Guest>, CommandError> {
+    match edit_in_place(context) {
+        Some(code) => Ok(Completed::boxed(context, code)),
+        None => super::start::<Sed>(context),
+    }
+}
+
+impl Filter for Sed {
+    fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
+        let arguments = invocation.options("e");
+        compile(&arguments, &mut invocation.inputs.files, invocation.flavour)
+    }
+
+    fn on_input(&mut self, line: &[u8], out: &mut Vec<u8>) -> Demand {
+        Demand::more_if(self.feed_line(String::from_utf8_lossy(line).into_owned(), out))
+    }
+
+    fn on_end(&mut self, out: &mut Vec<u8>) -> i32 {
+        self.finish(out)
+    }
+
+    fn is_suspended(&self) -> bool {
+        self.is_busy()
+    }
+
+    fn on_resume(&mut self, out: &mut Vec<u8>) {
+        self.resume(out);
+    }
+
+    fn has_overflowed(&self) -> bool {
+        self.is_out_of_memory()
+    }
+}
+
+/// Compiles the script of a command line, and leaves only the inputs in `files`.
+pub(crate) fn compile(
+    arguments: &Arguments,
+    files: &mut Vec<String>,
+    flavour: Flavour,
+) -> Result<Sed, String> {
+    let (script, is_extended) = sed_script(arguments, files)?;
+    Sed::new(&script, is_extended, arguments.letters.contains('n'), flavour)
+}
+
+/// The script of `sed`, and whether its patterns are extended ones. Without `-e`, the script is
+/// removed from the front of `files`.
+///
+/// # Errors
+/// No script is given.
+pub fn sed_script(
+    arguments: &Arguments,
+    files: &mut Vec<String>,
+) -> Result<(String, bool), String> {
+    let expressions = values_of(arguments, 'e');
+    let script = if !expressions.is_empty() {
+        expressions.join("\n")
+    } else if !files.is_empty() {
+        files.remove(0)
+    } else {
+        return Err("no script".to_owned());
+    };
+    Ok((script, arguments.letters.contains(['E', 'r'])))
+}

@@ -1,0 +1,111 @@
+//! `tail [-f] [-n [+]lines | -c bytes]`: the end of each input.
+//!
+//! For `-f` on files, see [`Follow`](super::follow::Follow).
+
+use std::collections::VecDeque;
+
+use super::head::{DEFAULT_LINES, byte_count, open_error};
+use super::invocation::Invocation;
+use super::{Demand, Filter, LINE_OVERHEAD, Profile, Zeros, print_line};
+
+#[derive(Clone, Debug)]
+pub(crate) enum Tail {
+    LastLines {
+        count: usize,
+        held: VecDeque<Vec<u8>>,
+    },
+    /// `-n +3`. Lines count from 1.
+    FromLine {
+        first: usize,
+        seen: usize,
+    },
+    LastBytes {
+        count: usize,
+        held: VecDeque<u8>,
+    },
+    /// `-f` on a stream, after its last lines: whatever comes is copied.
+    Following,
+}
+
+impl Filter for Tail {
+    fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
+        let arguments = invocation.options("nc");
+        invocation.inputs.has_titles = true;
+        invocation.inputs.open_error = open_error;
+        invocation.inputs.follows = arguments.letters.contains(['f', 'F']);
+
+        if let Some(bytes) = arguments.value('c') {
+            return Ok(Self::LastBytes { count: byte_count(&bytes), held: VecDeque::new() });
+        }
+
+        let lines = arguments.value('n').unwrap_or_default();
+        if let Some(first) = lines.strip_prefix('+') {
+            return Ok(Self::FromLine { first: first.parse().unwrap_or(1), seen: 0 });
+        }
+        let count = lines.parse().unwrap_or(DEFAULT_LINES);
+        Ok(Self::LastLines { count, held: VecDeque::new() })
+    }
+
+    fn profile(&self) -> Profile {
+        match self {
+            Self::LastLines { .. } | Self::FromLine { .. } => Profile::LINES,
+            Self::LastBytes { .. } => Profile { zeros: Zeros::Read(usize::MAX), ..Profile::BYTES },
+            Self::Following => Profile::COPY,
+        }
+    }
+
+    fn on_input(&mut self, input: &[u8], out: &mut Vec<u8>) -> Demand {
+        match self {
+            Self::LastLines { count, held } => {
+                held.push_back(input.to_vec());
+                if held.len() > *count {
+                    held.pop_front();
+                }
+            }
+            Self::FromLine { first, seen } => {
+                *seen += 1;
+                if *seen >= *first {
+                    print_line(input, out);
+                }
+            }
+            Self::LastBytes { count, held } => {
+                held.extend(input);
+                held.drain(..held.len().saturating_sub(*count));
+            }
+            Self::Following => out.extend_from_slice(input),
+        }
+        Demand::More
+    }
+
+    fn on_end(&mut self, out: &mut Vec<u8>) -> i32 {
+        match self {
+            Self::LastLines { held, .. } => {
+                for line in held.drain(..) {
+                    print_line(line, out);
+                }
+            }
+            Self::LastBytes { held, .. } => out.extend(held.drain(..)),
+            Self::FromLine { .. } | Self::Following => {}
+        }
+        0
+    }
+
+    fn on_pause(&mut self, out: &mut Vec<u8>) -> bool {
+        if !matches!(self, Self::LastLines { .. }) {
+            return false;
+        }
+        self.on_end(out);
+        *self = Self::Following;
+        true
+    }
+
+    fn held_bytes(&self) -> usize {
+        match self {
+            Self::LastLines { held, .. } => {
+                held.iter().map(|line| line.len() + LINE_OVERHEAD).sum()
+            }
+            Self::LastBytes { held, .. } => held.len(),
+            Self::FromLine { .. } | Self::Following => 0,
+        }
+    }
+}

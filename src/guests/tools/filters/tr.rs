@@ -1,0 +1,123 @@
+//! `tr [-cds] set1 [set2]`: translates, deletes or squeezes characters.
+
+use super::invocation::Invocation;
+use super::{Demand, Filter, Profile};
+use podlab_guest_common::escape::unescape;
+
+#[derive(Clone, Debug)]
+pub(crate) struct Tr {
+    /// The first set.
+    pub(crate) from: Vec<char>,
+    /// The second set.
+    pub(crate) to: Vec<char>,
+    /// `-c`: the first set is every character that it does not list.
+    pub(crate) is_inverted: bool,
+    /// `-d`
+    pub(crate) deletes: bool,
+    /// `-s`
+    pub(crate) squeezes: bool,
+    /// The last character written, if its repeats are to be dropped.
+    pub(crate) squeezed: Option<char>,
+}
+
+impl Tr {
+    /// The position of a character in the first set.
+    fn position(&self, c: char) -> Option<usize> {
+        match (self.from.iter().position(|member| *member == c), self.is_inverted) {
+            (position, false) => position,
+            (Some(_), true) => None,
+            // All of a complement maps to the last character of the second set.
+            (None, true) => Some(usize::MAX),
+        }
+    }
+
+    /// What is written for a character, if anything.
+    fn translate(&mut self, c: char) -> Option<char> {
+        let position = self.position(c);
+        let translated = match position {
+            Some(_) if self.deletes => return None,
+            // A second set that is too short is padded with its last character.
+            Some(at) => self.to.get(at).or(self.to.last()).copied().unwrap_or(c),
+            None => c,
+        };
+
+        let is_squeezed = self.squeezes && position.is_some();
+        if is_squeezed && self.squeezed == Some(translated) {
+            return None;
+        }
+        self.squeezed = is_squeezed.then_some(translated);
+        Some(translated)
+    }
+}
+
+impl Filter for Tr {
+    fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
+        let letters = invocation.options("").letters;
+        // The operands are sets, not files.
+        let sets = std::mem::take(&mut invocation.inputs.files);
+
+        Ok(Self {
+            from: expand_set(sets.first().ok_or("missing operand")?),
+            to: sets.get(1).map_or_else(Vec::new, |set| expand_set(set)),
+            is_inverted: letters.contains(['c', 'C']),
+            deletes: letters.contains('d'),
+            squeezes: letters.contains('s'),
+            squeezed: None,
+        })
+    }
+
+    fn profile(&self) -> Profile {
+        Profile::COPY
+    }
+
+    fn on_input(&mut self, bytes: &[u8], out: &mut Vec<u8>) -> Demand {
+        let text = String::from_utf8_lossy(bytes);
+        let translated: String = text.chars().filter_map(|c| self.translate(c)).collect();
+        out.extend_from_slice(translated.as_bytes());
+        Demand::More
+    }
+}
+
+/// Lists the characters of a set that has ranges (`a-z`), classes (`[:upper:]`) or escapes.
+fn expand_set(set: &str) -> Vec<char> {
+    let set = unescape(set, false).0;
+    let chars: Vec<char> = set.chars().collect();
+    let mut out = Vec::new();
+    let mut at = 0;
+
+    while at < chars.len() {
+        if let Some((class, length)) = character_class(&chars[at..]) {
+            out.extend(class);
+            at += length;
+            continue;
+        }
+        if chars.get(at + 1) == Some(&'-') && at + 2 < chars.len() {
+            out.extend(chars[at]..=chars[at + 2]);
+            at += 3;
+        } else {
+            out.push(chars[at]);
+            at += 1;
+        }
+    }
+    out
+}
+
+/// Expands a class such as `[:alpha:]`, and also returns the length of its notation.
+fn character_class(chars: &[char]) -> Option<(Vec<char>, usize)> {
+    let name: String = chars.strip_prefix(&['[', ':'])?.iter().take_while(|c| **c != ':').collect();
+    let is_in: fn(&char) -> bool = match name.as_str() {
+        "upper" => char::is_ascii_uppercase,
+        "lower" => char::is_ascii_lowercase,
+        "digit" => char::is_ascii_digit,
+        "alpha" => char::is_ascii_alphabetic,
+        "alnum" => char::is_ascii_alphanumeric,
+        "punct" => char::is_ascii_punctuation,
+        "space" => char::is_ascii_whitespace,
+        "cntrl" => char::is_ascii_control,
+        "blank" => |c| matches!(c, ' ' | '\t'),
+        "print" => |c| matches!(c, ' '..='~'),
+        _ => return None,
+    };
+    let members = ('\0'..='\x7f').filter(is_in).collect();
+    Some((members, name.len() + "[::]".len()))
+}

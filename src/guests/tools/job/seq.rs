@@ -1,0 +1,109 @@
+//! `seq [-w] [-s separator] [first [step]] last`: prints a sequence of integers.
+
+use crate::run::LINE_COST_FACTOR;
+use podlab_machine::guest::{CommandError, Context, Guest, GuestContext, Step};
+
+/// The bytes after which it writes what it has.
+const CHUNK_SIZE: usize = 4_096;
+
+/// The numbers that are still to come.
+#[derive(Clone, Debug)]
+pub(crate) struct Seq {
+    next: Option<i64>,
+    step: i64,
+    last: i64,
+    /// `-s`
+    separator: String,
+    /// `-w`: the width to pad to with zeros.
+    width: usize,
+    has_started: bool,
+    /// The work, in bytes read, that the runner has not charged yet.
+    pub(crate) uncharged_bytes: u64,
+}
+
+impl Seq {
+    pub(crate) fn new(context: &Context<'_, '_>) -> Result<Self, CommandError> {
+        // This is not getopt's syntax: `-2` is an operand.
+        let mut separator = "\n";
+        let mut is_padded = false;
+        let mut args = &context.argv[1..];
+        loop {
+            args = match args {
+                [] => return Err((1, "missing operand".to_owned())),
+                [option] if option == "-s" => &[],
+                [option, value, rest @ ..] if option == "-s" => {
+                    separator = value;
+                    rest
+                }
+                [option, rest @ ..] if option.starts_with("-s") => {
+                    separator = &option[2..];
+                    rest
+                }
+                [option, rest @ ..] if option == "-w" => {
+                    is_padded = true;
+                    rest
+                }
+                _ => break,
+            };
+        }
+
+        let numbers: Option<Vec<i64>> = args.iter().map(|arg| arg.parse().ok()).collect();
+        let (first, step, last) = match numbers.as_deref() {
+            Some(&[last]) => (1, 1, last),
+            Some(&[first, last]) => (first, 1, last),
+            Some(&[first, step, last]) if step != 0 => (first, step, last),
+            _ => return Err((1, "invalid number".to_owned())),
+        };
+
+        let width = if is_padded { first.to_string().len().max(last.to_string().len()) } else { 0 };
+        let mut seq = Self {
+            next: None,
+            step,
+            last,
+            separator: separator.to_owned(),
+            width,
+            has_started: false,
+            uncharged_bytes: 0,
+        };
+        if seq.is_in_range(first) {
+            seq.next = Some(first);
+        }
+        Ok(seq)
+    }
+
+    fn is_in_range(&self, number: i64) -> bool {
+        if self.step > 0 { number <= self.last } else { number >= self.last }
+    }
+
+    /// Empty when the sequence is exhausted.
+    fn next_chunk(&mut self) -> String {
+        let mut text = String::new();
+        while text.len() < CHUNK_SIZE
+            && let Some(number) = self.next
+        {
+            if std::mem::replace(&mut self.has_started, true) {
+                text += &self.separator;
+            }
+            text += &format!("{number:0width$}", width = self.width);
+
+            self.next = number.checked_add(self.step).filter(|next| self.is_in_range(*next));
+            if self.next.is_none() {
+                text.push('\n');
+            }
+        }
+        text
+    }
+}
+
+impl Guest for Seq {
+    fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
+        let text = self.next_chunk();
+        if text.is_empty() {
+            return Step::exit(0);
+        }
+
+        self.uncharged_bytes += text.len() as u64 * LINE_COST_FACTOR;
+        ctx.out.print(&text);
+        Step::Again
+    }
+}
