@@ -42,7 +42,7 @@ impl Filter for Tail {
         if let Some(first) = lines.strip_prefix('+') {
             return Ok(Self::FromLine { first: first.parse().unwrap_or(1), seen: 0 });
         }
-        let count = lines.parse().unwrap_or(DEFAULT_LINES);
+        let count = lines.strip_prefix('-').unwrap_or(&lines).parse().unwrap_or(DEFAULT_LINES);
         Ok(Self::LastLines { count, held: VecDeque::new() })
     }
 

@@ -22,3 +22,5 @@ seq 5 | head -n -2; seq 3 | head -n -5; seq 2 > f; seq 3 > g; head -n -1 f g
 seq -s, 3; seq -w 8 11; seq -s ' ' 5 -2 1; seq 3 1; echo $?
 ### what tells one content from another
 printf hi | sha256sum; printf hi > f; sha256sum f f
+### a count of last lines may have a minus
+seq 20 | tail -n -3
