@@ -1,4 +1,4 @@
-//! `tail [-f] [-n [+]lines | -c bytes]`: the end of each input.
+//! `tail [-f] [-n [+]lines | -c [+]bytes]`: the end of each input.
 //!
 //! For `-f` on files, see [`Follow`](super::follow::Follow).
 
@@ -23,6 +23,11 @@ pub(crate) enum Tail {
         count: usize,
         held: VecDeque<u8>,
     },
+    /// `-c +3`
+    FromByte {
+        /// The bytes that are still to be left out.
+        skips: usize,
+    },
     /// `-f` on a stream, after its last lines: whatever comes is copied.
     Following,
 }
@@ -35,7 +40,11 @@ impl Filter for Tail {
         invocation.inputs.follows = arguments.letters.contains(['f', 'F']);
 
         if let Some(bytes) = arguments.value('c') {
-            return Ok(Self::LastBytes { count: byte_count(&bytes), held: VecDeque::new() });
+            if let Some(first) = bytes.strip_prefix('+') {
+                return Ok(Self::FromByte { skips: byte_count(first).saturating_sub(1) });
+            }
+            let count = byte_count(bytes.strip_prefix('-').unwrap_or(&bytes));
+            return Ok(Self::LastBytes { count, held: VecDeque::new() });
         }
 
         let lines = arguments.value('n').unwrap_or_default();
@@ -50,7 +59,7 @@ impl Filter for Tail {
         match self {
             Self::LastLines { .. } | Self::FromLine { .. } => Profile::LINES,
             Self::LastBytes { .. } => Profile { zeros: Zeros::Read(usize::MAX), ..Profile::BYTES },
-            Self::Following => Profile::COPY,
+            Self::FromByte { .. } | Self::Following => Profile::COPY,
         }
     }
 
@@ -72,6 +81,11 @@ impl Filter for Tail {
                 held.extend(input);
                 held.drain(..held.len().saturating_sub(*count));
             }
+            Self::FromByte { skips } => {
+                let skipped = input.len().min(*skips);
+                *skips -= skipped;
+                out.extend_from_slice(&input[skipped..]);
+            }
             Self::Following => out.extend_from_slice(input),
         }
         Demand::More
@@ -85,7 +99,7 @@ impl Filter for Tail {
                 }
             }
             Self::LastBytes { held, .. } => out.extend(held.drain(..)),
-            Self::FromLine { .. } | Self::Following => {}
+            Self::FromLine { .. } | Self::FromByte { .. } | Self::Following => {}
         }
         0
     }
@@ -105,7 +119,7 @@ impl Filter for Tail {
                 held.iter().map(|line| line.len() + LINE_OVERHEAD).sum()
             }
             Self::LastBytes { held, .. } => held.len(),
-            Self::FromLine { .. } | Self::Following => 0,
+            Self::FromLine { .. } | Self::FromByte { .. } | Self::Following => 0,
         }
     }
 }

@@ -24,3 +24,5 @@ seq -s, 3; seq -w 8 11; seq -s ' ' 5 -2 1; seq 3 1; echo $?
 printf hi | sha256sum; printf hi > f; sha256sum f f
 ### a count of last lines may have a minus
 seq 20 | tail -n -3
+### bytes from a position on
+seq 5 > f; tail -c +3 f; tail -c +0 f; tail -c +99 f; tail -c -3 f; seq 3000 | tail -c +13880
