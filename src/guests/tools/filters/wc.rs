@@ -49,7 +49,9 @@ impl Wc {
     }
 
     fn format_row(&self, name: Option<&str>, counts: &Counts) -> String {
-        let all = [('l', counts.lines), ('w', counts.words), ('c', counts.bytes)];
+        // In the C locale, the only one here, a character (`-m`) is a byte.
+        let all =
+            [('l', counts.lines), ('w', counts.words), ('m', counts.bytes), ('c', counts.bytes)];
         let shown: Vec<u64> = all
             .into_iter()
             .filter(|(letter, _)| self.shows(*letter))
@@ -63,7 +65,7 @@ impl Wc {
     }
 
     fn shows(&self, letter: char) -> bool {
-        self.flags.is_empty() || self.flags.contains(letter)
+        if self.flags.is_empty() { "lwc".contains(letter) } else { self.flags.contains(letter) }
     }
 
     fn width(&self, columns: usize) -> usize {

@@ -26,3 +26,5 @@ printf hi | sha256sum; printf hi > f; sha256sum f f
 seq 20 | tail -n -3
 ### bytes from a position on
 seq 5 > f; tail -c +3 f; tail -c +0 f; tail -c +99 f; tail -c -3 f; seq 3000 | tail -c +13880
+### characters are counted
+echo 'ab c' > f; wc -m f; wc -m < f; wc -lwm f; wc -mc f
