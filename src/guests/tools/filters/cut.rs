@@ -1,4 +1,4 @@
-//! `cut`: selects fields (`-f`) or characters (`-c`) of each line.
+//! `cut`: selects fields (`-f`), characters (`-c`) or bytes (`-b`) of each line.
 
 use super::invocation::Invocation;
 use super::{Demand, Filter, print_line};
@@ -19,6 +19,7 @@ pub(crate) struct Cut {
 pub(crate) enum Unit {
     Fields,
     Characters,
+    Bytes,
 }
 
 impl Cut {
@@ -35,9 +36,11 @@ impl Cut {
 
 impl Filter for Cut {
     fn parse(invocation: &mut Invocation<'_>) -> Result<Self, String> {
-        let arguments = invocation.options("dfc");
-        let unit = if arguments.value('c').is_some() { Unit::Characters } else { Unit::Fields };
-        let list = arguments.value('f').or(arguments.value('c')).ok_or("no fields given")?;
+        let arguments = invocation.options("dfcb");
+        let (unit, list) = [('f', Unit::Fields), ('c', Unit::Characters), ('b', Unit::Bytes)]
+            .into_iter()
+            .find_map(|(letter, unit)| Some((unit, arguments.value(letter)?)))
+            .ok_or("no fields given")?;
 
         Ok(Self {
             unit,
@@ -50,6 +53,10 @@ impl Filter for Cut {
     fn on_input(&mut self, line: &[u8], out: &mut Vec<u8>) -> Demand {
         let text = String::from_utf8_lossy(line);
         match self.unit {
+            Unit::Bytes => {
+                out.extend(self.select(line.iter()));
+                out.push(b'\n');
+            }
             Unit::Characters => print_line(self.select(text.chars()).collect::<String>(), out),
             Unit::Fields if text.contains(self.delimiter) => {
                 let fields: Vec<&str> = self.select(text.split(self.delimiter)).collect();

@@ -28,3 +28,5 @@ seq 20 | tail -n -3
 seq 5 > f; tail -c +3 f; tail -c +0 f; tail -c +99 f; tail -c -3 f; seq 3000 | tail -c +13880
 ### characters are counted
 echo 'ab c' > f; wc -m f; wc -m < f; wc -lwm f; wc -mc f
+### cut by bytes
+echo abcdef | cut -b 2-3,5; echo 'héa' | cut -b 2 | od -An -tx1
