@@ -41,7 +41,9 @@ impl Tr {
             None => c,
         };
 
-        let is_squeezed = self.squeezes && position.is_some();
+        // With `-d` the first set is deleted, so the second says what to squeeze.
+        let is_listed = if self.deletes { self.to.contains(&c) } else { position.is_some() };
+        let is_squeezed = self.squeezes && is_listed;
         if is_squeezed && self.squeezed == Some(translated) {
             return None;
         }

@@ -30,3 +30,5 @@ seq 5 > f; tail -c +3 f; tail -c +0 f; tail -c +99 f; tail -c -3 f; seq 3000 | t
 echo 'ab c' > f; wc -m f; wc -m < f; wc -lwm f; wc -mc f
 ### cut by bytes
 echo abcdef | cut -b 2-3,5; echo 'héa' | cut -b 2 | od -An -tx1
+### tr deletes one set and squeezes the other
+echo aabbccdd | tr -ds a c; echo cacbb | tr -ds a c
