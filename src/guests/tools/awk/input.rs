@@ -27,6 +27,7 @@ impl Awk {
     ) -> Result<FieldSeparator, Interrupt> {
         let mut chars = text.chars();
         match (chars.next(), chars.next()) {
+            (None, _) => Ok(FieldSeparator::Empty),
             (Some(' '), None) => Ok(FieldSeparator::Whitespace),
             (Some(delimiter), None) if delimiter != '\\' => Ok(FieldSeparator::Char(delimiter)),
             _ => self

@@ -11,6 +11,8 @@ use podlab_machine::image::executable::Flavour;
 pub(super) enum FieldSeparator {
     Whitespace,
     Char(char),
+    /// The empty separator: each character is a field.
+    Empty,
     Regex(Arc<Regex>),
 }
 
@@ -48,6 +50,7 @@ pub(super) fn split(text: &str, separator: &FieldSeparator) -> Vec<Value> {
             text.split([' ', '\t', '\n']).filter(|part| !part.is_empty()).map(part).collect()
         }
         FieldSeparator::Char(delimiter) => text.split(*delimiter).map(part).collect(),
+        FieldSeparator::Empty => text.split_inclusive(|_| true).map(part).collect(),
         FieldSeparator::Regex(pattern) => {
             let mut parts = Vec::new();
             let mut from = 0;

@@ -135,3 +135,5 @@ awk 'BEGIN { print(1)(2); print (1, 2); print (1 > 2) ? "a" : "b" }'
 awk 'BEGIN { break }'; awk 'BEGIN { if (1) continue }'; awk 'END { next }'; awk 'function f() { nextfile } { f() }'; awk '{ return 1 }'
 ### an array is no value
 awk 'function f(p) { g = p; return p } function k(  l) { f(l) } BEGIN { k(); x = f(y); print "[" g x "]" }'
+### an empty separator splits into characters
+awk 'BEGIN { n = split("abc", a, ""); print n, a[1], a[3]; print split("", a, "") }'; echo abc | awk -F '' '{ print NF, $2 }'
