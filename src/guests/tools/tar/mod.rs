@@ -256,11 +256,9 @@ impl Tar {
             rest =
                 rest.get(BLOCK_SIZE + size.div_ceil(BLOCK_SIZE) * BLOCK_SIZE..).unwrap_or_default();
 
-            let is_wanted = self.operands.is_empty()
-                || self.operands.iter().any(|one| {
-                    header.name.trim_end_matches('/').starts_with(one.trim_end_matches('/'))
-                });
-            if !is_wanted {
+            if !self.operands.is_empty()
+                && !self.operands.iter().any(|operand| selects(operand, &header.name))
+            {
                 continue;
             }
 
@@ -340,6 +338,12 @@ impl Tar {
         }
         Ok(())
     }
+}
+
+/// Whether an operand names a member, or a directory above it.
+fn selects(operand: &str, member: &str) -> bool {
+    let rest = member.strip_prefix(operand.trim_end_matches('/'));
+    rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
 fn failure_code(flavour: Flavour) -> i32 {

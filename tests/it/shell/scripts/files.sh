@@ -14,3 +14,5 @@ mkdir -p a/b; touch a/f a/b/g; chmod -R 700 a; stat -c '%a %n' a a/b a/f a/b/g; 
 ln -s a l; ln -s b l; echo $?; readlink l; ln -sf b l; readlink l
 ### a variable that is not set is no folder (not busybox)
 mkdir d; cd d; touch f; rm -rf "$nothing"; rm "$nothing"; mkdir "$nothing"; mv "$nothing" ../x; ls
+### tar selects members by whole names
+mkdir -p d/a d/ab; touch d/a/x d/ab/y d/a.txt; tar cf t.tar d; tar tf t.tar d/a; tar tf t.tar d/a/; tar tf t.tar d/a.txt
