@@ -116,7 +116,7 @@ impl Shell {
             "alias" | "unalias" => self.builtin_alias(argv),
             "bg" | "fg" | "disown" | "jobs" => self.builtin_jobs(argv, host, kernel),
             "break" | "continue" => self.builtin_break(argv, host, kernel),
-            "builtin" if !arguments.is_empty() => self.run_builtin(arguments, host, kernel),
+            "builtin" => self.builtin_builtin(arguments, host, kernel),
             "cd" => self.builtin_cd(arguments, host, kernel),
             "command" => self.builtin_command(arguments, host, kernel),
             "declare" | "typeset" => self.builtin_declare(argv),
@@ -147,6 +147,24 @@ impl Shell {
             "unset" => self.builtin_unset(arguments),
             "wait" => self.builtin_wait(arguments),
             _ => self.run_tool_as_builtin(argv, host, kernel),
+        }
+    }
+
+    /// `builtin name [argument…]`, which skips functions and never runs a program.
+    fn builtin_builtin(
+        &mut self,
+        arguments: &[String],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Outcome {
+        match arguments.first() {
+            None => Outcome::status(0),
+            Some(name) if is_builtin(name, self.state.dialect) => {
+                self.run_builtin(arguments, host, kernel)
+            }
+            Some(name) => {
+                self.builtin_error("builtin", "", &format!("{name}: not a shell builtin"), "")
+            }
         }
     }
 

@@ -24,3 +24,5 @@ f() { echo ${FUNCNAME[0]}; }; f
 IFS=, read -ra a <<< "1,2,3"; echo ${a[2]}
 ### join
 a=(1 2 3); IFS=,; echo "${a[*]}"
+### builtin runs no program
+touch f; builtin ls; echo $?; builtin; echo $?; builtin echo a
