@@ -11,6 +11,7 @@ mod grammar;
 mod pid_one;
 mod podlab_shell;
 mod real_shell;
+mod refusals;
 
 use std::path::Path;
 

@@ -27,6 +27,10 @@ impl Sandbox {
             "bash" => ("debian", "bash"),
             _ => ("busybox", "sh"),
         };
+        Self::with_image(image, shell)
+    }
+
+    pub(super) fn with_image(image: &'static str, shell: &'static str) -> Self {
         let mut machine =
             Machine::new(MachineConfig::worker("node-1"), Arc::new(Catalogue::built_in().unwrap()));
         machine.preload_image(image).unwrap();

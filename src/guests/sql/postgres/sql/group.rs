@@ -9,9 +9,10 @@ use sqlparser::tokenizer::{Token, Tokenizer};
 use super::aggregate;
 use super::catalog::Row;
 use super::error::SqlError;
-use super::plan::Grouping;
+use super::expr::{ExprNode, TypedExpr};
+use super::plan::{Grouping, Planner};
 use super::relation::fold_case;
-use super::select::{compare_rows, expression_of};
+use super::select::{compare_rows, expand_wildcard, expression_of};
 use super::session::Session;
 use super::value::Value;
 
@@ -54,28 +55,52 @@ pub(super) fn contains_aggregate(expression: &Expr) -> bool {
     false
 }
 
-/// Resolves a position or alias (`GROUP BY 1`, `GROUP BY name`) to its select-list expression.
-pub(super) fn resolve_output_reference<'e>(key: &'e Expr, items: &'e [SelectItem]) -> &'e Expr {
-    let by_name = |name: &str| {
-        items.iter().find_map(|item| match item {
-            SelectItem::ExprWithAlias { expr, alias } if fold_case(alias) == name => Some(expr),
-            _ => None,
-        })
-    };
+/// Plans a key of `GROUP BY`, which may be a position in the select list or an alias from it.
+pub(super) fn plan_key(
+    key: &Expr,
+    items: &[SelectItem],
+    planner: &mut Planner<'_, '_>,
+) -> Result<TypedExpr, SqlError> {
+    if let Expr::Value(value) = key
+        && let Literal::Number(digits, _) = &value.value
+        && let Ok(position @ 1..) = digits.parse::<usize>()
+        && let Some(planned) = plan_output(position - 1, items, planner)?
+    {
+        return Ok(planned);
+    }
 
-    let found = match key {
-        Expr::Value(value) => match &value.value {
-            Literal::Number(digits, _) => digits
-                .parse::<usize>()
-                .ok()
-                .and_then(|at| items.get(at.checked_sub(1)?))
-                .and_then(expression_of),
-            _ => None,
-        },
-        Expr::Identifier(ident) => by_name(&fold_case(ident)),
+    let aliased = items.iter().find_map(|item| match (item, key) {
+        (SelectItem::ExprWithAlias { expr, alias }, Expr::Identifier(name))
+            if fold_case(alias) == fold_case(name) =>
+        {
+            Some(expr)
+        }
         _ => None,
-    };
-    found.unwrap_or(key)
+    });
+    planner.plan(aliased.unwrap_or(key))
+}
+
+/// Plans the output column at `index`, counting each column of a wildcard.
+fn plan_output(
+    mut index: usize,
+    items: &[SelectItem],
+    planner: &mut Planner<'_, '_>,
+) -> Result<Option<TypedExpr>, SqlError> {
+    for item in items {
+        match expression_of(item) {
+            Some(expression) if index == 0 => return planner.plan(expression).map(Some),
+            Some(_) => index -= 1,
+            None => {
+                let fields = expand_wildcard(item, planner.fields)?;
+                if let Some(&field) = fields.get(index) {
+                    let kind = planner.fields[field].kind;
+                    return Ok(Some(TypedExpr { node: ExprNode::Column(field), kind }));
+                }
+                index -= fields.len();
+            }
+        }
+    }
+    Ok(None)
 }
 
 /// Returns one row per group: its keys, followed by its aggregates.

@@ -3,6 +3,7 @@
 use std::cmp::Ordering;
 use std::sync::Arc;
 
+use super::select::expression_of;
 use podlab_engine::Sort;
 use sqlparser::ast::{
     Expr, LimitClause, Offset, OrderBy, OrderByKind, OrderBySort, SelectItem, Spanned,
@@ -13,7 +14,7 @@ use sqlparser::tokenizer::Location;
 use super::catalog::Row;
 use super::error::SqlError;
 use super::expr::ExprNode;
-use super::group::resolve_output_reference;
+
 use super::plan::Planner;
 use super::relation::{Relation, fold_case};
 use super::select::{Ctes, Output};
@@ -177,4 +178,26 @@ pub(super) fn apply_limit(
         relation.rows.truncate(limit);
     }
     Ok(())
+}
+
+/// Resolves a position or an alias to its expression in the select list.
+fn resolve_output_reference<'e>(key: &'e Expr, items: &'e [SelectItem]) -> &'e Expr {
+    let found = match key {
+        Expr::Value(value) => match &value.value {
+            Literal::Number(digits, _) => digits
+                .parse::<usize>()
+                .ok()
+                .and_then(|at| items.get(at.checked_sub(1)?))
+                .and_then(expression_of),
+            _ => None,
+        },
+        Expr::Identifier(name) => items.iter().find_map(|item| match item {
+            SelectItem::ExprWithAlias { expr, alias } if fold_case(alias) == fold_case(name) => {
+                Some(expr)
+            }
+            _ => None,
+        }),
+        _ => None,
+    };
+    found.unwrap_or(key)
 }

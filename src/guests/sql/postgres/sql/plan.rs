@@ -247,6 +247,26 @@ impl<'p, 'c> Planner<'p, 'c> {
             Err(error) => return self.outer_column(parts).ok_or(error),
         };
 
+        self.plan_field(index, parts[0].span.start)
+    }
+
+    /// One of the columns that `*` stands for.
+    pub(super) fn plan_wildcard_field(
+        &mut self,
+        index: usize,
+        location: Location,
+    ) -> Result<TypedExpr, SqlError> {
+        let mut keys = self.grouping.iter().flat_map(|grouping| &grouping.keys);
+        match keys.position(|key| key.node == ExprNode::Column(index)) {
+            Some(key) => {
+                Ok(TypedExpr { node: ExprNode::Column(key), kind: self.fields[index].kind })
+            }
+            None => self.plan_field(index, location),
+        }
+    }
+
+    /// A column of the input that is not a grouping key.
+    fn plan_field(&mut self, index: usize, location: Location) -> Result<TypedExpr, SqlError> {
         let field = &self.fields[index];
         if self.grouping.is_some() {
             if self.is_grouped_by_primary_key(&field.table) {
@@ -258,7 +278,7 @@ impl<'p, 'c> Planner<'p, 'c> {
                 "column \"{}.{}\" must appear in the GROUP BY clause or be used in an aggregate function",
                 field.table, field.name
             );
-            return Err(SqlError::new(text).at(parts[0].span.start));
+            return Err(SqlError::new(text).at(location));
         }
 
         Ok(TypedExpr { node: ExprNode::Column(index), kind: field.kind })

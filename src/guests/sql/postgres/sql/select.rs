@@ -13,7 +13,7 @@ use super::catalog::Row;
 use super::error::SqlError;
 use super::expr::{self, ExprNode, TypedExpr};
 use super::from_clause;
-use super::group::{contains_aggregate, group_rows, resolve_output_reference};
+use super::group::{contains_aggregate, group_rows, plan_key};
 use super::order::{SortKey, SortSource, apply_limit, plan_order_by, sort, sort_relation};
 use super::plan::{Grouping, Planner};
 use super::relation::{Field, Relation, fold_case};
@@ -256,7 +256,7 @@ fn select(
     if is_grouped {
         let planned = keys
             .iter()
-            .map(|key| planner.plan(resolve_output_reference(key, &statement.projection)))
+            .map(|key| plan_key(key, &statement.projection, &mut planner))
             .collect::<Result<Vec<_>, _>>()?;
         planner.grouping = Some(Grouping { keys: planned, aggregates: Vec::new() });
     }
@@ -340,32 +340,41 @@ pub(crate) fn projection(
 ) -> Result<Vec<Output>, SqlError> {
     let mut outputs = Vec::new();
     for item in items {
-        let table = match item {
+        match item {
             SelectItem::UnnamedExpr(expression) => {
                 let TypedExpr { node, kind } = planner.plan(expression)?;
                 outputs.push((field(&default_column_name(expression, kind), kind), node));
-                continue;
             }
             SelectItem::ExprWithAlias { expr, alias } => {
                 let TypedExpr { node, kind } = planner.plan(expr)?;
                 outputs.push((field(&fold_case(alias), kind), node));
-                continue;
             }
-            SelectItem::Wildcard(_) => None,
-            SelectItem::QualifiedWildcard(SelectItemQualifiedWildcardKind::ObjectName(name), _) => {
-                name.0.last().and_then(|part| part.as_ident()).map(fold_case)
+            wildcard => {
+                for index in expand_wildcard(wildcard, planner.fields)? {
+                    let planned = planner.plan_wildcard_field(index, wildcard.span().start)?;
+                    outputs.push((planner.fields[index].clone(), planned.node));
+                }
             }
-            other => return Err(SqlError::not_modelled(&format!("the column {other}"))),
-        };
-
-        let fields = planner.fields.iter().enumerate();
-        for (index, own) in fields
-            .filter(|(_, own)| table.as_ref().map_or(!own.is_hidden, |table| own.table == *table))
-        {
-            outputs.push((own.clone(), ExprNode::Column(index)));
         }
     }
     Ok(outputs)
+}
+
+/// The positions of the fields that `*` or `table.*` stands for.
+pub(super) fn expand_wildcard(item: &SelectItem, fields: &[Field]) -> Result<Vec<usize>, SqlError> {
+    let table = match item {
+        SelectItem::Wildcard(_) => None,
+        SelectItem::QualifiedWildcard(SelectItemQualifiedWildcardKind::ObjectName(name), _) => {
+            name.0.last().and_then(|part| part.as_ident()).map(fold_case)
+        }
+        other => return Err(SqlError::not_modelled(&format!("the column {other}"))),
+    };
+
+    let positions = (0..fields.len()).filter(|&index| match &table {
+        Some(table) => fields[index].table == *table,
+        None => !fields[index].is_hidden,
+    });
+    Ok(positions.collect())
 }
 
 /// The position of `generate_series(…)` in the select list.

@@ -1,0 +1,22 @@
+//! What a server or a tool refuses to do, where the host has no program to compare with.
+
+use super::podlab_shell::Sandbox;
+
+/// Source: PostgreSQL's answers to the same statements.
+#[test]
+fn a_wildcard_needs_all_its_columns_grouped() {
+    let output = Sandbox::with_image("postgres:18", "sh").run(
+        "POSTGRES_PASSWORD=secret docker-entrypoint.sh postgres >/dev/null 2>&1 & sleep 10
+        query() { psql -U postgres -qtAc \"$1\"; }
+        query 'create table t (id int primary key, a int); insert into t values (1, 5)'
+        query 'select * from t group by a'
+        query 'select * from t group by id'
+        query 'select * from t group by a, id'
+        query 'select *, count(*) from t group by 2, 1'
+        kill $!",
+    );
+
+    let refusal = "ERROR:  column \"t.id\" must appear in the GROUP BY clause";
+    assert!(output.stderr.starts_with(refusal), "{output}");
+    assert_eq!(output.stdout, "1|5\n1|5\n1|5|1\n");
+}
