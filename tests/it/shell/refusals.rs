@@ -20,3 +20,15 @@ fn a_wildcard_needs_all_its_columns_grouped() {
     assert!(output.stderr.starts_with(refusal), "{output}");
     assert_eq!(output.stdout, "1|5\n1|5\n1|5|1\n");
 }
+
+#[test]
+fn a_redis_replica_refuses_flushall() {
+    let output = Sandbox::with_image("redis", "sh").run(
+        "redis-server >/dev/null & sleep 1
+        redis-cli set a 1; redis-cli replicaof 127.0.0.1 1; redis-cli flushall; redis-cli get a
+        kill $!",
+    );
+
+    let refusal = "READONLY You can't write against a read only replica.";
+    assert_eq!(output.stdout, format!("OK\nOK\n{refusal}\n\n1\n"));
+}

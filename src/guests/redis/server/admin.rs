@@ -50,7 +50,9 @@ pub(super) fn flushall(
     args: &[Text],
     ctx: &mut GuestContext<'_, '_>,
 ) -> CommandResult {
+    redis.check_not_replica()?;
     check_flush(args)?;
+
     redis.databases.values_mut().for_each(super::Database::clear);
     redis.feed_aof(0, "flushall", args, &Reply::Status("OK"));
     if !redis.settings.save_points().is_empty() {

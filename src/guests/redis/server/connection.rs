@@ -122,9 +122,7 @@ impl Redis {
         // The checks that only writes have to pass. Eviction runs for every write, but a full
         // memory rejects only those that can grow the data.
         if let Some(is_growing) = is_growing {
-            if self.replication.master.is_some() {
-                return Err("READONLY You can't write against a read only replica.".into());
-            }
+            self.check_not_replica()?;
             if !self.evict_keys() && is_growing {
                 return Err(OUT_OF_MEMORY.into());
             }
@@ -166,6 +164,14 @@ impl Redis {
             self.feed_aof(connection.database, command.name, args, &reply);
         }
         Ok(reply)
+    }
+
+    /// A replica takes changes only from its master.
+    pub(super) fn check_not_replica(&self) -> Result<(), RedisError> {
+        if self.replication.master.is_some() {
+            return Err("READONLY You can't write against a read only replica.".into());
+        }
+        Ok(())
     }
 
     fn run_connection_command(
