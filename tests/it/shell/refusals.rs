@@ -32,3 +32,13 @@ fn a_redis_replica_refuses_flushall() {
     let refusal = "READONLY You can't write against a read only replica.";
     assert_eq!(output.stdout, format!("OK\nOK\n{refusal}\n\n1\n"));
 }
+
+#[test]
+fn xargs_says_when_it_holds_commands_back() {
+    let mut sandbox = Sandbox::new("dash");
+    let many = sandbox.run("yes 1 | head -n 70 | xargs -n 1 -P 100 sleep");
+    assert_eq!(many.stderr, "podlab: xargs runs at most 64 commands at once\n");
+
+    let few = sandbox.run("yes 1 | head -n 3 | xargs -n 1 -P 0 sleep");
+    assert_eq!(few.stderr, "");
+}

@@ -42,6 +42,8 @@ pub(crate) struct Xargs {
     no_run_if_empty: bool,
     /// `-P`
     max_procs: usize,
+    /// `-P` asks for more than [`PARALLELISM_MAX`], and the user has not been told yet.
+    exceeds_limit: bool,
     command: Vec<String>,
     bytes: Vec<u8>,
     is_eof: bool,
@@ -100,6 +102,9 @@ impl Xargs {
             max_procs: arguments.number('P').map_or(1, |count| {
                 if count == 0 { PARALLELISM_MAX } else { count.min(PARALLELISM_MAX) }
             }),
+            exceeds_limit: arguments
+                .number('P')
+                .is_some_and(|count| count == 0 || count > PARALLELISM_MAX),
             command: if command.is_empty() { vec!["echo".to_owned()] } else { command },
             bytes: Vec::new(),
             is_eof: false,
@@ -235,6 +240,12 @@ impl Guest for Xargs {
 
         loop {
             self.reap_children(kernel, out);
+            let is_held_back = self.running.len() >= self.max_procs && !self.items.is_empty();
+            if is_held_back && std::mem::take(&mut self.exceeds_limit) {
+                kernel.explain_limit(&format!(
+                    "xargs runs at most {PARALLELISM_MAX} commands at once"
+                ));
+            }
             if self.running.len() >= self.max_procs || (self.is_stopped && !self.running.is_empty())
             {
                 return Step::Wait(WaitReason::Child, None);
