@@ -42,3 +42,10 @@ fn xargs_says_when_it_holds_commands_back() {
     let few = sandbox.run("yes 1 | head -n 3 | xargs -n 1 -P 0 sleep");
     assert_eq!(few.stderr, "");
 }
+
+#[test]
+fn awk_says_when_it_adds_no_more_fields() {
+    let output = Sandbox::new("dash").run("awk 'BEGIN { $200000 = 1; NF = 300000; print NF }'");
+    assert_eq!(output.stdout, "100000\n");
+    assert_eq!(output.stderr, "podlab: awk extends a record to at most 100000 fields\n");
+}

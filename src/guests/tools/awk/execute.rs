@@ -142,7 +142,9 @@ impl Awk {
         let value = value.into_scalar();
         match target {
             Target::Variable(Slot::Global(slot::NF)) => {
-                self.record.set_field_count(Self::to_index(value.number()))
+                let count = Self::to_index(value.number());
+                self.note_field_limit(count);
+                self.record.set_field_count(count);
             }
             Target::Variable(slot) => {
                 let index = slot.stack_index(self.frame_base());
@@ -153,7 +155,10 @@ impl Awk {
                     let line = self.text(&value);
                     self.set_record(line)?;
                 }
-                index => self.record.set_field(index, value),
+                index => {
+                    self.note_field_limit(index);
+                    self.record.set_field(index, value);
+                }
             },
             Target::Element(slot) => {
                 let key = self.pop_key();

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::array::Array;
 use super::bytecode::{Code, SPECIAL_VARIABLES, Slot, slot};
-use super::record::Record;
+use super::record::{FIELDS_MAX, Record};
 use super::regex_cache::RegexCache;
 use super::streams::{BUFFER_SIZE, Reader, Streams};
 use super::value::{Value, to_integer};
@@ -96,6 +96,15 @@ pub(crate) struct Awk {
     work: usize,
     /// Output was written that must not stay buffered.
     needs_flush: bool,
+    field_limit: FieldLimit,
+}
+
+/// Whether an assignment has run into [`FIELDS_MAX`]. The user is told once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum FieldLimit {
+    Unreached,
+    Reached,
+    Reported,
 }
 
 impl Awk {
@@ -128,6 +137,7 @@ impl Awk {
             seed: 0.0,
             work: 0,
             needs_flush: false,
+            field_limit: FieldLimit::Unreached,
         };
 
         for (index, text) in [
@@ -238,6 +248,18 @@ impl Awk {
         self.needs_flush = true;
     }
 
+    /// Notes that the record is to have `count` fields, which may be more than it gets.
+    pub(super) fn note_field_limit(&mut self, count: usize) {
+        if count > FIELDS_MAX
+            && count > self.record.field_count()
+            && self.field_limit == FieldLimit::Unreached
+        {
+            self.field_limit = FieldLimit::Reached;
+            // The program may exit before its slice is used up.
+            self.request_flush();
+        }
+    }
+
     /// Accounts for the work of processing a string. Fails if it exceeds the memory limit.
     pub(super) fn charge_string(&mut self, text: &str) -> Result<(), Interrupt> {
         self.work += text.len() / BYTES_PER_WORK_UNIT;
@@ -319,6 +341,11 @@ impl Guest for Awk {
                 }
             }
 
+            if self.field_limit == FieldLimit::Reached {
+                self.field_limit = FieldLimit::Reported;
+                kernel
+                    .explain_limit(&format!("awk extends a record to at most {FIELDS_MAX} fields"));
+            }
             if self.memory_used() > MEMORY_MAX {
                 return self.run_out_of_memory(host, kernel);
             }

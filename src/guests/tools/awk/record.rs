@@ -17,7 +17,7 @@ pub(super) enum FieldSeparator {
 }
 
 /// The upper limit for assignments that extend a record.
-const FIELDS_MAX: usize = 100_000;
+pub(super) const FIELDS_MAX: usize = 100_000;
 
 #[derive(Clone, Debug)]
 pub(super) struct Record {
