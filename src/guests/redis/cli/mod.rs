@@ -140,16 +140,15 @@ impl RedisCli {
 
     /// The commands that restore the session before each command.
     fn preamble(&self) -> Vec<Command> {
-        let args = |args: &[&str]| args.iter().map(|arg| arg.as_bytes().to_vec()).collect();
         let mut preamble: Vec<Command> = Vec::new();
         match (&self.options.user, &self.options.password) {
-            (Some(user), Some(password)) => preamble.push(args(&["auth", user, password])),
-            (None, Some(password)) => preamble.push(args(&["auth", password])),
+            (Some(user), Some(password)) => preamble.push(command_of(&["auth", user, password])),
+            (None, Some(password)) => preamble.push(command_of(&["auth", password])),
             _ => {}
         }
 
         if self.database != "0" {
-            preamble.push(args(&["select", &self.database]));
+            preamble.push(command_of(&["select", &self.database]));
         }
         preamble.extend(self.transaction.iter().cloned());
         preamble
@@ -158,10 +157,12 @@ impl RedisCli {
     fn send(&mut self, command: Command, host: HostPid, kernel: &mut Kernel<'_>) {
         let preamble = self.preamble();
         let mut bytes = Vec::new();
-        preamble
-            .iter()
-            .chain(Some(&command).filter(|args| !args.is_empty()))
-            .for_each(|args| write_command(args, &mut bytes));
+        for args in &preamble {
+            write_command(args, &mut bytes);
+        }
+        if !command.is_empty() {
+            write_command(&command, &mut bytes);
+        }
 
         self.connection.send(bytes, host, kernel);
         self.stage = Stage::AwaitingReply(command, preamble.len());
@@ -180,22 +181,7 @@ impl RedisCli {
             self.is_connected = false;
             self.is_handshake_done = true;
             self.transaction.clear();
-            match received {
-                // A server that shuts down closes the connection instead of replying.
-                Received::Closed if name == b"shutdown" => {}
-                Received::Closed => {
-                    out.eprintln("Error: Server closed the connection");
-                    self.code = 1;
-                }
-                received => {
-                    let Options { host, port, .. } = &self.options;
-                    out.eprintln(&format!(
-                        "Could not connect to Redis at {host}:{port}: {}",
-                        received.error_message()
-                    ));
-                    self.code = 1;
-                }
-            }
+            self.report_connection_error(&received, &name, out);
             self.stage = if self.is_interactive { Stage::Ready } else { Stage::Done };
             return;
         };
@@ -205,7 +191,9 @@ impl RedisCli {
         let mut reader = Reader::new(&bytes);
         for args in self.preamble().iter().take(skipped) {
             let reply = reader.reply();
-            if let Some(Reply::Error(text)) = reply.filter(|_| !self.is_handshake_done) {
+            if let Some(Reply::Error(text)) = reply
+                && !self.is_handshake_done
+            {
                 out.eprintln(&match args[0].as_slice() {
                     b"auth" => format!("AUTH failed: {text}"),
                     _ => format!("SELECT {} failed: {text}", self.database),
@@ -214,12 +202,15 @@ impl RedisCli {
         }
         self.is_handshake_done = true;
 
+        // An empty command only connects.
         if command.is_empty() {
             return;
         }
         let Some(reply) = reader.reply() else {
+            // The peer is no Redis; the H is that of an HTTP response.
             out.eprintln("Error: Protocol error, got \"H\" as reply type byte");
-            (self.stage, self.code) = (Stage::Done, 1);
+            self.stage = Stage::Done;
+            self.code = 1;
             return;
         };
 
@@ -230,7 +221,9 @@ impl RedisCli {
 
         self.blocked_until = None;
         self.update_session(&name, &command, &reply);
-        if let (true, Reply::List(parts)) = (self.options.scans, &reply) {
+        if self.options.scans
+            && let Reply::List(parts) = &reply
+        {
             return self.continue_scan(parts, command, out);
         }
 
@@ -241,6 +234,7 @@ impl RedisCli {
         });
         self.code = i32::from(self.options.fails_on_error && matches!(reply, Reply::Error(_)));
 
+        // `-r` repeats the command of the command line, `-i` apart.
         if !self.reads_commands {
             self.options.repeats = self.options.repeats.saturating_sub(1);
             self.stage = match self.options.repeats {
@@ -248,6 +242,20 @@ impl RedisCli {
                 _ => Stage::Sleeping(command, now + self.options.interval),
             };
         }
+    }
+
+    fn report_connection_error(&mut self, received: &Received, command: &[u8], out: &mut Output) {
+        let Options { host, port, .. } = &self.options;
+        let message = match received {
+            // A server that shuts down closes the connection instead of replying.
+            Received::Closed if command == b"shutdown" => return,
+            Received::Closed => "Error: Server closed the connection".to_owned(),
+            other => {
+                format!("Could not connect to Redis at {host}:{port}: {}", other.error_message())
+            }
+        };
+        out.eprintln(&message);
+        self.code = 1;
     }
 
     /// Whether the command is a blocking pop that has not timed out.
@@ -293,13 +301,18 @@ impl RedisCli {
         }
     }
 
+    /// `--scan`: prints one page of keys and asks for the next.
     fn continue_scan(&mut self, parts: &[Reply], mut command: Command, out: &mut Output) {
         let [Reply::Text(cursor), Reply::List(keys)] = parts else {
             self.stage = Stage::Done;
             return;
         };
 
-        keys.iter().for_each(|key| out.stdout.extend(printer::format_reply(key, Format::Raw)));
+        for key in keys {
+            out.stdout.extend(printer::format_reply(key, Format::Raw));
+        }
+
+        // The scan is complete when the cursor is 0 again.
         self.stage = if **cursor == *b"0" {
             Stage::Done
         } else {
@@ -325,6 +338,7 @@ impl Guest for RedisCli {
                 return Step::Again;
             }
 
+            // The stage is taken out, so an arm that has to wait puts it back.
             match std::mem::replace(&mut self.stage, Stage::Ready) {
                 Stage::Ready => ready!(self.advance(host, kernel)),
                 Stage::AwaitingInput => {
@@ -356,4 +370,8 @@ impl Guest for RedisCli {
             }
         }
     }
+}
+
+fn command_of(args: &[&str]) -> Command {
+    args.iter().map(|arg| arg.as_bytes().to_vec()).collect()
 }

@@ -62,11 +62,9 @@ impl Options {
         let mut pattern = None;
         let mut args = context.argv[1..].iter();
         while let Some(word) = args.next() {
-            let mut value = || {
-                let message = format!("Unrecognized option or bad number of args for: '{word}'");
-                args.next().cloned().ok_or((1, message))
-            };
+            let mut value = || args.next().cloned().ok_or_else(|| unrecognized(word));
 
+            // This is not getopt's syntax: letters cannot be combined, nor values attached.
             match word.as_str() {
                 "-h" => options.host = value()?,
                 "-p" => {
@@ -74,7 +72,8 @@ impl Options {
                         value()?.parse().map_err(|_| (1, "Invalid server port.".to_owned()))?;
                 }
                 "-a" | "--pass" => {
-                    (options.password, options.warns_about_password) = (Some(value()?), true)
+                    options.password = Some(value()?);
+                    options.warns_about_password = true;
                 }
                 "--user" => options.user = Some(value()?),
                 "--no-auth-warning" => allows_warning = false,
@@ -99,20 +98,11 @@ impl Options {
                 "-v" | "--version" => {
                     return Err((0, format!("redis-cli {}", crate::server::VERSION)));
                 }
-                word if word
-                    .split('=')
-                    .next()
-                    .is_some_and(|name| NOT_MODELLED.split(' ').any(|known| known == name)) =>
-                {
+                word if is_not_modelled(word) => {
                     return Err((1, format!("podlab does not model redis-cli {word}")));
                 }
                 "--tls" => return Err((1, "podlab does not model TLS of Redis".to_owned())),
-                word if word.starts_with('-') => {
-                    return Err((
-                        1,
-                        format!("Unrecognized option or bad number of args for: '{word}'"),
-                    ));
-                }
+                word if word.starts_with('-') => return Err(unrecognized(word)),
                 // The first operand ends the options: the rest belongs to the command.
                 word => {
                     options.command =
@@ -124,9 +114,9 @@ impl Options {
         options.warns_about_password &= allows_warning;
         if options.scans {
             options.command = vec!["scan".into(), "0".into()];
-            options
-                .command
-                .extend(pattern.into_iter().flat_map(|pattern| ["match".to_owned(), pattern]));
+            if let Some(pattern) = pattern {
+                options.command.extend(["match".to_owned(), pattern]);
+            }
         }
         Ok(options)
     }
@@ -134,8 +124,7 @@ impl Options {
     /// `redis://[user][:password]@host[:port][/database]`
     fn apply_uri(&mut self, address: &str) -> Result<(), CommandError> {
         let rest = address.strip_prefix("redis://").ok_or((1, "Invalid URI scheme".to_owned()))?;
-        let (rest, database) =
-            rest.split_once('/').map_or((rest, None), |(rest, database)| (rest, Some(database)));
+        let (rest, database) = rest.split_once('/').unwrap_or((rest, ""));
         let (login, authority) = rest
             .rsplit_once('@')
             .map_or((None, rest), |(login, authority)| (Some(login), authority));
@@ -143,13 +132,23 @@ impl Options {
         if let Some(login) = login {
             let (user, password) = login.split_once(':').unwrap_or((login, ""));
             self.user = Some(user.to_owned()).filter(|user| !user.is_empty());
-            (self.password, self.warns_about_password) = (Some(password.to_owned()), true);
+            self.password = Some(password.to_owned());
+            self.warns_about_password = true;
         }
 
         let (host, port) = authority.split_once(':').unwrap_or((authority, "6379"));
         self.host = host.to_owned();
         self.port = port.parse().map_err(|_| (1, "Invalid server port.".to_owned()))?;
-        self.database = database.filter(|database| !database.is_empty()).map(str::to_owned);
+        self.database = (!database.is_empty()).then(|| database.to_owned());
         Ok(())
     }
+}
+
+fn is_not_modelled(word: &str) -> bool {
+    let name = word.split_once('=').map_or(word, |(name, _)| name);
+    NOT_MODELLED.split(' ').any(|known| known == name)
+}
+
+fn unrecognized(word: &str) -> CommandError {
+    (1, format!("Unrecognized option or bad number of args for: '{word}'"))
 }

@@ -15,6 +15,7 @@ pub(super) fn format_reply(reply: &Reply, format: Format) -> Vec<u8> {
         Format::Raw => {
             write_raw(reply, &mut out);
             out.push(b'\n');
+            // The real one leaves an empty line after an error.
             if matches!(reply, Reply::Error(_)) {
                 out.push(b'\n');
             }
@@ -41,6 +42,7 @@ fn write_raw(reply: &Reply, out: &mut Vec<u8>) {
     }
 }
 
+/// `indent` is the width that the indexes of the enclosing arrays take.
 fn write_pretty(reply: &Reply, indent: &str, out: &mut Vec<u8>) {
     match reply {
         Reply::Nil => out.extend_from_slice(b"(nil)\n"),

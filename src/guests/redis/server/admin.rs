@@ -53,7 +53,9 @@ pub(super) fn flushall(
     redis.check_not_replica()?;
     check_flush(args)?;
 
-    redis.databases.values_mut().for_each(super::Database::clear);
+    for database in redis.databases.values_mut() {
+        database.clear();
+    }
     redis.feed_aof(0, "flushall", args, &Reply::Status("OK"));
     if !redis.settings.save_points().is_empty() {
         redis.save(ctx);
@@ -128,6 +130,7 @@ pub(super) fn shutdown(
     }
 
     if redis.prepare_shutdown(saves, ctx) || is_forced {
+        // The connection is closed, so this reply is never sent.
         redis.stage = Stage::Exited;
         return Ok(Reply::Nil);
     }
@@ -168,31 +171,19 @@ pub(super) fn config(
     args: &[Text],
     ctx: &mut GuestContext<'_, '_>,
 ) -> CommandResult {
-    let arity_error = |name: &str| {
-        Err(RedisError(format!("ERR wrong number of arguments for 'config|{name}' command")))
-    };
     match lower(&args[1]).as_str() {
-        "get" if args.len() < 3 => arity_error("get"),
-        "get" => {
-            args[2..].iter().try_for_each(|arg| check_pattern(arg).map(drop))?;
-            let is_match = |name: &str| {
-                args[2..].iter().any(|arg| glob_matches(lower(arg).as_bytes(), name.as_bytes()))
-            };
-            let found = redis.settings.iter().filter(|(name, _)| is_match(name));
-            Ok(Reply::List(
-                found.flat_map(|(name, value)| [Reply::text(name), Reply::text(value)]).collect(),
-            ))
+        "get" if args.len() < 3 => Err(RedisError::wrong_arity("config|get")),
+        "get" => config_get(redis, &args[2..]),
+        "set" if args.len() < 4 || !args.len().is_multiple_of(2) => {
+            Err(RedisError::wrong_arity("config|set"))
         }
-        "set" if args.len() < 4 || !args.len().is_multiple_of(2) => arity_error("set"),
         "set" => {
-            let pairs = || {
-                args[2..].chunks_exact(2).map(|pair| (lower(&pair[0]), to_string_lossy(&pair[1])))
-            };
-
             // Several settings are changed all together or not at all.
             let before = redis.settings.clone();
-            for (name, value) in pairs() {
-                if let Err(error) = config_set(redis, &name, &value, ctx) {
+            for pair in args[2..].chunks_exact(2) {
+                if let Err(error) =
+                    config_set(redis, &lower(&pair[0]), &to_string_lossy(&pair[1]), ctx)
+                {
                     redis.settings = before;
                     return Err(error);
                 }
@@ -217,34 +208,48 @@ pub(super) fn config(
     }
 }
 
+fn config_get(redis: &Redis, patterns: &[Text]) -> CommandResult {
+    for pattern in patterns {
+        check_pattern(pattern)?;
+    }
+
+    let mut found = Vec::new();
+    for (name, value) in redis.settings.iter() {
+        if patterns.iter().any(|pattern| glob_matches(lower(pattern).as_bytes(), name.as_bytes())) {
+            found.extend([Reply::text(name), Reply::text(value)]);
+        }
+    }
+    Ok(Reply::List(found))
+}
+
+fn rejected_setting(name: &str, reason: &str) -> RedisError {
+    RedisError(format!("ERR CONFIG SET failed (possibly related to argument '{name}') - {reason}"))
+}
+
 fn config_set(
     redis: &mut Redis,
     name: &str,
     value: &str,
     ctx: &mut GuestContext<'_, '_>,
 ) -> Result<(), RedisError> {
-    let reject = |reason: &str| {
-        RedisError(format!(
-            "ERR CONFIG SET failed (possibly related to argument '{name}') - {reason}"
-        ))
-    };
-
     if !redis.settings.iter().any(|(own, _)| own == name) {
         return Err(RedisError(format!(
             "ERR Unknown option or number of arguments for CONFIG SET - '{name}'"
         )));
     }
     if is_one_of(IMMUTABLE, name) {
-        return Err(reject("can't set immutable config"));
+        return Err(rejected_setting(name, "can't set immutable config"));
     }
     if is_one_of(PROTECTED, name) {
-        return Err(reject("can't set protected config"));
+        return Err(rejected_setting(name, "can't set protected config"));
     }
     if is_one_of(STARTUP_ONLY, name) {
-        return Err(reject("podlab takes it only at the start"));
+        return Err(rejected_setting(name, "podlab takes it only at the start"));
     }
 
-    redis.settings.set(name, value).map_err(|reason| reject(&reason))?;
+    redis.settings.set(name, value).map_err(|reason| rejected_setting(name, &reason))?;
+
+    // Two settings take effect at once; the others are read when they are needed.
     let limit = redis.settings.number("maxmemory");
     let used = redis.used_memory();
     if name == "maxmemory" && limit > 0 && limit < used {
@@ -256,7 +261,9 @@ result in key eviction and/or the inability to accept new write commands dependi
     }
 
     if name == "appendonly" {
-        redis.set_aof_enabled(value == "yes", ctx).map_err(|error| reject(&error.to_string()))?;
+        redis
+            .set_aof_enabled(value == "yes", ctx)
+            .map_err(|error| rejected_setting(name, &error.to_string()))?;
     }
     Ok(())
 }

@@ -47,6 +47,7 @@ impl Redis {
         }
 
         let out = &mut self.aof.pending;
+        // A replay starts in database 0 and follows the `SELECT`s in the log.
         if self.aof.database != Some(database) {
             write_command(&["SELECT", &database.to_string()], out);
             self.aof.database = Some(database);
@@ -56,7 +57,7 @@ impl Redis {
         let entry = self.databases.get(&database).and_then(|db| db.get(&key));
         let expires_at =
             entry.and_then(|entry| entry.expires_at).map(|expires_at| expires_at.to_string());
-        let arg = |text: &str| Text::from(text.as_bytes());
+
         // Relative expiry times become absolute ones, and computed or random results are spelled
         // out.
         let command = match (name, entry.map(|entry| &entry.value), expires_at) {
@@ -123,6 +124,7 @@ impl Redis {
         let manifest = format!("{}.manifest", self.settings.text("appendfilename"));
         match ctx.read(&self.aof_path(&manifest)) {
             Ok(text) => {
+                // A line of the manifest reads `file NAME seq 1 type b`.
                 let text = String::from_utf8_lossy(&text).into_owned();
                 let number =
                     text.split(" seq ").nth(1).and_then(|rest| rest.split_whitespace().next());
@@ -138,8 +140,7 @@ impl Redis {
                     self.log(ctx, &text);
                     return Err(ExitStatus::Code(1));
                 }
-                for kind in ["base.rdb", "incr.aof"] {
-                    let what = if kind == "base.rdb" { "base" } else { "incr" };
+                for (what, kind) in [("base", "base.rdb"), ("incr", "incr.aof")] {
                     let text = format!(
                         "* Creating AOF {what} file {} on server start",
                         self.aof_file_name(kind)
@@ -175,6 +176,7 @@ impl Redis {
 
         ctx.replace_file(&self.aof_path(&incr), &scratch, Vec::new())?;
 
+        // The manifest comes last, so that it never names a file that is missing.
         let number = self.aof.sequence;
         let text = format!(
             "file {base} seq {number} type b\nfile {incr} seq {number} type i startoffset 0\n"
@@ -182,7 +184,8 @@ impl Redis {
         let manifest = format!("{}.manifest", self.settings.text("appendfilename"));
         ctx.replace_file(&self.aof_path(&manifest), &scratch, text.into_bytes())?;
 
-        (self.aof.length, self.aof.database) = (0, None);
+        self.aof.length = 0;
+        self.aof.database = None;
         Ok(())
     }
 
@@ -236,6 +239,7 @@ impl Redis {
             self.handle_command(&mut connection, &args, ctx);
         }
 
+        // Keys may have expired while the server was down.
         self.expire(ctx);
         self.aof.length = incr_bytes.len();
         if !incr_bytes.is_empty() {
@@ -298,4 +302,8 @@ impl Redis {
     pub(super) fn is_aof_enabled(&self) -> bool {
         self.aof.is_open
     }
+}
+
+fn arg(text: &str) -> Text {
+    Text::from(text.as_bytes())
 }

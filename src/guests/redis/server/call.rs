@@ -65,6 +65,7 @@ pub(crate) fn format_float(number: f64) -> String {
     }
 
     let size = number.abs();
+    // Rust writes neither an exponent by itself, nor the `+` in one.
     if size != 0.0 && !(1e-5..1e17).contains(&size) {
         let text = format!("{number:e}");
         return if text.contains("e-") { text } else { text.replace('e', "e+") };
@@ -75,6 +76,7 @@ pub(crate) fn format_float(number: f64) -> String {
 /// The sum of `INCRBYFLOAT`: Redis adds with more digits than it shows.
 pub(crate) fn add_floats(one: f64, other: f64) -> Option<Text> {
     let sum = one + other;
+    // Rounding to 15 digits hides the binary error, so that 0.1 + 0.2 is 0.3.
     let rounded: f64 = format!("{sum:.14e}").parse().ok()?;
     sum.is_finite().then(|| Text::from(format_float(rounded).as_bytes()))
 }
@@ -83,14 +85,19 @@ pub(crate) fn add_floats(one: f64, other: f64) -> Option<Text> {
 /// `length`.
 pub(crate) fn resolve_range(from: i64, to: i64, length: usize) -> std::ops::Range<usize> {
     let size = i64::try_from(length).unwrap_or(i64::MAX);
-    let resolve = |at: i64| if at < 0 { at + size } else { at };
-    let from = resolve(from).max(0);
-    let to = resolve(to).min(size - 1);
+    let from = absolute_index(from, size).max(0);
+    let to = absolute_index(to, size).min(size - 1);
+
     if from > to {
         0..0
     } else {
         usize::try_from(from).unwrap_or(0)..usize::try_from(to + 1).unwrap_or(0)
     }
+}
+
+/// A negative index counts from the end.
+fn absolute_index(at: i64, size: i64) -> i64 {
+    if at < 0 { at + size } else { at }
 }
 
 /// A negative index counts from the end.
@@ -116,19 +123,23 @@ pub(crate) fn glob_matches(mut pattern: &[u8], mut text: &[u8]) -> bool {
     let mut backtrack: Option<(&[u8], &[u8])> = None;
     loop {
         if let [b'*', rest @ ..] = pattern {
-            (pattern, backtrack) = (rest, Some((text, rest)));
+            pattern = rest;
+            backtrack = Some((text, rest));
             continue;
         }
 
         match (pattern.is_empty(), text.split_first()) {
             (true, None) => return true,
             (false, Some((byte, after))) if let Some(rest) = match_one(pattern, *byte) => {
-                (pattern, text) = (rest, after);
+                pattern = rest;
+                text = after;
             }
             // Mismatch: let the last `*` consume one more byte.
             _ => match backtrack {
                 Some(([_, after @ ..], rest)) => {
-                    (text, pattern, backtrack) = (after, rest, Some((after, rest)))
+                    text = after;
+                    pattern = rest;
+                    backtrack = Some((after, rest));
                 }
                 _ => return false,
             },
@@ -193,6 +204,7 @@ pub(crate) fn random_members<'m>(
     let mut seed = seed;
 
     while drawn.len() < count && !left.is_empty() {
+        // One step of a linear congruential generator, whose high bits are the better ones.
         seed = seed.wrapping_mul(0x5851_f42d_4c95_7f2d).wrapping_add(0x1405_7b7e_f767_814f);
         let index = usize::try_from((seed >> 33) % left.len() as u64).unwrap_or(0);
         drawn.push(if may_repeat { Arc::clone(&left[index]) } else { left.swap_remove(index) });

@@ -21,8 +21,15 @@ configuration is correct?";
 pub(super) struct Connection {
     is_authenticated: bool,
     database: usize,
-    /// Commands queued since `MULTI`, and whether one was rejected.
-    queue: Option<(Vec<Vec<Text>>, bool)>,
+    /// Open from `MULTI` until `EXEC` or `DISCARD`.
+    transaction: Option<Transaction>,
+}
+
+#[derive(Clone, Debug, Default)]
+struct Transaction {
+    queue: Vec<Vec<Text>>,
+    /// A command was rejected, so `EXEC` aborts.
+    has_error: bool,
 }
 
 impl Connection {
@@ -32,7 +39,7 @@ impl Connection {
 
     /// An authenticated connection, for replaying the AOF.
     pub(super) fn trusted() -> Self {
-        Self { is_authenticated: true, database: 0, queue: None }
+        Self { is_authenticated: true, database: 0, transaction: None }
     }
 }
 
@@ -64,7 +71,7 @@ fn find_command(args: &[Text]) -> Result<&'static Command, RedisError> {
     };
 
     if !command.accepts_arg_count(args.len()) || name == "ping" && args.len() > 2 {
-        return Err(RedisError(format!("ERR wrong number of arguments for '{name}' command")));
+        return Err(RedisError::wrong_arity(&name));
     }
     Ok(command)
 }
@@ -84,8 +91,10 @@ impl Redis {
 
             let runs_at_once =
                 ["exec", "discard", "multi", "watch", "quit"].contains(&command.name);
-            if let Some((queue, _)) = connection.queue.as_mut().filter(|_| !runs_at_once) {
-                queue.push(args.to_vec());
+            if let Some(transaction) = &mut connection.transaction
+                && !runs_at_once
+            {
+                transaction.queue.push(args.to_vec());
                 return Ok(Reply::Status("QUEUED"));
             }
             self.run(command, connection, args, ctx)
@@ -95,8 +104,9 @@ impl Redis {
             self.stats.errors += 1;
             // A command that cannot be queued makes `EXEC` abort. A misplaced `MULTI` or `WATCH`
             // does not.
-            if let Some((_, has_error)) = &mut connection.queue {
-                *has_error |= !text.starts_with("ERR MULTI") && !text.starts_with("ERR WATCH");
+            if let Some(transaction) = &mut connection.transaction {
+                transaction.has_error |=
+                    !text.starts_with("ERR MULTI") && !text.starts_with("ERR WATCH");
             }
             Reply::Error(text)
         })
@@ -201,21 +211,23 @@ impl Redis {
                 "getname" => Ok(Reply::Nil),
                 _ => Err("ERR podlab models of CLIENT only SETNAME and GETNAME".into()),
             },
-            "multi" if connection.queue.is_some() => {
+            "multi" if connection.transaction.is_some() => {
                 Err("ERR MULTI calls can not be nested".into())
             }
             "multi" => {
-                connection.queue = Some((Vec::new(), false));
+                connection.transaction = Some(Transaction::default());
                 Ok(Reply::Status("OK"))
             }
             "discard" => connection
-                .queue
+                .transaction
                 .take()
                 .map(|_| Reply::Status("OK"))
                 .ok_or("ERR DISCARD without MULTI".into()),
             "exec" => {
-                let (queue, has_error) =
-                    connection.queue.take().ok_or(RedisError::from("ERR EXEC without MULTI"))?;
+                let Transaction { queue, has_error } = connection
+                    .transaction
+                    .take()
+                    .ok_or(RedisError::from("ERR EXEC without MULTI"))?;
                 if has_error {
                     return Err(
                         "EXECABORT Transaction discarded because of previous errors.".into()
@@ -225,7 +237,7 @@ impl Redis {
                     queue.iter().map(|args| self.handle_command(connection, args, ctx)).collect(),
                 ))
             }
-            "watch" if connection.queue.is_some() => {
+            "watch" if connection.transaction.is_some() => {
                 Err("ERR WATCH inside MULTI is not allowed".into())
             }
             // `quit`, `watch`, `unwatch`: no-ops, since no other client can run during a request.
@@ -263,30 +275,8 @@ impl Redis {
     /// Evicts keys as `maxmemory-policy` allows. Returns whether usage is within `maxmemory`.
     fn evict_keys(&mut self) -> bool {
         let limit = self.settings.number("maxmemory");
-        let policy = self.settings.text("maxmemory-policy").to_owned();
         while limit > 0 && self.used_memory() > limit {
-            let is_evictable =
-                |expires_at: Option<i64>| !policy.starts_with("volatile") || expires_at.is_some();
-            let seed = self.random_seed();
-            let keys = self
-                .databases
-                .iter()
-                .flat_map(|(index, db)| db.iter().map(|(key, entry)| (*index, key, entry)));
-            let keys =
-                keys.filter(|(.., entry)| policy != "noeviction" && is_evictable(entry.expires_at));
-            let order = |entry: &super::database::Entry, key: &Text| match policy.as_str() {
-                "volatile-ttl" => entry.expires_at.unwrap_or(0).unsigned_abs(),
-                policy if policy.ends_with("random") => {
-                    seed ^ u64::from(super::call::key_hash(key))
-                }
-                _ => entry.last_used,
-            };
-
-            let Some((index, key, _)) = keys.min_by_key(|(_, key, entry)| order(entry, key)) else {
-                return false;
-            };
-
-            let key = key.clone();
+            let Some((index, key)) = self.next_to_evict() else { return false };
             if let Some(db) = self.databases.get_mut(&index) {
                 db.remove(&key);
             }
@@ -295,5 +285,28 @@ impl Redis {
             self.feed_aof(index, "del", &[b"DEL".as_slice().into(), key], &Reply::Integer(1));
         }
         true
+    }
+
+    /// The database and the key that the policy gives up first. Redis takes the best of a sample.
+    fn next_to_evict(&self) -> Option<(usize, Text)> {
+        let policy = self.settings.text("maxmemory-policy");
+        if policy == "noeviction" {
+            return None;
+        }
+
+        let seed = self.random_seed();
+        let keys = self
+            .databases
+            .iter()
+            .flat_map(|(index, db)| db.iter().map(|(key, entry)| (*index, key, entry)));
+        let candidates = keys
+            .filter(|(.., entry)| !policy.starts_with("volatile") || entry.expires_at.is_some());
+        let (index, key, _) = candidates.min_by_key(|(_, key, entry)| match policy {
+            "volatile-ttl" => entry.expires_at.unwrap_or(0).unsigned_abs(),
+            _ if policy.ends_with("random") => seed ^ u64::from(super::call::key_hash(key)),
+            // LFU is treated as LRU.
+            _ => entry.last_used,
+        })?;
+        Some((index, key.clone()))
     }
 }

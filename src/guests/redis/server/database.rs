@@ -117,6 +117,7 @@ impl Database {
     }
 
     pub(crate) fn remove(&mut self, key: &Text) -> Option<Entry> {
+        // Looking first spares a copy of entries that a checkpoint shares.
         if !self.entries.contains_key(key) {
             return None;
         }
@@ -151,11 +152,10 @@ impl Database {
             return 0;
         }
 
-        let is_expired = |entry: &Entry| entry.expires_at.is_some_and(|expiry| expiry < now);
         let expired: Vec<Text> = self
             .entries
             .iter()
-            .filter(|(_, entry)| is_expired(entry))
+            .filter(|(_, entry)| entry.expires_at.is_some_and(|expiry| expiry < now))
             .map(|(key, _)| Arc::clone(key))
             .collect();
         for key in &expired {
@@ -168,6 +168,7 @@ impl Database {
         expired.len() as u64
     }
 
+    /// Removes all keys, each of which counts as a change.
     pub(crate) fn clear(&mut self) {
         let changes = self.changes + self.len() as u64;
         let lru_clock = self.lru_clock;

@@ -14,6 +14,15 @@ pub(crate) const NO_SUCH_KEY: &str = "ERR no such key";
 pub(crate) const WRONG_PASSWORD: &str =
     "WRONGPASS invalid username-password pair or user is disabled.";
 
+impl RedisError {
+    pub(crate) fn wrong_arity(command: &str) -> Self {
+        Self(format!("ERR wrong number of arguments for '{command}' command"))
+    }
+
+    pub(crate) fn invalid_expire_time(command: &str) -> Self {
+        Self(format!("ERR invalid expire time in '{command}' command"))
+    }
+}
 impl From<&str> for RedisError {
     fn from(text: &str) -> Self {
         Self(text.to_owned())

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use podlab_engine::SortedSet;
 
-use super::call::{Call, CommandResult, add_floats, glob_matches, parse_float};
+use super::call::{Call, CommandResult, add_floats, parse_float};
 use super::error::{OVERFLOW, RedisError};
-use super::keys::scan_options;
+use super::keys::ScanOptions;
 use super::resp::{Reply, Text, parse_integer};
 use super::value::Hash;
 
@@ -19,12 +19,10 @@ fn put(hash: &mut Hash, name: &Text, value: &Text) -> bool {
 pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
     let pairs = call.args_from(2).chunks_exact(2);
     if !pairs.remainder().is_empty() {
-        return Err(RedisError(format!(
-            "ERR wrong number of arguments for '{}' command",
-            call.name
-        )));
+        return Err(RedisError::wrong_arity(call.name));
     }
 
+    // `HMSET` replies `OK`, and `HSET` with the number of new fields.
     let is_old_form = call.name == "hmset";
     call.db.modify(call.key(), |hash: &mut Hash| {
         let count = pairs.len();
@@ -56,18 +54,18 @@ pub(super) fn mget(call: &mut Call<'_>) -> CommandResult {
 /// `HGETALL`, `HKEYS`, `HVALS`.
 pub(super) fn all(call: &mut Call<'_>) -> CommandResult {
     let hash = call.db.read::<Hash>(call.key())?;
-    let fields = call.name != "hvals";
-    let values = call.name != "hkeys";
-    let both = hash.iter().flat_map(|(name, value)| [(name, fields), (value, values)]);
-    Ok(Reply::list(both.filter(|(_, is_wanted)| *is_wanted).map(|(text, _)| Arc::clone(text))))
+    Ok(match call.name {
+        "hkeys" => Reply::list(hash.keys().cloned()),
+        "hvals" => Reply::list(hash.values().cloned()),
+        _ => Reply::list(hash.iter().flat_map(|(name, value)| [name, value]).cloned()),
+    })
 }
 
+/// `HSCAN`. All fields come on the first page.
 pub(super) fn scan(call: &mut Call<'_>) -> CommandResult {
-    let (pattern, ..) = scan_options(call, 3)?;
+    let options = ScanOptions::parse(call, 3)?;
     let hash = call.db.read::<Hash>(call.key())?;
-    let found = hash
-        .iter()
-        .filter(|(name, _)| pattern.as_ref().is_none_or(|pattern| glob_matches(pattern, name)));
+    let found = hash.iter().filter(|(name, _)| options.matches(name));
     let found = Reply::list(found.flat_map(|(name, value)| [Arc::clone(name), Arc::clone(value)]));
     Ok(Reply::List(vec![Reply::text("0"), found]))
 }

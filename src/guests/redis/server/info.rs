@@ -1,7 +1,5 @@
 //! The Redis `INFO` command. The many fields that podlab does not model are omitted.
 
-use std::fmt::Write;
-
 use super::{Redis, VERSION};
 use podlab_machine::guest::{GuestContext, unix_millis};
 
@@ -22,29 +20,27 @@ fn bytes_to_human(bytes: u64) -> String {
 impl Redis {
     /// Renders the named sections, or all if `names` is empty.
     pub(super) fn info(&self, names: &[String], ctx: &GuestContext<'_, '_>) -> String {
-        let is_wanted = |name: &str| {
-            names.is_empty()
-                || names.iter().any(|own| {
-                    own == name || ["all", "default", "everything"].contains(&own.as_str())
-                })
-        };
+        let wants_all = names.is_empty()
+            || names.iter().any(|name| ["all", "default", "everything"].contains(&name.as_str()));
+        let wanted = SECTIONS
+            .into_iter()
+            .filter(|section| wants_all || names.iter().any(|name| name == section));
 
         let mut text = String::new();
-        for name in SECTIONS.into_iter().filter(|name| is_wanted(name)) {
+        for name in wanted {
             if !text.is_empty() {
                 text += "\r\n";
             }
             let title = name[..1].to_uppercase() + &name[1..];
             text += &format!("# {title}\r\n");
             for (field, value) in self.fields(name, ctx) {
-                write!(text, "{field}:{value}\r\n").unwrap_or_default();
+                text += &format!("{field}:{value}\r\n");
             }
         }
         text
     }
 
     fn fields(&self, section: &str, ctx: &GuestContext<'_, '_>) -> Vec<(String, String)> {
-        let field = |name: &str, value: &dyn ToString| (name.to_owned(), value.to_string());
         let used = self.used_memory();
         match section {
             "server" => {
@@ -114,20 +110,28 @@ impl Redis {
         }
     }
 
+    /// One line for each database that has keys.
     fn keyspace(&self, now: i64) -> Vec<(String, String)> {
-        let non_empty = self.databases.iter().filter(|(_, db)| db.len() > 0);
-        non_empty
-            .map(|(index, db)| {
-                let left = db
-                    .iter()
-                    .filter_map(|(_, entry)| Some(i128::from(entry.expires_at?) - i128::from(now)));
-                let (count, sum) = left.fold((0, 0), |(count, sum), left| (count + 1, sum + left));
-                let mean = sum.checked_div(count).unwrap_or(0);
-                (
-                    format!("db{index}"),
-                    format!("keys={},expires={count},avg_ttl={mean},subexpiry=0", db.len()),
-                )
-            })
-            .collect()
+        let mut lines = Vec::new();
+        for (index, db) in self.databases.iter().filter(|(_, db)| db.len() > 0) {
+            // Expiry times may be near the end of `i64`, so they are summed in a wider type.
+            let mut count = 0;
+            let mut total_ttl = 0;
+            for expires_at in db.iter().filter_map(|(_, entry)| entry.expires_at) {
+                count += 1;
+                total_ttl += i128::from(expires_at) - i128::from(now);
+            }
+
+            let mean = total_ttl.checked_div(count).unwrap_or(0);
+            lines.push((
+                format!("db{index}"),
+                format!("keys={},expires={count},avg_ttl={mean},subexpiry=0", db.len()),
+            ));
+        }
+        lines
     }
+}
+
+fn field(name: &str, value: &dyn ToString) -> (String, String) {
+    (name.to_owned(), value.to_string())
 }

@@ -36,7 +36,7 @@ pub(super) fn keys(call: &mut Call<'_>) -> CommandResult {
 pub(super) fn scan(call: &mut Call<'_>) -> CommandResult {
     let cursor = std::str::from_utf8(call.key()).ok().and_then(|text| text.parse::<u32>().ok());
     let cursor = cursor.ok_or(RedisError::from("ERR invalid cursor"))?;
-    let (pattern, count, kind) = scan_options(call, 2)?;
+    let options = ScanOptions::parse(call, 2)?;
 
     let mut ahead: Vec<(u32, &Text, &str)> = call
         .db
@@ -46,43 +46,50 @@ pub(super) fn scan(call: &mut Call<'_>) -> CommandResult {
         .collect();
     ahead.stable_sort();
 
-    let mut end = count.min(ahead.len());
+    let mut end = options.count.min(ahead.len());
     // Keys with the same hash stay on the same page.
     while end > 0 && ahead.get(end).is_some_and(|(position, ..)| *position == ahead[end - 1].0) {
         end += 1;
     }
 
+    // The filters apply after the page is cut, so a page may be empty before the scan is over.
     let next = ahead.get(end).map_or(0, |(next, ..)| *next);
-    let found = ahead[..end].iter().filter(|(_, key, found)| {
-        pattern.as_ref().is_none_or(|pattern| glob_matches(pattern, key))
-            && kind.as_ref().is_none_or(|kind| kind == found)
+    let found = ahead[..end].iter().filter(|(_, key, type_name)| {
+        options.matches(key) && options.type_name.as_ref().is_none_or(|wanted| wanted == type_name)
     });
     let found = Reply::list(found.map(|(_, key, _)| Arc::clone(key)));
     Ok(Reply::List(vec![Reply::text(next.to_string()), found]))
 }
 
-type ScanOptions = (Option<Text>, usize, Option<String>);
-
 /// `[MATCH pattern] [COUNT count] [TYPE type]`
-pub(super) fn scan_options(call: &Call<'_>, from: usize) -> Result<ScanOptions, RedisError> {
-    let mut wanted = None;
-    let mut count = DEFAULT_SCAN_COUNT;
-    let mut kind = None;
+pub(super) struct ScanOptions {
+    pattern: Option<Text>,
+    count: usize,
+    type_name: Option<String>,
+}
 
-    for index in (from..call.args.len()).step_by(2) {
-        let value = call.arg(index + 1)?;
-        match call.option(index).as_str() {
-            "match" => wanted = Some(Arc::clone(check_pattern(value)?)),
-            "count" => {
-                let given =
-                    usize::try_from(call.number(index + 1)?).ok().filter(|count| *count > 0);
-                count = given.ok_or(RedisError::from(SYNTAX))?;
+impl ScanOptions {
+    /// The options begin at the argument `from`.
+    pub(super) fn parse(call: &Call<'_>, from: usize) -> Result<Self, RedisError> {
+        let mut options = Self { pattern: None, count: DEFAULT_SCAN_COUNT, type_name: None };
+        for index in (from..call.args.len()).step_by(2) {
+            let value = call.arg(index + 1)?;
+            match call.option(index).as_str() {
+                "match" => options.pattern = Some(Arc::clone(check_pattern(value)?)),
+                "count" => match usize::try_from(call.number(index + 1)?) {
+                    Ok(count @ 1..) => options.count = count,
+                    _ => return Err(SYNTAX.into()),
+                },
+                "type" if call.name == "scan" => options.type_name = Some(call.option(index + 1)),
+                _ => return Err(SYNTAX.into()),
             }
-            "type" if call.name == "scan" => kind = Some(call.option(index + 1)),
-            _ => return Err(SYNTAX.into()),
         }
+        Ok(options)
     }
-    Ok((wanted, count, kind))
+
+    pub(super) fn matches(&self, name: &[u8]) -> bool {
+        self.pattern.as_ref().is_none_or(|pattern| glob_matches(pattern, name))
+    }
 }
 
 pub(super) fn randomkey(call: &mut Call<'_>) -> CommandResult {
@@ -135,12 +142,11 @@ pub(super) fn copy(call: &mut Call<'_>) -> CommandResult {
 pub(super) fn expire(call: &mut Call<'_>) -> CommandResult {
     let unit = if call.name.starts_with('p') { 1 } else { 1_000 };
     let base = if call.name.ends_with("at") { 0 } else { call.now };
-    let invalid = || RedisError(format!("ERR invalid expire time in '{}' command", call.name));
     let expires_at = call
         .number(2)?
         .checked_mul(unit)
         .and_then(|duration| duration.checked_add(base))
-        .ok_or_else(invalid)?;
+        .ok_or_else(|| RedisError::invalid_expire_time(call.name))?;
 
     let Some(old) = call.db.get(call.key()).map(|entry| entry.expires_at) else {
         return Ok(Reply::Integer(0));
@@ -171,8 +177,10 @@ pub(super) fn expire(call: &mut Call<'_>) -> CommandResult {
 
 /// `TTL`, `PTTL`, `EXPIRETIME`, `PEXPIRETIME`.
 pub(super) fn ttl(call: &mut Call<'_>) -> CommandResult {
+    // -2 stands for a missing key, and -1 for a key that does not expire.
     let Some(entry) = call.db.get(call.key()) else { return Ok(Reply::Integer(-2)) };
     let Some(expires_at) = entry.expires_at else { return Ok(Reply::Integer(-1)) };
+
     let millis = if call.name.ends_with("time") { expires_at } else { expires_at - call.now };
     Ok(Reply::Integer(if call.name.starts_with('p') {
         millis
@@ -226,10 +234,7 @@ pub(super) fn memory(call: &mut Call<'_>) -> CommandResult {
 
 /// Parses a non-negative `[count]` argument.
 pub(super) fn optional_count(call: &Call<'_>, index: usize) -> Result<Option<usize>, RedisError> {
-    let out_of_range = || RedisError::from("ERR value is out of range, must be positive");
     let Some(arg) = call.args.get(index) else { return Ok(None) };
-    parse_integer(arg)
-        .and_then(|count| usize::try_from(count).ok())
-        .map(Some)
-        .ok_or_else(out_of_range)
+    let count = parse_integer(arg).and_then(|count| usize::try_from(count).ok());
+    Ok(Some(count.ok_or("ERR value is out of range, must be positive")?))
 }

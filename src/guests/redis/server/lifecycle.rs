@@ -40,10 +40,12 @@ impl Stage {
 impl Guest for Redis {
     fn step(&mut self, ctx: &mut GuestContext<'_, '_>) -> Step {
         let signals = std::mem::take(&mut self.signals);
+
         if self.stage == Stage::New {
             ready!(self.load_config(ctx));
             self.stage = Stage::Starting(ctx.now() + STARTUP_DURATION);
         }
+
         if let Stage::Starting(at) = self.stage {
             if at > ctx.now() {
                 return Step::until(Some(at));
@@ -52,6 +54,8 @@ impl Guest for Redis {
             self.follow_configured_master(ctx);
             self.stage = Stage::Up;
         }
+
+        // As in Redis, the handler only notes the signal, and the next tick acts on it.
         for signal in signals {
             let pid = ctx.pid();
             let seconds = ctx.unix_millis() / 1_000;
@@ -61,6 +65,7 @@ impl Guest for Redis {
             ));
             self.stage = Stage::Stopping(ctx.now() + TICK);
         }
+
         if let Stage::Stopping(at) = self.stage {
             if at > ctx.now() {
                 return Step::until(Some(at));
@@ -68,9 +73,11 @@ impl Guest for Redis {
             // If the final save fails, the server keeps running until it is killed.
             self.stage = if self.prepare_shutdown(None, ctx) { Stage::Exited } else { Stage::Up };
         }
+
         if self.stage == Stage::Exited {
             return Step::exit(0);
         }
+
         Step::until(self.replicate(ctx).into_iter().chain(self.run_cron(ctx)).min())
     }
 
@@ -105,30 +112,28 @@ impl Redis {
     fn load_config(&mut self, ctx: &mut GuestContext<'_, '_>) -> Result<(), ExitStatus> {
         let argv = ctx.argv();
         let pid = ctx.pid();
-        let text = |file: &str| match ctx.read(file) {
-            Ok(bytes) => Ok(String::from_utf8_lossy(&bytes).into_owned()),
-            Err(error) => Err(format!("# Fatal error, can't open config file '{file}': {error}")),
-        };
-        let ParsedConfig { settings, unknown, ignored: unheeded } = match Settings::read(
-            &argv, text,
-        ) {
-            Ok(read) => read,
-            Err(Err(text)) => {
-                self.log_as(pid, 'C', ctx, &text);
+        let parsed = Settings::read(&argv, |file| ctx.read(file));
+        let ParsedConfig { settings, unknown, ignored } = match parsed {
+            Ok(parsed) => parsed,
+            Err(error @ ConfigError::Unreadable { .. }) => {
+                self.log_as(pid, 'C', ctx, &error.to_string());
                 return Err(ExitStatus::Code(1));
             }
-            Err(Ok(ConfigError(line, text, reason))) => {
-                ctx.eprintln(&format!(
-                    "\n*** FATAL CONFIG FILE ERROR (Redis {VERSION}) ***\nReading the configuration file, at line {line}\n>>> '{text}'\n{reason}"
-                ));
+            Err(error @ ConfigError::Line { .. }) => {
+                ctx.eprintln(&error.to_string());
                 return Err(ExitStatus::Code(1));
             }
         };
+
         self.settings = settings;
+
+        // Unless it is configured, the data goes into the working directory.
         if self.settings.text("dir") == Settings::default().text("dir") {
             let folder = ctx.cwd();
-            self.settings.set("dir", &folder).unwrap_or_default();
+            self.settings.set("dir", &folder).expect("any text is a valid directory");
         }
+
+        // Until the server is initialized, its role in the log is that of a child.
         let mut log = |text: &str| self.log_as(pid, 'C', ctx, text);
         log("* oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo");
         log(&format!(
@@ -140,12 +145,15 @@ impl Redis {
             }
             _ => "* Configuration loaded",
         });
-        for name in unheeded {
+        for name in ignored {
             log(&format!("# podlab takes the setting {name} and does not heed it"));
         }
+
         self.log(ctx, "* monotonic clock: POSIX clock_gettime");
         let port = self.settings.text("port").to_owned();
         self.log(ctx, &format!("* Running mode=standalone, port={port}."));
+
+        // Unknown directives might belong to a module, so Redis rejects them only now.
         if !unknown.is_empty() {
             self.log(ctx, "# Unresolved Configuration(s) Detected:");
             for line in unknown {
@@ -168,14 +176,19 @@ impl Redis {
             self.log(ctx, &format!("# Failed listening on port {port} (tcp), aborting."));
             return Err(ExitStatus::Code(1));
         }
+
         self.log(ctx, "* Server initialized");
+
+        // With an AOF, `dump.rdb` is not read, even if the AOF is missing.
         if self.settings.is_on("appendonly") {
             self.open_aof(ctx)?;
         } else {
             self.load_rdb_file(ctx)?;
         }
+
         self.saving.last_save_at = ctx.now();
         self.saving.changes_at_last_save = self.changes();
+
         self.log(ctx, "* Ready to accept connections tcp");
         if self.settings.text("requirepass").is_empty() {
             self.log(ctx, NO_AUTH_WARNING);
@@ -201,6 +214,7 @@ impl Redis {
         }
     }
 
+    /// Loads `dump.rdb`, or the base file of the AOF.
     pub(super) fn load_rdb(
         &mut self,
         bytes: &[u8],
@@ -217,6 +231,7 @@ impl Redis {
                 expired += 1
             }
         });
+
         let metadata = match read {
             Ok(metadata) => metadata,
             Err(error) => {
@@ -235,11 +250,13 @@ impl Redis {
                 return Err(ExitStatus::Code(1));
             }
         };
+
         self.log(ctx, &format!("* Loading RDB produced by version {}", metadata.version));
         self.log(
             ctx,
             &format!("* RDB age {} seconds", (now / 1_000).saturating_sub(metadata.written_at)),
         );
+
         let hundredths = metadata.memory.saturating_mul(100) / (1 << 20);
         let text = format!(
             "* RDB memory usage when created {}.{:02} Mb",
@@ -247,6 +264,7 @@ impl Redis {
             hundredths % 100
         );
         self.log(ctx, &text);
+
         if is_base {
             self.log(ctx, "* RDB is base AOF");
         }
@@ -268,10 +286,12 @@ impl Redis {
         if self.is_saving() && saves != Some(false) {
             self.log(ctx, "# There is a child saving an .rdb. Killing it!");
         }
+
         if self.settings.is_on("appendonly") {
             self.flush_aof(ctx);
             self.log(ctx, "* Calling fsync() on the AOF file.");
         }
+
         if saves.unwrap_or(!self.settings.save_points().is_empty()) {
             self.log(ctx, "* Saving the final RDB snapshot before exiting.");
             if !self.save(ctx) {
@@ -283,6 +303,7 @@ impl Redis {
                 return false;
             }
         }
+
         self.log(ctx, "# Redis is now ready to exit, bye bye...");
         true
     }

@@ -10,21 +10,51 @@ use super::keys::optional_count;
 use super::resp::{Reply, Text};
 use super::value::List;
 
+/// An end of a list.
+#[derive(Clone, Copy)]
+enum End {
+    Left,
+    Right,
+}
+
+impl End {
+    fn left_if(is_left: bool) -> Self {
+        if is_left { Self::Left } else { Self::Right }
+    }
+
+    fn parse(call: &Call<'_>, index: usize) -> Result<Self, RedisError> {
+        match call.option(index).as_str() {
+            "left" => Ok(Self::Left),
+            "right" => Ok(Self::Right),
+            _ => Err(SYNTAX.into()),
+        }
+    }
+
+    fn push(self, list: &mut List, text: Text) {
+        match self {
+            Self::Left => list.push_front(text),
+            Self::Right => list.push_back(text),
+        }
+    }
+
+    fn pop(self, list: &mut List) -> Option<Text> {
+        match self {
+            Self::Left => list.pop_front(),
+            Self::Right => list.pop_back(),
+        }
+    }
+}
 /// `LPUSH`, `RPUSH`, `LPUSHX`, `RPUSHX`.
 pub(super) fn push(call: &mut Call<'_>) -> CommandResult {
     if call.name.ends_with('x') && call.db.read::<List>(call.key())?.is_empty() {
         return Ok(Reply::Integer(0));
     }
 
-    let is_left = call.name.starts_with('l');
+    let end = End::left_if(call.name.starts_with('l'));
     let texts = call.args_from(2);
     call.db.modify(call.key(), |list: &mut List| {
         for text in texts {
-            if is_left {
-                list.push_front(Arc::clone(text))
-            } else {
-                list.push_back(Arc::clone(text))
-            }
+            end.push(list, Arc::clone(text));
         }
         (texts.len(), Reply::count(list.len()))
     })
@@ -33,10 +63,7 @@ pub(super) fn push(call: &mut Call<'_>) -> CommandResult {
 /// `LPOP`, `RPOP`.
 pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
     if call.args.len() > 3 {
-        return Err(RedisError(format!(
-            "ERR wrong number of arguments for '{}' command",
-            call.name
-        )));
+        return Err(RedisError::wrong_arity(call.name));
     }
 
     let count = optional_count(call, 2)?;
@@ -44,12 +71,13 @@ pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
         return Ok(Reply::Nil);
     }
 
-    let is_left = call.name == "lpop";
+    let end = End::left_if(call.name == "lpop");
     let taken = call.db.modify(call.key(), |list: &mut List| {
-        let take = |_| if is_left { list.pop_front() } else { list.pop_back() };
-        let taken: Vec<Text> = (0..count.unwrap_or(1)).map_while(take).collect();
+        let taken: Vec<Text> = (0..count.unwrap_or(1)).map_while(|_| end.pop(list)).collect();
         (taken.len(), taken)
     })?;
+
+    // With a count the reply is a list, even of one.
     Ok(if count.is_some() {
         Reply::list(taken)
     } else {
@@ -60,7 +88,7 @@ pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
 /// `BLPOP`, `BRPOP`. Replies nil at once if all lists are empty; the client does the waiting.
 pub(super) fn blocking_pop(call: &mut Call<'_>) -> CommandResult {
     let keys = &call.args[1..call.args.len() - 1];
-    let is_left = call.name == "blpop";
+    let end = End::left_if(call.name == "blpop");
     let timeout = call.float(call.args.len() - 1);
     match timeout.map_err(|_| RedisError::from("ERR timeout is not a float or out of range"))? {
         ..0.0 => return Err("ERR timeout is negative".into()),
@@ -73,9 +101,9 @@ pub(super) fn blocking_pop(call: &mut Call<'_>) -> CommandResult {
         if call.db.read::<List>(key)?.is_empty() {
             continue;
         }
-        let taken = call.db.modify(key, |list: &mut List| {
-            (1, if is_left { list.pop_front() } else { list.pop_back() }.unwrap_or_default())
-        })?;
+        let taken = call
+            .db
+            .modify(key, |list: &mut List| (1, end.pop(list).expect("the list is not empty")))?;
         return Ok(Reply::list([Arc::clone(key), taken]));
     }
     Ok(Reply::Nil)
@@ -112,6 +140,7 @@ pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
     })
 }
 
+/// `LREM`. A negative count removes from the tail, and 0 removes all.
 pub(super) fn rem(call: &mut Call<'_>) -> CommandResult {
     let count = call.number(2)?;
     let text = &call.args[3];
@@ -144,10 +173,10 @@ pub(super) fn trim(call: &mut Call<'_>) -> CommandResult {
     let from = call.number(2)?;
     let to = call.number(3)?;
     call.db.modify(call.key(), |list: &mut List| {
-        let kept = resolve_range(from, to, list.len());
+        let range = resolve_range(from, to, list.len());
         let before = list.len();
-        list.truncate(kept.end);
-        list.drain(..kept.start.min(kept.end));
+        list.truncate(range.end);
+        list.drain(..range.start.min(range.end));
         (before - list.len(), Reply::Status("OK"))
     })
 }
@@ -178,13 +207,10 @@ pub(super) fn insert(call: &mut Call<'_>) -> CommandResult {
 
 /// `RPOPLPUSH`, `LMOVE`.
 pub(super) fn lmove(call: &mut Call<'_>) -> CommandResult {
-    let side = |index| match call.option(index).as_str() {
-        "left" => Ok(true),
-        "right" => Ok(false),
-        _ => Err(RedisError::from(SYNTAX)),
+    let (source_end, target_end) = match call.name {
+        "lmove" => (End::parse(call, 3)?, End::parse(call, 4)?),
+        _ => (End::Right, End::Left),
     };
-    let (from_left, to_left) =
-        if call.name == "lmove" { (side(3)?, side(4)?) } else { (false, true) };
 
     let from = call.key();
     let to = &call.args[2];
@@ -196,15 +222,11 @@ pub(super) fn lmove(call: &mut Call<'_>) -> CommandResult {
     call.db.read::<List>(to)?;
 
     let text = call.db.modify(from, |list: &mut List| {
-        (1, if from_left { list.pop_front() } else { list.pop_back() }.unwrap_or_default())
+        (1, source_end.pop(list).expect("the list is not empty"))
     })?;
     let moved = Arc::clone(&text);
     call.db.modify(to, |list: &mut List| {
-        if to_left {
-            list.push_front(moved)
-        } else {
-            list.push_back(moved)
-        }
+        target_end.push(list, moved);
         (0, ())
     })?;
     Ok(Reply::Text(text))

@@ -101,6 +101,7 @@ impl Redis {
             self.stats.connections += 1;
             Connection::new(&self.settings)
         })?;
+
         let bytes = std::mem::take(&mut client.unread);
         let mut reader = Reader::new(&bytes);
         let mut out = Vec::new();
@@ -109,6 +110,7 @@ impl Redis {
             let args = match reader.command() {
                 Ok(args) => args,
                 Err(RespError::Incomplete) => {
+                    // The rest of the command comes with the client's next request.
                     client.unread = bytes[start..].to_vec();
                     break;
                 }
@@ -117,22 +119,26 @@ impl Redis {
                     break;
                 }
             };
+
             if !args.is_empty() {
+                // Keys expire lazily: nothing can see them between two commands.
                 self.expire(ctx);
                 let reply = self.handle_command(&mut client.state, &args, ctx);
-                match out.len() + reply.approximate_size() > REPLY_MAX_BYTES {
-                    true => Reply::Error(
-                        "ERR podlab does not model answers of more than 16 MiB".to_owned(),
-                    )
-                    .write(&mut out),
-                    false => reply.write(&mut out),
+                if out.len() + reply.approximate_size() > REPLY_MAX_BYTES {
+                    let text = "ERR podlab does not model answers of more than 16 MiB";
+                    Reply::Error(text.to_owned()).write(&mut out);
+                } else {
+                    reply.write(&mut out);
                 }
             }
+
             if self.stage.has_exited() {
                 return None;
             }
         }
+
         self.clients.keep(client);
+        // A change is in the AOF before its reply leaves.
         self.flush_aof(ctx);
         Some(out)
     }

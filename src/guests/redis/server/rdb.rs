@@ -18,6 +18,18 @@ const OPCODE_EXPIRETIME_MS: u8 = 0xfc;
 const OPCODE_SELECTDB: u8 = 0xfe;
 const OPCODE_EOF: u8 = 0xff;
 
+const TYPE_STRING: u8 = 0;
+const TYPE_LIST: u8 = 1;
+const TYPE_SET: u8 = 2;
+const TYPE_HASH: u8 = 4;
+/// A sorted set with binary scores.
+const TYPE_ZSET_2: u8 = 5;
+
+/// The first byte of a string that is stored as an integer of that many bits.
+const INT8: u8 = 0xc0;
+const INT16: u8 = 0xc1;
+const INT32: u8 = 0xc2;
+
 /// The AUX fields of a file.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct RdbMetadata {
@@ -78,36 +90,38 @@ pub(super) fn write<'d>(
 }
 
 fn write_entry(key: &Text, value: &Value, out: &mut Vec<u8>) {
-    let mut write_header = |kind: u8, count: Option<usize>| {
-        out.push(kind);
-        text(key, out);
-        if let Some(count) = count {
-            length(count, out);
-        }
+    let (kind, count) = match value {
+        Value::Text(_) => (TYPE_STRING, None),
+        Value::List(list) => (TYPE_LIST, Some(list.len())),
+        Value::Set(set) => (TYPE_SET, Some(set.len())),
+        Value::Hash(hash) => (TYPE_HASH, Some(hash.len())),
+        Value::Sorted(set) => (TYPE_ZSET_2, Some(set.len())),
     };
+    out.push(kind);
+    text(key, out);
+    if let Some(count) = count {
+        length(count, out);
+    }
 
     match value {
-        Value::Text(item) => {
-            write_header(0, None);
-            text(item, out);
-        }
+        Value::Text(item) => text(item, out),
         Value::List(list) => {
-            write_header(1, Some(list.len()));
-            list.iter().for_each(|item| text(item, out));
+            for item in list.iter() {
+                text(item, out);
+            }
         }
         Value::Set(set) => {
-            write_header(2, Some(set.len()));
-            set.iter().for_each(|item| text(item, out));
+            for item in set.iter() {
+                text(item, out);
+            }
         }
         Value::Hash(hash) => {
-            write_header(4, Some(hash.len()));
             for (field, item) in hash.iter() {
                 text(field, out);
                 text(item, out);
             }
         }
         Value::Sorted(set) => {
-            write_header(5, Some(set.len()));
             for (score, member) in set.iter() {
                 text(member, out);
                 out.extend_from_slice(&score.to_le_bytes());
@@ -132,13 +146,13 @@ fn length(length: usize, out: &mut Vec<u8>) {
 fn text(text: &[u8], out: &mut Vec<u8>) {
     let value = parse_integer(text).filter(|_| text.len() <= 11);
     if let Some(small) = value.and_then(|value| i8::try_from(value).ok()) {
-        out.push(0xc0);
+        out.push(INT8);
         out.extend_from_slice(&small.to_le_bytes());
     } else if let Some(middle) = value.and_then(|value| i16::try_from(value).ok()) {
-        out.push(0xc1);
+        out.push(INT16);
         out.extend_from_slice(&middle.to_le_bytes());
     } else if let Some(long) = value.and_then(|value| i32::try_from(value).ok()) {
-        out.push(0xc2);
+        out.push(INT32);
         out.extend_from_slice(&long.to_le_bytes());
     } else {
         length(text.len(), out);
@@ -180,13 +194,16 @@ impl<'b> RdbReader<'b> {
     }
 
     fn text(&mut self) -> Result<Text, RdbError> {
-        let number = match self.bytes.get(self.at) {
-            Some(0xc0) => i64::from(i8::from_le_bytes([*self.take(2)?.get(1).unwrap_or(&0)])),
-            Some(0xc1) => {
+        let number = match self.bytes.get(self.at).copied() {
+            Some(INT8) => {
+                self.at += 1;
+                i64::from(i8::from_le_bytes(self.array()?))
+            }
+            Some(INT16) => {
                 self.at += 1;
                 i64::from(i16::from_le_bytes(self.array()?))
             }
-            Some(0xc2) => {
+            Some(INT32) => {
                 self.at += 1;
                 i64::from(i32::from_le_bytes(self.array()?))
             }
@@ -205,21 +222,20 @@ impl<'b> RdbReader<'b> {
         (0..self.length()?).map(|_| read_item(self)).collect()
     }
 
+    fn scored_member(&mut self) -> Result<(f64, Text), RdbError> {
+        let member = self.text()?;
+        Ok((f64::from_le_bytes(self.array()?), member))
+    }
+
     fn value(&mut self, kind: u8) -> Result<Value, RdbError> {
         Ok(match kind {
-            0 => Value::Text(self.text()?),
-            1 => Value::List(Arc::<List>::new(self.sequence(Self::text)?)),
-            2 => Value::Set(Arc::<Set>::new(self.sequence(Self::text)?)),
-            4 => Value::Hash(Arc::<Hash>::new(
+            TYPE_STRING => Value::Text(self.text()?),
+            TYPE_LIST => Value::List(Arc::<List>::new(self.sequence(Self::text)?)),
+            TYPE_SET => Value::Set(Arc::<Set>::new(self.sequence(Self::text)?)),
+            TYPE_HASH => Value::Hash(Arc::<Hash>::new(
                 self.sequence(|input| Ok((input.text()?, input.text()?)))?,
             )),
-            5 => {
-                let member = |input: &mut Self| {
-                    let member = input.text()?;
-                    Ok((f64::from_le_bytes(input.array()?), member))
-                };
-                Value::Sorted(Arc::<Sorted>::new(self.sequence(member)?))
-            }
+            TYPE_ZSET_2 => Value::Sorted(Arc::<Sorted>::new(self.sequence(Self::scored_member)?)),
             _ => return Err(RdbError::Content(self.at)),
         })
     }
@@ -254,10 +270,12 @@ pub(super) fn read(
                 }
             }
             OPCODE_RESIZEDB => {
+                // Only a hint of the table sizes.
                 input.length()?;
                 input.length()?;
             }
             OPCODE_SELECTDB => database = input.length()?,
+            // It belongs to the entry that follows.
             OPCODE_EXPIRETIME_MS => expires_at = Some(i64::from_le_bytes(input.array()?)),
             OPCODE_EOF => return Ok(metadata),
             kind => {

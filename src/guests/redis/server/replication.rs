@@ -48,6 +48,7 @@ impl Redis {
         self.log(ctx, &line);
     }
 
+    /// Answers a replica's long poll. Returns the reply and how long it is held back.
     pub(crate) fn answer_replica(
         &self,
         request: &[u8],
@@ -64,14 +65,12 @@ impl Redis {
         );
 
         let reply = if password != self.settings.text("requirepass") {
-            Reply::Error(
-                if password.is_empty() {
-                    "NOAUTH Authentication required."
-                } else {
-                    super::error::WRONG_PASSWORD
-                }
-                .into(),
-            )
+            let text = if password.is_empty() {
+                "NOAUTH Authentication required."
+            } else {
+                super::error::WRONG_PASSWORD
+            };
+            Reply::Error(text.into())
         } else if self.replication.master.as_ref().is_some_and(|master| master.revision.is_empty())
         {
             Reply::Error("NOMASTERLINK Can't SYNC while not connected with my master".into())
@@ -87,7 +86,7 @@ impl Redis {
         (bytes, SimDuration::ZERO)
     }
 
-    /// Returns when to run again.
+    /// Takes in what the master has sent, and wakes its own replicas. Returns when to run again.
     pub(super) fn replicate(&mut self, ctx: &mut GuestContext<'_, '_>) -> Option<SimTime> {
         while let Some(Master { poll, revision, .. }) = &mut self.replication.master
             && let Some(received) = poll.next(
@@ -98,6 +97,8 @@ impl Redis {
             match read_snapshot(received) {
                 Ok(None) => {}
                 Ok(Some((new, snapshot))) => {
+                    // Only the first snapshot is a sync; later ones stand for the stream of
+                    // commands.
                     if std::mem::replace(revision, new.to_vec()).is_empty() {
                         self.log(ctx, "* MASTER <-> REPLICA sync: Finished with success");
                     }
@@ -126,14 +127,15 @@ impl Redis {
         // The change count survives, since save points are measured against it.
         self.databases.entry(0).or_default().changes = changes;
         self.replication.snapshots_loaded += 1;
-        if rdb::read(snapshot, |index, key, value, expires_at| {
-            _ = self.load_key(index, &key, value, expires_at, now)
-        })
-        .is_err()
-        {
+
+        let loaded = rdb::read(snapshot, |index, key, value, expires_at| {
+            self.load_key(index, &key, value, expires_at, now);
+        });
+        if loaded.is_err() {
             self.log(ctx, "# Failed trying to load the MASTER synchronization DB from disk");
         }
 
+        // The old log no longer leads to this data.
         if self.is_aof_enabled() {
             self.rewrite_aof(ctx);
         }

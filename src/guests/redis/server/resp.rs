@@ -126,6 +126,7 @@ impl<'b> Reader<'b> {
         Some(rest[..end].strip_suffix(b"\r").unwrap_or(&rest[..end]))
     }
 
+    /// Reads a bulk string's bytes and the line end after them.
     fn text(&mut self, length: usize) -> Option<&'b [u8]> {
         let text = self.bytes.get(self.offset..self.offset.checked_add(length)?)?;
         self.offset += length;
@@ -173,6 +174,7 @@ impl<'b> Reader<'b> {
             b'-' => Reply::Error(String::from_utf8_lossy(rest).into_owned()),
             b':' => Reply::Integer(parse_integer(rest)?),
             b'$' => match usize::try_from(parse_integer(rest)?) {
+                // A negative length stands for nil.
                 Ok(length) => Reply::Text(self.text(length)?.into()),
                 Err(_) => Reply::Nil,
             },

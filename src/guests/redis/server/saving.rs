@@ -26,6 +26,14 @@ pub(super) struct SaveState {
     child_ends_at: Option<SimTime>,
 }
 
+/// A save point and the time at which it is reached, which orders them.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct DueSave {
+    at: SimTime,
+    seconds: u64,
+    changes: u64,
+}
+
 impl Redis {
     /// Logs a line as the main process.
     pub(super) fn log(&self, ctx: &mut GuestContext<'_, '_>, text: &str) {
@@ -36,6 +44,7 @@ impl Redis {
     /// `role` is `M` for the main process and `C` for a child.
     pub(super) fn log_as(&self, pid: u32, role: char, ctx: &mut GuestContext<'_, '_>, text: &str) {
         let is_quiet = matches!(self.settings.text("loglevel"), "warning" | "nothing");
+        // `#` marks a warning.
         if is_quiet && !text.starts_with('#') {
             return;
         }
@@ -132,6 +141,7 @@ impl Redis {
         } else {
             self.saving.failed_at = Some(ctx.now());
         }
+        // The file is written at once, but the server only learns of it at its next tick.
         self.saving.child_ends_at = Some(ctx.now() + TICK);
     }
 
@@ -146,9 +156,10 @@ impl Redis {
         if self.saving.child_ends_at.is_some_and(|at| at <= now) {
             self.saving.child_ends_at = None;
             self.saving.has_failed = self.saving.failed_at.is_some();
-            let message = match self.saving.has_failed {
-                true => "# Background saving error",
-                false => "* Background saving terminated with success",
+            let message = if self.saving.has_failed {
+                "# Background saving error"
+            } else {
+                "* Background saving terminated with success"
             };
             self.log(ctx, message);
         }
@@ -157,7 +168,7 @@ impl Redis {
             return Some(at);
         }
 
-        let (at, seconds, changes) = self.next_save()?;
+        let DueSave { at, seconds, changes } = self.next_save()?;
         if at > now {
             return Some(at);
         }
@@ -168,7 +179,7 @@ impl Redis {
     }
 
     /// When the first save point is reached, if nothing changes until then.
-    fn next_save(&self) -> Option<(SimTime, u64, u64)> {
+    fn next_save(&self) -> Option<DueSave> {
         let changes = self.changes().saturating_sub(self.saving.changes_at_last_save);
         let points = self
             .settings
@@ -181,9 +192,10 @@ impl Redis {
             .failed_at
             .map_or(SimTime::ZERO, |at| at + SimDuration::from_secs(RETRY_DELAY_SECS + 1));
         // Redis requires strictly more than `seconds`, on a clock of whole seconds.
-        let due = |seconds: u64| {
-            (self.saving.last_save_at + SimDuration::from_secs(seconds + 1)).max(retry)
-        };
-        points.map(|(seconds, wanted)| (due(seconds), seconds, wanted)).min()
+        let due = points.map(|(seconds, changes)| {
+            let at = self.saving.last_save_at + SimDuration::from_secs(seconds + 1);
+            DueSave { at: at.max(retry), seconds, changes }
+        });
+        due.min()
     }
 }

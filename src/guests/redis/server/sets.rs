@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use podlab_engine::SortedSet;
 
-use super::call::{Call, CommandResult, glob_matches, random_members};
+use super::call::{Call, CommandResult, random_members};
 use super::error::RedisError;
-use super::keys::{optional_count, scan_options};
+use super::keys::{ScanOptions, optional_count};
 use super::resp::{Reply, Text, parse_integer};
 use super::value::{Set, Value};
 
@@ -19,15 +19,14 @@ fn put(set: &mut Set, member: &Text) -> bool {
         return false;
     }
     // An integer-only set is sorted (intset).
-    let value = |text: &Text| parse_integer(text);
-    let may_be_sorted = set.len() < INTSET_MAX;
-    match value(member).filter(|_| may_be_sorted && set.iter().all(|text| value(text).is_some())) {
-        Some(new) => {
-            let position = set.partition_point(|text| value(text) < Some(new));
-            set.shift_insert(position, Arc::clone(member))
-        }
-        None => set.insert(Arc::clone(member)),
+    if let Some(new) = parse_integer(member)
+        && set.len() < INTSET_MAX
+        && set.iter().all(|text| parse_integer(text).is_some())
+    {
+        let position = set.partition_point(|text| parse_integer(text) < Some(new));
+        return set.shift_insert(position, Arc::clone(member));
     }
+    set.insert(Arc::clone(member))
 }
 
 pub(super) fn add(call: &mut Call<'_>) -> CommandResult {
@@ -154,11 +153,10 @@ pub(super) fn smove(call: &mut Call<'_>) -> CommandResult {
     Ok(Reply::Integer(1))
 }
 
+/// `SSCAN`. All members come on the first page.
 pub(super) fn scan(call: &mut Call<'_>) -> CommandResult {
-    let (pattern, ..) = scan_options(call, 3)?;
+    let options = ScanOptions::parse(call, 3)?;
     let set = call.db.read::<Set>(call.key())?;
-    let found = set
-        .iter()
-        .filter(|member| pattern.as_ref().is_none_or(|pattern| glob_matches(pattern, member)));
+    let found = set.iter().filter(|member| options.matches(member));
     Ok(Reply::List(vec![Reply::text("0"), Reply::list(found.cloned())]))
 }

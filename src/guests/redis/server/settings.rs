@@ -2,7 +2,9 @@
 
 use std::sync::{Arc, OnceLock};
 
+use super::VERSION;
 use podlab_engine::SortedMap;
+use podlab_machine::fs::Errno;
 
 use super::resp::parse_integer;
 use super::split::split_args;
@@ -29,15 +31,43 @@ pub(crate) struct Settings {
 
 impl Default for Settings {
     fn default() -> Self {
-        static READ: OnceLock<Arc<SortedMap<&'static str, String>>> = OnceLock::new();
-        let pairs = || DEFAULTS.lines().map(|line| line.split_once(' ').unwrap_or((line, "")));
-        let read = || Arc::new(pairs().map(|(name, value)| (name, value.to_owned())).collect());
-        Self { values: Arc::clone(READ.get_or_init(read)), file: None }
+        static DEFAULT_VALUES: OnceLock<Arc<SortedMap<&'static str, String>>> = OnceLock::new();
+        let values = DEFAULT_VALUES.get_or_init(|| {
+            let pairs = DEFAULTS.lines().map(|line| line.split_once(' ').unwrap_or((line, "")));
+            Arc::new(pairs.map(|(name, value)| (name, value.to_owned())).collect())
+        });
+        Self { values: Arc::clone(values), file: None }
     }
 }
 
-/// (line number, line, reason)
-pub(super) struct ConfigError(pub(super) usize, pub(super) String, pub(super) String);
+/// Why the server does not start. The messages are lines of its log.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum ConfigError {
+    #[error("# Fatal error, can't open config file '{file}': {error}")]
+    Unreadable { file: String, error: Errno },
+    #[error(
+        "\n*** FATAL CONFIG FILE ERROR (Redis {VERSION}) ***\n\
+         Reading the configuration file, at line {number}\n>>> '{text}'\n{reason}"
+    )]
+    Line { number: usize, text: String, reason: String },
+}
+
+/// A line of the config file, or an option of the command line.
+struct Directive {
+    number: usize,
+    text: String,
+    args: Vec<String>,
+}
+
+impl Directive {
+    fn error(&self, reason: &str) -> ConfigError {
+        ConfigError::Line {
+            number: self.number,
+            text: self.text.clone(),
+            reason: reason.to_owned(),
+        }
+    }
+}
 
 pub(super) struct ParsedConfig {
     pub(super) settings: Settings,
@@ -85,51 +115,40 @@ impl Settings {
 
     /// The settings of a command line: the file that it names, then its options. `read` opens a
     /// file.
-    ///
-    /// # Errors
-    /// `Ok` with the first invalid line, or `Err` if the file cannot be read.
     pub(super) fn read(
         argv: &[String],
-        read: impl FnOnce(&str) -> Result<String, String>,
-    ) -> Result<ParsedConfig, Result<ConfigError, String>> {
-        let mut lines: Vec<(usize, String, Vec<String>)> = Vec::new();
+        read: impl FnOnce(&str) -> Result<Arc<Vec<u8>>, Errno>,
+    ) -> Result<ParsedConfig, ConfigError> {
+        let mut lines = Vec::new();
         let mut settings = Self::default();
         let mut options = argv.get(1..).unwrap_or_default();
 
         if let Some((file, rest)) =
             options.split_first().filter(|(first, _)| !first.starts_with('-'))
         {
-            let text = read(file).map_err(Err)?;
-            for (line, index) in text.lines().zip(1..) {
-                let line = line.trim();
-                if !line.is_empty() && !line.starts_with('#') {
-                    let args = split_args(line).ok_or_else(|| {
-                        Ok(ConfigError(
-                            index,
-                            line.to_owned(),
-                            "Unbalanced quotes in configuration line".into(),
-                        ))
-                    })?;
-                    let args =
-                        args.iter().map(|arg| String::from_utf8_lossy(arg).into_owned()).collect();
-                    lines.push((index, line.to_owned(), args));
-                }
-            }
-            (settings.file, options) = (Some(file.clone()), rest);
+            let bytes = read(file)
+                .map_err(|error| ConfigError::Unreadable { file: file.clone(), error })?;
+            lines = parse_file(&String::from_utf8_lossy(&bytes))?;
+            settings.file = Some(file.clone());
+            options = rest;
         }
 
         // Options count as further lines of the file, so they override it, and errors have line
         // numbers.
-        let mut number = lines.last().map_or(1, |(index, ..)| index + 1);
+        let mut number = lines.last().map_or(1, |line| line.number + 1);
         for arg in options {
             match (arg.strip_prefix("--"), lines.last_mut()) {
                 (Some(name), _) => {
                     number += 1;
-                    lines.push((number, name.to_owned(), vec![name.to_owned()]));
+                    lines.push(Directive {
+                        number,
+                        text: name.to_owned(),
+                        args: vec![name.to_owned()],
+                    });
                 }
-                (None, Some((_, line, args))) => {
-                    *line += &format!(" \"{arg}\"");
-                    args.push(arg.clone());
+                (None, Some(line)) => {
+                    line.text += &format!(" \"{arg}\"");
+                    line.args.push(arg.clone());
                 }
                 (None, None) => {}
             }
@@ -138,33 +157,29 @@ impl Settings {
         settings.apply_lines(lines)
     }
 
-    fn apply_lines(
-        mut self,
-        lines: Vec<(usize, String, Vec<String>)>,
-    ) -> Result<ParsedConfig, Result<ConfigError, String>> {
+    fn apply_lines(mut self, lines: Vec<Directive>) -> Result<ParsedConfig, ConfigError> {
         let mut unknown = Vec::new();
         let mut ignored = Vec::new();
         let mut saves = Vec::new();
-        for (index, line, args) in lines {
-            let line_error = |reason: &str| Ok(ConfigError(index, line.clone(), reason.to_owned()));
-            let Some((name, values)) = args.split_first() else { continue };
+        for line in lines {
+            let Some((name, values)) = line.args.split_first() else { continue };
             let name = name.to_lowercase();
             let Some(name) = self.values.get_key_value(name.as_str()).map(|(name, _)| *name) else {
-                unknown.push(line);
+                unknown.push(line.text);
                 continue;
             };
 
             let takes_many = ["save", "bind", "client-output-buffer-limit", "oom-score-adj-values"]
                 .contains(&name);
             let value = match values {
-                [] => return Err(line_error("wrong number of arguments")),
+                [] => return Err(line.error("wrong number of arguments")),
                 [value] => value.clone(),
                 _ if takes_many || name == "replicaof" || name == "slaveof" => values.join(" "),
-                _ => return Err(line_error("wrong number of arguments")),
+                _ => return Err(line.error("wrong number of arguments")),
             };
 
             let value = if name == "save" {
-                normalize_value(name, "", &value).map_err(|reason| line_error(&reason))?;
+                normalize_value(name, "", &value).map_err(|reason| line.error(&reason))?;
                 // Each line adds a save point; an empty one clears them all.
                 if value.is_empty() {
                     saves.clear()
@@ -176,13 +191,29 @@ impl Settings {
                 value
             };
 
-            self.set(name, &value).map_err(|reason| line_error(&reason))?;
+            self.set(name, &value).map_err(|reason| line.error(&reason))?;
             if !SUPPORTED.split(' ').any(|supported| supported == name) {
                 ignored.push(name);
             }
         }
         Ok(ParsedConfig { settings: self, unknown, ignored })
     }
+}
+
+fn parse_file(text: &str) -> Result<Vec<Directive>, ConfigError> {
+    let mut directives = Vec::new();
+    for (line, number) in text.lines().map(str::trim).zip(1..) {
+        if line.is_empty() || line.starts_with('#') {
+            continue;
+        }
+
+        let mut directive = Directive { number, text: line.to_owned(), args: Vec::new() };
+        let args = split_args(line)
+            .ok_or_else(|| directive.error("Unbalanced quotes in configuration line"))?;
+        directive.args = args.iter().map(|arg| String::from_utf8_lossy(arg).into_owned()).collect();
+        directives.push(directive);
+    }
+    Ok(directives)
 }
 
 /// Validates and normalizes a value. The setting's type is inferred from its default.

@@ -6,9 +6,9 @@ use std::sync::Arc;
 use indexmap::IndexMap;
 use podlab_engine::{Sort, SortedSet};
 
-use super::call::{Call, CommandResult, glob_matches, parse_float, resolve_range};
+use super::call::{Call, CommandResult, parse_float, resolve_range};
 use super::error::{RedisError, SYNTAX};
-use super::keys::{optional_count, scan_options};
+use super::keys::{ScanOptions, optional_count};
 use super::resp::{Reply, Text};
 use super::strings::float_reply;
 use super::value::Sorted;
@@ -136,9 +136,9 @@ pub(super) fn add(call: &mut Call<'_>) -> CommandResult {
         let mut added = 0;
         let mut changed = 0;
         let mut last = None;
-        let mut known = ScoreEditor::new(set, scores.len());
+        let mut scores_by_member = ScoreEditor::new(set, scores.len());
         for (given, member) in scores {
-            let old = known.get(member);
+            let old = scores_by_member.get(member);
             let new = if options.increments { old.unwrap_or(0.0) + given } else { given };
             if new.is_nan() {
                 return (0, Err(NOT_A_SCORE.into()));
@@ -149,13 +149,14 @@ pub(super) fn add(call: &mut Call<'_>) -> CommandResult {
             last = Some(new);
             added += usize::from(old.is_none());
             changed += usize::from(old != Some(new));
-            known.put(new, member);
+            scores_by_member.put(new, member);
         }
-        known.finish();
+        scores_by_member.finish();
 
-        let reply = match options.increments {
-            true => last.map_or(Reply::Nil, float_reply),
-            false => Reply::count(if options.counts_changed { changed } else { added }),
+        let reply = if options.increments {
+            last.map_or(Reply::Nil, float_reply)
+        } else {
+            Reply::count(if options.counts_changed { changed } else { added })
         };
         (changed, Ok(reply))
     })?
@@ -191,13 +192,14 @@ fn remove(call: &mut Call<'_>, update: impl FnOnce(&mut Sorted)) -> CommandResul
 pub(super) fn scores(call: &mut Call<'_>) -> CommandResult {
     let set = call.db.read::<Sorted>(call.key())?;
     let members = call.args_from(2);
-    let many = if members.len() > LINEAR_LOOKUPS_MAX { set.as_slice() } else { &[] };
-    let table: IndexMap<&Text, f64> = many.iter().map(|(score, member)| (member, *score)).collect();
-    let known = |member: &Text| match many.is_empty() {
-        true => position_of(&set, member).map(|at| set[at].0),
-        false => table.get(member).copied(),
-    };
-    let mut found = members.iter().map(|member| known(member).map_or(Reply::Nil, float_reply));
+    let index: Option<IndexMap<&Text, f64>> = (members.len() > LINEAR_LOOKUPS_MAX)
+        .then(|| set.iter().map(|(score, member)| (member, *score)).collect());
+
+    let scores = members.iter().map(|member| match &index {
+        Some(index) => index.get(member).copied(),
+        None => position_of(&set, member).map(|at| set[at].0),
+    });
+    let mut found = scores.map(|score| score.map_or(Reply::Nil, float_reply));
     Ok(if call.name == "zmscore" {
         Reply::List(found.collect())
     } else {
@@ -223,20 +225,21 @@ pub(super) fn rank(call: &mut Call<'_>) -> CommandResult {
     Ok(if with_score { Reply::List(vec![rank, float_reply(set[at].0)]) } else { rank })
 }
 
-/// A bound that starts with `(` is exclusive.
+/// The positions of the members whose scores are within two bounds.
 fn score_range(set: &Sorted, low: &[u8], high: &[u8]) -> Result<Range<usize>, RedisError> {
-    let bound = |text: &[u8]| {
-        let (text, is_open) = text.strip_prefix(b"(").map_or((text, false), |text| (text, true));
-        parse_float(text)
-            .map(|score| (score, is_open))
-            .ok_or(RedisError::from("ERR min or max is not a float"))
-    };
-
-    let (low, is_above) = bound(low)?;
-    let (high, is_below) = bound(high)?;
+    let (low, is_above) = parse_bound(low)?;
+    let (high, is_below) = parse_bound(high)?;
     let start = set.partition_point(|(score, _)| *score < low || is_above && *score <= low);
     let end = set.partition_point(|(score, _)| *score < high || !is_below && *score <= high);
     Ok(start..end.max(start))
+}
+
+/// A score, and whether it is exclusive, which a leading `(` says.
+fn parse_bound(text: &[u8]) -> Result<(f64, bool), RedisError> {
+    let (text, is_open) = text.strip_prefix(b"(").map_or((text, false), |text| (text, true));
+    parse_float(text)
+        .map(|score| (score, is_open))
+        .ok_or(RedisError::from("ERR min or max is not a float"))
 }
 
 /// `ZRANGE`, `ZREVRANGE`, `ZRANGEBYSCORE`, `ZREVRANGEBYSCORE`.
@@ -310,9 +313,10 @@ pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
     let is_least = call.name == "zpopmin";
     call.db.modify(call.key(), |set: &mut Sorted| {
         let count = count.min(set.len());
-        let taken: Vec<(f64, Text)> = match is_least {
-            true => set.drain(..count).collect(),
-            false => set.drain(set.len() - count..).rev().collect(),
+        let taken: Vec<(f64, Text)> = if is_least {
+            set.drain(..count).collect()
+        } else {
+            set.drain(set.len() - count..).rev().collect()
         };
         (taken.len(), members_reply(taken.iter(), true))
     })
@@ -325,15 +329,16 @@ pub(super) fn remrange(call: &mut Call<'_>) -> CommandResult {
         "zremrangebyrank" => resolve_range(call.number(2)?, call.number(3)?, set.len()),
         _ => score_range(&set, &call.args[2], &call.args[3])?,
     };
+
+    // With this reference gone, `modify` need not copy the set.
     drop(set);
     remove(call, |set| drop(set.drain(found)))
 }
 
+/// `ZSCAN`. All members come on the first page.
 pub(super) fn scan(call: &mut Call<'_>) -> CommandResult {
-    let (pattern, ..) = scan_options(call, 3)?;
+    let options = ScanOptions::parse(call, 3)?;
     let set = call.db.read::<Sorted>(call.key())?;
-    let found = set
-        .iter()
-        .filter(|(_, member)| pattern.as_ref().is_none_or(|pattern| glob_matches(pattern, member)));
+    let found = set.iter().filter(|(_, member)| options.matches(member));
     Ok(Reply::List(vec![Reply::text("0"), members_reply(found, true)]))
 }

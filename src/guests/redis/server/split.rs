@@ -33,6 +33,7 @@ fn next_arg(mut rest: &[u8]) -> Option<(Vec<u8>, &[u8])> {
     }
 }
 
+/// Appends what is between the quotes to `arg`, and returns what follows the closing one.
 fn read_quoted<'r>(quote: u8, mut rest: &'r [u8], arg: &mut Vec<u8>) -> Option<&'r [u8]> {
     loop {
         rest = match rest {
@@ -45,10 +46,7 @@ fn read_quoted<'r>(quote: u8, mut rest: &'r [u8], arg: &mut Vec<u8>) -> Option<&
             [b'\\', b'x', high, low, after @ ..]
                 if quote == b'"' && high.is_ascii_hexdigit() && low.is_ascii_hexdigit() =>
             {
-                let value = |digit: u8| {
-                    (digit as char).to_digit(16).and_then(|value| u8::try_from(value).ok())
-                };
-                arg.push(value(*high)? * 16 + value(*low)?);
+                arg.push(hex_digit(*high)? * 16 + hex_digit(*low)?);
                 after
             }
             [b'\\', escaped, after @ ..] if quote == b'"' => {
@@ -68,6 +66,10 @@ fn read_quoted<'r>(quote: u8, mut rest: &'r [u8], arg: &mut Vec<u8>) -> Option<&
             }
         }
     }
+}
+
+fn hex_digit(digit: u8) -> Option<u8> {
+    char::from(digit).to_digit(16).and_then(|value| u8::try_from(value).ok())
 }
 
 #[cfg(test)]

@@ -34,11 +34,12 @@ fn expiry_time(
     unit: i64,
     is_relative: bool,
 ) -> Result<i64, RedisError> {
-    let invalid = || RedisError(format!("ERR invalid expire time in '{}' command", call.name));
+    let invalid = || RedisError::invalid_expire_time(call.name);
     let millis = amount.checked_mul(unit).filter(|_| amount > 0).ok_or_else(invalid)?;
     millis.checked_add(if is_relative { call.now } else { 0 }).ok_or_else(invalid)
 }
 
+/// `SET key value [NX|XX] [GET] [EX …|PX …|EXAT …|PXAT …|KEEPTTL]`
 pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
     let mut expires_at = None;
     let mut keeps_ttl = false;
@@ -62,6 +63,7 @@ pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
     }
 
     let key = call.key();
+    // Only `GET` minds the type of the old value.
     let old = if gets { call.db.text(key)? } else { None };
     let exists = call.db.get(key).is_some();
     let writes = must_exist.is_none_or(|wanted| wanted == exists);
@@ -133,10 +135,7 @@ pub(super) fn getex(call: &mut Call<'_>) -> CommandResult {
 pub(super) fn mset(call: &mut Call<'_>) -> CommandResult {
     let pairs = call.args_from(1).chunks_exact(2);
     if !pairs.remainder().is_empty() {
-        return Err(RedisError(format!(
-            "ERR wrong number of arguments for '{}' command",
-            call.name
-        )));
+        return Err(RedisError::wrong_arity(call.name));
     }
 
     let is_nx = call.name == "msetnx";
@@ -150,6 +149,7 @@ pub(super) fn mset(call: &mut Call<'_>) -> CommandResult {
 }
 
 pub(super) fn mget(call: &mut Call<'_>) -> CommandResult {
+    // A key of another type counts as missing.
     let texts = call
         .args_from(1)
         .iter()
@@ -160,9 +160,10 @@ pub(super) fn mget(call: &mut Call<'_>) -> CommandResult {
 /// `INCR`, `DECR`, `INCRBY`, `DECRBY`.
 pub(super) fn incr(call: &mut Call<'_>) -> CommandResult {
     let step = if call.args.len() > 2 { call.number(2)? } else { 1 };
-    let step = match call.name.starts_with("decr") {
-        true => step.checked_neg().ok_or(RedisError::from("ERR decrement would overflow"))?,
-        false => step,
+    let step = if call.name.starts_with("decr") {
+        step.checked_neg().ok_or("ERR decrement would overflow")?
+    } else {
+        step
     };
 
     let old = call.db.text(call.key())?.map_or(Some(0), |text| parse_integer(&text));
@@ -229,12 +230,14 @@ pub(super) fn setrange(call: &mut Call<'_>) -> CommandResult {
         return Err("ERR string exceeds maximum allowed size (proto-max-bulk-len)".into());
     }
 
-    if end <= LENGTH_MAX {
-        text.resize(text.len().max(end), 0);
-        text[offset..end].copy_from_slice(piece);
-        return store_checked(call, &text);
+    // Checked before the padding is allocated.
+    if end > LENGTH_MAX {
+        return Err("ERR podlab keeps texts of at most 8 MiB".into());
     }
-    Err("ERR podlab keeps texts of at most 8 MiB".into())
+
+    text.resize(text.len().max(end), 0);
+    text[offset..end].copy_from_slice(piece);
+    store_checked(call, &text)
 }
 
 pub(super) fn float_reply(number: f64) -> Reply {

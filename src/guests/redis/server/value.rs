@@ -72,7 +72,6 @@ impl Value {
     /// As `OBJECT ENCODING` says it. Source: the thresholds of `redis.conf` 8
     /// (`hash-max-listpack-entries` and its like).
     pub(crate) fn encoding(&self) -> &'static str {
-        let is_long = |text: &Text| text.len() > 64;
         match self {
             Self::Text(text) if parse_integer(text).is_some() => "int",
             Self::Text(text) if text.len() <= 44 => "embstr",
@@ -103,21 +102,32 @@ impl Value {
     /// Bytes that it takes with its key. Source: `MEMORY USAGE` of 8.8 for texts of 1 to 100,000
     /// bytes and small collections.
     pub(crate) fn size(&self) -> u64 {
-        let parts = |lengths: &mut dyn Iterator<Item = usize>| {
-            lengths.map(|length| length as u64 + 2).sum::<u64>()
-        };
         match self {
             Self::Text(text) if parse_integer(text).is_some() => 24,
             Self::Text(text) if text.len() <= 44 => 24 + allocation_size(text.len() as u64 + 4),
             Self::Text(text) => 32 + allocation_size(text.len() as u64 + 5),
-            Self::List(list) => 34 + parts(&mut list.iter().map(|text| text.len())),
+            Self::List(list) => 34 + listpack_size(&mut list.iter().map(|text| text.len())),
             Self::Hash(hash) => {
-                30 + parts(&mut hash.iter().map(|(field, value)| field.len() + value.len() + 2))
+                30 + listpack_size(
+                    &mut hash.iter().map(|(field, value)| field.len() + value.len() + 2),
+                )
             }
-            Self::Set(set) => 31 + parts(&mut set.iter().map(|member| member.len())),
-            Self::Sorted(set) => 31 + parts(&mut set.iter().map(|(_, member)| member.len() + 2)),
+            Self::Set(set) => 31 + listpack_size(&mut set.iter().map(|member| member.len())),
+            Self::Sorted(set) => {
+                31 + listpack_size(&mut set.iter().map(|(_, member)| member.len() + 2))
+            }
         }
     }
+}
+
+/// Whether a text is too long for a listpack.
+fn is_long(text: &Text) -> bool {
+    text.len() > 64
+}
+
+/// The bytes that entries of these lengths take in a listpack.
+fn listpack_size(lengths: &mut dyn Iterator<Item = usize>) -> u64 {
+    lengths.map(|length| length as u64 + 2).sum::<u64>()
 }
 
 /// jemalloc's size classes: four between consecutive powers of two.
