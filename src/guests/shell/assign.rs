@@ -85,7 +85,7 @@ impl Expander<'_, '_> {
                                 .elements(&name)
                                 .into_iter()
                                 .find(|(at, _)| at == subscript)
-                                .map(|it| it.1),
+                                .map(|(_, value)| value),
                         };
                         Ok(MemoValue::Text(old.map(|old| old.to_string())))
                     })?;
@@ -134,13 +134,15 @@ impl State {
 
         match (value, subscript) {
             (Value::Text(text), Some(subscript)) => {
-                drop(elements.insert(subscript.clone(), text.as_str().into()))
+                elements.insert(subscript.clone(), text.as_str().into());
             }
             (Value::Text(_), None) => {}
             (Value::List(list), _) => {
                 if !is_append {
                     elements.clear();
                 }
+
+                // Elements without a subscript follow the one before them.
                 let mut next = match elements.last_key_value() {
                     Some((Subscript::Index(last), _)) => last + 1,
                     _ => 0,

@@ -19,6 +19,7 @@ use podlab_machine::kernel::cpu::BUILTIN_COST;
 use podlab_machine::kernel::process::HostPid;
 
 impl Shell {
+    /// Puts a command on the stack. A function definition takes effect at once.
     pub fn push_command(
         &mut self,
         command: &Command,
@@ -44,6 +45,7 @@ impl Shell {
                 Flow::Continue
             }
             Command::Function(function) => {
+                // bash's messages call the file of a function from `-c` "environment".
                 let here = if self.state.is_command {
                     "environment".into()
                 } else {
@@ -66,16 +68,13 @@ impl Shell {
         kernel: &mut Kernel<'_>,
     ) -> Flow {
         match &**node {
-            Compound::Group(items) => {
-                self.frames.push(Frame::List { items: Arc::clone(items), next: 0 })
-            }
+            Compound::Group(items) => self.frames.push(Frame::list(Arc::clone(items))),
             Compound::Subshell(items) => return self.subshell(Arc::clone(items), host, kernel),
             Compound::If(arms, _) => {
                 self.frames.push(Frame::If { node: Arc::clone(node), arm: 0 });
-                self.frames.extend(
-                    arms.first()
-                        .map(|(items, _)| Frame::List { items: Arc::clone(items), next: 0 }),
-                );
+                if let Some((condition, _)) = arms.first() {
+                    self.frames.push(Frame::list(Arc::clone(condition)));
+                }
             }
             Compound::Loop { condition, .. } => {
                 self.frames.push(Frame::Loop {
@@ -83,7 +82,7 @@ impl Shell {
                     in_condition: true,
                     status: 0,
                 });
-                self.frames.push(Frame::List { items: Arc::clone(condition), next: 0 });
+                self.frames.push(Frame::list(Arc::clone(condition)));
             }
             Compound::For { .. } => {
                 let node = Arc::clone(node);
@@ -100,16 +99,15 @@ impl Shell {
     pub fn step_if(&mut self, node: &Arc<Compound>, arm: usize) {
         let Compound::If(arms, otherwise) = &**node else { return };
         if self.state.status == 0 {
-            self.frames.push(Frame::List { items: Arc::clone(&arms[arm].1), next: 0 });
+            self.frames.push(Frame::list(Arc::clone(&arms[arm].1)));
         } else if let Some((condition, _)) = arms.get(arm + 1) {
             let items = Arc::clone(condition);
             self.frames.push(Frame::If { node: Arc::clone(node), arm: arm + 1 });
-            self.frames.push(Frame::List { items, next: 0 });
+            self.frames.push(Frame::list(items));
         } else {
+            // An `if` that runs no branch succeeds.
             self.state.status = 0;
-            self.frames.extend(
-                otherwise.as_ref().map(|items| Frame::List { items: Arc::clone(items), next: 0 }),
-            );
+            self.frames.extend(otherwise.clone().map(Frame::list));
         }
     }
 
@@ -119,16 +117,21 @@ impl Shell {
         let condition = Arc::clone(condition);
         let body = Arc::clone(body);
         let step = step.clone();
+
+        // Even an empty loop has to take time, or the simulation would stand still.
         self.cpu_micros += BUILTIN_COST / 4;
+
         if !in_condition {
             let status = self.state.status;
             self.frames.push(Frame::Loop { node, in_condition: true, status });
-            self.frames.push(Frame::List { items: condition, next: 0 });
-            self.frames.extend(step.map(|items| Frame::List { items, next: 0 }));
+            self.frames.push(Frame::list(condition));
+            // On top of the stack, so it runs before the condition.
+            self.frames.extend(step.map(Frame::list));
         } else if (self.state.status == 0) != *is_until {
             self.frames.push(Frame::Loop { node, in_condition: false, status });
-            self.frames.push(Frame::List { items: body, next: 0 });
+            self.frames.push(Frame::list(body));
         } else {
+            // The status of a loop is that of its last body, not of its condition.
             self.state.status = status;
         }
     }
@@ -145,6 +148,8 @@ impl Shell {
     ) -> Flow {
         let Compound::For { name, line, words, body } = &*node else { return Flow::Continue };
         self.cpu_micros += BUILTIN_COST / 4;
+
+        // The words are expanded once, before the first iteration.
         let values = match (values, words) {
             (Some(values), _) => values,
             (None, None) => self.state.positional.to_vec(),
@@ -183,11 +188,12 @@ impl Shell {
             let items = Arc::clone(body);
             // The stack runs from its top: first the body, then the loop again.
             self.frames.push(Frame::For { node, values: Some(values), next: next + 1, memo });
-            self.frames.push(Frame::List { items, next: 0 });
+            self.frames.push(Frame::list(items));
         }
         Flow::Continue
     }
 
+    /// An expander that replays `memo` from its start.
     pub fn expander<'a, 'm>(
         &'a mut self,
         memo: &'a mut Memo,
@@ -271,8 +277,7 @@ impl Shell {
             }
             Ok((status, bodies)) => {
                 self.state.status = status;
-                self.frames
-                    .extend(bodies.into_iter().rev().map(|items| Frame::List { items, next: 0 }));
+                self.frames.extend(bodies.into_iter().rev().map(Frame::list));
                 Flow::Continue
             }
             Err(pause) => self.handle_pause(pause, Frame::Expanding { node, memo }, host, kernel),
@@ -318,26 +323,23 @@ impl Shell {
     ) {
         self.state.status = 0;
         // Loops outside the function or the trap cannot be left from inside it.
-        let is_loop = |frame: &&Frame| matches!(frame, Frame::Loop { .. } | Frame::For { .. });
-        let is_boundary =
-            |frame: &&Frame| matches!(frame, Frame::Function { .. } | Frame::Trap { .. });
-        let depth = self
+        let reachable = self
             .frames
             .iter()
             .rev()
-            .take_while(|frame| !is_boundary(frame))
-            .filter(is_loop)
-            .count();
+            .take_while(|frame| !matches!(frame, Frame::Function { .. } | Frame::Trap { .. }));
+        let depth = reachable.filter(|frame| frame.is_loop()).count();
 
         let mut left = levels.min(depth);
         while left > 0 {
             let Some(frame) = self.frames.pop() else { return };
-            if !is_loop(&&frame) {
+            if !frame.is_loop() {
                 self.unwind_frame(frame, host, kernel);
                 continue;
             }
             left -= 1;
             if left == 0 && is_continue {
+                // The loop goes on as if its body had ended.
                 self.frames.push(match frame {
                     Frame::Loop { node, status, .. } => {
                         Frame::Loop { node, in_condition: false, status }
@@ -350,13 +352,11 @@ impl Shell {
 
     /// `return`: `false` when there is nothing to return from.
     pub fn leave_function(&mut self, status: i32, host: HostPid, kernel: &mut Kernel<'_>) -> bool {
-        let is_end =
-            |frame: &Frame| matches!(frame, Frame::Function { .. } | Frame::Sourced { .. });
-        if !self.frames.iter().any(is_end) {
+        if !self.frames.iter().any(Frame::is_call) {
             return false;
         }
         while let Some(frame) = self.frames.pop() {
-            let found = is_end(&frame);
+            let found = frame.is_call();
             self.unwind_frame(frame, host, kernel);
             if found {
                 break;
@@ -382,6 +382,7 @@ fn select_case_bodies(
     for branch in branches {
         let mut is_match = falls_through;
         for pattern in &branch.patterns {
+            // Patterns after the one that matches are not expanded.
             is_match = is_match || pattern::matches(&expander.pattern(pattern)?, &subject);
         }
         if is_match {
@@ -409,13 +410,14 @@ fn eval_arithmetic(
 fn eval_test(expander: &mut Expander<'_, '_>, test: &Test) -> Result<bool, Pause> {
     Ok(match test {
         Test::All(tests) | Test::Any(tests) => {
-            let ends = matches!(test, Test::Any(_));
+            // The first true test decides `||`, and the first false one `&&`.
+            let decisive = matches!(test, Test::Any(_));
             for test in tests {
-                if eval_test(expander, test)? == ends {
-                    return Ok(ends);
+                if eval_test(expander, test)? == decisive {
+                    return Ok(decisive);
                 }
             }
-            !ends
+            !decisive
         }
         Test::Not(inner) => !eval_test(expander, inner)?,
         Test::Unary(operator, operand) => {
@@ -446,10 +448,11 @@ fn matches_regex(state: &mut State, text: &str, pattern: &str) -> bool {
     state.effort += text.len() + (1 + pattern.len()) * 64;
     let Ok(regex) = regex::Regex::new(pattern) else { return false };
     let groups = regex.captures(text);
-    let group = |group: Option<regex::Match<'_>>| {
-        (None, group.map_or(String::new(), |group| group.as_str().to_owned()))
-    };
-    let list = groups.iter().flat_map(|groups| groups.iter().map(group)).collect();
+    let texts = groups
+        .iter()
+        .flat_map(regex::Captures::iter)
+        .map(|group| group.map_or("", |group| group.as_str()));
+    let list = texts.map(|text| (None, text.to_owned())).collect();
     let name = "BASH_REMATCH".to_owned();
     state.apply(&ExpandedAssignment {
         name,

@@ -103,6 +103,7 @@ impl Expander<'_, '_> {
                 arguments.push(self.text(word)?);
                 continue;
             }
+
             if arguments.len() > ARGUMENTS_MAX || bytes > 2 * TEXT_MAX {
                 return Err(self.out_of_memory());
             }
@@ -127,11 +128,13 @@ impl Expander<'_, '_> {
         self.joined(word).map(|field| field.pattern)
     }
 
+    /// Expands a word into one field, with spaces between the values of `$@`.
     fn joined(&mut self, word: &Word) -> Result<Field, Pause> {
         let was_text = std::mem::replace(&mut self.is_text, true);
         let mut whole = Field::default();
         let pieces = self.pieces(word);
         self.is_text = was_text;
+
         for piece in pieces? {
             if piece.starts_field {
                 whole.add(" ", piece.kind);
@@ -170,6 +173,7 @@ impl Expander<'_, '_> {
         let was_text = std::mem::replace(&mut self.is_text, false);
         let separators = self.separators();
         let mut fields = Fields::new(&separators);
+
         for part in &word.parts {
             let pieces = self.part(part)?;
             let bytes = pieces.iter().map(|piece| piece.text.len()).sum::<usize>();
@@ -181,7 +185,9 @@ impl Expander<'_, '_> {
                 // "$@" without parameters is no word at all, not an empty one.
                 fields.discard_empty();
             }
-            pieces.into_iter().for_each(|piece| fields.add(piece));
+            for piece in pieces {
+                fields.add(piece);
+            }
         }
         self.is_text = was_text;
         Ok(fields.finish())
@@ -209,6 +215,7 @@ impl Expander<'_, '_> {
                 return Err(Pause::Fail(text, self.state.status_by_dialect(2, 1)));
             }
             Part::Substitution(list, quotes) => {
+                // The shell runs the list, adds its output to the memo, and starts again.
                 let output = self.memoized(|_| Err(Pause::Substitute(Arc::clone(list))))?;
                 let text = text_of(output).unwrap_or_default();
                 vec![Piece::expanded(text.trim_end_matches('\n'), *quotes)]
@@ -220,6 +227,7 @@ impl Expander<'_, '_> {
             }
             Part::Arithmetic(word, quotes) => {
                 let text = self.text(word)?;
+                // Memoized, because `$((n += 1))` assigns.
                 let value = self.memoized(|this| {
                     this.eval_arithmetic(&text)
                         .map(|value| MemoValue::Text(Some(value.to_string())))
@@ -236,24 +244,23 @@ impl Expander<'_, '_> {
             .map_err(|error| Pause::Fail(error, self.state.status_by_dialect(2, 1)))
     }
 
+    /// `~` is `$HOME`, and `~name` the home of that user. An unknown one stays as it is.
     fn expand_tilde(&mut self, name: &str) -> Result<String, Pause> {
         if name.is_empty() {
             return Ok(self.variable("HOME")?.unwrap_or_else(|| "~".into()));
         }
-        let process = self.kernel.sandbox.processes.get(&self.host);
-        let found = process.and_then(|process| Some((process.container?, process.user)));
-        let passwd = found.and_then(|(container, user)| {
-            self.kernel.view(container, user)?.read("/etc/passwd").ok()
-        });
-        let text =
-            passwd.map(|bytes| String::from_utf8_lossy(&bytes).into_owned()).unwrap_or_default();
-        let line = text
-            .lines()
-            .map(|line| line.split(':').collect::<Vec<_>>())
-            .find(|fields| fields[0] == name);
-        Ok(line
-            .and_then(|fields| fields.get(5).map(|home| (*home).to_owned()))
-            .unwrap_or_else(|| format!("~{name}")))
+        Ok(self.home_of(name).unwrap_or_else(|| format!("~{name}")))
+    }
+
+    fn home_of(&mut self, name: &str) -> Option<String> {
+        let process = self.kernel.sandbox.processes.get(&self.host)?;
+        let container = process.container?;
+        let user = process.user;
+        let passwd = self.kernel.view(container, user)?.read("/etc/passwd").ok()?;
+
+        let passwd = String::from_utf8_lossy(&passwd);
+        let entry = passwd.lines().find(|line| line.split(':').next() == Some(name))?;
+        entry.split(':').nth(5).map(str::to_owned)
     }
 
     /// Replays the next memo entry, or runs `look_up` and records its result.
@@ -301,13 +308,13 @@ impl Expander<'_, '_> {
 
     /// The separator of `$*`: the first character of `$IFS`.
     pub(super) fn join_separator(&self) -> String {
-        self.state
-            .value("IFS")
-            .map_or(Some(' '), |value| value.chars().next())
-            .map(String::from)
-            .unwrap_or_default()
+        match self.state.value("IFS") {
+            Some(separators) => separators.chars().take(1).collect(),
+            None => " ".to_owned(),
+        }
     }
 
+    /// The value of a parameter as one string; `None` if it is unset.
     pub(super) fn value_of(&mut self, name: &Name) -> Result<Option<String>, Pause> {
         let special = match name {
             Name::Variable(name) => return self.variable(name),
@@ -346,6 +353,8 @@ impl Expander<'_, '_> {
             Name::LastBackground => self.state.last_background.map(|pid| pid.to_string()),
             Name::Shell => Some(self.state.name.to_string()),
         };
+
+        // `$?` and `$!` may have changed by the time that the expansion starts again.
         Ok(text_of(self.memoized(|_| Ok(MemoValue::Text(special)))?))
     }
 
@@ -355,6 +364,7 @@ impl Expander<'_, '_> {
         if self.state.variables.get(name).is_some_and(|variable| variable.is_associative) {
             return Ok(Subscript::Name(text.as_str().into()));
         }
+
         let index = self.eval_arithmetic(&text)?;
         if index >= 0 {
             return Ok(Subscript::Index(index));
@@ -362,10 +372,9 @@ impl Expander<'_, '_> {
         // Negative indexes count from the end.
         let last =
             self.state.elements(name).into_iter().next_back().map(|(subscript, _)| subscript);
-        Ok(Subscript::Index(if let Some(Subscript::Index(last)) = last {
-            last + 1 + index
-        } else {
-            index
+        Ok(Subscript::Index(match last {
+            Some(Subscript::Index(last)) => last + 1 + index,
+            _ => index,
         }))
     }
 

@@ -54,7 +54,7 @@ impl Shell {
 
     /// `( … )`
     pub fn subshell(&mut self, items: List, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
-        match self.fork(vec![Frame::List { items, next: 0 }], host, kernel) {
+        match self.fork(vec![Frame::list(items)], host, kernel) {
             Some(process) => self.frames.push(Frame::Child { process, command: "( … )".into() }),
             None => self.fork_failed(host, kernel),
         }
@@ -85,6 +85,7 @@ impl Shell {
         let null = kernel.open_kind(OpenKind::Null);
         set_descriptor(child, 0, null, kernel);
         if let Some(process) = kernel.sandbox.processes.get_mut(&child) {
+            // With job control it is a group of its own, out of the terminal's reach.
             if self.state.options.monitor {
                 process.group = child;
             } else {
@@ -93,15 +94,8 @@ impl Shell {
 
             let pid = process.pid;
             self.state.last_background = Some(pid);
-            let number = self
-                .state
-                .jobs
-                .iter()
-                .filter(|job| !job.is_waited)
-                .map(|job| job.number)
-                .max()
-                .unwrap_or(0)
-                + 1;
+            let running = self.state.jobs.iter().filter(|job| !job.is_waited);
+            let number = running.map(|job| job.number).max().unwrap_or(0) + 1;
             self.state.jobs.push(Job {
                 host: child,
                 pid,
@@ -131,6 +125,7 @@ impl Shell {
 
         let mut members = Vec::new();
         let mut input: Option<OpenId> = None;
+        // Each member gets the reading end of the pipe before it, and the writing end of a new one.
         for (index, command) in pipeline.commands.iter().enumerate() {
             let is_last = index + 1 == pipeline.commands.len();
             let pipe = (!is_last).then(|| kernel.pipe());
@@ -140,10 +135,11 @@ impl Shell {
             };
             let frames = vec![Frame::Chain { chain: Arc::new(chain), next: 0 }];
             let Some(child) = self.fork(frames, host, kernel) else {
-                [input.take(), pipe.map(|it| it.0), pipe.map(|it| it.1)]
-                    .into_iter()
-                    .flatten()
-                    .for_each(|it| kernel.release(it));
+                // No process has taken these ends, so nobody else would close them.
+                for open in input.into_iter().chain(pipe.into_iter().flat_map(<[OpenId; 2]>::from))
+                {
+                    kernel.release(open);
+                }
                 self.fork_failed(host, kernel);
                 return Flow::Continue;
             };
@@ -193,6 +189,7 @@ impl Shell {
 
         let statuses: Vec<i32> = members.iter().filter_map(|(_, status)| *status).collect();
         let last = statuses.last().copied().unwrap_or(0);
+        // With `pipefail`, the last member that failed decides.
         let failed = statuses.iter().rev().find(|status| **status != 0).copied();
         let status = if self.state.options.pipefail { failed.unwrap_or(0) } else { last };
         self.state.pipe_status = statuses.into();
@@ -208,7 +205,7 @@ impl Shell {
         kernel: &mut Kernel<'_>,
     ) -> Flow {
         let (reading, writing) = kernel.pipe();
-        match self.fork(vec![Frame::List { items, next: 0 }], host, kernel) {
+        match self.fork(vec![Frame::list(items)], host, kernel) {
             Some(process) => {
                 set_descriptor(process, 1, writing, kernel);
                 self.init_substitution_shell(process, kernel);
@@ -222,6 +219,7 @@ impl Shell {
             None => {
                 kernel.release(reading);
                 kernel.release(writing);
+                // The command whose word needed the output is given up.
                 self.frames.pop();
                 self.fork_failed(host, kernel);
             }
@@ -229,6 +227,7 @@ impl Shell {
         Flow::Continue
     }
 
+    /// Marks a forked shell as that of a command substitution.
     fn init_substitution_shell(&self, process: HostPid, kernel: &mut Kernel<'_>) {
         if let Some(process) = kernel.sandbox.processes.get_mut(&process)
             && let Some(shell) = process.body.get_mut::<Self>()
@@ -250,7 +249,7 @@ impl Shell {
         let (reading, writing) = kernel.pipe();
         let (own, other, descriptor) =
             if is_input { (reading, writing, 1) } else { (writing, reading, 0) };
-        let Some(child) = self.fork(vec![Frame::List { items, next: 0 }], host, kernel) else {
+        let Some(child) = self.fork(vec![Frame::list(items)], host, kernel) else {
             kernel.release(reading);
             kernel.release(writing);
             self.frames.pop();
@@ -309,11 +308,12 @@ impl Shell {
             }
         }
 
+        // The frame goes back first: a child's status is kept only if a frame waits for it.
         self.frames.push(Frame::Substitution { process, pipe, output: Vec::new(), is_eof });
         self.reap_children(host, kernel);
         let Some(exit) = self.take_exit_status(process) else {
-            if let Some(Frame::Substitution { output: kept, .. }) = self.frames.last_mut() {
-                *kept = output;
+            if let Some(Frame::Substitution { output: held, .. }) = self.frames.last_mut() {
+                *held = output;
             }
             return Flow::Block(WaitReason::Child);
         };
@@ -344,11 +344,13 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Flow {
+        // The frame goes back first: a child's status is kept only if a frame waits for it.
         self.frames.push(Frame::Child { process, command: Arc::clone(&command) });
         self.reap_children(host, kernel);
         let Some(exit) = self.take_exit_status(process) else {
             return Flow::Block(WaitReason::Child);
         };
+
         self.frames.pop();
         self.state.status = exit.code();
         self.state.pipe_status = Arc::new([exit.code()]);
@@ -365,6 +367,7 @@ impl Shell {
             && self.state.traps.values().all(|action| action.is_empty())
             && self.frames.iter().all(|frame| match frame {
                 Frame::Chain { chain, next } => *next > chain.rest.len(),
+
                 Frame::Restore(_) => self.state.dialect != Dialect::Bash,
                 _ => false,
             })
@@ -393,13 +396,17 @@ fn chain_text(chain: &AndOrList) -> String {
 }
 
 fn pipeline_text(pipeline: &Pipeline) -> Arc<str> {
-    let text = |command: &Command| match command {
+    pipeline.commands.iter().map(command_text).collect::<Vec<_>>().join(" | ").into()
+}
+
+/// The text of a command for `jobs` and for messages. Bodies are left out.
+fn command_text(command: &Command) -> String {
+    match command {
         Command::Simple(command) => command.text.to_string(),
         Command::Compound(node, _) => match &**node {
             Compound::Subshell(_) => "( … )".to_owned(),
             _ => "{ … }".to_owned(),
         },
         Command::Function(function) => format!("{}()", function.name),
-    };
-    pipeline.commands.iter().map(text).collect::<Vec<_>>().join(" | ").into()
+    }
 }

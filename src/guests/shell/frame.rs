@@ -137,6 +137,26 @@ pub enum ScriptOrigin {
 }
 
 impl Frame {
+    /// A list, from its first item.
+    pub(crate) fn list(items: List) -> Self {
+        Self::List { items, next: 0 }
+    }
+
+    /// A script, from its first line.
+    pub(crate) fn parse(text: Arc<str>, origin: ScriptOrigin) -> Self {
+        Self::Parse(ScriptCursor { text, at: 0, line: 1, origin })
+    }
+
+    pub(crate) fn is_loop(&self) -> bool {
+        matches!(self, Self::Loop { .. } | Self::For { .. })
+    }
+
+    /// Whether `return` ends this frame.
+    pub(crate) fn is_call(&self) -> bool {
+        matches!(self, Self::Function { .. } | Self::Sourced { .. })
+    }
+
+    /// The memo of a frame that expands words.
     pub fn memo(&mut self) -> Option<&mut Memo> {
         match self {
             Self::For { memo, .. }
@@ -153,6 +173,7 @@ impl Frame {
         match self {
             Self::If { .. } | Self::Not => true,
             Self::Loop { in_condition, .. } => *in_condition,
+            // Every pipeline but the last is tested by the `&&` or `||` after it.
             Self::Chain { chain, next } => *next <= chain.rest.len(),
             _ => false,
         }

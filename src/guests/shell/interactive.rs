@@ -34,13 +34,7 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Flow {
-        let open = kernel
-            .sandbox
-            .processes
-            .get(&host)
-            .and_then(|process| process.descriptors.get(&0))
-            .copied();
-        let Some(open) = open else { return Flow::Continue };
+        let Some(open) = crate::open_descriptor(0, host, kernel) else { return Flow::Continue };
 
         let terminal = kernel.terminal_of(open);
         if terminal.is_some() && !self.state.is_interactive {
@@ -56,6 +50,7 @@ impl Shell {
                 LineRead::Complete => {
                     input.is_prompted = false;
                     if let Some(frames) = self.parse_buffered(&mut input, false, host, kernel) {
+                        // The command goes on top, so that reading resumes after it.
                         self.frames.push(Frame::Stdin(input));
                         self.frames.extend(frames);
                         return Flow::Continue;
@@ -86,6 +81,7 @@ impl Shell {
         kernel: &mut Kernel<'_>,
     ) -> Option<Vec<Frame>> {
         let text = String::from_utf8_lossy(&input.text).into_owned();
+        // A line that ends in a backslash goes on, unless that backslash is itself escaped.
         let is_continued = text.ends_with("\\\n") && !text.ends_with("\\\\\n");
         if text.trim().is_empty() || (is_continued && !is_end) {
             if !is_continued {
@@ -100,13 +96,15 @@ impl Shell {
         match read(&padded, self.state.dialect) {
             Ok(items) => {
                 input.consume();
-                (!items.is_empty()).then(|| vec![Frame::List { items, next: 0 }])
+                (!items.is_empty()).then(|| vec![Frame::list(items)])
             }
+            // An open quote or `if` waits for more lines.
             Err(error) if error.is_incomplete() && !is_end => None,
             Err(error) => {
                 input.consume();
                 self.report_syntax_error(&error, ScriptOrigin::Main, host, kernel);
                 self.state.status = 2;
+                // A syntax error ends a script, but not a session.
                 if self.state.is_interactive {
                     return None;
                 }
@@ -125,6 +123,7 @@ impl Shell {
             Dialect::Dash if is_root => "# ",
             Dialect::Dash => "$ ",
         };
+
         for (name, value) in [("PS1", default_prompt), ("PS2", "> "), ("PS4", "+ ")] {
             if self.state.value(name).is_none() {
                 let variable = Variable { value: Some(value.into()), ..Variable::default() };
@@ -143,6 +142,7 @@ impl Shell {
         let prompt = self.state.value(if is_continued { "PS2" } else { "PS1" }).unwrap_or_default();
         let text = self.expand_prompt(&prompt, host, kernel);
         Self::write_stderr(&text, host, kernel);
+        // dash has no line editor.
         if let Some(terminal) = terminal.filter(|_| self.state.dialect != Dialect::Dash) {
             kernel.start_line_editing(terminal);
         }
@@ -178,6 +178,7 @@ impl Shell {
                     Some('s') => out += &self.state.name,
                     Some('n') => out.push('\n'),
                     Some('e') => out.push('\u{1b}'),
+                    // These bracket text that takes no room on the screen.
                     Some('[' | ']') => {}
                     Some(other) => out.push(other),
                     None => out.push('\\'),
@@ -193,10 +194,10 @@ impl Shell {
                     if is_braced {
                         rest.next_if_eq(&'}');
                     }
-                    match name.is_empty() {
-                        true => out.push('$'),
-                        false if name == "PWD" => out += cwd,
-                        false => out += &self.state.value(&name).unwrap_or_default(),
+                    match name.as_str() {
+                        "" => out.push('$'),
+                        "PWD" => out += cwd,
+                        name => out += &self.state.value(name).unwrap_or_default(),
                     }
                 }
                 c => out.push(c),
@@ -221,8 +222,7 @@ impl Shell {
     /// Ctrl-C: unwinds the stack to the prompt.
     pub(super) fn back_to_prompt(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
         while let Some(frame) = self.frames.pop() {
-            if let Frame::Stdin(input) = frame {
-                let mut input = input;
+            if let Frame::Stdin(mut input) = frame {
                 input.consume();
                 input.is_prompted = false;
                 self.frames.push(Frame::Stdin(input));

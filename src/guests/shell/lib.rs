@@ -34,6 +34,8 @@ pub mod trace;
 pub mod utility;
 pub mod wait;
 
+use std::sync::Arc;
+
 pub use frame::Frame;
 pub use state::State;
 pub use utility::COMMANDS;
@@ -41,6 +43,8 @@ pub use utility::COMMANDS;
 use podlab_machine::cri::SignalOutcome;
 use podlab_machine::guest::{Guest, GuestContext};
 use podlab_machine::image::Dialect;
+use podlab_machine::kernel::Kernel;
+use podlab_machine::kernel::descriptor::OpenId;
 use podlab_machine::kernel::process::{ExitStatus, HostPid};
 use podlab_machine::kernel::run::Step;
 use podlab_machine::signal::Signal;
@@ -96,4 +100,17 @@ pub fn is_keyword(word: &str, dialect: Dialect) -> bool {
         Dialect::Ash => &["function"],
     };
     parse::KEYWORDS.contains(&word) || extra.contains(&word)
+}
+
+/// What one of a process's descriptors refers to.
+fn open_descriptor(descriptor: i32, host: HostPid, kernel: &Kernel<'_>) -> Option<OpenId> {
+    kernel.sandbox.processes.get(&host)?.descriptors.get(&descriptor).copied()
+}
+
+fn working_directory(host: HostPid, kernel: &Kernel<'_>) -> Arc<str> {
+    kernel
+        .sandbox
+        .processes
+        .get(&host)
+        .map_or_else(|| "/".into(), |process| Arc::clone(&process.cwd))
 }

@@ -1,6 +1,6 @@
 //! Parameter expansion (`$x`, `${…}`) and dynamic variables such as `$RANDOM`.
 
-use super::ast::{Colon, Name, Operation, Parameter, Quotes, Word};
+use super::ast::{Colon, Name, Operation, Parameter, Part, Quotes, Word};
 use super::expand::{Expander, Pause, Piece, PieceKind};
 use super::frame::Frame;
 use super::state::{State, Subscript};
@@ -33,6 +33,7 @@ impl Expander<'_, '_> {
             Colon::With => value.as_ref().is_none_or(String::is_empty),
             Colon::Without => value.is_none(),
         };
+
         match operation {
             Operation::Default(colon, word) if is_missing(colon) => {
                 return self.operand(word, quotes);
@@ -54,6 +55,7 @@ impl Expander<'_, '_> {
                 return Ok(vec![Piece::expanded("", quotes)]);
             }
             Operation::Alternative(_, word) => return self.operand(word, quotes),
+            // These deal with an unset parameter themselves, so `set -u` does not apply.
             Operation::Default(..) | Operation::Assign(..) | Operation::ErrorIfUnset(..) => {}
             _ if value.is_none()
                 && !matches!(name, Name::Each | Name::Joined | Name::Elements(..)) =>
@@ -67,6 +69,7 @@ impl Expander<'_, '_> {
         Ok(vec![Piece::expanded(value, quotes)])
     }
 
+    /// Whether the expansion gives one piece for each value, as `"$@"` does.
     fn is_multi_valued(&self, name: &Name, operation: &Operation, quotes: Quotes) -> bool {
         let is_each = match name {
             Name::Each | Name::Elements(_, false) => true,
@@ -92,16 +95,16 @@ impl Expander<'_, '_> {
         quotes: Quotes,
     ) -> Result<Vec<Piece>, Pause> {
         let mut values = match (operation, name) {
-            (Operation::Keys, Name::Elements(name, _)) => {
-                let key = |(subscript, _)| match subscript {
-                    Subscript::Index(index) => i64::to_string(&index),
-                    Subscript::Name(name) => name.to_string(),
-                };
-                self.state.elements(name).into_iter().map(key).collect()
-            }
+            (Operation::Keys, Name::Elements(name, _)) => self
+                .state
+                .elements(name)
+                .into_iter()
+                .map(|(subscript, _)| subscript_text(subscript))
+                .collect(),
             _ => self.list_values(name)?,
         };
 
+        // Of a list, `${x[@]:1:2}` selects elements, not characters.
         if let Operation::Substring(offset, length) = operation {
             let offset = self.number(offset)?;
             let length = length.as_ref().map(|length| self.number(length)).transpose()?;
@@ -110,14 +113,13 @@ impl Expander<'_, '_> {
             if is_positional {
                 values.insert(0, self.state.name.to_string());
             }
+
             let count = i64::try_from(values.len()).unwrap_or(i64::MAX);
             let start = if offset < 0 { count + offset } else { offset };
-            let length = length.unwrap_or(i64::MAX).max(0);
-            let index = |at: i64| usize::try_from(at).unwrap_or(0);
-            values = if start < 0 {
-                Vec::new()
-            } else {
-                values.into_iter().skip(index(start)).take(index(length)).collect()
+            let length = usize::try_from(length.unwrap_or(i64::MAX).max(0)).unwrap_or(usize::MAX);
+            values = match usize::try_from(start) {
+                Ok(start) => values.into_iter().skip(start).take(length).collect(),
+                Err(_) => Vec::new(),
             };
         } else if !matches!(operation, Operation::Value | Operation::Keys) {
             values = values
@@ -126,11 +128,10 @@ impl Expander<'_, '_> {
                 .collect::<Result<_, _>>()?;
         }
 
-        let piece = |(index, value): (usize, String)| Piece {
+        let pieces = values.into_iter().enumerate().map(|(index, value)| Piece {
             starts_field: index > 0,
             ..Piece::expanded(value, quotes)
-        };
-        let pieces = values.into_iter().enumerate().map(piece);
+        });
         // Outside quotes, empty values vanish.
         Ok(pieces.filter(|piece| quotes == Quotes::Inside || !piece.text.is_empty()).collect())
     }
@@ -179,6 +180,7 @@ impl Expander<'_, '_> {
         Ok(vec![Piece::expanded(self.value_of(&target)?.unwrap_or_default(), quotes)])
     }
 
+    /// The failure of `${x?word}`. The outer error is a pause in the expansion of the word.
     fn unset_error(
         &mut self,
         name: &Name,
@@ -258,6 +260,7 @@ impl Expander<'_, '_> {
                 kind => kind,
             };
         }
+        // `"${x:-}"` is still one field.
         if pieces.is_empty() {
             pieces.push(Piece::expanded("", quotes));
         }
@@ -306,14 +309,21 @@ impl Expander<'_, '_> {
         match name {
             "PIPESTATUS" => self.state.pipe_status.iter().map(i32::to_string).collect(),
             "FUNCNAME" => {
-                let called = |frame: &Frame| match frame {
+                let called = self.frames.iter().rev().filter_map(|frame| match frame {
                     Frame::Function { name, .. } => Some(name.to_string()),
                     _ => None,
-                };
-                self.frames.iter().rev().filter_map(called).collect()
+                });
+                called.collect()
             }
             _ => Vec::new(),
         }
+    }
+}
+
+fn subscript_text(subscript: Subscript) -> String {
+    match subscript {
+        Subscript::Index(index) => i64::to_string(&index),
+        Subscript::Name(name) => name.to_string(),
     }
 }
 
@@ -354,11 +364,13 @@ fn display_name(name: &Name) -> String {
 
 /// An approximation of a word's source text, for error messages.
 pub(super) fn source_text(word: &Word) -> String {
-    use super::ast::Part;
-    let text = |part: &Part| match part {
+    word.parts.iter().map(part_text).collect()
+}
+
+fn part_text(part: &Part) -> String {
+    match part {
         Part::Text(text) | Part::Quoted(text) => text.clone(),
         Part::Parameter(parameter, _) => format!("${}", display_name(&parameter.name)),
         _ => String::new(),
-    };
-    word.parts.iter().map(text).collect()
+    }
 }

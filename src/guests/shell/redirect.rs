@@ -106,6 +106,7 @@ impl Shell {
             }
             Target::Both(file, mode) => {
                 let open = self.open(file, *mode, host, kernel)?;
+                // Two descriptors refer to it.
                 kernel.retain(open);
                 replace_descriptor(1, Some(open), saved, host, kernel);
                 replace_descriptor(2, Some(open), saved, host, kernel);
@@ -119,23 +120,21 @@ impl Shell {
                 replace_descriptor(*descriptor, None, saved, host, kernel);
             }
             Target::Duplicate(descriptor, source) => {
-                let process = kernel.sandbox.processes.get(&host);
                 // `3>&1-` moves it.
                 let is_moved = source.ends_with('-');
-                let number = source.trim_end_matches('-').parse::<i32>().ok();
-                if number.is_none() {
-                    let text = format!("{source}: ambiguous redirect");
+                let Ok(number) = source.trim_end_matches('-').parse::<i32>() else {
+                    let bash = format!("{source}: ambiguous redirect");
                     return Err(self
                         .state
-                        .by_dialect("Bad fd number", &text, "redir error")
+                        .by_dialect("Bad fd number", &bash, "redir error")
                         .to_owned());
-                }
+                };
 
-                let open = number.and_then(|number| process?.descriptors.get(&number).copied());
+                let open = crate::open_descriptor(number, host, kernel);
                 let open = open.ok_or_else(|| format!("{source}: {}", Errno::BadDescriptor))?;
                 kernel.retain(open);
                 replace_descriptor(*descriptor, Some(open), saved, host, kernel);
-                if let Some(number) = number.filter(|number| is_moved && number != descriptor) {
+                if is_moved && number != *descriptor {
                     replace_descriptor(number, None, saved, host, kernel);
                 }
             }
@@ -150,14 +149,11 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Result<OpenId, String> {
+        // An empty name would resolve to the working directory.
         if file.is_empty() {
             return Err(self.open_error_message(file, mode, Errno::NotFound));
         }
-        let cwd = kernel
-            .sandbox
-            .processes
-            .get(&host)
-            .map_or_else(|| "/".into(), |process| process.cwd.clone());
+        let cwd = crate::working_directory(host, kernel);
         let result = kernel.open_path(host, &path::absolute(&cwd, file), mode);
         result.map_err(|error| self.open_error_message(file, mode, error))
     }
@@ -215,6 +211,7 @@ impl Shell {
     }
 }
 
+/// Sets or closes a descriptor. What it referred to stays open, in `saved`.
 fn replace_descriptor(
     descriptor: i32,
     open: Option<OpenId>,

@@ -26,6 +26,7 @@ struct ExpandedCommand {
 }
 
 impl Shell {
+    /// Expands a simple command and runs it. `substituted` is the status of its last `$(…)`.
     pub fn step_simple(
         &mut self,
         command: Arc<Simple>,
@@ -38,12 +39,8 @@ impl Shell {
         let expanded = match self.expand(&command, &mut memo, host, kernel) {
             Ok(expanded) => expanded,
             Err(pause) => {
-                return self.handle_pause(
-                    pause,
-                    Frame::Simple { command, memo, substituted },
-                    host,
-                    kernel,
-                );
+                let frame = Frame::Simple { command, memo, substituted };
+                return self.handle_pause(pause, frame, host, kernel);
             }
         };
 
@@ -55,6 +52,7 @@ impl Shell {
             Err(text) => return self.redirect_failed(&text, name.as_deref(), host, kernel),
         };
 
+        // Without a name there were only assignments and redirections, and both are done.
         let Some(name) = name else {
             Self::restore_descriptors(saved, host, kernel);
             self.close_process_substitutions(host, kernel);
@@ -62,6 +60,7 @@ impl Shell {
             return Flow::Continue;
         };
 
+        // A function hides a builtin of the same name.
         let function = self.state.functions.get(name.as_str()).cloned();
         if function.is_none() && builtin::is_builtin(&name, self.state.dialect) {
             return self.dispatch_builtin(expanded, saved, host, kernel);
@@ -98,6 +97,8 @@ impl Shell {
     ) -> Result<ExpandedCommand, Pause> {
         let status = self.state.status;
         let mut expander = self.expander(memo, host, kernel);
+        // The order is POSIX's: words, redirections, assignments. So `a=1 echo $a` shows the old
+        // value.
         let argv = expander.arguments(&command.words)?;
         let targets = expander.expand_redirects(&command.redirects)?;
         let assignments = expander.expand_assignments(&command.assignments, argv.is_empty())?;
@@ -185,12 +186,15 @@ impl Shell {
         self.state.bytes_written += argv.iter().map(String::len).sum::<usize>();
         let arguments = argv[1..].into();
         let positional = std::mem::replace(&mut self.state.positional, arguments);
+
         let name = Arc::clone(&function.name);
         let source = self.state.source.clone();
+        // bash's messages name the file in which the function was defined.
         if self.state.dialect == Dialect::Bash {
             self.state.source = function.source.clone();
         }
         self.frames.push(Frame::Function { name, positional, locals: Shadowed::new(), source });
+
         if !function.redirects.is_empty() {
             let node = Arc::clone(&function.body);
             let redirects = Arc::clone(&function.redirects);
@@ -209,6 +213,7 @@ impl Shell {
     ) -> Flow {
         let is_special =
             builtin::is_special(&expanded.argv[0]) && self.state.dialect != Dialect::Bash;
+        // Assignments before a special builtin stay; before any other they last for it alone.
         let shadowed = if is_special {
             if let Some(assignment) =
                 expanded.assignments.iter().find(|assignment| !self.state.apply(assignment))
@@ -234,6 +239,7 @@ impl Shell {
         };
 
         let outcome = self.run_builtin(&expanded.argv, host, kernel);
+        // `local a=(x y)`: the builtin has declared the variable, and now it gets its elements.
         for list in &expanded.lists {
             let _is_writable = self.state.apply(list);
         }
@@ -343,11 +349,7 @@ impl Shell {
         };
 
         if self.state.dialect == Dialect::Bash && error == Errno::Denied {
-            let cwd = kernel
-                .sandbox
-                .processes
-                .get(&host)
-                .map_or_else(|| "/".into(), |process| Arc::clone(&process.cwd));
+            let cwd = crate::working_directory(host, kernel);
             let file = path::absolute(&cwd, &argv[0]);
             self.report_error(&format!("{file}: {error}"), host, kernel);
             self.report_error(&format!("exec: {file}: cannot execute: {error}"), host, kernel);
@@ -358,6 +360,7 @@ impl Shell {
             self.cannot_run(prefix, &argv[0], error, host, kernel);
         }
 
+        // A shell whose `exec` fails does not go on.
         Self::restore_descriptors(saved, host, kernel);
         let status = self.state.status;
         self.exit(status, host, kernel);

@@ -67,12 +67,14 @@ impl<'s> Fields<'s> {
                 rest = &rest[run..];
                 continue;
             }
+
             rest = &rest[c.len_utf8()..];
             if matches!(c, ' ' | '\t' | '\n') {
                 if let Some(field) = self.current.take() {
                     self.done.push(field);
                     self.is_after_blanks = true;
                 }
+            // Two other separators in a row enclose an empty field.
             } else if !std::mem::take(&mut self.is_after_blanks) {
                 self.done.push(self.current.take().unwrap_or_default());
             }
@@ -88,41 +90,56 @@ impl<'s> Fields<'s> {
 /// Splits a line into at most `count` fields; the last takes the rest. Bytes flagged as escaped
 /// never separate.
 pub(super) fn split_for_read(line: &[(u8, bool)], separators: &str, count: usize) -> Vec<String> {
-    let is_separator = |at: usize| {
-        line.get(at)
-            .is_some_and(|(byte, is_escaped)| !is_escaped && separators.as_bytes().contains(byte))
-    };
-    let is_blank = |at: usize| is_separator(at) && line[at].0.is_ascii_whitespace();
-    let text = |from: usize, to: usize| {
-        let bytes: Vec<u8> = line[from..to.max(from)].iter().map(|(byte, _)| *byte).collect();
-        String::from_utf8_lossy(&bytes).into_owned()
-    };
-    let skip = |mut at: usize| {
-        while is_blank(at) {
-            at += 1;
-        }
-        at
-    };
+    let line = ReadLine { bytes: line, separators: separators.as_bytes() };
+    let length = line.bytes.len();
 
     let mut words = Vec::new();
-    let mut at = skip(0);
-    while at < line.len() {
-        let end = (at..line.len()).find(|at| is_separator(*at)).unwrap_or(line.len());
-        let mut next = skip(end);
-        if next < line.len() && is_separator(next) {
-            next = skip(next + 1);
+    let mut at = line.skip_blanks(0);
+    while at < length {
+        let end = (at..length).find(|at| line.is_separator(*at)).unwrap_or(length);
+        let mut next = line.skip_blanks(end);
+        if line.is_separator(next) {
+            next = line.skip_blanks(next + 1);
         }
-        // The last variable takes the rest of the line.
-        if words.len() + 1 == count && next < line.len() {
-            let mut last = line.len();
-            while last > at && is_blank(last - 1) {
-                last -= 1;
-            }
-            words.push(text(at, last));
-            return words;
+
+        // The last variable takes the rest of the line, without its trailing blanks.
+        if words.len() + 1 == count && next < length {
+            let last = (at..length).rfind(|at| !line.is_blank(*at));
+            words.push(line.text(at, last.map_or(at, |last| last + 1)));
+            break;
         }
-        words.push(text(at, end));
+        words.push(line.text(at, end));
         at = next;
     }
     words
+}
+
+/// A line for `read`. Each byte has a flag that says whether it was escaped.
+struct ReadLine<'a> {
+    bytes: &'a [(u8, bool)],
+    separators: &'a [u8],
+}
+
+impl ReadLine<'_> {
+    fn is_separator(&self, at: usize) -> bool {
+        self.bytes
+            .get(at)
+            .is_some_and(|(byte, is_escaped)| !is_escaped && self.separators.contains(byte))
+    }
+
+    fn is_blank(&self, at: usize) -> bool {
+        self.is_separator(at) && self.bytes[at].0.is_ascii_whitespace()
+    }
+
+    fn skip_blanks(&self, mut at: usize) -> usize {
+        while self.is_blank(at) {
+            at += 1;
+        }
+        at
+    }
+
+    fn text(&self, from: usize, to: usize) -> String {
+        let bytes: Vec<u8> = self.bytes[from..to].iter().map(|(byte, _)| *byte).collect();
+        String::from_utf8_lossy(&bytes).into_owned()
+    }
 }

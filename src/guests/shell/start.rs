@@ -39,6 +39,7 @@ fn parse_args(arguments: &[String], dialect: Dialect) -> Invocation {
             break;
         }
         rest.next();
+        // Long options, such as `--norc`, change nothing here.
         if argument.starts_with("--") {
             continue;
         }
@@ -76,22 +77,16 @@ impl Shell {
         let invocation = parse_args(&argv[1..], dialect);
         let called = argv.first().map_or("sh", String::as_str).to_owned();
 
-        let exported = |value: &String| Variable {
-            value: Some(value.as_str().into()),
-            is_exported: true,
-            ..Variable::default()
-        };
         let mut variables = BTreeMap::new();
         for (name, value) in env.iter() {
-            variables.insert(name.to_owned(), exported(value));
+            variables.insert(name.to_owned(), Variable { is_exported: true, ..unexported(value) });
         }
-        let unexported =
-            |value: &str| Variable { value: Some(value.into()), ..Variable::default() };
         variables.insert("IFS".into(), unexported(" \t\n"));
         variables.insert("OPTIND".into(), unexported("1"));
 
         let mut operands = invocation.operands;
         let mut script = None;
+        // `$0` is the operand after `-c text`, or the script's file.
         let name = match (&invocation.command, operands.is_empty() || invocation.reads_stdin) {
             (_, true) => called,
             (Some(_), false) => operands.remove(0),
@@ -154,6 +149,7 @@ impl Shell {
         }
     }
 
+    /// Puts the script on the stack: the text of `-c`, or else that of a file.
     pub fn load_script(
         &mut self,
         text: Option<String>,
@@ -184,12 +180,7 @@ impl Shell {
 
     /// Puts a text on the stack, to be read line by line.
     pub fn run_text(&mut self, text: &str, _host: HostPid, _kernel: &mut Kernel<'_>) {
-        self.frames.push(Frame::Parse(ScriptCursor {
-            text: text.into(),
-            at: 0,
-            line: 1,
-            origin: ScriptOrigin::Main,
-        }));
+        self.frames.push(Frame::parse(text.into(), ScriptOrigin::Main));
     }
 
     /// Reads the next line of a text and puts its commands on the stack.
@@ -213,6 +204,7 @@ impl Shell {
             Ok(None) => {}
             Ok(Some(items)) => {
                 let (at, line) = parser.position();
+                // Parsing costs more than expanding the same text.
                 self.state.effort += 4 * (at - before);
                 // After a trailing newline, busybox has not yet seen EOF.
                 let is_done = at == text.len()
@@ -220,15 +212,17 @@ impl Shell {
                 if self.state.options.verbose {
                     Self::write_stderr(&format!("{}\n", text[before..at].trim_end()), host, kernel);
                 }
+                // Without a frame below it, the last command can replace the shell.
                 if !is_done {
                     self.frames.push(Frame::Parse(ScriptCursor { text, at, line, origin }));
                 }
                 if !self.state.options.noexec {
-                    self.frames.push(Frame::List { items, next: 0 });
+                    self.frames.push(Frame::list(items));
                 }
             }
             Err(error) => {
                 self.report_syntax_error(&error, origin, host, kernel);
+                // bash survives a syntax error in `eval`, `.` or a trap.
                 let is_fatal = self.state.dialect != Dialect::Bash || origin == ScriptOrigin::Main;
                 self.state.status = match origin {
                     ScriptOrigin::Main => 2,
@@ -268,10 +262,15 @@ impl Shell {
             (Dialect::Ash, ..) if self.state.is_command => format!("{name}: "),
             (Dialect::Ash, ..) => format!("{name}: line {line}: "),
         };
+
         let text: String =
             error.message_lines(*dialect).iter().map(|text| format!("{prefix}{text}\n")).collect();
         Self::write_stderr(&text, host, kernel);
     }
+}
+
+fn unexported(value: &str) -> Variable {
+    Variable { value: Some(value.into()), ..Variable::default() }
 }
 
 /// The text of a script file, as the process sees it.

@@ -74,6 +74,12 @@ pub const OPTIONS: [(char, &str); 10] = [
     ('u', "nounset"),
 ];
 
+/// Options that bash accepts and that have no effect here.
+const BASH_NO_OPS: &str = "h B E T H P p k t errtrace functrace hashall posix history braceexpand \
+    physical emacs vi ignoreeof";
+/// The same for dash and busybox.
+const ASH_NO_OPS: &str = "I i l V E ignoreeof emacs vi nolog debug";
+
 impl Options {
     /// `$-`. Order and extra letters depend on the dialect.
     #[must_use]
@@ -91,6 +97,7 @@ impl Options {
             }
             Dialect::Ash => {}
             Dialect::Bash => {
+                // bash always has `h` and `B` on, each in its alphabetical place.
                 let hashes = flags.find(|c| c > 'h').unwrap_or(flags.len());
                 let hashes = flags.find('C').map_or(hashes, |capital| hashes.min(capital));
                 flags.insert(hashes, 'h');
@@ -122,35 +129,9 @@ impl Options {
 
     /// Returns `false` if the dialect has no such option.
     pub fn set_option(&mut self, name: &str, on: bool, dialect: Dialect) -> bool {
-        // Options that are accepted but have no effect.
-        let is_no_op = match dialect {
-            Dialect::Bash => matches!(
-                name,
-                "h" | "B"
-                    | "E"
-                    | "T"
-                    | "H"
-                    | "P"
-                    | "p"
-                    | "k"
-                    | "t"
-                    | "errtrace"
-                    | "functrace"
-                    | "hashall"
-                    | "posix"
-                    | "history"
-                    | "braceexpand"
-                    | "physical"
-                    | "emacs"
-                    | "vi"
-                    | "ignoreeof"
-            ),
-            Dialect::Dash | Dialect::Ash => {
-                matches!(
-                    name,
-                    "I" | "i" | "l" | "V" | "E" | "ignoreeof" | "emacs" | "vi" | "nolog" | "debug"
-                )
-            }
+        let no_ops = match dialect {
+            Dialect::Bash => BASH_NO_OPS,
+            Dialect::Dash | Dialect::Ash => ASH_NO_OPS,
         };
         match self.option(name) {
             // dash 0.5.12 has no pipefail.
@@ -159,7 +140,7 @@ impl Options {
                 *option = on;
                 true
             }
-            None => is_no_op,
+            None => no_ops.split(' ').any(|no_op| no_op == name),
         }
     }
 }
@@ -241,6 +222,10 @@ pub struct State {
 }
 
 impl Variable {
+    fn bytes(&self) -> usize {
+        let elements = self.elements.iter().flat_map(|elements| elements.values());
+        self.value.iter().chain(elements).map(|text| text.len()).sum()
+    }
     #[must_use]
     pub fn text(&self) -> Option<&Arc<str>> {
         self.value.as_ref()
@@ -295,14 +280,18 @@ impl State {
     pub fn set(&mut self, name: &str, value: &str) -> bool {
         self.bytes_written += value.len();
         if name == "OPTIND" {
+            // Assigning it starts `getopts` afresh.
             self.getopts_offset = 0;
         }
-        let is_inherited =
-            self.options.allexport || self.variables.get(name).is_some_and(|it| it.is_exported);
+
+        // Only a change of an exported variable invalidates the cached environment.
+        let is_inherited = self.options.allexport
+            || self.variables.get(name).is_some_and(|variable| variable.is_exported);
         let variable = if is_inherited { self.writable(name) } else { Some(self.entry(name)) };
         let Some(variable) = variable.filter(|variable| !variable.is_readonly) else {
             return false;
         };
+
         match &mut variable.elements {
             Some(elements) => {
                 drop(Arc::make_mut(elements).insert(Subscript::Index(0), value.into()))
@@ -315,13 +304,7 @@ impl State {
     /// Bytes in all variables and parameters.
     #[must_use]
     pub fn bytes(&self) -> usize {
-        let elements = |variable: &Variable| {
-            variable.elements.iter().flat_map(|it| it.values()).map(|it| it.len()).sum::<usize>()
-        };
-        let values = self
-            .variables
-            .values()
-            .map(|it| it.value.as_ref().map_or(0, |value| value.len()) + elements(it));
+        let values = self.variables.values().map(Variable::bytes);
         values.sum::<usize>() + self.positional.iter().map(|word| word.len() + 24).sum::<usize>()
     }
 
@@ -356,12 +339,17 @@ impl State {
     #[must_use]
     pub fn environment(&mut self) -> Environment {
         let exported = self.variables.iter().filter(|(_, variable)| variable.is_exported);
-        let text = |(name, variable): (&String, &Variable)| {
-            Some((name.clone(), variable.value.as_ref()?.to_string()))
-        };
-        Arc::clone(self.cached_env.get_or_insert_with(|| {
-            Arc::new(environment::Variables::Own(exported.filter_map(text).collect()))
-        }))
+        let env = self.cached_env.get_or_insert_with(|| {
+            let mut env = BTreeMap::new();
+            // A variable that is exported but has no value is not passed on.
+            for (name, variable) in exported {
+                if let Some(value) = &variable.value {
+                    env.insert(name.clone(), value.to_string());
+                }
+            }
+            Arc::new(environment::Variables::Own(env))
+        });
+        Arc::clone(env)
     }
 
     /// Adds the dialect's prefix: `sh: 1: …`, `bash: line 1: …`, `sh: …`.
@@ -393,6 +381,7 @@ impl State {
         }
     }
 
+    /// Picks the wording of this shell's dialect.
     #[must_use]
     pub fn by_dialect<'w>(&self, dash: &'w str, bash: &'w str, ash: &'w str) -> &'w str {
         match self.dialect {

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::Shell;
 use super::ast::{self, Connector};
-use super::frame::{Frame, ScriptCursor, ScriptOrigin};
+use super::frame::{Frame, ScriptOrigin};
 use super::state::TrapCondition;
 use podlab_engine::SimTime;
 use podlab_machine::cri::SignalOutcome;
@@ -51,6 +51,7 @@ impl Shell {
         }
 
         loop {
+            // Paying first means that an endless loop is suspended, and time passes.
             let effort = std::mem::take(&mut self.state.effort) as u64 * KIB_COST / 1_024;
             let used = std::mem::take(&mut self.cpu_micros) + effort;
             if let Some(until) = kernel.charge_cpu(host, used) {
@@ -98,9 +99,10 @@ impl Shell {
 
     /// What it takes of the host's memory.
     pub(super) fn data_bytes(&self) -> usize {
-        let words = |words: &[String]| words.iter().map(|word| word.len() + WORD_BYTES).sum();
         let frames = self.frames.iter().map(|frame| match frame {
-            Frame::For { values: Some(values), .. } => words(values),
+            Frame::For { values: Some(values), .. } => {
+                values.iter().map(|word| word.len() + WORD_BYTES).sum()
+            }
             Frame::Substitution { output: bytes, .. } | Frame::Write { bytes, .. } => bytes.len(),
             Frame::Function { locals: hidden, .. } | Frame::Unshadow(hidden) => hidden
                 .iter()
@@ -113,10 +115,12 @@ impl Shell {
             .state
             .variables
             .values()
-            .map(|it| 1 + it.elements.as_ref().map_or(0, |all| all.len()));
+            .map(|variable| 1 + variable.elements.as_ref().map_or(0, |all| all.len()));
         self.state.bytes() + values.sum::<usize>() * WORD_BYTES + frames.sum::<usize>()
     }
 
+    /// Acts on signals that the shell has sent to itself, which the kernel cannot deliver while it
+    /// runs.
     fn handle_self_signals(
         &mut self,
         host: HostPid,
@@ -149,6 +153,8 @@ impl Shell {
         if let Some(code) = self.exit_status {
             return Some(code);
         }
+
+        // The code is fixed before the trap runs; only an `exit` in the trap changes it.
         self.exit_status = Some(self.state.status);
         if let Some(action) =
             self.state.traps.remove(&TrapCondition::Exit).filter(|action| !action.is_empty())
@@ -165,6 +171,7 @@ impl Shell {
             self.unwind_frame(frame, host, kernel);
         }
         self.state.status = code & 0xff;
+        // An `exit` in the `EXIT` trap replaces the code.
         if self.exit_status.is_some() {
             self.exit_status = Some(self.state.status);
         }
@@ -183,7 +190,9 @@ impl Shell {
             Frame::Sourced { source, line, positional } => {
                 self.state.source = source;
                 self.state.line = line;
-                self.state.positional = positional.unwrap_or_else(|| self.state.positional.clone());
+                if let Some(positional) = positional {
+                    self.state.positional = positional;
+                }
             }
             Frame::Substitution { pipe, .. } => kernel.release(pipe),
             Frame::Write { open, .. } => kernel.release(open),
@@ -228,13 +237,16 @@ impl Shell {
         if self.frames.last().is_some_and(|frame| frame.foreground().is_some()) {
             return;
         }
+
         self.pending_traps.remove(0);
+        // An interrupted `wait` returns 128 plus the signal.
         if let Some(Frame::Wait { .. } | Frame::WaitAny) = self.frames.last() {
             self.frames.pop();
             self.state.status = signal.exit_code();
         }
         match self.state.traps.get(&TrapCondition::Signal(signal)).cloned() {
             Some(action) => self.push_trap(&action, ScriptOrigin::Trap),
+            // Without a trap, only an interactive shell gets here.
             None if signal == Signal::Int => self.back_to_prompt(host, kernel),
             None => {}
         }
@@ -242,12 +254,7 @@ impl Shell {
 
     fn push_trap(&mut self, action: &str, origin: ScriptOrigin) {
         self.frames.push(Frame::Trap { status: self.state.status });
-        self.frames.push(Frame::Parse(ScriptCursor {
-            text: action.into(),
-            at: 0,
-            line: 1,
-            origin,
-        }));
+        self.frames.push(Frame::parse(action.into(), origin));
     }
 
     /// One step of one frame, which has been taken off the stack.
@@ -305,6 +312,7 @@ impl Shell {
         let Some(item) = items.get(next).cloned().filter(|_| !self.state.options.noexec) else {
             return;
         };
+        // After the last item no frame stays, which lets that command replace the shell.
         if next + 1 < items.len() {
             self.frames.push(Frame::List { items, next: next + 1 });
         }
@@ -315,6 +323,7 @@ impl Shell {
         }
     }
 
+    /// Runs or skips the pipeline `next`. One past the last, it checks the result of the chain.
     fn step_chain(
         &mut self,
         chain: Arc<ast::AndOrList>,
@@ -375,11 +384,13 @@ impl Shell {
         }
 
         let status = self.state.status;
+        // Functions do not inherit the `ERR` trap, and a trap does not trigger itself.
         let in_function = self
             .frames
             .iter()
             .any(|frame| matches!(frame, Frame::Function { .. } | Frame::Trap { .. }));
         let action = self.state.traps.get(&TrapCondition::Err).filter(|_| !in_function).cloned();
+        // `exit` empties the stack, so the trap is pushed after it and still runs.
         if self.state.options.errexit {
             self.exit(status, host, kernel);
         }
@@ -419,6 +430,7 @@ impl Shell {
     /// Handles a builtin's write error: `SIGPIPE` for a broken pipe, else a message.
     fn write_failed(&mut self, error: Errno, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
         let process = kernel.sandbox.processes.get(&host);
+        // PID 1 gets no signal for which it has no handler.
         let is_protected = process
             .is_some_and(|process| process.pid == 1 || process.ignored.contains(Signal::Pipe));
         if error == Errno::BrokenPipe && !is_protected {
@@ -447,9 +459,9 @@ impl Shell {
         if bytes.is_empty() {
             return Flow::Continue;
         }
-        let process = kernel.sandbox.processes.get(&host);
-        let open = process.and_then(|process| process.descriptors.get(&descriptor)).copied();
+        let open = crate::open_descriptor(descriptor, host, kernel);
         let Some(open) = open else { return self.write_failed(Errno::BadDescriptor, host, kernel) };
+        // The write may outlast the command's redirections.
         kernel.retain(open);
         self.step_write(open, bytes, status, host, kernel)
     }
@@ -462,8 +474,7 @@ impl Shell {
 
     /// Write errors are ignored.
     pub fn write_stderr(text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
-        let process = kernel.sandbox.processes.get(&host);
-        if let Some(open) = process.and_then(|process| process.descriptors.get(&2)).copied() {
+        if let Some(open) = crate::open_descriptor(2, host, kernel) {
             let _unwritten = kernel.write(open, text.as_bytes());
         }
     }

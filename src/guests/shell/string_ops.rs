@@ -42,14 +42,18 @@ fn skip_chars(value: &str, count: usize) -> &str {
 pub fn substring(value: &str, offset: i64, length: Option<i64>) -> String {
     let chars: Vec<char> = value.chars().collect();
     let count = i64::try_from(chars.len()).unwrap_or(i64::MAX);
+    // A negative offset or length counts from the end.
     let start = if offset < 0 { count.saturating_add(offset).max(0) } else { offset.min(count) };
     let end = match length {
         None => count,
         Some(length) if length < 0 => count.saturating_add(length).max(start),
         Some(length) => start.saturating_add(length).min(count),
     };
-    let index = |at: i64| usize::try_from(at).unwrap_or(0);
     chars[index(start)..index(end)].iter().collect()
+}
+
+fn index(at: i64) -> usize {
+    usize::try_from(at).unwrap_or(0)
 }
 
 /// `${x/pattern/replacement}`, `${x/#…}`, `${x/%…}`.
@@ -67,18 +71,17 @@ impl Replacement<'_> {
     #[must_use]
     pub fn apply(self, value: &str, anchor: Option<char>, effort: &mut usize) -> String {
         let Self { pattern, text, is_everywhere } = self;
-        let matched = |kept: &str| kept.len() < value.len() || pattern.is_empty();
-        match anchor {
-            Some('%') => {
-                let kept = trim_suffix(value, pattern, Extent::Longest, effort);
-                return if matched(kept) { format!("{kept}{text}") } else { value.to_owned() };
+        if let Some(anchor) = anchor {
+            let trim = if anchor == '%' { trim_suffix } else { trim_prefix };
+            let rest = trim(value, pattern, Extent::Longest, effort);
+            // An empty pattern matches, which is how `${x/#/text}` prepends.
+            if rest.len() == value.len() && !pattern.is_empty() {
+                return value.to_owned();
             }
-            Some(_) => {
-                let kept = trim_prefix(value, pattern, Extent::Longest, effort);
-                return if matched(kept) { format!("{text}{kept}") } else { value.to_owned() };
-            }
-            None => {}
+            return if anchor == '%' { format!("{rest}{text}") } else { format!("{text}{rest}") };
         }
+
+        // Plain text needs no matcher.
         let plain = (!pattern::is_pattern(pattern)).then(|| pattern.replace('\\', ""));
         match plain.filter(|plain| !plain.is_empty()) {
             Some(plain) if is_everywhere => value.replace(&plain, text),

@@ -27,7 +27,9 @@ impl Shell {
         if dialect == Dialect::Bash {
             // bash gives every assignment a line of its own.
             let words = words.collect::<Vec<_>>().join(" ");
-            assignments.iter().for_each(|assignment| self.trace_text(assignment, host, kernel));
+            for assignment in &assignments {
+                self.trace_text(assignment, host, kernel);
+            }
             if !argv.is_empty() {
                 self.trace_text(&words, host, kernel);
             }
@@ -84,6 +86,8 @@ impl Shell {
         let mut prompt = prompt
             .replace("${LINENO}", &line)
             .replace("$LINENO", if self.state.dialect == Dialect::Dash { "" } else { &line });
+
+        // bash repeats the first character of `$PS4` for each level of substitution.
         if self.state.dialect == Dialect::Bash
             && let Some(first) = prompt.chars().next()
         {

@@ -23,6 +23,7 @@ impl Shell {
             ExitStatus::OomKilled => Signal::Kill,
             ExitStatus::Signal(signal) => signal,
         };
+        // Neither is worth a message: the user pressed Ctrl-C, or a reader had enough.
         if matches!(signal, Signal::Int | Signal::Pipe) {
             return;
         }
@@ -45,6 +46,8 @@ impl Shell {
         }
     }
 
+    /// Collects children that have ended, and keeps the status of those that a frame or a job
+    /// wants.
     pub fn reap_children(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
         for (child, exit) in kernel.reap_children(host) {
             if self.frames.iter().any(|frame| frame.waits_for(child)) {
@@ -83,6 +86,7 @@ impl Shell {
             return Flow::Continue;
         };
 
+        // The status is that of the last process.
         let mut status = 0;
         for (index, pid) in pids.iter().enumerate() {
             let Some(position) = self.state.jobs.iter().position(|job| job.pid == *pid) else {
@@ -107,13 +111,8 @@ impl Shell {
             // bash does not report a job killed by `SIGTERM`.
             let is_silent = self.state.dialect == Dialect::Bash && job.signal == Some(Signal::Term);
             if let Some(signal) = job.signal.filter(|_| is_first_wait && !is_silent) {
-                self.report_killed(
-                    job.host,
-                    &job.command,
-                    ExitStatus::Signal(signal),
-                    host,
-                    kernel,
-                );
+                let exit = ExitStatus::Signal(signal);
+                self.report_killed(job.host, &job.command, exit, host, kernel);
             }
         }
 
@@ -138,6 +137,7 @@ impl Shell {
     }
 }
 
+/// The description of a signal, as the C library words it.
 #[must_use]
 pub fn strsignal(signal: Signal) -> &'static str {
     match signal {

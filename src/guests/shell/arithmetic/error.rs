@@ -51,6 +51,7 @@ impl ArithmeticError {
             (Dialect::Dash, _) => format!("arithmetic expression: expecting EOF: \"{text}\""),
             (Dialect::Bash, kind) => {
                 let text = text.trim_start();
+                // bash quotes the whole expression, and then the rest of it from the error on.
                 let what = match kind {
                     ErrorKind::ExpectedOperand | ErrorKind::NotANumber => {
                         "syntax error: operand expected"

@@ -40,9 +40,10 @@ impl Evaluator<'_> {
         found
     }
 
-    pub(super) fn error(&self, wrong: ErrorKind) -> ArithmeticError {
+    /// An error at the current token.
+    pub(super) fn error(&self, kind: ErrorKind) -> ArithmeticError {
         ArithmeticError {
-            kind: wrong,
+            kind,
             text: self.text.iter().collect(),
             token: self.text[self.token_start..].iter().collect(),
         }
@@ -53,6 +54,7 @@ impl Evaluator<'_> {
         self.dialect != Dialect::Dash
     }
 
+    /// The loosest level of the grammar. Each method below calls the next tighter one.
     pub(super) fn comma(&mut self) -> Result<i64, ArithmeticError> {
         let mut value = self.assignment()?;
         while self.has_extensions() && self.take(",") {
@@ -65,6 +67,7 @@ impl Evaluator<'_> {
         let start = self.at;
         if let Some(name) = self.name() {
             self.skip_space();
+            // `a == b` is no assignment.
             let operator = ASSIGNMENTS.iter().find(|operator| {
                 self.rest_starts(operator)
                     && !(**operator == "=" && self.text.get(self.at + 1) == Some(&'='))
@@ -105,6 +108,8 @@ impl Evaluator<'_> {
         if !self.take("?") {
             return Ok(condition);
         }
+
+        // Both branches are parsed, and the one that is not taken is skipped.
         let yes = self.skip_if(condition == 0, |evaluator| evaluator.nested(Self::comma))?;
         if !self.take(":") {
             return Err(self.error(ErrorKind::ExpectedColon));
@@ -129,6 +134,7 @@ impl Evaluator<'_> {
         value
     }
 
+    /// Runs `read`, without side effects if `skip` is set.
     fn skip_if(
         &mut self,
         skip: bool,
@@ -222,6 +228,7 @@ impl Evaluator<'_> {
         Ok(None)
     }
 
+    /// Adds `step` to a variable, and returns its old value.
     fn add(&mut self, name: &str, step: i64) -> Result<i64, ArithmeticError> {
         let old = self.value_of(name)?;
         if self.skip_depth == 0 {
@@ -249,6 +256,7 @@ impl Evaluator<'_> {
             return self.value_of(&name);
         }
 
+        // Letters are taken too, for `0xff` and so that `12ab` is one bad number.
         let start = self.at;
         while self
             .text
@@ -276,6 +284,7 @@ impl Evaluator<'_> {
         if !first.is_ascii_alphabetic() && *first != '_' {
             return None;
         }
+
         let start = self.at;
         while self.text.get(self.at).is_some_and(|c| c.is_ascii_alphanumeric() || *c == '_') {
             self.at += 1;
@@ -291,10 +300,12 @@ impl Evaluator<'_> {
         if trimmed.is_empty() {
             return Ok(0);
         }
+
         let (sign, digits) = trimmed.strip_prefix('-').map_or((1, trimmed), |digits| (-1, digits));
         if let Some(value) = parse_number(digits, self.dialect) {
             return Ok(value.wrapping_mul(sign));
         }
+
         if self.dialect == Dialect::Dash {
             return Err(ArithmeticError {
                 kind: ErrorKind::NotANumber,
@@ -303,6 +314,7 @@ impl Evaluator<'_> {
             });
         }
 
+        // Variables that name each other would never end.
         *self.indirections += 1;
         if self.depth >= DEPTH_MAX || *self.indirections > INDIRECTIONS_MAX {
             return Err(self.error(ErrorKind::TooDeep));

@@ -54,6 +54,7 @@ fn evaluate_at(
     };
 
     evaluator.skip_space();
+    // `$(())` is 0, except in dash.
     if dialect != Dialect::Dash && evaluator.at == evaluator.text.len() {
         return Ok(0);
     }

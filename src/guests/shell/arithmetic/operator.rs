@@ -38,6 +38,7 @@ impl Evaluator<'_> {
         left: i64,
         right: i64,
     ) -> Result<i64, ArithmeticError> {
+        // As on x86, only the low six bits of a shift count matter.
         let shift = u32::try_from(right & 63).unwrap_or(0);
         Ok(match operator {
             "+" => left.wrapping_add(right),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::Outcome;
 use super::variables::split_assignment;
 use crate::Shell;
-use crate::frame::Frame;
+
 use crate::state::{Subscript, Variable};
 
 impl Shell {
@@ -18,7 +18,6 @@ impl Shell {
             return self.print_declarations(&names);
         }
 
-        let in_function = self.frames.iter().any(|frame| matches!(frame, Frame::Function { .. }));
         for arg in names {
             let (name, value) = split_assignment(arg);
             if let Some(outcome) = self.invalid_name_error(&argv[0], name, arg) {
@@ -28,7 +27,8 @@ impl Shell {
                 return self.read_only_error(&argv[0], name);
             }
 
-            if in_function && !letters.contains('g') {
+            // In a function, `declare` is `local`.
+            if self.in_function() && !letters.contains('g') {
                 self.save_for_local(name);
                 self.state.restore(name, None);
             }
@@ -65,6 +65,7 @@ impl Shell {
                 }
             }
         }
+
         if names.is_empty() {
             out = self
                 .state
@@ -79,38 +80,43 @@ impl Shell {
 
 /// `declare -x NAME="value"`
 pub(super) fn format_declaration(name: &str, variable: &Variable) -> String {
-    let mut flags = String::new();
     let all = [
         (variable.elements.is_some() && !variable.is_associative, 'a'),
         (variable.is_associative, 'A'),
         (variable.is_readonly, 'r'),
         (variable.is_exported, 'x'),
     ];
-    all.into_iter().filter(|(is_on, _)| *is_on).for_each(|(_, letter)| flags.push(letter));
+    let flags: String =
+        all.into_iter().filter(|(is_on, _)| *is_on).map(|(_, letter)| letter).collect();
     let flags = if flags.is_empty() { "-".to_owned() } else { flags };
-
-    let quoted = |text: &str| {
-        let mut out = String::from("\"");
-        for c in text.chars() {
-            if matches!(c, '"' | '\\' | '$' | '`') {
-                out.push('\\');
-            }
-            out.push(c);
-        }
-        out + "\""
-    };
 
     let value = match (&variable.elements, &variable.value) {
         (Some(elements), _) => {
-            let element = |(subscript, value): (&Subscript, &Arc<str>)| match subscript {
-                Subscript::Index(index) => format!("[{index}]={}", quoted(value)),
-                Subscript::Name(name) => format!("[{name}]={} ", quoted(value)),
-            };
-            let elements: Vec<String> = elements.iter().map(element).collect();
+            let elements: Vec<String> = elements.iter().map(format_element).collect();
             format!("=({})", elements.join(if variable.is_associative { "" } else { " " }))
         }
         (None, Some(value)) => format!("={}", quoted(value)),
         (None, None) => String::new(),
     };
     format!("declare -{flags} {name}{value}\n")
+}
+
+/// Puts a value in double quotes, so that the shell can read it again.
+fn quoted(text: &str) -> String {
+    let mut out = String::from("\"");
+    for c in text.chars() {
+        if matches!(c, '"' | '\\' | '$' | '`') {
+            out.push('\\');
+        }
+        out.push(c);
+    }
+    out + "\""
+}
+
+/// bash ends each element of an associative array with a space, even the last.
+fn format_element((subscript, value): (&Subscript, &Arc<str>)) -> String {
+    match subscript {
+        Subscript::Index(index) => format!("[{index}]={}", quoted(value)),
+        Subscript::Name(name) => format!("[{name}]={} ", quoted(value)),
+    }
 }

@@ -2,7 +2,7 @@
 //! `.`, `command`, `type`, `hash`.
 
 use super::{Outcome, is_builtin};
-use crate::frame::{Frame, ScriptCursor, ScriptOrigin};
+use crate::frame::{Frame, ScriptOrigin};
 use crate::start::read_script;
 use crate::{Shell, State, is_keyword};
 use podlab_machine::fs::Errno;
@@ -23,9 +23,11 @@ impl Shell {
             _ => None,
         });
         let default = before_trap.unwrap_or(self.state.status);
+
         if self.state.is_interactive && self.state.dialect == Dialect::Bash {
             Self::write_stderr("exit\n", host, kernel);
         }
+
         match self.parse_exit_code("exit", arguments, default) {
             Ok(code) => self.exit(code, host, kernel),
             Err(Outcome::Done { err, .. }) => return Outcome::Fatal { status: 2, err },
@@ -42,19 +44,13 @@ impl Shell {
         default: i32,
     ) -> Result<i32, Outcome> {
         let Some(arg) = arguments.first().filter(|arg| *arg != "--") else { return Ok(default) };
-        let code = arg
-            .parse::<i64>()
-            .ok()
-            .filter(|code| *code >= 0 || self.state.dialect == Dialect::Bash);
-        code.map(|code| i32::try_from(code & 0xff).unwrap_or(0)).ok_or_else(|| {
-            let message = format!("Illegal number: {arg}");
-            self.builtin_error(
-                builtin,
-                &message,
-                &format!("{arg}: numeric argument required"),
-                &message,
-            )
-        })
+        match arg.parse::<i64>() {
+            // Only bash takes a negative code. An exit status has eight bits.
+            Ok(code) if code >= 0 || self.state.dialect == Dialect::Bash => {
+                Ok(i32::from(code as u8))
+            }
+            _ => Err(self.number_error(builtin, arg, &format!("{arg}: numeric argument required"))),
+        }
     }
 
     pub(super) fn builtin_return(
@@ -80,13 +76,15 @@ impl Shell {
         if self.state.dialect == Dialect::Bash {
             let text = "can only `return' from a function or sourced script";
             let err = self.state.format_builtin_error("return", text);
-            return Outcome::Done { status: 2, out: Vec::new(), err };
+            return Outcome::error(2, err);
         }
 
+        // Outside a function, dash and busybox take it for `exit`.
         self.exit(status, host, kernel);
         Outcome::Unwound
     }
 
+    /// `break [levels]` and `continue [levels]`.
     pub(super) fn builtin_break(
         &mut self,
         argv: &[String],
@@ -98,12 +96,10 @@ impl Shell {
             Some(arg) => match arg.parse::<usize>() {
                 Ok(levels) if levels > 0 => levels,
                 _ => {
-                    let message = format!("Illegal number: {arg}");
-                    let outcome = self.builtin_error(
+                    let outcome = self.number_error(
                         &argv[0],
-                        &message,
+                        arg,
                         &format!("{arg}: loop count out of range"),
-                        &message,
                     );
                     let Outcome::Done { status, err, .. } = outcome else { return outcome };
                     // bash leaves all loops then.
@@ -120,7 +116,7 @@ impl Shell {
                 &argv[0],
                 "only meaningful in a `for', `while', or `until' loop",
             );
-            return Outcome::Done { status: 0, out: Vec::new(), err };
+            return Outcome::error(0, err);
         }
 
         self.leave_loop(levels, argv[0] == "continue", host, kernel);
@@ -128,18 +124,13 @@ impl Shell {
     }
 
     fn in_loop(&self) -> bool {
-        self.frames.iter().any(|frame| matches!(frame, Frame::Loop { .. } | Frame::For { .. }))
+        self.frames.iter().any(Frame::is_loop)
     }
 
     pub(super) fn builtin_eval(&mut self, arguments: &[String]) -> Outcome {
         let text = arguments.join(" ").into();
         self.state.status = 0;
-        Outcome::Push(vec![Frame::Parse(ScriptCursor {
-            text,
-            at: 0,
-            line: 1,
-            origin: ScriptOrigin::Eval,
-        })])
+        Outcome::Push(vec![Frame::parse(text, ScriptOrigin::Eval)])
     }
 
     /// `. file [argument…]`
@@ -150,12 +141,8 @@ impl Shell {
         kernel: &mut Kernel<'_>,
     ) -> Outcome {
         let Some(file) = argv.get(1) else {
-            return self.builtin_error(
-                &argv[0],
-                "filename argument required",
-                "filename argument required",
-                "filename argument required",
-            );
+            let message = "filename argument required";
+            return self.builtin_error(&argv[0], message, message, message);
         };
 
         let found = if file.contains('/') {
@@ -172,7 +159,7 @@ impl Shell {
             );
             if self.state.dialect == Dialect::Bash {
                 let err = self.state.format_error(&format!("{file}: {}", Errno::NotFound));
-                return Outcome::Done { status: 1, out: Vec::new(), err };
+                return Outcome::error(1, err);
             }
             return outcome;
         };
@@ -180,6 +167,7 @@ impl Shell {
         match read_script(&path, host, kernel) {
             Ok(text) => {
                 let State { dialect, source, line, positional, .. } = &mut self.state;
+                // dash ignores arguments, and the file sees those of the caller.
                 let takes_arguments = argv.len() > 2 && *dialect != Dialect::Dash;
                 let saved_positional =
                     takes_arguments.then(|| std::mem::replace(positional, argv[2..].into()));
@@ -190,17 +178,11 @@ impl Shell {
                 };
 
                 self.state.status = 0;
-                let text = ScriptCursor {
-                    text: text.into(),
-                    at: 0,
-                    line: 1,
-                    origin: ScriptOrigin::Source,
-                };
-                Outcome::Push(vec![before, Frame::Parse(text)])
+                Outcome::Push(vec![before, Frame::parse(text.into(), ScriptOrigin::Source)])
             }
             Err(error) if self.state.dialect == Dialect::Bash => {
                 let err = self.state.format_error(&format!("{file}: {error}"));
-                Outcome::Done { status: 1, out: Vec::new(), err }
+                Outcome::error(1, err)
             }
             Err(error) => {
                 let dash = if error == Errno::NotFound {
@@ -247,7 +229,7 @@ impl Shell {
                 match self.run_builtin(arguments, host, kernel) {
                     // Under `command`, errors of special builtins are not fatal.
                     Outcome::Fatal { status, err } if first != "exit" => {
-                        Outcome::Done { status, out: Vec::new(), err }
+                        Outcome::error(status, err)
                     }
                     outcome => outcome,
                 }
@@ -266,16 +248,18 @@ impl Shell {
         };
         for name in names {
             match self.describe_command(name, host, kernel) {
-                Some((plain, _)) => out += &format!("{plain}\n"),
+                Some(found) => out += &format!("{}\n", found.plain),
                 None => missing = true,
             }
         }
 
+        // One name that is found is enough for success.
         let status =
             if missing && out.is_empty() { self.state.status_by_dialect(127, 1) } else { 0 };
         Outcome::Done { status, out: out.into_bytes(), err: String::new() }
     }
 
+    /// `type [-t | -p] name…`
     pub(super) fn builtin_type(
         &mut self,
         arguments: &[String],
@@ -292,23 +276,13 @@ impl Shell {
 
         for name in &arguments[usize::from(wants_kind || wants_file)..] {
             match self.describe_command(name, host, kernel) {
-                Some((_, description)) if wants_kind => {
-                    let kind = ["function", "keyword", "builtin", "alias"]
-                        .into_iter()
-                        .find(|kind| description.contains(kind));
-                    out += &format!(
-                        "{}\n",
-                        kind.filter(|_| !description.starts_with('/')).unwrap_or("file")
-                    );
-                }
-                Some((plain, description)) if wants_file => {
-                    out += &if description.starts_with('/') {
-                        format!("{plain}\n")
-                    } else {
-                        String::new()
+                Some(found) if wants_kind => out += &format!("{}\n", found.kind()),
+                Some(found) if wants_file => {
+                    if found.is_file() {
+                        out += &format!("{}\n", found.plain);
                     }
                 }
-                Some((_, description)) => out += &format!("{name} is {description}\n"),
+                Some(found) => out += &format!("{name} is {}\n", found.description),
                 None => {
                     status = self.state.status_by_dialect(127, 1);
                     match self.state.dialect {
@@ -339,19 +313,19 @@ impl Shell {
             if self.describe_command(name, host, kernel).is_none() {
                 let text = format!("{name}: not found");
                 let err = self.state.format_builtin_error("hash", &text);
-                return Outcome::Done { status: 1, out: Vec::new(), err };
+                return Outcome::error(1, err);
             }
         }
         Outcome::status(0)
     }
 
-    /// The output for `command -v`, and the description for `type`.
+    /// Finds out what the shell would run for a name.
     fn describe_command(
         &self,
         name: &str,
         host: HostPid,
         kernel: &mut Kernel<'_>,
-    ) -> Option<(String, String)> {
+    ) -> Option<FoundCommand> {
         if let Some(value) = self.state.aliases.get(name) {
             let description = self.state.by_dialect("an alias for", "aliased to", "an alias for");
             let value = if self.state.dialect == Dialect::Bash {
@@ -359,30 +333,57 @@ impl Shell {
             } else {
                 value.clone()
             };
-            return Some((format!("alias {name}='{value}'"), format!("{description} {value}")));
+            return Some(FoundCommand {
+                plain: format!("alias {name}='{value}'"),
+                description: format!("{description} {value}"),
+            });
         }
 
         // The order is that in which the shell looks a command up.
         if is_keyword(name, self.state.dialect) {
-            return Some((name.to_owned(), "a shell keyword".to_owned()));
+            return Some(FoundCommand::new(name, "a shell keyword"));
         }
         if self.state.functions.contains_key(name) {
-            return Some((
-                name.to_owned(),
-                self.state.by_dialect("a shell function", "a function", "a function").to_owned(),
-            ));
+            let description = self.state.by_dialect("a shell function", "a function", "a function");
+            return Some(FoundCommand::new(name, description));
         }
         if is_builtin(name, self.state.dialect) {
             let is_special =
                 super::is_special(name) && name != "local" && self.state.dialect != Dialect::Bash;
-            return Some((
-                name.to_owned(),
-                if is_special { "a special shell builtin" } else { "a shell builtin" }.to_owned(),
-            ));
+            let description =
+                if is_special { "a special shell builtin" } else { "a shell builtin" };
+            return Some(FoundCommand::new(name, description));
         }
 
         let search = self.state.value("PATH");
         let file = kernel.which(host, search.as_deref(), name)?;
-        Some((file.clone(), file))
+        Some(FoundCommand::new(&file, &file))
+    }
+}
+
+/// What a name stands for.
+struct FoundCommand {
+    /// As `command -v` prints it.
+    plain: String,
+    /// As `type` prints it, after `name is`.
+    description: String,
+}
+
+impl FoundCommand {
+    fn new(plain: &str, description: &str) -> Self {
+        Self { plain: plain.to_owned(), description: description.to_owned() }
+    }
+
+    fn is_file(&self) -> bool {
+        self.description.starts_with('/')
+    }
+
+    /// As `type -t` prints it.
+    fn kind(&self) -> &'static str {
+        let kinds = ["function", "keyword", "builtin", "alias"];
+        kinds
+            .into_iter()
+            .find(|kind| !self.is_file() && self.description.contains(kind))
+            .unwrap_or("file")
     }
 }

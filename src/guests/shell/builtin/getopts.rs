@@ -15,7 +15,7 @@ impl Shell {
                 "usage: getopts optstring var [arg]",
             );
             return match outcome {
-                Outcome::Done { out, .. } if self.state.status_by_dialect(0, 1) == 1 => {
+                Outcome::Done { out, .. } if self.state.dialect == Dialect::Bash => {
                     let err = "getopts: usage: getopts optstring name [arg ...]\n".to_owned();
                     Outcome::Done { status: 2, out, err }
                 }
@@ -39,6 +39,7 @@ impl Shell {
         let letter_at = std::mem::take(&mut self.state.getopts_offset).max(1);
         let arg = args.get(index - 1).filter(|arg| arg.len() > 1 && arg.starts_with('-'));
         let Some(arg) = arg.filter(|arg| *arg != "--") else {
+            // The options are over. A `--` is skipped, and an operand is not.
             let next = if arg.is_some() { index + 1 } else { index };
             self.state.set("OPTIND", &next.to_string());
             self.state.set(name, "?");
@@ -61,6 +62,7 @@ impl Shell {
         let mut given = letter.to_string();
         if takes_value {
             next += 1;
+            // The value is the rest of this word, or else the next word.
             value = if rest.is_empty() {
                 next += 1;
                 args.get(index).cloned()
@@ -87,15 +89,18 @@ impl Shell {
         self.state.set("OPTIND", &next.to_string());
         self.state.getopts_offset = if takes_value || rest.is_empty() { 0 } else { letter_at + 1 };
         self.state.set(name, &given);
-        match value
-            .or_else(|| (self.state.dialect != Dialect::Bash && err.is_empty()).then(String::new))
-        {
+        // Without a value bash unsets `OPTARG`; the others empty it, except after an error.
+        if self.state.dialect != Dialect::Bash && err.is_empty() {
+            value.get_or_insert_default();
+        }
+        match value {
             Some(value) => drop(self.state.set("OPTARG", &value)),
             None => self.state.restore("OPTARG", None),
         }
-        Outcome::Done { status: 0, out: Vec::new(), err }
+        Outcome::error(0, err)
     }
 
+    /// `others` is the wording of dash and busybox.
     fn getopts_error(&self, letter: char, quiet: bool, others: &str, bash: &str) -> String {
         if quiet {
             return String::new();

@@ -27,21 +27,13 @@ impl Shell {
                 (Some(job), _) => pids.push(job.pid),
                 (None, Ok(pid)) => pids.push(pid),
                 (None, Err(_)) if arg.starts_with('%') => {
-                    let message = format!("No such job: {arg}");
-                    return self.builtin_error(
-                        "wait",
-                        &message,
-                        &format!("{arg}: no such job"),
-                        &message,
-                    );
+                    return self.no_such_job("wait", arg);
                 }
                 (None, Err(_)) => {
-                    let message = format!("Illegal number: {arg}");
-                    return self.builtin_error(
+                    return self.number_error(
                         "wait",
-                        &message,
+                        arg,
                         &format!("`{arg}': not a pid or valid job spec"),
-                        &message,
                     );
                 }
             }
@@ -63,6 +55,11 @@ impl Shell {
         }
     }
 
+    fn no_such_job(&self, builtin: &str, spec: &str) -> Outcome {
+        let message = format!("No such job: {spec}");
+        self.builtin_error(builtin, &message, &format!("{spec}: no such job"), &message)
+    }
+
     /// `kill`, with job specs replaced by PIDs.
     pub(super) fn builtin_kill(
         &mut self,
@@ -79,13 +76,7 @@ impl Shell {
                 }
                 Some(job) => args.push(job.pid.to_string()),
                 None if arg.starts_with('%') => {
-                    let message = format!("No such job: {arg}");
-                    return self.builtin_error(
-                        "kill",
-                        &message,
-                        &format!("{arg}: no such job"),
-                        &message,
-                    );
+                    return self.no_such_job("kill", arg);
                 }
                 None => args.push(arg.clone()),
             }
@@ -125,12 +116,11 @@ impl Shell {
                 out += &format!("{}\n", job.pid);
                 continue;
             }
-            let mark = if index + 1 == count {
-                '+'
-            } else if index + 2 == count {
-                '-'
-            } else {
-                ' '
+            // `+` marks the current job, and `-` the one before it.
+            let mark = match count - index {
+                1 => '+',
+                2 => '-',
+                _ => ' ',
             };
             let state = match (job.status, job.signal) {
                 (None, _) => "Running".to_owned(),
@@ -140,6 +130,7 @@ impl Shell {
                 (Some(code), _) => format!("Done({code})"),
             };
             let pid = if shows_pids { format!("{:>5} ", job.pid) } else { String::new() };
+
             out += &match self.state.dialect {
                 Dialect::Bash => {
                     let tail = if job.status.is_none() { " &" } else { "" };

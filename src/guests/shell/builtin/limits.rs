@@ -41,22 +41,14 @@ impl Shell {
             if arguments.is_empty() {
                 return Outcome::output(format!("{:04o}\n", process.umask));
             }
-            let letters = |shift: u16| {
-                let bits = !process.umask >> shift;
-                [(4, 'r'), (2, 'w'), (1, 'x')]
-                    .into_iter()
-                    .filter(move |(bit, _)| bits & bit != 0)
-                    .map(|(_, letter)| letter)
-            };
-            let text = [('u', 6), ('g', 3), ('o', 0)]
-                .map(|(who, shift)| format!("{who}={}", letters(shift).collect::<String>()));
-            return Outcome::output(format!("{}\n", text.join(",")));
+            return Outcome::output(format!("{}\n", symbolic_umask(process.umask)));
         };
 
         let changed = match u16::from_str_radix(mode, 8) {
             Ok(bits) if bits <= 0o777 => Some(bits),
             Ok(_) => None,
             Err(_) if mode.starts_with(|c: char| c.is_ascii_digit()) => None,
+            // A symbolic mode says what is allowed, which is the complement of the mask.
             Err(_) => Some(
                 !podlab_guest_common::file_mode::apply_mode(!process.umask & 0o777, mode) & 0o777,
             ),
@@ -79,15 +71,12 @@ impl Shell {
     pub(super) fn builtin_ulimit(&mut self, arguments: &[String]) -> Outcome {
         let letters: String = arguments.iter().filter_map(|arg| arg.strip_prefix('-')).collect();
         let letter = letters.chars().find(|letter| !matches!(letter, 'S' | 'H')).unwrap_or('f');
-        let value = |shell: &Self, letter: char, default: &str| {
-            shell.state.limits.get(&letter).cloned().unwrap_or_else(|| default.to_owned())
-        };
 
         if letter == 'a' {
-            let line = |(letter, name, default): &(char, &str, &str)| {
-                format!("{name:<20} {}\n", value(self, *letter, default))
-            };
-            return Outcome::output(LIMITS.iter().map(line).collect());
+            let lines = LIMITS.iter().map(|(letter, name, default)| {
+                format!("{name:<20} {}\n", self.limit(*letter, default))
+            });
+            return Outcome::output(lines.collect());
         }
 
         // bash calls the number of processes -u.
@@ -98,7 +87,7 @@ impl Shell {
         };
 
         let Some(wanted) = arguments.iter().find(|arg| !arg.starts_with('-')) else {
-            return Outcome::output(format!("{}\n", value(self, letter, default)));
+            return Outcome::output(format!("{}\n", self.limit(letter, default)));
         };
 
         if wanted != "unlimited" && wanted.parse::<u64>().is_err() {
@@ -112,6 +101,10 @@ impl Shell {
 
         Arc::make_mut(&mut self.state.limits).insert(letter, wanted.clone());
         Outcome::status(0)
+    }
+
+    fn limit<'a>(&'a self, letter: char, default: &'a str) -> &'a str {
+        self.state.limits.get(&letter).map_or(default, String::as_str)
     }
 
     fn ulimit_option_error(&self, letter: char) -> Outcome {
@@ -132,4 +125,15 @@ impl Shell {
             err,
         }
     }
+}
+
+/// `u=rwx,g=rx,o=rx`: the permissions that the mask leaves.
+fn symbolic_umask(umask: u16) -> String {
+    let classes = [('u', 6), ('g', 3), ('o', 0)].map(|(who, shift)| {
+        let allowed = [(4, 'r'), (2, 'w'), (1, 'x')]
+            .into_iter()
+            .filter(|(bit, _)| (umask >> shift) & bit == 0);
+        format!("{who}={}", allowed.map(|(_, letter)| letter).collect::<String>())
+    });
+    classes.join(",")
 }

@@ -53,6 +53,11 @@ impl Outcome {
         Self::Done { status, out: Vec::new(), err: String::new() }
     }
 
+    /// Done, with only a message on stderr.
+    pub(crate) fn error(status: i32, err: String) -> Self {
+        Self::Done { status, out: Vec::new(), err }
+    }
+
     /// Success, with `out` on stdout.
     #[must_use]
     pub fn output(out: String) -> Self {
@@ -97,17 +102,19 @@ pub fn is_special(name: &str) -> bool {
 const PREFIXES_MAX: usize = 100;
 
 impl Shell {
+    /// Runs the builtin `argv[0]`. Its output is in the outcome, and has not been written yet.
     pub fn run_builtin(
         &mut self,
         argv: &[String],
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Outcome {
-        let is_prefix =
-            |word: &&String| matches!(word.as_str(), "builtin" | "command" | "-p" | "--");
-        if argv.iter().take_while(is_prefix).nth(PREFIXES_MAX).is_some() {
+        let mut prefixes = argv
+            .iter()
+            .take_while(|word| matches!(word.as_str(), "builtin" | "command" | "-p" | "--"));
+        if prefixes.nth(PREFIXES_MAX).is_some() {
             let err = self.state.format_builtin_error(&argv[0], "nested too deeply for podlab");
-            return Outcome::Done { status: 2, out: Vec::new(), err };
+            return Outcome::error(2, err);
         }
 
         let arguments = &argv[1..];
@@ -186,24 +193,37 @@ impl Shell {
         let err = std::mem::take(&mut context.err);
         let target = context.variable.take();
 
-        // The tool writes bare messages; each shell puts its own prefix before them.
-        let err = String::from_utf8_lossy(&err).into_owned();
-        let format_line = |line: &str| match self.state.dialect {
-            Dialect::Bash if line.starts_with("usage: ") => format!("{}: {line}\n", argv[0]),
-            Dialect::Ash => self.state.format_error(line),
-            _ => self.state.format_builtin_error(&argv[0], line),
-        };
-        let err = err
-            .split_inclusive('\n')
-            .map(|line| format_line(line.trim_end_matches('\n')).replace(INNER_NEWLINE, "\n"))
+        let err = String::from_utf8_lossy(&err)
+            .split_terminator('\n')
+            .map(|line| self.prefix_tool_error(&argv[0], line))
             .collect();
 
         if let Some(name) = target {
             // `printf -v name`
             self.state.set(&name, &String::from_utf8_lossy(&out));
-            return Outcome::Done { status, out: Vec::new(), err };
+            return Outcome::error(status, err);
         }
         Outcome::Done { status, out, err }
+    }
+
+    /// A tool writes bare messages; each shell puts its own prefix before them.
+    fn prefix_tool_error(&self, builtin: &str, line: &str) -> String {
+        let text = match self.state.dialect {
+            Dialect::Bash if line.starts_with("usage: ") => format!("{builtin}: {line}\n"),
+            Dialect::Ash => self.state.format_error(line),
+            _ => self.state.format_builtin_error(builtin, line),
+        };
+        text.replace(INNER_NEWLINE, "\n")
+    }
+
+    /// Fails because `word` is not a number. Only bash has different words for each builtin.
+    fn number_error(&self, builtin: &str, word: &str, bash: &str) -> Outcome {
+        let message = format!("Illegal number: {word}");
+        self.builtin_error(builtin, &message, bash, &message)
+    }
+
+    fn in_function(&self) -> bool {
+        self.frames.iter().any(|frame| matches!(frame, Frame::Function { .. }))
     }
 
     /// Fails with the dialect's message. Fatal for special builtins, except in bash.
@@ -212,13 +232,15 @@ impl Shell {
         if self.state.dialect != Dialect::Bash && is_special(builtin) {
             return Outcome::Fatal { status: 2, err };
         }
-        Outcome::Done { status: self.state.status_by_dialect(2, 1), out: Vec::new(), err }
+        Outcome::error(self.state.status_by_dialect(2, 1), err)
     }
 
     fn read_only_error(&self, builtin: &str, name: &str) -> Outcome {
         let message = format!("{name}: is read only");
         let outcome =
             self.builtin_error(builtin, &message, &format!("{name}: readonly variable"), &message);
+
+        // bash names the builtin only for `local`.
         match outcome {
             Outcome::Done { out, .. }
                 if self.state.dialect == Dialect::Bash && builtin != "local" =>

@@ -34,8 +34,10 @@ pub struct ReadRequest {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum ArrayMode {
     Words,
-    /// The flag strips trailing newlines (`mapfile -t`).
-    Lines(bool),
+    Lines {
+        /// `mapfile -t`
+        strips_newlines: bool,
+    },
 }
 
 impl Default for ReadRequest {
@@ -55,8 +57,10 @@ impl Default for ReadRequest {
 }
 
 impl Shell {
+    /// Parses the options of `read`. The reading is a frame of its own, since it may have to wait.
     pub(super) fn builtin_read(&mut self, arguments: &[String], now: SimTime) -> Outcome {
         let mut request = ReadRequest::default();
+        // The options of each dialect, as for getopt: a colon follows those with a value.
         let known = self.state.by_dialect("rp:", "rsp:t:n:N:d:u:a:ei:", "rsp:t:n:d:u:").to_owned();
 
         let mut rest = arguments.iter();
@@ -104,12 +108,13 @@ impl Shell {
         if request.list.is_none() {
             request.names = rest.cloned().collect();
         }
+
         if let Some(name) =
             request.names.iter().find(|name| name_length(name) != name.len() || name.is_empty())
         {
             if self.state.dialect == Dialect::Ash {
                 let err = self.state.format_error(&format!("read: '{name}': bad variable name"));
-                return Outcome::Done { status: 1, out: Vec::new(), err };
+                return Outcome::error(1, err);
             }
             let message = format!("{name}: bad variable name");
             return self.builtin_error(
@@ -138,7 +143,7 @@ impl Shell {
             .find(|arg| !arg.starts_with('-'))
             .map_or("MAPFILE", String::as_str)
             .to_owned();
-        let list = Some(ArrayMode::Lines(strips_newlines));
+        let list = Some(ArrayMode::Lines { strips_newlines });
         Outcome::Push(vec![Frame::Read(Box::new(ReadRequest {
             names: vec![name],
             list,
@@ -154,10 +159,9 @@ impl Shell {
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Flow {
-        let process = kernel.sandbox.processes.get(&host);
-        let open =
-            process.and_then(|process| process.descriptors.get(&request.descriptor)).copied();
+        let open = crate::open_descriptor(request.descriptor, host, kernel);
 
+        // A last line without its newline is still assigned, but `read` fails.
         let mut status = 1;
         while let Some(open) = open {
             if request.limit == Some(0) {
@@ -176,6 +180,7 @@ impl Shell {
                 }
                 Ok(ReadOutcome::WouldBlock(pipe)) => {
                     if request.deadline.is_some_and(|deadline| deadline <= kernel.now) {
+                        // bash exits as if by `SIGALRM`.
                         status = self.state.status_by_dialect(1, 142);
                         break;
                     }
@@ -183,7 +188,7 @@ impl Shell {
                     self.frames.push(Frame::Read(request));
                     return Flow::BlockUntil(WaitReason::Pipe(pipe), deadline);
                 }
-                Ok(ReadOutcome::Eof) if matches!(request.list, Some(ArrayMode::Lines(_))) => {
+                Ok(ReadOutcome::Eof) if matches!(request.list, Some(ArrayMode::Lines { .. })) => {
                     status = 0;
                     break;
                 }
@@ -208,13 +213,14 @@ impl Shell {
         let separators =
             self.state.value("IFS").map_or(" \t\n".to_owned(), |value| value.to_string());
         let mut values = match request.list {
-            Some(ArrayMode::Lines(strips_newlines)) => {
+            Some(ArrayMode::Lines { strips_newlines }) => {
                 let bytes: Vec<u8> = request.line.iter().map(|(byte, _)| *byte).collect();
                 let text = String::from_utf8_lossy(&bytes).into_owned();
-                let line = |line: &str| {
-                    if strips_newlines { line.trim_end_matches('\n') } else { line }.to_owned()
-                };
-                text.split_inclusive('\n').map(line).collect()
+                let lines = text.split_inclusive('\n');
+                lines
+                    .map(|line| if strips_newlines { line.trim_end_matches('\n') } else { line })
+                    .map(str::to_owned)
+                    .collect()
             }
             Some(ArrayMode::Words) => split::split_for_read(&request.line, &separators, usize::MAX),
             // `REPLY` gets the line unsplit.
@@ -234,6 +240,7 @@ impl Shell {
             return (!done).then(|| request.names[0].clone());
         }
 
+        // Variables without a field become empty.
         values.resize(request.names.len(), String::new());
         request
             .names
@@ -249,12 +256,14 @@ impl ReadRequest {
     fn consume(&mut self, bytes: &[u8]) -> (usize, bool) {
         for (index, byte) in bytes.iter().enumerate() {
             if std::mem::take(&mut self.is_escaped) {
+                // A backslash and a newline continue the line.
                 if *byte != b'\n' {
                     self.line.push((*byte, true));
                 }
             } else if *byte == b'\\' && !self.is_raw {
                 self.is_escaped = true;
-            } else if *byte == self.delimiter && !matches!(self.list, Some(ArrayMode::Lines(_))) {
+            } else if *byte == self.delimiter && !matches!(self.list, Some(ArrayMode::Lines { .. }))
+            {
                 return (index + 1, true);
             } else {
                 self.line.push((*byte, false));

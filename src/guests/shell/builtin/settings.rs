@@ -17,17 +17,19 @@ impl Shell {
     pub(super) fn builtin_set(&mut self, arguments: &[String]) -> Outcome {
         if arguments.is_empty() {
             let show = if self.state.dialect == Dialect::Bash { quote } else { quote_always };
-            let line = |(name, variable): (&String, &crate::state::Variable)| {
+            let lines = self.state.variables.iter().filter_map(|(name, variable)| {
                 Some(format!("{name}={}\n", show(variable.text()?)))
-            };
-            return Outcome::output(self.state.variables.iter().filter_map(line).collect());
+            });
+            return Outcome::output(lines.collect());
         }
 
         let dialect = self.state.dialect;
+        // The arguments may become positional parameters, which take memory.
         self.state.bytes_written += arguments.iter().map(String::len).sum::<usize>();
         let mut rest = arguments.iter();
         while let Some(arg) = rest.as_slice().first() {
             let on = arg.starts_with('-');
+            // The first word that is no option begins the positional parameters.
             if arg == "--" {
                 rest.next();
                 self.state.positional = rest.as_slice().into();
@@ -60,6 +62,7 @@ impl Shell {
         Outcome::status(0)
     }
 
+    /// `kind` is `name` for a long option, and empty for a letter.
     fn set_option_error(&self, bash: &str, others: &str, kind: &str) -> Outcome {
         let gap = if kind.is_empty() { "" } else { " " };
         let mut outcome = self.builtin_error(
@@ -82,7 +85,7 @@ impl Shell {
             Outcome::Fatal { err, .. }
                 if self.state.dialect == Dialect::Ash && !kind.is_empty() =>
             {
-                Outcome::Done { status: 1, out: Vec::new(), err }
+                Outcome::error(1, err)
             }
             outcome => outcome,
         }
@@ -99,12 +102,8 @@ impl Shell {
             names.stable_sort();
         }
 
-        let mut out = if is_human_readable && self.state.dialect == Dialect::Dash {
-            "Current option settings\n"
-        } else {
-            ""
-        }
-        .to_owned();
+        let has_title = is_human_readable && self.state.dialect == Dialect::Dash;
+        let mut out = String::from(if has_title { "Current option settings\n" } else { "" });
         for name in names {
             let is_on = options.option(name).is_some_and(|option| *option);
             out += &match (is_human_readable, self.state.dialect) {
@@ -118,6 +117,7 @@ impl Shell {
         out
     }
 
+    /// `cd [directory | -]`
     pub(super) fn builtin_cd(
         &mut self,
         arguments: &[String],
@@ -154,6 +154,8 @@ impl Shell {
         let Ok(view) = kernel.view_for(host, &[&next]) else {
             return Outcome::status(1);
         };
+
+        // Entering a directory takes the permission to execute it.
         let failure = match view.find(&next) {
             Ok(NodeRef::Directory(folder)) if view.has_permission(folder.meta, 1) => None,
             Ok(NodeRef::Directory(_)) => Some(podlab_machine::fs::Errno::Denied),
@@ -184,9 +186,14 @@ impl Shell {
         let mut err = String::new();
         let mut status = 0;
         let prefix = self.state.by_dialect("", "alias ", "");
-        let line = |(name, value): (&String, &String)| format!("{prefix}{name}='{value}'\n");
         if argv.len() == 1 {
-            return Outcome::output(self.state.aliases.iter().map(line).collect());
+            return Outcome::output(
+                self.state
+                    .aliases
+                    .iter()
+                    .map(|(name, value)| format_alias(prefix, name, value))
+                    .collect(),
+            );
         }
 
         for arg in &argv[1..] {
@@ -199,7 +206,9 @@ impl Shell {
 
             let found = self.state.aliases.get_key_value(arg);
             match found {
-                Some(found) if argv[0] == "alias" => out += &line(found),
+                Some((name, value)) if argv[0] == "alias" => {
+                    out += &format_alias(prefix, name, value)
+                }
                 Some(_) => drop(Arc::make_mut(&mut self.state.aliases).remove(arg)),
                 None => {
                     status = 1;
@@ -214,4 +223,8 @@ impl Shell {
         }
         Outcome::Done { status, out: out.into_bytes(), err }
     }
+}
+
+fn format_alias(prefix: &str, name: &str, value: &str) -> String {
+    format!("{prefix}{name}='{value}'\n")
 }

@@ -44,7 +44,7 @@ impl Shell {
                         &format!("{name}: invalid signal specification"),
                     ),
                 };
-                return Outcome::Done { status: 1, out: Vec::new(), err };
+                return Outcome::error(1, err);
             };
             self.set_trap(condition, action, host, kernel);
         }
@@ -75,6 +75,8 @@ impl Shell {
             Some(action) => drop(self.state.traps.insert(condition, action.into())),
             None => drop(self.state.traps.remove(&condition)),
         }
+
+        // The kernel has to know of an ignored signal, because children inherit that.
         if let TrapCondition::Signal(signal) = condition
             && let Some(process) = kernel.sandbox.processes.get_mut(&host)
         {
@@ -88,24 +90,26 @@ impl Shell {
     }
 
     fn list_traps(&self) -> String {
-        let is_bash = self.state.dialect == Dialect::Bash;
-        let line = |(condition, action): (&TrapCondition, &std::sync::Arc<str>)| {
-            let name = match condition {
-                TrapCondition::Exit => "EXIT".to_owned(),
-                TrapCondition::Err => "ERR".to_owned(),
-                TrapCondition::Signal(signal) => {
-                    format!("{}{}", if is_bash { "SIG" } else { "" }, signal.short_name())
-                }
-            };
-            let action = if is_bash {
-                format!("'{}'", action.replace('\'', "'\\''"))
-            } else {
-                quote_always(action)
-            };
-            format!("trap -- {action} {name}\n")
-        };
+        // `ERR` is listed after the signals.
         let (err, rest): (Vec<_>, Vec<_>) =
             self.state.traps.iter().partition(|(condition, _)| **condition == TrapCondition::Err);
-        rest.into_iter().chain(err).map(line).collect()
+        let is_bash = self.state.dialect == Dialect::Bash;
+        rest.into_iter()
+            .chain(err)
+            .map(|(condition, action)| format_trap(condition, action, is_bash))
+            .collect()
     }
+}
+
+fn format_trap(condition: &TrapCondition, action: &str, is_bash: bool) -> String {
+    let name = match condition {
+        TrapCondition::Exit => "EXIT".to_owned(),
+        TrapCondition::Err => "ERR".to_owned(),
+        TrapCondition::Signal(signal) => {
+            format!("{}{}", if is_bash { "SIG" } else { "" }, signal.short_name())
+        }
+    };
+    let action =
+        if is_bash { format!("'{}'", action.replace('\'', "'\\''")) } else { quote_always(action) };
+    format!("trap -- {action} {name}\n")
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::Outcome;
 use crate::frame::Frame;
 use crate::parse::name_length;
-use crate::state::{Subscript, Variable};
+use crate::state::Subscript;
 use crate::{Shell, arithmetic};
 use podlab_guest_common::escape::quote_always;
 use podlab_machine::image::Dialect;
@@ -23,6 +23,7 @@ impl Shell {
         if names.is_empty() {
             return Outcome::output(self.list_exports(is_export));
         }
+
         let unexports = is_export && self.state.dialect != Dialect::Dash && argv[1] == "-n";
         for word in names {
             let (name, value) = split_assignment(word);
@@ -46,6 +47,7 @@ impl Shell {
         name: &str,
         word: &str,
     ) -> Option<Outcome> {
+        // `name+=value` appends.
         let name = name.strip_suffix('+').unwrap_or(name);
         let message = format!("{name}: bad variable name");
         let is_bad = name.is_empty() || name_length(name) != name.len();
@@ -60,24 +62,27 @@ impl Shell {
     }
 
     fn list_exports(&self, is_export: bool) -> String {
-        let is_shown = |variable: &Variable| {
-            if is_export { variable.is_exported } else { variable.is_readonly }
-        };
-        let line = |(name, variable): (&String, &Variable)| {
-            let value = variable.text();
-            if self.state.dialect == Dialect::Bash {
-                return super::declare::format_declaration(name, variable);
+        let mut out = String::new();
+        for (name, variable) in self.state.variables.iter() {
+            let is_shown = if is_export { variable.is_exported } else { variable.is_readonly };
+            if !is_shown {
+                continue;
             }
-            let word = if is_export { "export" } else { "readonly" };
-            let value = value.map(|value| format!("={}", quote_always(value))).unwrap_or_default();
-            format!("{word} {name}{value}\n")
-        };
-        self.state.variables.iter().filter(|(_, variable)| is_shown(variable)).map(line).collect()
+
+            let builtin = if is_export { "export" } else { "readonly" };
+            out += &match variable.text() {
+                _ if self.state.dialect == Dialect::Bash => {
+                    super::declare::format_declaration(name, variable)
+                }
+                Some(value) => format!("{builtin} {name}={}\n", quote_always(value)),
+                None => format!("{builtin} {name}\n"),
+            };
+        }
+        out
     }
 
     pub(super) fn builtin_local(&mut self, arguments: &[String]) -> Outcome {
-        let in_function = self.frames.iter().any(|frame| matches!(frame, Frame::Function { .. }));
-        if !in_function {
+        if !self.in_function() {
             return self.builtin_error(
                 "local",
                 "not in a function",
@@ -183,12 +188,10 @@ impl Shell {
             Some(word) => match word.parse::<usize>() {
                 Ok(count) => count,
                 Err(_) => {
-                    let message = format!("Illegal number: {word}");
-                    return self.builtin_error(
+                    return self.number_error(
                         "shift",
-                        &message,
+                        word,
                         &format!("{word}: numeric argument required"),
-                        &message,
                     );
                 }
             },
@@ -206,6 +209,7 @@ impl Shell {
         Outcome::status(0)
     }
 
+    /// `let expression…`: fails if the last value is 0.
     pub(super) fn builtin_let(&mut self, arguments: &[String]) -> Outcome {
         let mut value = 0;
         for expression in arguments {

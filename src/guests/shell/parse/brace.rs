@@ -18,19 +18,31 @@ struct Words {
 }
 
 impl Words {
+    /// Adds one word for each tail.
+    fn push_each(
+        &mut self,
+        head: &[Part],
+        middle: &[Part],
+        tails: &[Vec<Part>],
+    ) -> Result<(), TooLarge> {
+        tails.iter().try_for_each(|tail| self.push(join([head, middle, tail])))
+    }
     fn push(&mut self, parts: Vec<Part>) -> Result<(), TooLarge> {
-        // Other parts are large, and every word has its own copy.
-        let size = |part: &Part| match part {
-            Part::Text(text) => text.len(),
-            Part::Quoted(text) => 16 + text.len(),
-            _ => 32,
-        };
-        self.bytes += parts.iter().map(size).sum::<usize>();
+        self.bytes += parts.iter().map(part_size).sum::<usize>();
         if self.bytes > 2 * SHELL_TEXT_BYTES {
             return Err(TooLarge);
         }
         self.all.push(parts);
         Ok(())
+    }
+}
+
+/// The bytes that a part counts against the limit. Every word has its own copy.
+fn part_size(part: &Part) -> usize {
+    match part {
+        Part::Text(text) => text.len(),
+        Part::Quoted(text) => 16 + text.len(),
+        _ => 32,
     }
 }
 
@@ -83,15 +95,8 @@ impl Parser<'_> {
 }
 
 fn expand(word: Word, words_left: &mut usize) -> Result<Vec<Word>, TooLarge> {
-    let count = |pattern: &str| -> usize {
-        let in_part = |part: &Part| {
-            if let Part::Text(text) = part { text.matches(pattern).count() } else { 0 }
-        };
-        word.parts.iter().map(in_part).sum()
-    };
-
-    let braces = count("{");
-    if braces == 0 || count(",") + count("..") == 0 {
+    let braces = occurrences(&word, "{");
+    if braces == 0 || occurrences(&word, ",") + occurrences(&word, "..") == 0 {
         return Ok(vec![word]);
     }
     if braces > BRACES_MAX {
@@ -106,6 +111,7 @@ fn expand(word: Word, words_left: &mut usize) -> Result<Vec<Word>, TooLarge> {
         }
     }
 
+    // Counted before they are made, so that `{1..9999999999}` fails at once.
     let count = usize::try_from(count_words(&units)).map_err(|_| TooLarge)?;
     *words_left = words_left.checked_sub(count).ok_or(TooLarge)?;
     Ok(expand_units(&units)?.into_iter().map(Word::new).collect())
@@ -137,22 +143,24 @@ fn expand_units(units: &[Unit]) -> Result<Vec<Vec<Part>>, TooLarge> {
     let head = into_parts(units[..start].to_vec());
     let tails = expand_units(&units[end + 1..])?;
     let mut words = Words::default();
-    let mut add =
-        |middle: &[Part]| tails.iter().try_for_each(|tail| words.push(join([&head, middle, tail])));
-
     match choices {
         Choices::List(choices) => {
             for choice in choices {
-                expand_units(&choice)?.iter().try_for_each(|middle| add(middle))?;
+                for middle in expand_units(&choice)? {
+                    words.push_each(&head, &middle, &tails)?;
+                }
             }
         }
         Choices::Sequence(sequence) => {
-            (0..=sequence.steps).try_for_each(|index| add(&[Part::Text(sequence.item(index))]))?;
+            for index in 0..=sequence.steps {
+                words.push_each(&head, &[Part::Text(sequence.item(index))], &tails)?;
+            }
         }
     }
     Ok(words.all)
 }
 
+/// Concatenates parts, merging adjacent text.
 fn join(pieces: [&[Part]; 3]) -> Vec<Part> {
     let mut parts: Vec<Part> = Vec::with_capacity(1);
     for part in pieces.into_iter().flatten() {
@@ -179,6 +187,7 @@ fn choices(units: &[Unit], start: usize) -> Option<(usize, Choices)> {
             Unit::Char('}') => {
                 depth -= 1;
                 if depth == 0 {
+                    // Without a comma, only a sequence is expanded: `{a}` stays.
                     if choices.is_empty() {
                         return sequence(&units[start + 1..at])
                             .map(|sequence| (at, Choices::Sequence(sequence)));
@@ -215,14 +224,8 @@ fn sequence(units: &[Unit]) -> Option<Sequence> {
     };
 
     let numbers = first.parse::<i64>().ok().zip(last.parse::<i64>().ok());
-    let letters = |text: &str| {
-        text.chars().next().filter(|c| text.len() == 1 && c.is_ascii_alphabetic()).map(|c| c as i64)
-    };
-    let (from, to) = numbers.or_else(|| letters(first).zip(letters(last)))?;
+    let (from, to) = numbers.or_else(|| letter_code(first).zip(letter_code(last)))?;
 
-    let is_padded = |text: &str| {
-        text.trim_start_matches('-').len() > 1 && text.trim_start_matches('-').starts_with('0')
-    };
     let width = if is_padded(first) || is_padded(last) { first.len().max(last.len()) } else { 0 };
 
     Some(Sequence {
@@ -231,6 +234,16 @@ fn sequence(units: &[Unit]) -> Option<Sequence> {
         steps: to.abs_diff(from) / step.unsigned_abs(),
         width: numbers.map(|_| width.min(u16::MAX.into())),
     })
+}
+
+/// The code of a text that is one letter.
+fn letter_code(text: &str) -> Option<i64> {
+    text.chars().next().filter(|c| text.len() == 1 && c.is_ascii_alphabetic()).map(|c| c as i64)
+}
+
+/// Whether a number has a leading zero, which asks for equal widths.
+fn is_padded(text: &str) -> bool {
+    text.trim_start_matches('-').len() > 1 && text.trim_start_matches('-').starts_with('0')
 }
 
 fn into_parts(units: Vec<Unit>) -> Vec<Part> {
@@ -243,4 +256,13 @@ fn into_parts(units: Vec<Unit>) -> Vec<Part> {
         }
     }
     parts
+}
+
+/// How often `needle` occurs in the unquoted text of a word.
+fn occurrences(word: &Word, needle: &str) -> usize {
+    let counts = word.parts.iter().map(|part| match part {
+        Part::Text(text) => text.matches(needle).count(),
+        _ => 0,
+    });
+    counts.sum()
 }

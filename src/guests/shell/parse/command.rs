@@ -40,6 +40,7 @@ impl Parser<'_> {
         let mut items = Vec::new();
         loop {
             self.skip_newlines()?;
+            // Most lists must not be empty, so at their start these tokens are syntax errors.
             let is_over = match self.peek()? {
                 Token::Eof => true,
                 Token::Operator(operator) => {
@@ -66,6 +67,7 @@ impl Parser<'_> {
         }
     }
 
+    /// Pipelines joined by `&&` and `||`.
     fn chain(&mut self) -> ParseResult<AndOrList> {
         let first = self.pipeline()?;
         let mut rest = Vec::new();
@@ -85,6 +87,7 @@ impl Parser<'_> {
         let mut is_negated = false;
         let mut is_timed = false;
         loop {
+            // Only bash allows `! !`.
             if (self.is_bash() || !is_negated) && self.take_keyword("!")? {
                 is_negated = !is_negated;
             } else if self.is_bash() && !is_timed && self.take_keyword("time")? {
@@ -147,6 +150,8 @@ impl Parser<'_> {
                                 continue;
                             }
                             Some(list @ Assignment { value: AssignedValue::List(_), .. }) => {
+                                // `local a=(x y)`: the builtin gets the name, and the elements are
+                                // assigned after it.
                                 words.push(Word::new(vec![Part::Quoted(list.name.to_string())]));
                                 lists.push(list);
                                 continue;
@@ -159,10 +164,11 @@ impl Parser<'_> {
                     if words.is_empty() {
                         line = word.line;
                         declares =
-                            word.plain.as_deref().is_some_and(|it| DECLARATIONS.contains(&it));
+                            word.plain.as_deref().is_some_and(|name| DECLARATIONS.contains(&name));
                         first = Some(word.clone());
                     }
 
+                    // The value in `export a=$b` is not split into fields.
                     let value = word.value.filter(|_| declares);
                     if let (Some(value), Some(length)) = (value, word.assignment_prefix_len) {
                         let mut parts = vec![Part::Quoted(
@@ -181,6 +187,7 @@ impl Parser<'_> {
                     redirects.extend(self.redirects()?.iter().cloned());
                     end = self.at;
                 }
+                // Only a single word before the parenthesis is the name of a function.
                 Token::Operator("(") => match first {
                     Some(name)
                         if words.len() == 1 && assignments.is_empty() && redirects.is_empty() =>
@@ -210,6 +217,7 @@ impl Parser<'_> {
         let Some(length) = word.assignment_prefix_len else { return Ok(None) };
         let is_append = source[..length].ends_with("+=");
 
+        // An array's parenthesis follows the `=` directly.
         let value = if self.is_bash()
             && length == source.len()
             && self.rest().starts_with('(')
@@ -242,6 +250,7 @@ impl Parser<'_> {
                 return Ok(elements);
             }
 
+            // `[5]=c`
             if assignment_subscript_length(rest).is_some() {
                 let subscript = self.subscript()?;
                 self.at += 1;
@@ -306,18 +315,15 @@ impl Parser<'_> {
                 RedirectAction::HereString(Word::new(parts))
             }
             "<&" | ">&" => {
-                let is_number = |text: &str| {
-                    text == "-" || text.strip_suffix('-').unwrap_or(text).parse::<u32>().is_ok()
-                };
                 if self.dialect == Dialect::Dash
-                    && plain.as_deref().is_some_and(|text| !is_number(text))
+                    && plain.as_deref().is_some_and(|text| !is_descriptor(text))
                 {
                     return Err(self.error(SyntaxErrorKind::BadDescriptor));
                 }
                 // `>& file` is bash's old way to write `&> file`.
                 if self.has_bashisms()
                     && operator == ">&"
-                    && plain.as_deref().is_some_and(|text| !is_number(text))
+                    && plain.as_deref().is_some_and(|text| !is_descriptor(text))
                 {
                     return Ok(RedirectAction::Both(word, false));
                 }
@@ -340,6 +346,11 @@ impl Parser<'_> {
     }
 }
 
+/// Whether a word after `>&` means a descriptor: `2`, `2-` or `-`.
+fn is_descriptor(text: &str) -> bool {
+    text == "-" || text.strip_suffix('-').unwrap_or(text).parse::<u32>().is_ok()
+}
+
 /// Whether a list of commands ends before this word.
 fn ends_list(word: &str) -> bool {
     matches!(word, "then" | "do" | "done" | "fi" | "else" | "elif" | "esac" | "}")
@@ -359,12 +370,11 @@ pub(super) fn assignment_subscript_length(text: &str) -> Option<usize> {
 
 fn true_command() -> Command {
     let words = vec![Word::new(vec![Part::Text("true".into())])];
-    let none = || Arc::new([]) as Arc<[Redirect]>;
     Command::Simple(Arc::new(Simple {
         assignments: Vec::new(),
         words,
         lists: Vec::new(),
-        redirects: none(),
+        redirects: Arc::new([]),
         line: 1,
         text: "true".into(),
     }))
@@ -380,14 +390,14 @@ fn with_stderr_piped(command: Command) -> Command {
         },
     };
 
-    let and_both =
-        |redirects: &Arc<[Redirect]>| redirects.iter().cloned().chain([both.clone()]).collect();
     match command {
         Command::Simple(simple) => {
-            let redirects = and_both(&simple.redirects);
+            let redirects = simple.redirects.iter().cloned().chain([both]).collect();
             Command::Simple(Arc::new(Simple { redirects, ..(*simple).clone() }))
         }
-        Command::Compound(node, redirects) => Command::Compound(node, and_both(&redirects)),
+        Command::Compound(node, redirects) => {
+            Command::Compound(node, redirects.iter().cloned().chain([both]).collect())
+        }
         function => function,
     }
 }

@@ -33,6 +33,7 @@ impl Parser<'_> {
         }
     }
 
+    /// The command that a reserved word begins; `None` for any other word.
     fn keyword_command(&mut self, keyword: &str) -> ParseResult<Option<Command>> {
         let compound = match keyword {
             "if" => self.if_clause()?,
@@ -61,6 +62,7 @@ impl Parser<'_> {
             "function" if self.has_bashisms() => {
                 self.take()?;
                 let Token::Word(name) = self.take()? else { return self.unexpected(None) };
+                // After `function name`, the parentheses are optional.
                 if self.take_operator("(")? && !self.take_operator(")")? {
                     return self.unexpected(Some(")"));
                 }
@@ -72,12 +74,13 @@ impl Parser<'_> {
             "coproc" if self.is_bash() => {
                 return Err(self.error(SyntaxErrorKind::NotModelled("coproc")));
             }
+            // `fi`, `done` and the like cannot begin a command.
             keyword if KEYWORDS.contains(&keyword) && keyword != "in" => {
                 return self.unexpected(None);
             }
             _ => return Ok(None),
         };
-        Ok(Some(Command::Compound(Arc::new(compound), Arc::new([]))))
+        Ok(Some(unredirected(compound)))
     }
 
     pub(super) fn expect(&mut self, keyword: &'static str) -> ParseResult<()> {
@@ -102,17 +105,14 @@ impl Parser<'_> {
                 return Err(self.unclosed(')'));
             }
             self.at += 2;
-            return Ok(Command::Compound(
-                Arc::new(Compound::Arithmetic(Word::new(inner))),
-                Arc::new([]),
-            ));
+            return Ok(unredirected(Compound::Arithmetic(Word::new(inner))));
         }
 
         let items = self.list(false)?;
         if !self.take_operator(")")? {
             return self.unexpected(Some(")"));
         }
-        Ok(Command::Compound(Arc::new(Compound::Subshell(items)), Arc::new([])))
+        Ok(unredirected(Compound::Subshell(items)))
     }
 
     fn if_clause(&mut self) -> ParseResult<Compound> {
@@ -151,6 +151,7 @@ impl Parser<'_> {
             };
         };
         let name = self.text[name.start..name.end].to_owned();
+        // bash checks the name only when the loop runs.
         if !self.is_bash() && name_length(&name) != name.len() {
             return Err(self.error(SyntaxErrorKind::BadLoopVariable));
         }
@@ -177,6 +178,7 @@ impl Parser<'_> {
         }
 
         self.skip_newlines()?;
+        // bash also takes braces for `do` and `done`.
         let body = if self.is_bash() && self.take_keyword("{")? {
             let body = self.list(false)?;
             self.expect("}")?;
@@ -213,20 +215,17 @@ impl Parser<'_> {
         let body = self.body()?;
 
         let run = Compound::Loop { is_until: false, condition, body, step: Some(step) };
-        let items: Vec<Item> = first
-            .iter()
-            .cloned()
-            .chain([item(Command::Compound(Arc::new(run), Arc::new([])))])
-            .collect();
+        let items: Vec<Item> = first.iter().cloned().chain([item(unredirected(run))]).collect();
         Ok(Compound::Group(items.into()))
     }
 
+    /// `((text))` as a list. `empty` stands in for a blank text.
     fn arithmetic_command(&mut self, text: &str, empty: &str) -> ParseResult<List> {
         let text = if text.trim().is_empty() { empty } else { text };
         let mut parser = Parser::new(text, 0, self.line, self.dialect);
         parser.depth = self.depth;
         let word = Word::new(parser.parts(Until::End)?);
-        Ok(Arc::new([item(Command::Compound(Arc::new(Compound::Arithmetic(word)), Arc::new([])))]))
+        Ok(Arc::new([item(unredirected(Compound::Arithmetic(word)))]))
     }
 
     fn case_clause(&mut self) -> ParseResult<Compound> {
@@ -271,6 +270,7 @@ impl Parser<'_> {
             || self.peek_plain()? == Some("esac");
         let body = if is_empty { None } else { Some(self.list(false)?) };
 
+        // The last branch needs no `;;`.
         if self.peek_plain()? == Some("esac") {
             return Ok(CaseBranch { patterns, body, next: CaseTerminator::End });
         }
@@ -309,4 +309,8 @@ impl Parser<'_> {
 fn item(command: Command) -> Item {
     let first = Pipeline { is_negated: false, commands: vec![command] };
     Item { chain: Arc::new(AndOrList { first, rest: Vec::new() }), is_background: false }
+}
+
+fn unredirected(compound: Compound) -> Command {
+    Command::Compound(Arc::new(compound), Arc::new([]))
 }

@@ -64,16 +64,12 @@ impl SyntaxError {
     }
 
     fn dash_message(&self) -> String {
-        let unexpected = |what: String, expecting: &Option<&str>| match expecting {
-            Some(expecting) => format!("{what} unexpected (expecting \"{expecting}\")"),
-            None => format!("{what} unexpected"),
-        };
         match &self.kind {
             SyntaxErrorKind::UnexpectedEof(expecting) => {
-                unexpected("end of file".into(), expecting)
+                with_expected("end of file unexpected".into(), *expecting)
             }
             SyntaxErrorKind::Unexpected { found, expecting } => {
-                unexpected(found.description(), expecting)
+                with_expected(format!("{} unexpected", found.description()), *expecting)
             }
             SyntaxErrorKind::Unclosed('`') => "EOF in backquote substitution".into(),
             SyntaxErrorKind::Unclosed('}') => "Missing '}'".into(),
@@ -88,16 +84,12 @@ impl SyntaxError {
     }
 
     fn ash_message(&self) -> String {
-        let unexpected = |what: String, expecting: &Option<&str>| match expecting {
-            Some(expecting) => format!("unexpected {what} (expecting \"{expecting}\")"),
-            None => format!("unexpected {what}"),
-        };
         match &self.kind {
             SyntaxErrorKind::UnexpectedEof(expecting) => {
-                unexpected("end of file".into(), expecting)
+                with_expected("unexpected end of file".into(), *expecting)
             }
             SyntaxErrorKind::Unexpected { found, expecting } => {
-                unexpected(found.description(), expecting)
+                with_expected(format!("unexpected {}", found.description()), *expecting)
             }
             SyntaxErrorKind::Unclosed('`') => "EOF in backquote substitution".into(),
             SyntaxErrorKind::Unclosed('}') => "missing '}'".into(),
@@ -105,9 +97,12 @@ impl SyntaxError {
             SyntaxErrorKind::Unclosed(_) => "unterminated quoted string".into(),
             SyntaxErrorKind::BadLoopVariable => "bad for loop variable".into(),
             SyntaxErrorKind::BadFunctionName => "bad function name".into(),
+            // The others are dash's, without the capital.
             _ => {
                 let mut text = self.dash_message();
-                text.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
+                if let Some(first) = text.get_mut(..1) {
+                    first.make_ascii_lowercase();
+                }
                 text
             }
         }
@@ -148,5 +143,12 @@ impl UnexpectedToken {
             Self::Newline => "newline",
             Self::Word(text) | Self::Redirection(text) | Self::Token(text) => text,
         }
+    }
+}
+
+fn with_expected(message: String, expecting: Option<&str>) -> String {
+    match expecting {
+        Some(token) => format!("{message} (expecting \"{token}\")"),
+        None => message,
     }
 }

@@ -107,29 +107,38 @@ impl Parser<'_> {
     /// Fails with a syntax error about the next token.
     pub(super) fn unexpected<T>(&mut self, expecting: Option<&'static str>) -> ParseResult<T> {
         let token = self.peek()?.clone();
+        Err(self.unexpected_token(token, expecting))
+    }
+
+    fn unexpected_token(
+        &self,
+        token: Token,
+        expecting: Option<&'static str>,
+    ) -> super::SyntaxError {
         let found = match token {
             Token::Eof => {
                 let mut error = self.error(SyntaxErrorKind::UnexpectedEof(expecting));
                 // bash appends a newline to every script.
                 error.line += usize::from(self.is_bash() && !self.text.ends_with('\n'));
-                return Err(error);
+                return error;
             }
             Token::Newline => UnexpectedToken::Newline,
             Token::Operator(text) => UnexpectedToken::Token(text.into()),
             Token::Redirect(_, text) => UnexpectedToken::Redirection(text.into()),
-            Token::Word(Lexeme { plain, start, end, .. }) => {
-                match plain.filter(|it| KEYWORDS.contains(&it.as_str())) {
-                    Some(keyword) => UnexpectedToken::Token(keyword),
-                    None => UnexpectedToken::Word(self.text[start..end].to_owned()),
-                }
+            Token::Word(Lexeme { plain: Some(word), .. }) if KEYWORDS.contains(&word.as_str()) => {
+                UnexpectedToken::Token(word)
+            }
+            Token::Word(Lexeme { start, end, .. }) => {
+                UnexpectedToken::Word(self.text[start..end].to_owned())
             }
         };
+
         let mut error = self.error(SyntaxErrorKind::Unexpected { found, expecting });
         // Peeking at the newline has moved on to the next line; bash names the line that it ends.
-        error.line -= usize::from(
-            matches!(self.peeked, Some(Token::Newline)) && error.line > 1 && self.is_bash(),
-        );
-        Err(error)
+        if matches!(self.peeked, Some(Token::Newline)) && error.line > 1 && self.is_bash() {
+            error.line -= 1;
+        }
+        error
     }
 
     fn read_token(&mut self) -> ParseResult<Token> {
@@ -147,11 +156,13 @@ impl Parser<'_> {
             return Ok(Token::Newline);
         }
 
+        // Before the operators, since `&>` begins like `&`.
         if let Some(token) = self.redirect(rest) {
             return Ok(token);
         }
-        if let Some(operator) =
-            OPERATORS.into_iter().find(|it| rest.starts_with(it) && self.supports_operator(it))
+        if let Some(operator) = OPERATORS
+            .into_iter()
+            .find(|operator| rest.starts_with(operator) && self.supports_operator(operator))
         {
             self.at += operator.len();
             return Ok(Token::Operator(operator));
@@ -165,6 +176,7 @@ impl Parser<'_> {
         let line = self.line;
         let length = name_length(self.rest());
         let mut subscript = None;
+        // The subscript of `a[i + 1]=x` may hold blanks, so it is read before the word.
         if length > 0
             && self.is_bash()
             && assignment_subscript_length(&self.rest()[length..]).is_some()
@@ -173,6 +185,8 @@ impl Parser<'_> {
             subscript = Some(self.subscript()?);
         }
 
+        // The lexer cannot know whether the word is in a place for assignments, so it notes both
+        // readings.
         let head = self.at - start;
         let after = &self.rest()[if subscript.is_some() { 0 } else { length }..];
         let sign = if after.starts_with('=') { 1 } else { 2 };
@@ -189,11 +203,10 @@ impl Parser<'_> {
             let found = self.parts(Until::Blank)?;
             value = Some(Word::new(found.clone()));
             // Only bash reads `~` in `echo a=~/x` as well.
-            let plain = |part| match part {
+            parts.extend(found.into_iter().map(|part| match part {
                 Part::Tilde(name) if !self.is_bash() => Part::Text(format!("~{name}")),
                 part => part,
-            };
-            parts.extend(found.into_iter().map(plain));
+            }));
         } else {
             parts = self.parts(Until::Blank)?;
         }
@@ -215,7 +228,11 @@ impl Parser<'_> {
     }
 
     fn supports_operator(&self, operator: &str) -> bool {
-        self.is_bash() || !matches!(operator, ";;&" | ";&" | "|&")
+        match operator {
+            ";;&" | ";&" | "|&" | "<<<" => self.is_bash(),
+            "&>" | "&>>" => self.has_bashisms(),
+            _ => true,
+        }
     }
 
     /// Skips blanks, comments and line continuations.
@@ -253,14 +270,9 @@ impl Parser<'_> {
             return None;
         }
 
-        let supports = |operator: &str| match operator {
-            "&>" | "&>>" => self.has_bashisms(),
-            "<<<" => self.is_bash(),
-            _ => true,
-        };
         let operator = REDIRECTS
             .into_iter()
-            .find(|operator| after.starts_with(operator) && supports(operator))?;
+            .find(|operator| after.starts_with(operator) && self.supports_operator(operator))?;
         self.at += digits + operator.len();
         Some(Token::Redirect(rest[..digits].parse().ok(), operator))
     }
@@ -291,6 +303,7 @@ impl Parser<'_> {
                 self.warnings.push((last, text));
             }
 
+            // Quoting any part of the delimiter turns expansion off.
             let word = if document.is_quoted {
                 Word::new(vec![Part::Quoted(body)])
             } else {

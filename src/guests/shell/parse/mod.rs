@@ -78,9 +78,7 @@ impl<'t> Parser<'t> {
     /// The commands up to the end of the line at which they are complete; `None` at the end of the
     /// text.
     pub fn next_line(&mut self) -> ParseResult<Option<List>> {
-        while let Token::Newline = self.peek()? {
-            self.take()?;
-        }
+        self.skip_newlines()?;
         if let Token::Eof = self.peek()? {
             return Ok(None);
         }
@@ -132,6 +130,7 @@ impl<'t> Parser<'t> {
 pub fn parse_partial(text: &str, dialect: Dialect) -> ParseResult<List> {
     let mut parser = Parser::new(text, 0, 1, dialect);
     while parser.next_line()?.is_some() {}
+    // The only warning is that of a here-document without its end.
     if parser.warnings.is_empty() {
         parse(text, dialect)
     } else {

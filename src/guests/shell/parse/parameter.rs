@@ -40,7 +40,8 @@ impl Parser<'_> {
         }
 
         // A bad substitution is reported on expansion, not here.
-        (self.at, self.line) = (start + 1, line);
+        self.at = start + 1;
+        self.line = line;
         self.parts(if quotes == Quotes::Inside { Until::QuotedBrace } else { Until::Brace })?;
         if self.rest().is_empty() {
             return Err(super::SyntaxError { line, ..self.unclosed('}') });
@@ -81,6 +82,7 @@ impl Parser<'_> {
         let rest = self.rest();
         let length = name_length(rest);
         if length == 0 {
+            // In braces a number may have several digits: `${10}`.
             let digits = rest.bytes().take_while(u8::is_ascii_digit).count();
             self.at +=
                 digits.max(usize::from(rest.chars().next().and_then(special_parameter).is_some()));
@@ -118,9 +120,9 @@ impl Parser<'_> {
         Ok(Word::new(parts))
     }
 
+    /// What follows the name in braces; `None` for a bad substitution.
     fn operation(&mut self, quotes: Quotes) -> ParseResult<Option<Operation>> {
         let rest = self.rest();
-        let take = |this: &mut Self, length: usize| this.at += length;
         let colon = if rest.starts_with(':') { Colon::With } else { Colon::Without };
         let after = rest.strip_prefix(':').unwrap_or(rest);
         let length = rest.len() - after.len() + 1;
@@ -128,26 +130,27 @@ impl Parser<'_> {
         Ok(Some(match after.chars().next() {
             Some('}') if colon == Colon::Without => Operation::Value,
             Some('-') => {
-                take(self, length);
+                self.at += length;
                 Operation::Default(colon, self.operand(quotes)?)
             }
             Some('=') => {
-                take(self, length);
+                self.at += length;
                 Operation::Assign(colon, self.operand(quotes)?)
             }
             Some('+') => {
-                take(self, length);
+                self.at += length;
                 Operation::Alternative(colon, self.operand(quotes)?)
             }
             Some('?') => {
-                take(self, length);
+                self.at += length;
                 let word = self.operand(quotes)?;
                 Operation::ErrorIfUnset(colon, Some(word).filter(|word| !word.parts.is_empty()))
             }
+            // Any other colon begins an offset, which is why `${x: -1}` needs its space.
             _ if colon == Colon::With => return self.substring(),
             Some(trim @ ('#' | '%')) => {
                 let is_long = after[1..].starts_with(trim);
-                take(self, 1 + usize::from(is_long));
+                self.at += 1 + usize::from(is_long);
                 let extent = if is_long { Extent::Longest } else { Extent::Shortest };
                 // A pattern keeps its special characters even if the expansion is in double quotes.
                 let pattern = self.operand(Quotes::Outside)?;
@@ -160,7 +163,7 @@ impl Parser<'_> {
             Some('/') if self.has_bashisms() => return self.replacement(quotes).map(Some),
             Some(case @ ('^' | ',')) if self.is_bash() => {
                 let is_all = after[1..].starts_with(case);
-                take(self, 1 + usize::from(is_all));
+                self.at += 1 + usize::from(is_all);
                 if case == '^' { Operation::Upper(!is_all) } else { Operation::Lower(!is_all) }
             }
             Some('@') if self.is_bash() => {
@@ -170,7 +173,7 @@ impl Parser<'_> {
                     Some(b'L') => Operation::Lower(false),
                     _ => return Ok(None),
                 };
-                take(self, 2);
+                self.at += 2;
                 operation
             }
             _ => return Ok(None),

@@ -71,6 +71,7 @@ impl Parser<'_> {
         }
 
         let first = self.test_word(Until::Blank)?;
+        // An operator with nothing after it, as in `[[ -n ]]`, is taken as a word.
         if let [Part::Text(operator)] = first.parts.as_slice()
             && operator.len() == 2
             && operator.starts_with('-')
@@ -82,20 +83,17 @@ impl Parser<'_> {
 
         self.skip_lines();
         let rest = self.rest();
-        let is_whole = |operator: &&&str| {
-            rest.starts_with(**operator) && rest[operator.len()..].starts_with([' ', '\t', '\n'])
-        };
-        let Some(operator) = BINARY.iter().find(is_whole) else {
+        let operator = BINARY.iter().find(|operator| {
+            rest.strip_prefix(**operator).is_some_and(|after| after.starts_with([' ', '\t', '\n']))
+        });
+        let Some(operator) = operator else {
             // A word alone is true if it is not empty.
             return Ok(Test::Unary("-n".into(), first));
         };
 
         self.at += operator.len();
-        let right = self.test_word(if *operator == "=~" && self.is_bash() {
-            Until::Regex
-        } else {
-            Until::Blank
-        })?;
+        let until = if *operator == "=~" && self.is_bash() { Until::Regex } else { Until::Blank };
+        let right = self.test_word(until)?;
         Ok(Test::Binary((*operator).into(), first, right))
     }
 

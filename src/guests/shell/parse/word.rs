@@ -43,6 +43,7 @@ impl Until {
         }
     }
 
+    /// `open` counts the brackets of [`Self::pair`] that are not closed yet.
     fn is_end(self, rest: &str, open: usize) -> bool {
         match self {
             Self::Blank => rest.starts_with([' ', '\t', '\n', ';', '&', '|', '<', '>', '(', ')']),
@@ -115,6 +116,7 @@ impl Parser<'_> {
         let mut parts = PartsBuilder::default();
         let mut open = 0;
 
+        // These are special only at the start of a word.
         if until == Until::Blank {
             self.process_substitution(&mut parts)?;
         }
@@ -139,19 +141,19 @@ impl Parser<'_> {
                     let text = self.single_quoted()?;
                     parts.add(text, Quotes::Inside);
                 }
-                '"' if until != Until::End => {
+                '"' if quotes == Quotes::Outside => {
                     self.at += 1;
-                    let inner =
-                        if quotes == Quotes::Outside { self.double_quoted()? } else { Vec::new() };
-                    if quotes == Quotes::Outside {
-                        // An empty pair of quotes still makes a word.
-                        parts.add("", Quotes::Inside);
-                        inner.into_iter().for_each(|part| match part {
+                    // An empty pair of quotes still makes a word.
+                    parts.add("", Quotes::Inside);
+                    for part in self.double_quoted()? {
+                        match part {
                             Part::Quoted(text) => parts.add(&text, Quotes::Inside),
                             part => parts.push(part),
-                        });
+                        }
                     }
                 }
+                // Quotes within quotes, as in `"${x:-"a"}"`, just disappear.
+                '"' if until != Until::End => self.at += 1,
                 '$' => self.dollar(quotes, &mut parts)?,
                 '`' => {
                     let part = self.backquoted(quotes, until)?;
@@ -185,6 +187,7 @@ impl Parser<'_> {
             return;
         }
 
+        // Within quotes, a backslash stays unless it escapes something.
         let is_special = match until {
             _ if until.quotes() == Quotes::Outside => true,
             Until::End => matches!(next, '$' | '`' | '\\'),
@@ -211,6 +214,7 @@ impl Parser<'_> {
         let inner = self.parts(Until::Quote)?;
         if !self.rest().starts_with('"') {
             let mut error = self.unclosed('"');
+            // bash names the line on which the quote opens.
             error.line = if self.is_bash() { line } else { error.line };
             return Err(error);
         }
@@ -262,6 +266,7 @@ impl Parser<'_> {
             parts.add("$", quotes);
             return Ok(());
         };
+
         match next {
             // bash falls back to a command substitution that begins with a subshell.
             '(' if after.starts_with("((") => {
@@ -282,7 +287,9 @@ impl Parser<'_> {
             '\'' if quotes == Quotes::Outside && self.dialect != Dialect::Dash => {
                 self.at += 1;
                 let inside = &self.rest()[1..];
-                let Some(end) = end_of_ansi(inside) else { return Err(self.unclosed('\'')) };
+                let Some(end) = find_unescaped(inside, '\'') else {
+                    return Err(self.unclosed('\''));
+                };
                 self.at += end + 2;
                 parts.add(&escape::ansi_c(&inside[..end]), Quotes::Inside);
             }
@@ -340,14 +347,9 @@ impl Parser<'_> {
 
     fn backquoted(&mut self, quotes: Quotes, until: Until) -> ParseResult<Part> {
         let inside = &self.rest()[1..];
-        let mut is_escaped = false;
-        let end = inside.find(|c: char| {
-            let is_end = c == '`' && !is_escaped;
-            is_escaped = c == '\\' && !is_escaped;
-            is_end
-        });
-        let Some(end) = end else { return Err(self.unclosed('`')) };
+        let Some(end) = find_unescaped(inside, '`') else { return Err(self.unclosed('`')) };
 
+        // The text is unescaped first and then parsed by itself, which is how backquotes nest.
         let text = escape::unescape_backquoted(
             &inside[..end],
             quotes == Quotes::Inside && until != Until::End,
@@ -407,11 +409,11 @@ pub(super) fn is_name(text: &str) -> bool {
         && text.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
 }
 
-/// Where `$'…'` ends: a quote behind a backslash does not count.
-fn end_of_ansi(text: &str) -> Option<usize> {
+/// The position of the first `quote` that no backslash escapes.
+fn find_unescaped(text: &str, quote: char) -> Option<usize> {
     let mut is_escaped = false;
     text.find(|c: char| {
-        let is_end = c == '\'' && !is_escaped;
+        let is_end = c == quote && !is_escaped;
         is_escaped = c == '\\' && !is_escaped;
         is_end
     })

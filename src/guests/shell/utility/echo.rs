@@ -15,6 +15,7 @@ pub fn echo(context: &mut Context<'_, '_>) -> i32 {
     while let Some(arg) = args.first() {
         let letters = arg.strip_prefix('-').unwrap_or_default();
         let known = if is_dash { "n" } else { "neE" };
+        // A word with any other letter is text, and ends the options.
         if letters.is_empty() || !letters.chars().all(|letter| known.contains(letter)) {
             break;
         }

@@ -17,9 +17,9 @@ fn dialect(context: &Context<'_, '_>) -> Dialect {
     }
 }
 
-/// Sends a signal to processes of the same namespace; a negative number means a process and its
-/// children.
+/// Sends a signal to processes of the same namespace; a negative number means a process group.
 pub fn kill(context: &mut Context<'_, '_>) -> i32 {
+    // `None` after an invalid name; `Some(None)` for signal 0.
     let mut signal = Some(Some(Signal::Term));
     let mut operands: Vec<&str> = context.argv[1..].iter().map(String::as_str).collect();
     match operands.first().copied() {
@@ -48,21 +48,20 @@ pub fn kill(context: &mut Context<'_, '_>) -> i32 {
     }
 
     // All are tried; the last failure is the status.
-    operands.iter().fold(0, |status, operand| {
-        send(context, operand, signal).map_or_else(|code| code, |()| status)
-    })
+    let mut status = 0;
+    for operand in operands {
+        if let Err(code) = send(context, operand, signal) {
+            status = code;
+        }
+    }
+    status
 }
 
 /// `kill -l [status…]`
 fn list_signals(context: &mut Context<'_, '_>, operands: &[&str]) -> i32 {
     let kind = dialect(context);
     if operands.is_empty() {
-        let row = |signal: &Signal| match kind {
-            Dialect::Bash => format!("{:>2}) {signal}\n", signal.number()),
-            Dialect::Dash => format!("{}\n", signal.short_name()),
-            Dialect::Ash => format!("{:>2}) {}\n", signal.number(), signal.short_name()),
-        };
-        let text: String = Signal::ALL.iter().map(row).collect();
+        let text: String = Signal::ALL.iter().map(|signal| format_signal(*signal, kind)).collect();
         context.print(&text);
         return 0;
     }
@@ -88,6 +87,14 @@ fn list_signals(context: &mut Context<'_, '_>, operands: &[&str]) -> i32 {
     0
 }
 
+fn format_signal(signal: Signal, kind: Dialect) -> String {
+    match kind {
+        Dialect::Bash => format!("{:>2}) {signal}\n", signal.number()),
+        Dialect::Dash => format!("{}\n", signal.short_name()),
+        Dialect::Ash => format!("{:>2}) {}\n", signal.number(), signal.short_name()),
+    }
+}
+
 /// `Some(None)` is signal `0`, which only checks that the process exists.
 fn parse_signal(context: &mut Context<'_, '_>, word: &str) -> Option<Option<Signal>> {
     if word == "0" {
@@ -111,7 +118,7 @@ fn parse_signal(context: &mut Context<'_, '_>, word: &str) -> Option<Option<Sign
 /// The exit code, if the operand is invalid or names no process.
 fn send(context: &mut Context<'_, '_>, operand: &str, signal: Option<Signal>) -> Result<(), i32> {
     let Some(caller) = context.kernel.sandbox.processes.get(&context.host) else { return Err(1) };
-    let namespace = caller.namespace;
+
     let own_pid = caller.pid;
     let own_host = caller.host;
     let cause = caller.cause;
@@ -136,39 +143,23 @@ fn send(context: &mut Context<'_, '_>, operand: &str, signal: Option<Signal>) ->
         return Err(1);
     }
 
-    let target = context
-        .kernel
-        .sandbox
-        .find(namespace, pid)
-        .filter(|process| process.is_alive())
-        .map(|p| p.host);
-    let others =
-        context.kernel.shared.other_sandboxes.iter().flat_map(|other| other.processes.values());
-    let target = target.or_else(|| {
-        others.into_iter().find(|it| it.host.0 == pid && it.is_alive()).map(|it| it.host)
-    });
+    let target = find_process(context, pid);
 
     let targets: Vec<HostPid> = match (target, number) {
         // `kill 0`: the whole group.
         (_, 0) => context.kernel.process_group(own_host),
         (Some(target), 1..) => vec![target],
         // Only the PID of a group leader is a process group ID.
-        (Some(target), _)
-            if context
-                .kernel
-                .sandbox
-                .processes
-                .get(&target)
-                .is_some_and(|it| it.group == target) =>
-        {
+        (Some(target), _) if is_group_leader(context, target) => {
             context.kernel.process_group(target)
         }
         (_, -1) => context.kernel.broadcast_targets(own_host),
         (_, _) => return Err(report(context, number, Errno::NoProcess)),
     };
 
+    // It fails only if none of them may be signalled.
     let (targets, refused): (Vec<_>, Vec<_>) =
-        targets.into_iter().partition(|it| context.kernel.may_signal(own_host, *it));
+        targets.into_iter().partition(|target| context.kernel.may_signal(own_host, *target));
     if targets.is_empty() && !refused.is_empty() {
         return Err(report(context, number, Errno::NotPermitted));
     }
@@ -189,4 +180,23 @@ fn report(context: &mut Context<'_, '_>, pid: i64, error: Errno) -> i32 {
         Dialect::Ash => format!("can't kill pid {pid}: {error}"),
     });
     1
+}
+
+/// The living process with this PID, in the caller's namespace or in another sandbox that it sees.
+fn find_process(context: &Context<'_, '_>, pid: u32) -> Option<HostPid> {
+    let sandbox = &context.kernel.sandbox;
+    let namespace = sandbox.processes.get(&context.host)?.namespace;
+    if let Some(process) = sandbox.find(namespace, pid)
+        && process.is_alive()
+    {
+        return Some(process.host);
+    }
+
+    let mut others =
+        context.kernel.shared.other_sandboxes.iter().flat_map(|other| other.processes.values());
+    others.find(|process| process.host.0 == pid && process.is_alive()).map(|process| process.host)
+}
+
+fn is_group_leader(context: &Context<'_, '_>, host: HostPid) -> bool {
+    context.kernel.sandbox.processes.get(&host).is_some_and(|process| process.group == host)
 }

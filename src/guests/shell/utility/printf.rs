@@ -42,9 +42,12 @@ pub fn printf(context: &mut Context<'_, '_>) -> i32 {
         context.variable = Some(args[1].clone());
         args = &args[2..];
     }
-    if let Some(word) = args.first().filter(|word| {
-        kind == Implementation::Dash && word.len() > 1 && word.starts_with('-') && *word != "--"
-    }) {
+    if kind == Implementation::Dash
+        && let Some(word) = args.first()
+        && word.len() > 1
+        && word.starts_with('-')
+        && word != "--"
+    {
         context
             .print_error(&format!("Illegal option -{}", word[1..].chars().next().unwrap_or('-')));
         return 2;
@@ -75,7 +78,9 @@ pub fn printf(context: &mut Context<'_, '_>) -> i32 {
     }
 
     let Printf { out, err, status, .. } = formatter;
-    err.iter().for_each(|text| context.print_error(text));
+    for text in &err {
+        context.print_error(text);
+    }
     context.print(&out);
     status
 }
@@ -174,7 +179,10 @@ impl Printf<'_> {
         let (width, mut rest) = self.parse_count(&text[flags..]);
         if let Some(width) = width {
             spec.width = usize::try_from(width.unsigned_abs()).unwrap_or(usize::MAX);
-            spec.flags.push_str(if width < 0 { "-" } else { "" });
+            // A negative width from `*` aligns to the left.
+            if width < 0 {
+                spec.flags.push('-');
+            }
         }
         if let Some(after) = rest.strip_prefix('.') {
             let (precision, after) = self.parse_count(after);
@@ -258,6 +266,7 @@ impl Printf<'_> {
 
     fn next_integer(&mut self) -> i64 {
         let Some(word) = self.next_arg() else {
+            // busybox complains of a missing number, but does not fail.
             if self.kind == Implementation::Busybox {
                 self.report_invalid_number("", false);
                 self.status = 0;
@@ -282,15 +291,15 @@ impl Printf<'_> {
         };
 
         let length = digits.chars().take_while(|c| c.is_digit(radix)).count();
-        let value = i64::from_str_radix(&digits[..length], radix).unwrap_or(if length > 0 {
-            i64::MAX
-        } else {
-            0
-        });
+        // A number that is too large saturates.
+        let fallback = if length > 0 { i64::MAX } else { 0 };
+        let value = i64::from_str_radix(&digits[..length], radix).unwrap_or(fallback);
 
         if length < digits.len() || length == 0 {
             self.report_invalid_number(&word, length > 0);
         }
+
+        // dash and bash use the digits that they could read.
         if self.kind == Implementation::Busybox && length < digits.len() {
             0
         } else {
@@ -323,6 +332,7 @@ impl Printf<'_> {
 
     /// `%(…)T`
     fn format_time(&mut self, format: &str) -> String {
+        // A missing or negative argument means now.
         let requested = self
             .next_arg()
             .and_then(|word| word.parse::<i64>().ok())
@@ -337,8 +347,12 @@ impl Printf<'_> {
 
 /// A backslash before everything special: `%q`.
 fn shell_escape(word: &str) -> String {
-    let is_plain = |c: char| c.is_alphanumeric() || "_-./:=+@%,".contains(c);
-    word.chars().fold(String::new(), |out, c| {
-        if is_plain(c) { out + &c.to_string() } else { out + "\\" + &c.to_string() }
-    })
+    let mut escaped = String::new();
+    for c in word.chars() {
+        if !c.is_alphanumeric() && !"_-./:=+@%,".contains(c) {
+            escaped.push('\\');
+        }
+        escaped.push(c);
+    }
+    escaped
 }

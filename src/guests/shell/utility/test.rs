@@ -1,5 +1,7 @@
 //! `test` and `[`.
 
+use podlab_engine::SimTime;
+use podlab_machine::fs::View;
 use podlab_machine::fs::path;
 use podlab_machine::fs::view::NodeRef;
 use podlab_machine::guest::Context;
@@ -20,6 +22,7 @@ pub fn test(context: &mut Context<'_, '_>) -> i32 {
         context.print_error(if kind == Dialect::Bash { "missing `]'" } else { "missing ]" });
         return 2;
     }
+
     let mut reader =
         Parser { args: &args, at: 0, kind, depth: 0, host: context.host, kernel: context.kernel };
     match reader.evaluate() {
@@ -74,6 +77,7 @@ impl Parser<'_, '_> {
             _ => {}
         }
 
+        // Longer expressions follow the grammar, in which `-a` binds tighter than `-o`.
         let value = self.or()?;
         let Some(next) = self.peek(0) else { return Ok(value) };
         Err(match self.kind {
@@ -106,18 +110,15 @@ impl Parser<'_, '_> {
         };
         let Some(view) = self.kernel.view(container, user) else { return false };
 
-        let mtime = |file: &str| match view.find(&path::absolute(&cwd, file)).ok()? {
-            NodeRef::File(file) => Some(file.meta.modified),
-            NodeRef::Directory(folder) => Some(folder.meta.modified),
-            NodeRef::Link(_) => None,
-        };
+        let left_time = modification_time(left, &cwd, &view);
+        let right_time = modification_time(right, &cwd, &view);
         // Only bash treats a missing file as older than any other.
-        if self.kind != Dialect::Bash && (mtime(left).is_none() || mtime(right).is_none()) {
+        if self.kind != Dialect::Bash && (left_time.is_none() || right_time.is_none()) {
             return false;
         }
         match operator {
-            "-nt" => mtime(left) > mtime(right),
-            "-ot" => mtime(left) < mtime(right),
+            "-nt" => left_time > right_time,
+            "-ot" => left_time < right_time,
             _ => {
                 view.resolve(&path::absolute(&cwd, left))
                     == view.resolve(&path::absolute(&cwd, right))
@@ -145,6 +146,7 @@ impl Parser<'_, '_> {
 
     fn not(&mut self) -> EvalResult {
         let mut is_negated = false;
+        // In `! = x`, the `!` is an operand.
         while self.peek(0) == Some("!")
             && self.peek(1).is_some()
             && !self.peek(1).is_some_and(is_binary)
@@ -157,10 +159,7 @@ impl Parser<'_, '_> {
 
     fn primary(&mut self) -> EvalResult {
         let Some(first) = self.peek(0).map(str::to_owned) else {
-            return Err(match self.kind {
-                Dialect::Bash => "argument expected".to_owned(),
-                _ => "argument expected".to_owned(),
-            });
+            return Err("argument expected".to_owned());
         };
 
         if let (Some(operator), Some(right)) = (self.peek(1), self.peek(2))
@@ -178,12 +177,12 @@ impl Parser<'_, '_> {
             let value = self.or()?;
             self.depth -= 1;
             if self.peek(0) != Some(")") {
-                return Err(if self.kind == Dialect::Bash {
+                let text = if self.kind == Dialect::Bash {
                     "`)' expected"
                 } else {
                     "closing paren expected"
-                }
-                .to_owned());
+                };
+                return Err(text.to_owned());
             }
             self.at += 1;
             return Ok(value);
@@ -201,23 +200,16 @@ impl Parser<'_, '_> {
     }
 }
 
+fn modification_time(file: &str, cwd: &str, view: &View<'_>) -> Option<SimTime> {
+    match view.find(&path::absolute(cwd, file)).ok()? {
+        NodeRef::File(file) => Some(file.meta.modified),
+        NodeRef::Directory(folder) => Some(folder.meta.modified),
+        NodeRef::Link(_) => None,
+    }
+}
+
 fn is_binary(operator: &str) -> bool {
-    matches!(
-        operator,
-        "=" | "=="
-            | "!="
-            | "<"
-            | ">"
-            | "-eq"
-            | "-ne"
-            | "-lt"
-            | "-le"
-            | "-gt"
-            | "-ge"
-            | "-nt"
-            | "-ot"
-            | "-ef"
-    )
+    "= == != < > -eq -ne -lt -le -gt -ge -nt -ot -ef".split(' ').any(|binary| binary == operator)
 }
 
 /// Compares two strings or integers.
@@ -225,7 +217,6 @@ fn is_binary(operator: &str) -> bool {
 /// # Errors
 /// The operand that is not an integer.
 pub fn binary(left: &str, operator: &str, right: &str) -> Result<bool, String> {
-    let number = |word: &str| word.trim().parse::<i64>().map_err(|_| word.to_owned());
     Ok(match operator {
         "=" | "==" => left == right,
         "!=" => left != right,
@@ -239,6 +230,11 @@ pub fn binary(left: &str, operator: &str, right: &str) -> Result<bool, String> {
         "-ge" => number(left)? >= number(right)?,
         _ => false,
     })
+}
+
+/// The error is the word itself.
+fn number(word: &str) -> Result<i64, String> {
+    word.trim().parse::<i64>().map_err(|_| word.to_owned())
 }
 
 /// Evaluates a unary string or file test; `None` if the operator is unknown.
@@ -270,6 +266,7 @@ pub fn unary(
     }
 
     let view = kernel.view_for(host, &[&file]).ok()?;
+    // Only these two do not follow a link.
     if operator == "-L" || operator == "-h" {
         let place = view.resolve_link(&file).ok();
         return Some(
@@ -297,6 +294,7 @@ pub fn unary(
         "-r" => may(4),
         "-w" => may(2) && view.check_writable(&file) != Err(podlab_machine::fs::Errno::ReadOnly),
         "-x" => may(1),
+        // podlab's files are never block devices, pipes or sockets.
         "-b" | "-p" | "-S" => false,
         _ => return None,
     })
